@@ -12,8 +12,13 @@ defaults: { nodes: 3, time: 60s }
 matrix:
   - faults: available
     fault-schedule: dense
-    nodes: [3, 5]
-    seed: 5001..7000
+    nodes: 3
+    seed: 10001..14000
+  # Other seeds, since equal seeds draw nearly equal rounds.
+  - faults: available
+    fault-schedule: dense
+    nodes: 5
+    seed: 15001..19000
   # A single server has no majority that hides what it loses.
   - faults: available
     fault-schedule: dense
