@@ -89,4 +89,8 @@ public record CallPoint(
   public CallPoint withTiming(Timing other) {
     return new CallPoint(kind, isAfterCall, holdMillis, action, other);
   }
+
+  public CallPoint withHoldMillis(long millis) {
+    return new CallPoint(kind, isAfterCall, millis, action, timing);
+  }
 }

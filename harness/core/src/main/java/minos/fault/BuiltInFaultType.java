@@ -252,7 +252,9 @@ public enum BuiltInFaultType implements FaultType {
       atCall(CallPoint.Action.POWER_LOSS, "power loss before or after a system call on a file")
           .denseWeight(3)),
   STALL_AT_CALL(
-      atCall(CallPoint.Action.GO_ON, "holds one thread at a system call on a file, for up to 3 s")),
+      atCall(
+          CallPoint.Action.GO_ON,
+          "holds one thread at a system call on a file, mostly for up to 3 s")),
   ERROR_AT_CALL(
       atCall(
               CallPoint.Action.FAIL,

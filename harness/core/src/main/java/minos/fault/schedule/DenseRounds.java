@@ -259,13 +259,19 @@ record DenseRounds(
         afterRound(steps, RoundKind.SUCCESSION, plan.needsSnapshot() ? Optional.of(nextLag) : lag));
   }
 
-  /** Draws a succession or maintenance round; empty if another kind of round is due. */
+  /** Draws a succession, outage or maintenance round; empty if another kind of round is due. */
   private Optional<DrawnRound> drawTargetedRound(
       DenseFaults faults, DenseTargets targets, RoundBuilder steps, long nanos) {
     StoreView view = targets.view();
     boolean hasBallast = view.hasBallast();
     MaintenanceRound round = new MaintenanceRound(faults, targets, steps);
     SuccessionRound succession = new SuccessionRound(faults, targets, steps);
+    OutageRound outage = new OutageRound(faults, targets, steps);
+    // Outages are short, so half of a slow store's rounds take only about a quarter of its time.
+    if (view.isSlow() && outage.isPossible() && oneIn(2, "outage")) {
+      return Optional.of(
+          new DrawnRound(outage.draw(), afterRound(steps, RoundKind.SUCCESSION, lag)));
+    }
     if (succession.isPossible() && isSuccessionDue(view)) {
       return Optional.of(drawSuccession(succession, steps, view, nanos));
     }
@@ -274,9 +280,11 @@ record DenseRounds(
           new DrawnRound(round.drawInterruptedFault(), afterRound(steps, RoundKind.OTHER, lag)));
     }
     if (round.hasCallFaults() && isCallRoundDue(view)) {
-      return Optional.of(
-          new DrawnRound(
-              round.drawCallFaults(succession), afterRound(steps, RoundKind.OTHER, lag)));
+      List<RoundStep> drawn =
+          outage.isPossible() && oneIn(3, "outage for calls")
+              ? outage.draw()
+              : round.drawCallFaults(succession);
+      return Optional.of(new DrawnRound(drawn, afterRound(steps, RoundKind.OTHER, lag)));
     }
     return Optional.empty();
   }

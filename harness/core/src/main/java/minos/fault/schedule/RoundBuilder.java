@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent.Kind;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
@@ -69,12 +70,27 @@ final class RoundBuilder {
 
   /** Adds a fault at a system call of a node, and returns the step that heals it. */
   RoundStep injectAtCall(FaultType type, String node, CallPoint.Timing when) {
-    CallPoint point = ((NodeChange.AtCall) type.drawChange(nextSeed())).point().withTiming(when);
+    return injectAtCall(type, node, drawCallPoint(type).withTiming(when));
+  }
+
+  private RoundStep injectAtCall(FaultType type, String node, CallPoint point) {
     Fault fault =
         new Fault.Resolved(
             Fault.onNodes(type, List.of(node)),
             new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point))));
     return inject(type, new RoundStep.Inject((view, electionNanos) -> fault, !fault.isArmed()));
+  }
+
+  /**
+   * Holds a thread of a node at a system call for this long, and returns the step that releases it.
+   */
+  RoundStep stallAtCall(String node, long nanos) {
+    FaultType type = BuiltInFaultType.STALL_AT_CALL;
+    return injectAtCall(type, node, drawCallPoint(type).withHoldMillis(nanos / 1_000_000));
+  }
+
+  private CallPoint drawCallPoint(FaultType type) {
+    return ((NodeChange.AtCall) type.drawChange(nextSeed())).point();
   }
 
   static boolean healsFamily(RoundStep heal, Family family) {

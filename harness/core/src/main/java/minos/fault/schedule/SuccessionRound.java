@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class SuccessionRound {
-  /** Time allowed for arming a fault, since the schedule does not await it. */
-  private static final long ARMING_NANOS = 10_000_000;
 
   /**
    * Time for a slow store to retry a failed write; a buggy node may continue as if it had
@@ -50,12 +48,19 @@ final class SuccessionRound {
    * The chance of also hitting the node's next catch-up. Used for slow stores, since it saves an
    * election.
    */
-  private static final int REARM_PERCENT = 60;
+  private static final int REARM_PERCENT = 45;
+
+  /**
+   * The chance of insisting on a partition. Restarts take most of a slow store's time, so they are
+   * saved for the extra faults.
+   */
+  private static final int SAVE_RESTART_PERCENT = 70;
 
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final RoundBuilder steps;
   private final MaintenanceRound maintenance;
+  private final OutageRound outage;
   private final List<String> followers;
   private final Predicate<FaultType> isolatesNodes;
   private final Predicate<FaultType> causesLag;
@@ -68,6 +73,7 @@ final class SuccessionRound {
     this.targets = targets;
     this.steps = steps;
     this.maintenance = new MaintenanceRound(faults, targets, steps);
+    this.outage = new OutageRound(faults, targets, steps);
     this.followers = targets.followers();
     this.isolatesNodes = DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
     // A paused node does not lag: missed messages wait in its sockets.
@@ -212,21 +218,10 @@ final class SuccessionRound {
     }
   }
 
-  /**
-   * Restarts or resumes nodes, arms a system call fault, and then heals partitions; arming needs a
-   * running node. Returns the step that heals the armed fault.
-   */
+  /** Returns the step that heals the system call fault. */
   private RoundStep rejoinWithCallFault(List<RoundStep> heals, String node) {
-    heals.stream()
-        .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
-        .forEach(steps::add);
     FaultType type = faults.draw(isCallFault).orElseThrow();
-    RoundStep restart = steps.injectAtCall(type, node, CallPoint.Timing.ARMED);
-    steps.add(new RoundStep.Sleep(ARMING_NANOS));
-    heals.stream()
-        .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
-        .forEach(steps::add);
-    steps.add(new RoundStep.AwaitArmedFault());
+    RoundStep restart = outage.rejoinWithCallFault(heals, node, type);
     if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().isSlow()) {
       steps.add(new RoundStep.Sleep(RETRY_NANOS));
     }
@@ -236,10 +231,7 @@ final class SuccessionRound {
 
   private void crashInRecovery() {
     faults
-        .draw(
-            isCallFault.and(type ->
-                type == BuiltInFaultType.CRASH_AT_CALL
-                    || type == BuiltInFaultType.POWER_LOSS_AT_CALL))
+        .draw(isCallFault.and(OutageRound::isCrashAtCall))
         .ifPresent(type ->
             steps.add(steps.injectAtCall(type, successor(), CallPoint.Timing.AFTER_RESTART)));
   }
@@ -249,8 +241,15 @@ final class SuccessionRound {
   }
 
   private RoundStep isolate(List<String> nodes, Predicate<FaultType> filter) {
+    Predicate<FaultType> isPartition = filter.and(FaultType::isNodePartition);
+    boolean savesRestart =
+        targets.view().isSlow()
+            && faults.has(isPartition)
+            && !faults.hasUntested(filter)
+            && steps.percentChance(SAVE_RESTART_PERCENT);
     return steps.inject(
-        faults.draw(filter).orElseThrow(), (chooser, type) -> chooser.isolate(type, nodes));
+        faults.draw(savesRestart ? isPartition : filter).orElseThrow(),
+        (chooser, type) -> chooser.isolate(type, nodes));
   }
 
   private boolean hasSnapshots() {

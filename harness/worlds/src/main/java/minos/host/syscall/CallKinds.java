@@ -130,7 +130,7 @@ public final class CallKinds {
     return (isRoutine ? ARMED_ROUTINE_CHANCE : ARMED_CHANCE) * novelty / occurrence;
   }
 
-  /** This fault's hits on the kind, plus hits recorded for no specific fault. */
+  /** The hits of all faults on the kind; those of this fault count twice. */
   private int hits(String kind, CallPoint fault) {
     return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(hitKey(kind, fault), 0);
   }
@@ -149,6 +149,7 @@ public final class CallKinds {
 
   synchronized void recordHit(CallPoint point) {
     hitKinds.add(point.kind());
+    earlierHits.merge(point.kind(), 1, Integer::sum);
     earlierHits.merge(hitKey(point.kind(), point), 1, Integer::sum);
   }
 

@@ -1,0 +1,128 @@
+package minos.fault.schedule;
+
+import java.util.List;
+import java.util.function.Predicate;
+import minos.cluster.CallPoint;
+import minos.cluster.StoreEvent.Kind;
+import minos.fault.BuiltInFaultType;
+import minos.fault.DenseUse;
+import minos.fault.Fault.Family;
+import minos.fault.FaultType;
+import minos.fault.schedule.RoundStep.Purpose;
+
+/**
+ * Draws a round in which one node leaves and returns, and a system call fault hits a node that has
+ * to handle this. Unlike a {@link SuccessionRound}, it keeps a majority where it can: losing the
+ * majority resets a store's election and replication state, which hides bugs in them.
+ */
+final class OutageRound {
+  /** Time allowed for arming a fault, since the schedule does not await it. */
+  private static final long ARMING_NANOS = 10_000_000;
+
+  /** Some correct servers exit if their disk hangs for much longer. */
+  private static final long STALLED_OUTAGE_NANOS_MAX = 8_000_000_000L;
+
+  private final DenseFaults faults;
+  private final DenseTargets targets;
+  private final RoundBuilder steps;
+  private final Predicate<FaultType> isolatesNodes;
+  private final Predicate<FaultType> isPartition;
+  private final Predicate<FaultType> isCrash;
+
+  OutageRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
+    this.faults = faults;
+    this.targets = targets;
+    this.steps = steps;
+    this.isolatesNodes = DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
+    this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
+    this.isCrash = type -> isCrashAtCall(type) && targets.hitsMainRole(type);
+  }
+
+  static boolean isCrashAtCall(FaultType type) {
+    return type == BuiltInFaultType.CRASH_AT_CALL || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
+  }
+
+  /** An armed crash may never fire, so other rounds have to test crashes first. */
+  boolean isPossible() {
+    return targets.followers().size() > 1
+        && faults.has(isPartition)
+        && faults.has(isCrash)
+        && !faults.hasUntested(isCrash);
+  }
+
+  List<RoundStep> draw() {
+    boolean survivesTwoFaults = targets.minoritySize() > 1;
+    if (steps.percentChance(survivesTwoFaults ? 20 : 75)) {
+      crashReturningLeader();
+    } else if (survivesTwoFaults && canStall() && steps.nextSeed().flip()) {
+      stallLeaderOfAbsentFollower();
+    } else {
+      crashVoter();
+    }
+    return steps.finish();
+  }
+
+  /** A partitioned leader goes on logging writes, and has to discard them when it returns. */
+  private void crashReturningLeader() {
+    RoundStep heal = isolate(targets.leader(), isPartition);
+    steps.awaitElection();
+    steps.add(
+        rejoinWithCallFault(List.of(heal), targets.leader(), faults.draw(isCrash).orElseThrow()));
+  }
+
+  private void crashVoter() {
+    RoundStep heal = isolate(targets.leader(), isolatesNodes);
+    RoundStep restart =
+        steps.injectAtCall(
+            faults.draw(isCrash).orElseThrow(),
+            targets.followers().getFirst(),
+            CallPoint.Timing.ARMED);
+    steps.add(new RoundStep.Sleep(ARMING_NANOS));
+    steps.add(new RoundStep.AwaitArmedFault());
+    steps.await(Kind.WRITE, Purpose.TRIGGER);
+    steps.add(restart);
+    steps.add(heal);
+  }
+
+  private boolean canStall() {
+    return faults.has(BuiltInFaultType.STALL_AT_CALL::equals)
+        && targets.hitsMainRole(BuiltInFaultType.STALL_AT_CALL);
+  }
+
+  /**
+   * The other followers can commit without the leader's disk, so the returning one needs entries
+   * that the leader has not stored.
+   */
+  private void stallLeaderOfAbsentFollower() {
+    long outageNanos = Math.min(targets.view().failoverNanos(), STALLED_OUTAGE_NANOS_MAX);
+    long catchUpNanos = outageNanos / 2;
+    RoundStep heal = isolate(targets.followers().getFirst(), isPartition);
+    RoundStep release = steps.stallAtCall(targets.leader(), outageNanos + catchUpNanos);
+    steps.add(new RoundStep.Sleep(outageNanos));
+    steps.add(heal);
+    steps.add(new RoundStep.Sleep(catchUpNanos));
+    steps.add(release);
+  }
+
+  /**
+   * Restarts or resumes nodes, arms a system call fault, and then heals partitions; arming needs a
+   * running node. Returns the step that heals the armed fault.
+   */
+  RoundStep rejoinWithCallFault(List<RoundStep> heals, String node, FaultType type) {
+    heals.stream()
+        .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
+        .forEach(steps::add);
+    RoundStep restart = steps.injectAtCall(type, node, CallPoint.Timing.ARMED);
+    steps.add(new RoundStep.Sleep(ARMING_NANOS));
+    heals.stream()
+        .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
+        .forEach(steps::add);
+    steps.add(new RoundStep.AwaitArmedFault());
+    return restart;
+  }
+
+  private RoundStep isolate(String node, Predicate<FaultType> filter) {
+    return steps.inject(
+        faults.draw(filter).orElseThrow(), (chooser, type) -> chooser.isolate(type, List.of(node)));
+  }
+}
