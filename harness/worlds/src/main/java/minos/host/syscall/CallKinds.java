@@ -120,10 +120,13 @@ public final class CallKinds {
    * catch-ups and recovery, and kinds with few hits.
    *
    * @param occurrence 1 for the first call of this kind since the fault was armed
+   * @param wasIdle whether the server has been idle since the fault was armed. What wakes it is no
+   *     routine work, although a vote may use the same calls as a write
    */
-  synchronized double armedChance(String kind, CallPoint fault, int occurrence) {
+  synchronized double armedChance(String kind, CallPoint fault, int occurrence, boolean wasIdle) {
     boolean isRoutine =
-        steadyCounts.getOrDefault(kind, 0L) * ROUTINE_ONE_IN > counts.getOrDefault(kind, 0L);
+        !wasIdle
+            && steadyCounts.getOrDefault(kind, 0L) * ROUTINE_ONE_IN > counts.getOrDefault(kind, 0L);
     double meanHits =
         counts.keySet().stream().mapToInt(each -> hits(each, fault)).average().orElse(0);
     double novelty = Math.min(2, (1 + meanHits) / (1 + hits(kind, fault)));

@@ -27,6 +27,8 @@ final class CallTrap {
   /** Matches a UUID in a fault script from version 0.4.0, which masked only the UUID's numbers. */
   private static final Pattern OLD_UUID = Pattern.compile("\\*(-[*a-f]{1,4}){3}-\\*");
 
+  private static final long IDLE_NANOS = 1_000_000_000;
+
   /** Completes when a thread makes the target call. */
   final CompletableFuture<SystemCalls.Hit> triggered = new CompletableFuture<>();
 
@@ -41,6 +43,8 @@ final class CallTrap {
   private final RealTime clock = new RealTime();
   private final SplittableRandom random;
   private final Map<String, Integer> callsByKind = new HashMap<>();
+  private long lastCallNanos;
+  private boolean wasIdle;
   private int trappedThread;
   private Runnable resumeCall = () -> {};
   private Runnable failCall = () -> {};
@@ -59,7 +63,7 @@ final class CallTrap {
    * @param fail fails the call instead
    */
   boolean tryHold(int caller, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
-    kind.ifPresent(seenKinds::add);
+    kind.ifPresent(this::recordCall);
     if (!triggered.isDone() && kind.filter(this::shouldTrigger).isPresent()) {
       trappedThread = caller;
       CallPoint point = target.withKind(kind.get());
@@ -78,6 +82,12 @@ final class CallTrap {
     return true;
   }
 
+  private void recordCall(String kind) {
+    seenKinds.add(kind);
+    wasIdle |= clock.nanos() - lastCallNanos > IDLE_NANOS;
+    lastCallNanos = clock.nanos();
+  }
+
   private boolean shouldTrigger(String kind) {
     if (!target.kind().startsWith(CallPoint.ANY_KIND_PREFIX)) {
       return target.kind().equals(kind)
@@ -88,7 +98,7 @@ final class CallTrap {
     }
     double probability =
         target.timing() == CallPoint.Timing.ARMED
-            ? kinds.armedChance(kind, target, callsByKind.merge(kind, 1, Integer::sum))
+            ? kinds.armedChance(kind, target, callsByKind.merge(kind, 1, Integer::sum), wasIdle)
             : kinds.pickProbability(kind, target, clock.nanos() / 1e9);
     return random.nextDouble() < probability;
   }

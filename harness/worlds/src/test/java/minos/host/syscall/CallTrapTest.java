@@ -40,7 +40,23 @@ class CallTrapTest {
         new CallPoint(
             CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
 
-    assertTrue(kinds.armedChance(ofElection, fault, 1) > 3 * kinds.armedChance(routine, fault, 1));
+    double electionChance = kinds.armedChance(ofElection, fault, 1, false);
+    assertTrue(electionChance > 3 * kinds.armedChance(routine, fault, 1, false));
+    assertEquals(electionChance, kinds.armedChance(routine, fault, 1, true));
+  }
+
+  @Test
+  void avoids_a_call_that_another_type_of_fault_has_hit() {
+    CallKinds kinds = new CallKinds();
+    String hit = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
+    String notHit = kinds.recordCall("truncate", Path.of("wal"), new HashMap<>(), false);
+    kinds.recordHit(new CallPoint(hit, false, 0, CallPoint.Action.FAIL, CallPoint.Timing.NOW));
+    CallPoint crash =
+        new CallPoint(
+            CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
+
+    assertTrue(
+        kinds.armedChance(hit, crash, 1, false) < kinds.armedChance(notHit, crash, 1, false));
   }
 
   @Test
