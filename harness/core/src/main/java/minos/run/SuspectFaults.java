@@ -53,6 +53,7 @@ final class SuspectFaults {
   private static boolean isSkippable(FaultType type) {
     return type.denseRole() == DenseUse.ALONE
         || type.denseRole() == DenseUse.DAMAGE
+        || type == BuiltInFaultType.ERROR_AT_CALL
         || discardsUnsyncedData(type);
   }
 
