@@ -37,10 +37,7 @@ record RoundSchedule(
 
   @Override
   public boolean hasPendingFaults() {
-    boolean isHopeless =
-        position.stepStartNanos().stream()
-            .anyMatch(start -> new StoreWaits(view, electionTime, start).isHopeless());
-    return !isHopeless && rounds.hasPendingFaults(view, position);
+    return rounds.hasPendingFaults(view, position);
   }
 
   @Override

@@ -20,11 +20,6 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
 
   private static final long LOAD_UNIT_NANOS_MAX = 400_000_000;
 
-  /** The time between two failed writes if all clients wait for their timeouts. */
-  private static final long NEXT_FAILURE_NANOS = 10_000_000_000L;
-
-  private static final long HOPELESS_NANOS = 30_000_000_000L;
-
   /** The unit of {@link RoundStep.RunLoad}. */
   long loadUnitNanos() {
     return electionTime.fixedNanos().orElse(Math.min(electionNanos(), LOAD_UNIT_NANOS_MAX));
@@ -35,23 +30,9 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
         + switch (await.purpose()) {
           case START -> Math.max(2 * view.failoverNanos(), STARTUP_NANOS);
           case MAJORITY -> view.failoverNanos();
-          case RECOVERY -> recoveryTimeout();
+          case RECOVERY -> 2 * view.failoverNanos();
           case TRIGGER, ELECTION -> eventTimeout(await.event());
         };
-  }
-
-  /**
-   * Grows for as long as writes fail. Otherwise the next fault could revive a store that is stuck
-   * for good, for example by forcing an election, and the run would pass.
-   */
-  private long recoveryTimeout() {
-    long stuckNanos = view.stuckNanos(startNanos);
-    return 2 * view.failoverNanos() + (stuckNanos > 0 ? stuckNanos + NEXT_FAILURE_NANOS : 0);
-  }
-
-  /** Whether the store has been stuck for so long that a longer run would get no further fault. */
-  boolean isHopeless() {
-    return view.stuckNanos(startNanos) > Math.max(HOPELESS_NANOS, 3 * view.failoverNanos());
   }
 
   private long eventTimeout(StoreEvent.Kind event) {

@@ -83,6 +83,16 @@ public final class CallKinds {
     return kind;
   }
 
+  /** The file name pattern in a kind: {@code *.wal} for {@code fsync *.wal after write}. */
+  static String patternOf(String kind) {
+    return kind.replaceAll("^\\S+ | after \\S+$", "");
+  }
+
+  /** Whether the servers use more than a folder, a log and a file for their term. */
+  synchronized boolean hasManyFiles() {
+    return patterns.size() > 3;
+  }
+
   /**
    * Caches the pattern: most calls are on the same few files, and the server is blocked meanwhile.
    */
@@ -120,8 +130,8 @@ public final class CallKinds {
    * catch-ups and recovery, and kinds with few hits.
    *
    * @param occurrence 1 for the first call of this kind since the fault was armed
-   * @param wasIdle whether the server has been idle since the fault was armed. What wakes it is no
-   *     routine work, although a vote may use the same calls as a write
+   * @param wasIdle whether the server has been idle since the fault was armed. Its next calls then
+   *     usually belong to an election, even if writes use the same kinds
    */
   synchronized double armedChance(String kind, CallPoint fault, int occurrence, boolean wasIdle) {
     boolean isRoutine =

@@ -43,6 +43,8 @@ final class CallTrap {
   private final RealTime clock = new RealTime();
   private final SplittableRandom random;
   private final Map<String, Integer> callsByKind = new HashMap<>();
+  private final boolean skipsFirstFile;
+  private String firstFile = "";
   private long lastCallNanos;
   private boolean wasIdle;
   private int trappedThread;
@@ -53,6 +55,8 @@ final class CallTrap {
     this.target = target;
     this.kinds = kinds;
     this.random = new SplittableRandom(target.kind().hashCode());
+    this.skipsFirstFile =
+        target.timing() == CallPoint.Timing.ARMED && kinds.hasManyFiles() && random.nextBoolean();
   }
 
   /**
@@ -93,6 +97,9 @@ final class CallTrap {
       return target.kind().equals(kind)
           || OLD_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
     }
+    if (isOnSkippedFile(kind)) {
+      return false;
+    }
     if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
       return false;
     }
@@ -101,6 +108,18 @@ final class CallTrap {
             ? kinds.armedChance(kind, target, callsByKind.merge(kind, 1, Integer::sum), wasIdle)
             : kinds.pickProbability(kind, target, clock.nanos() / 1e9);
     return random.nextDouble() < probability;
+  }
+
+  /**
+   * Half of the armed faults skip the first file. A node that rejoins nearly always stores the new
+   * term first, which would take most hits from the catch-up that follows.
+   */
+  private boolean isOnSkippedFile(String kind) {
+    String file = CallKinds.patternOf(kind);
+    if (firstFile.isEmpty()) {
+      firstFile = file;
+    }
+    return skipsFirstFile && file.equals(firstFile);
   }
 
   void release() {

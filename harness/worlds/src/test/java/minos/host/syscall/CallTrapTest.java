@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.cluster.CallPoint;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -43,6 +44,33 @@ class CallTrapTest {
     double electionChance = kinds.armedChance(ofElection, fault, 1, false);
     assertTrue(electionChance > 3 * kinds.armedChance(routine, fault, 1, false));
     assertEquals(electionChance, kinds.armedChance(routine, fault, 1, true));
+  }
+
+  @Test
+  void that_is_armed_often_outlasts_many_calls_on_the_first_file() {
+    long waiting = IntStream.range(0, 200).filter(CallTrapTest::outlastsFirstFile).count();
+
+    assertTrue(waiting > 70 && waiting < 130, waiting + " of 200");
+  }
+
+  private static boolean outlastsFirstFile(int seed) {
+    CallKinds kinds = new CallKinds();
+    for (String file : List.of("term", "wal", "snapshot", "index")) {
+      kinds.recordCall("write", Path.of(file), new HashMap<>(), false);
+    }
+    CallTrap trap =
+        new CallTrap(
+            new CallPoint(
+                CallPoint.ANY_KIND_PREFIX + seed,
+                false,
+                0,
+                CallPoint.Action.KILL,
+                CallPoint.Timing.ARMED),
+            kinds);
+    return IntStream.range(0, 20)
+        .noneMatch(call ->
+            trap.tryHold(
+                1, Optional.of("write term after call" + call), "term", () -> {}, () -> {}));
   }
 
   @Test
