@@ -17,7 +17,7 @@ public record StoreEvent(Kind kind, String node) {
     VOTE,
     /** A client's change was acknowledged. */
     WRITE,
-    /** A change that a healthy store always accepts has failed or timed out. */
+    /** A change has timed out, or one that a healthy store always accepts was refused. */
     FAILED_WRITE,
     /** Killed nodes are running again. */
     RESTART,

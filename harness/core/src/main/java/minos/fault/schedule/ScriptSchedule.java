@@ -162,7 +162,10 @@ record ScriptSchedule(
     @Override
     public Next next(long nanos) {
       long from = since.orElse(nanos);
-      long deadline = from + round.view.failoverNanos() + EVENT_GRACE_NANOS;
+      long deadline =
+          Math.max(
+              from + round.view.failoverNanos() + EVENT_GRACE_NANOS,
+              round.view.recoveryDeadline(from));
       if (!round.view.hasWriteSince(from) && nanos < deadline) {
         return new Next.Await(
             StoreEvent.Kind.WRITE, deadline, new RecoveryWait(round, OptionalLong.of(from)));

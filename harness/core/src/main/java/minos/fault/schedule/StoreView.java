@@ -31,6 +31,9 @@ public record StoreView(
   /** The failover time at which a store counts as slow: only a few rounds fit in a run. */
   public static final long SLOW_FAILOVER_NANOS = 5_000_000_000L;
 
+  /** Longer than the usual timeout of a write, since all clients may hang. */
+  private static final long NEXT_FAILURE_NANOS = 5_000_000_000L;
+
   static final StoreView EMPTY =
       new StoreView(
           Roles.singleRole(List.of()),
@@ -77,18 +80,18 @@ public record StoreView(
   }
 
   /**
-   * For how long, counted from the given time, writes have only failed; 0 while a fault is active.
+   * Until when to wait for a write after all faults were healed at the given time. Each failed
+   * write postpones it. Otherwise the next fault could revive a store that is stuck for good, for
+   * example by forcing an election, and the run would pass.
    */
-  long stuckNanos(long sinceNanos) {
-    SeenEvent failure = events.get(StoreEvent.Kind.FAILED_WRITE);
-    boolean wasServing = events.containsKey(StoreEvent.Kind.WRITE);
-    if (failure == null
-        || !wasServing
-        || hasWriteSince(sinceNanos)
+  long recoveryDeadline(long healedNanos) {
+    if (!events.containsKey(StoreEvent.Kind.WRITE)
         || !activeFaults.stream().allMatch(FaultRecord::hitNoNode)) {
-      return 0;
+      return healedNanos;
     }
-    return Math.max(0, failure.nanos() - sinceNanos);
+    SeenEvent failure = events.get(StoreEvent.Kind.FAILED_WRITE);
+    long latest = failure == null ? healedNanos : Math.max(healedNanos, failure.nanos());
+    return latest + 2 * failoverNanos + NEXT_FAILURE_NANOS;
   }
 
   /** The node of the latest event of a kind; empty if that is unknown. */

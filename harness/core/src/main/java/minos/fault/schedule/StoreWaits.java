@@ -30,7 +30,8 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
         + switch (await.purpose()) {
           case START -> Math.max(2 * view.failoverNanos(), STARTUP_NANOS);
           case MAJORITY -> view.failoverNanos();
-          case RECOVERY -> 2 * view.failoverNanos();
+          case RECOVERY ->
+              Math.max(2 * view.failoverNanos(), view.recoveryDeadline(startNanos) - startNanos);
           case TRIGGER, ELECTION -> eventTimeout(await.event());
         };
   }

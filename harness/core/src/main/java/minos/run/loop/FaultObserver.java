@@ -90,14 +90,16 @@ final class FaultObserver {
     requests.pending--;
     startsByPeriod.merge(invocation.time() / PERIOD_NANOS, 1, Integer::sum);
     requests.slots.set(slot(invocation.time()), slot(nanos) + 1);
+    OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (outcome != Op.Type.OK) {
-      if (OperationEffect.isUnconditionalWrite(invocation.f())) {
+      if (outcome == Op.Type.INFO
+          ? effect.mayWrite()
+          : OperationEffect.isUnconditionalWrite(invocation.f())) {
         events.add(new StoreEvent(StoreEvent.Kind.FAILED_WRITE, node), nanos);
       }
       return;
     }
     overwriteGuard.onSuccess(invocation);
-    OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (effect.reads()
         && OperationEffect.accessedKeys(invocation, true).stream().anyMatch(this::isChanged)) {
       lastReadStart = Math.max(lastReadStart, invocation.time());

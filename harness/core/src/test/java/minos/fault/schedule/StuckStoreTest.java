@@ -1,8 +1,6 @@
 package minos.fault.schedule;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -37,13 +35,12 @@ class StuckStoreTest {
 
   @Test
   void the_next_round_begins_if_the_workload_has_stopped_writing() {
-    assertInstanceOf(Next.Begin.class, recovering(5, 6).next(13 * SECOND));
+    assertInstanceOf(Next.Begin.class, recovering(5, 6).next(18 * SECOND));
   }
 
   @Test
-  void a_store_that_stays_stuck_gets_no_overtime_for_untested_faults() {
-    assertTrue(recovering(5, 20).hasPendingFaults());
-    assertFalse(recovering(5, 50).hasPendingFaults());
+  void no_fault_follows_before_a_hanging_write_can_time_out() {
+    assertInstanceOf(Next.Await.class, recovering(5, 6).next(14 * SECOND));
   }
 
   /** A schedule that has waited for the store's recovery since second 10. */
