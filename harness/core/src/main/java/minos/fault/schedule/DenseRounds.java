@@ -267,8 +267,7 @@ record DenseRounds(
     MaintenanceRound round = new MaintenanceRound(faults, targets, steps);
     SuccessionRound succession = new SuccessionRound(faults, targets, steps);
     OutageRound outage = new OutageRound(faults, targets, steps);
-    // Outages are short, so half of a slow store's rounds take only about a quarter of its time.
-    if (view.isSlow() && outage.isPossible() && oneIn(2, "outage")) {
+    if (outage.isPossible() && isOutageDue(view)) {
       return Optional.of(
           new DrawnRound(outage.draw(), afterRound(steps, RoundKind.SUCCESSION, lag)));
     }
@@ -287,6 +286,14 @@ record DenseRounds(
       return Optional.of(new DrawnRound(drawn, afterRound(steps, RoundKind.OTHER, lag)));
     }
     return Optional.empty();
+  }
+
+  /**
+   * A slow store's outages count toward the quota of successions. They are short, so half of its
+   * rounds take about a quarter of its time.
+   */
+  private boolean isOutageDue(StoreView view) {
+    return view.isSlow() && requiredTypes(untestedTypes(view)).isEmpty() && oneIn(2, "outage");
   }
 
   private boolean isCallRoundDue(StoreView view) {

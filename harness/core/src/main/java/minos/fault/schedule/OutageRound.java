@@ -20,7 +20,7 @@ final class OutageRound {
   private static final long ARMING_NANOS = 10_000_000;
 
   /** Some correct servers exit if their disk hangs for much longer. */
-  private static final long STALLED_OUTAGE_NANOS_MAX = 8_000_000_000L;
+  private static final long STALL_NANOS_MAX = 12_000_000_000L;
 
   private final DenseFaults faults;
   private final DenseTargets targets;
@@ -51,15 +51,19 @@ final class OutageRound {
   }
 
   List<RoundStep> draw() {
-    boolean survivesTwoFaults = targets.minoritySize() > 1;
-    if (steps.percentChance(survivesTwoFaults ? 20 : 75)) {
+
+    if (steps.percentChance(survivesTwoFaults() ? 20 : 75)) {
       crashReturningLeader();
-    } else if (survivesTwoFaults && canStall() && steps.nextSeed().flip()) {
+    } else if (survivesTwoFaults() && canStall() && steps.nextSeed().flip()) {
       stallLeaderOfAbsentFollower();
     } else {
       crashVoter();
     }
     return steps.finish();
+  }
+
+  private boolean survivesTwoFaults() {
+    return targets.minoritySize() > 1;
   }
 
   /** A partitioned leader goes on logging writes, and has to discard them when it returns. */
@@ -79,7 +83,9 @@ final class OutageRound {
             CallPoint.Timing.ARMED);
     steps.add(new RoundStep.Sleep(ARMING_NANOS));
     steps.add(new RoundStep.AwaitArmedFault());
-    steps.await(Kind.WRITE, Purpose.TRIGGER);
+    if (survivesTwoFaults()) {
+      steps.await(Kind.WRITE, Purpose.TRIGGER);
+    }
     steps.add(restart);
     steps.add(heal);
   }
@@ -94,11 +100,11 @@ final class OutageRound {
    * that the leader has not stored.
    */
   private void stallLeaderOfAbsentFollower() {
-    long outageNanos = Math.min(targets.view().failoverNanos(), STALLED_OUTAGE_NANOS_MAX);
-    long catchUpNanos = outageNanos / 2;
+    long stallNanos = Math.min(targets.view().failoverNanos() * 3 / 2, STALL_NANOS_MAX);
+    long catchUpNanos = stallNanos / 3;
     RoundStep heal = isolate(targets.followers().getFirst(), isPartition);
-    RoundStep release = steps.stallAtCall(targets.leader(), outageNanos + catchUpNanos);
-    steps.add(new RoundStep.Sleep(outageNanos));
+    RoundStep release = steps.stallAtCall(targets.leader(), stallNanos);
+    steps.add(new RoundStep.Sleep(stallNanos - catchUpNanos));
     steps.add(heal);
     steps.add(new RoundStep.Sleep(catchUpNanos));
     steps.add(release);

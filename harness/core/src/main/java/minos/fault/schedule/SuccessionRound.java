@@ -54,7 +54,7 @@ final class SuccessionRound {
    * The chance of insisting on a partition. Restarts take most of a slow store's time, so they are
    * saved for the extra faults.
    */
-  private static final int SAVE_RESTART_PERCENT = 70;
+  private static final int PREFER_PARTITION_PERCENT = 70;
 
   private final DenseFaults faults;
   private final DenseTargets targets;
@@ -242,13 +242,13 @@ final class SuccessionRound {
 
   private RoundStep isolate(List<String> nodes, Predicate<FaultType> filter) {
     Predicate<FaultType> isPartition = filter.and(FaultType::isNodePartition);
-    boolean savesRestart =
+    boolean prefersPartition =
         targets.view().isSlow()
             && faults.has(isPartition)
             && !faults.hasUntested(filter)
-            && steps.percentChance(SAVE_RESTART_PERCENT);
+            && steps.percentChance(PREFER_PARTITION_PERCENT);
     return steps.inject(
-        faults.draw(savesRestart ? isPartition : filter).orElseThrow(),
+        faults.draw(prefersPartition ? isPartition : filter).orElseThrow(),
         (chooser, type) -> chooser.isolate(type, nodes));
   }
 
