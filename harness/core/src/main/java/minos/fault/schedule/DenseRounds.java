@@ -180,8 +180,12 @@ record DenseRounds(
     // Custom faults are short, and must be tested alone before other rounds use them.
     boolean customUntested =
         untested.stream().anyMatch(type -> type.family() == Fault.Family.CUSTOM);
+    // Only random walks have background faults, and the run is extended until those are tested.
+    boolean isWalkOverdue =
+        nanos >= OVERDUE_NANOS
+            && untested.stream().anyMatch(DenseRound.hasDenseRole(DenseUse.BACKGROUND));
     Optional<DrawnRound> targeted =
-        customUntested || !overdue.isEmpty()
+        customUntested || !overdue.isEmpty() || isWalkOverdue
             ? Optional.empty()
             : drawTargetedRound(faults, targets, steps, nanos);
     if (targeted.isPresent()) {

@@ -151,7 +151,9 @@ class DenseScheduleTest {
                       ? inject.fault().type().label()
                       : "")
               .toList();
-      assertTrue(types.containsAll(List.of("members-remove", "disk-flip-log")), "seed " + seed);
+      assertTrue(
+          types.containsAll(List.of("members-remove", "disk-flip-log", "packets-delay")),
+          "seed " + seed);
     }
   }
 
