@@ -122,7 +122,7 @@ final class DenseRound {
   List<RoundStep> randomWalk() {
     BACKGROUND_FAMILIES.forEach(family ->
         addBackground(family, family == Family.PACKETS ? style.packetPercent() : RARE_PERCENT));
-    steps.await(Kind.WRITE, Purpose.TRIGGER);
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
     int moves = MOVES_MIN + steps.nextSeed().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
       if (canPauseAndIsolate() && steps.percentChance(style.pauseIsolatePercent())) {

@@ -1,9 +1,12 @@
 package minos.fault.schedule;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import minos.cluster.StoreEvent;
 import minos.fault.FaultTrigger;
 
 /**
@@ -40,6 +43,33 @@ record RoundPosition(
 
   RoundPosition replacingStep(RoundStep step) {
     return withSteps(Stream.concat(Stream.of(step), laterSteps().stream()).toList());
+  }
+
+  /**
+   * Ends the current wait, heals all active faults, and awaits the store's recovery. Then the round
+   * continues.
+   */
+  RoundPosition healingFirst() {
+    List<RoundStep> heals =
+        laterSteps().stream().filter(step -> healedFault(step).isPresent()).toList();
+    long futureFaults = laterSteps().stream().filter(RoundStep.Inject.class::isInstance).count();
+    // Faults are numbered in order of injection, so the active ones have the lowest numbers.
+    List<RoundStep> activeHeals =
+        heals.stream()
+            .sorted(Comparator.comparingLong(step -> healedFault(step).getAsLong()))
+            .limit(heals.size() - futureFaults)
+            .toList();
+    List<RoundStep> reordered = new ArrayList<>(activeHeals);
+    reordered.add(new RoundStep.Await(StoreEvent.Kind.WRITE, RoundStep.Purpose.RECOVERY));
+    laterSteps().stream().filter(step -> !activeHeals.contains(step)).forEach(reordered::add);
+    return withSteps(reordered);
+  }
+
+  private static OptionalLong healedFault(RoundStep step) {
+    return step instanceof RoundStep.Perform perform
+            && perform.action() instanceof FaultAction.Heal heal
+        ? heal.faultNumber()
+        : OptionalLong.empty();
   }
 
   RoundPosition afterWait(Optional<FaultTrigger> event) {

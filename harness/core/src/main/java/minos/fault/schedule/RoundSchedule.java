@@ -101,6 +101,10 @@ record RoundSchedule(
     if (!occurred && nanos < deadline) {
       return new Next.Await(await.event(), deadline, this);
     }
+    if (!occurred && await.purpose() == RoundStep.Purpose.MAJORITY && view.hasConnectedLeader()) {
+      // The leader may be stuck, and the rest of the round would replace it.
+      return withPosition(position.healingFirst()).next(nanos);
+    }
     if (occurred && waits.isSlowRecovery(await, nanos)) {
       return withPosition(position.replacingStep(new RoundStep.Sleep(nanos - waits.startNanos())))
           .next(nanos);

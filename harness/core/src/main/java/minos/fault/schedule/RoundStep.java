@@ -14,7 +14,7 @@ sealed interface RoundStep {
     TRIGGER,
     /** Like TRIGGER, but after isolating the leader, so the wait measures an election. */
     ELECTION,
-    /** Progress by the majority while other nodes are isolated. */
+    /** Progress by the majority despite the active faults. */
     MAJORITY,
     /** The store's recovery once all nodes are back. */
     RECOVERY

@@ -113,6 +113,10 @@ public record StoreView(
     return roles.faultTargets().stream().map(NodeRole::nodes).allMatch(this::hasMajorityOf);
   }
 
+  boolean hasConnectedLeader() {
+    return hasMajority() && leader.filter(node -> !isolatedNodes().contains(node)).isPresent();
+  }
+
   private boolean hasMajorityOf(List<String> nodes) {
     long isolatedCount = nodes.stream().filter(isolatedNodes()::contains).count();
     return nodes.size() < 3 ? isolatedCount < nodes.size() : 2 * isolatedCount < nodes.size();

@@ -26,14 +26,19 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   }
 
   long deadline(RoundStep.Await await) {
-    return startNanos
-        + switch (await.purpose()) {
-          case START -> Math.max(2 * view.failoverNanos(), STARTUP_NANOS);
-          case MAJORITY -> view.failoverNanos();
-          case RECOVERY ->
-              Math.max(2 * view.failoverNanos(), view.recoveryDeadline(startNanos) - startNanos);
-          case TRIGGER, ELECTION -> eventTimeout(await.event());
-        };
+    long deadline = startNanos + timeout(await);
+    return await.event() == StoreEvent.Kind.WRITE
+        ? Math.max(deadline, view.recoveryDeadline(startNanos))
+        : deadline;
+  }
+
+  private long timeout(RoundStep.Await await) {
+    return switch (await.purpose()) {
+      case START -> Math.max(2 * view.failoverNanos(), STARTUP_NANOS);
+      case MAJORITY -> view.failoverNanos();
+      case RECOVERY -> 2 * view.failoverNanos();
+      case TRIGGER, ELECTION -> eventTimeout(await.event());
+    };
   }
 
   private long eventTimeout(StoreEvent.Kind event) {

@@ -1,14 +1,18 @@
 package minos.fault.schedule;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import minos.cluster.Deployment;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Next;
@@ -16,7 +20,7 @@ import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("After a dense round")
+@DisplayName("Under dense faults")
 class StuckStoreTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Roles ROLES = Roles.singleRole(Deployment.nodeNames(3));
@@ -41,6 +45,37 @@ class StuckStoreTest {
   @Test
   void no_fault_follows_before_a_hanging_write_can_time_out() {
     assertInstanceOf(Next.Await.class, recovering(5, 6).next(14 * SECOND));
+  }
+
+  @Test
+  void a_leader_that_takes_no_writes_is_not_deposed_before_its_follower_is_back() {
+    RoundSchedule stuck = recovering(5, 11);
+    RoundStep killLeader =
+        new RoundStep.Inject(
+            (view, electionNanos) -> Fault.onNodes(BuiltInFaultType.KILL, List.of("n1")), true);
+    List<RoundStep> steps =
+        List.of(
+            new RoundStep.Await(Kind.WRITE, RoundStep.Purpose.MAJORITY),
+            killLeader,
+            restart(2),
+            restart(1));
+    RoundPosition position = RoundPosition.atStartOf(steps).startStepAt(10 * SECOND);
+
+    Next next =
+        new RoundSchedule(stuck.rounds(), stuck.electionTime(), position, stuck.view())
+            .next(20 * SECOND);
+
+    Next.Begin begin = assertInstanceOf(Next.Begin.class, next);
+    assertEquals(restart(1).action(), begin.action());
+    assertEquals(
+        List.of(
+            new RoundStep.Await(Kind.WRITE, RoundStep.Purpose.RECOVERY), killLeader, restart(2)),
+        ((RoundSchedule) begin.remaining()).position().steps());
+  }
+
+  private static RoundStep.Perform restart(long faultNumber) {
+    return new RoundStep.Perform(
+        new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(faultNumber)), true, false);
   }
 
   /** A schedule that has waited for the store's recovery since second 10. */
