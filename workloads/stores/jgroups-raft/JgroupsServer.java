@@ -1,5 +1,4 @@
 import java.io.ByteArrayInputStream;
-import java.util.logging.LogManager;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.raft.RAFT;
 
@@ -35,7 +34,6 @@ public final class JgroupsServer {
     try {
       start(args);
     } catch (Throwable e) {
-      LogManager.getLogManager().reset(); // so that no warning follows the cause of the exit
       e.printStackTrace();
       Runtime.getRuntime().halt(1); // its threads would keep the process alive
     }
