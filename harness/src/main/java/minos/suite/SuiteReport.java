@@ -188,7 +188,10 @@ public record SuiteReport(
     }
     Map<String, List<String>> lines = new TreeMap<>();
     for (String store : stores()) {
-      List<NotTested> common = NotTested.commonTo(byStore.getOrDefault(store, List.of()));
+      List<NotTested> common =
+          NotTested.commonTo(byStore.getOrDefault(store, List.of())).stream()
+              .filter(gap -> !isFaultOfFailedRun(store, gap))
+              .toList();
       lines.put(
           store,
           Stream.concat(
@@ -198,6 +201,17 @@ public record SuiteReport(
     }
     lines.values().removeIf(List::isEmpty);
     return lines;
+  }
+
+  /** A fault after which the store always fails is in no passed case, and yet was tested. */
+  private boolean isFaultOfFailedRun(String store, NotTested gap) {
+    return gap.kind() == NotTested.Kind.FAULTS
+        && cases.stream()
+            .filter(
+                each -> each.testCase().store().equals(store) && each.testCase().replay().isEmpty())
+            .flatMap(each -> each.lastAttempt().stream())
+            .filter(run -> run.finding().isPresent() && !run.notTested().isEmpty())
+            .anyMatch(run -> run.notTested().stream().noneMatch(gap::hasSameSubject));
   }
 
   /** The cases that did not run, for whatever reason. */

@@ -36,9 +36,13 @@ public record NotTested(
     return entries.sorted(Comparator.comparing(NotTested::importance)).toList();
   }
 
-  /** Returns the entries common to all runs, with the wording of the first run. */
+  /**
+   * Returns the entries common to all runs. The wording is that of the run with the fewest gaps,
+   * whose remedy is the most useful.
+   */
   public static List<NotTested> commonTo(List<List<NotTested>> runs) {
     return runs.stream()
+        .sorted(Comparator.comparingInt(List::size))
         .limit(1)
         .flatMap(List::stream)
         .filter(
@@ -46,7 +50,7 @@ public record NotTested(
         .toList();
   }
 
-  private boolean hasSameSubject(NotTested other) {
+  public boolean hasSameSubject(NotTested other) {
     return kind == other.kind && subject.equals(other.subject);
   }
 

@@ -55,7 +55,9 @@ class NotTestedTextTest {
         List.of(always),
         NotTested.commonTo(
             List.of(
-                List.of(entry(Importance.HIGH, "pauses", "no turn"), always),
-                List.of(entry(Importance.HIGH, "power loss", "other words")))));
+                List.of(
+                    entry(Importance.HIGH, "pauses", "no turn"),
+                    entry(Importance.HIGH, "power loss", "other words")),
+                List.of(always))));
   }
 }
