@@ -47,7 +47,7 @@ class DenseFaultsTest {
     EmbeddedCommandLine.Result run =
         minos(
             "run --in=sim --fault-schedule=dense --faults=partition,kill --nodes=3 --time=10s"
-                + " --seed=1 --flaw=RD01");
+                + " --seed=2 --flaw=RD01");
     assertEquals(1, run.exitCode(), run.text());
     Path first = results.resolve("latest").toRealPath();
     assertTrue(Files.readString(first.resolve("faults.json")).contains("\"after\" : \"write\""));
