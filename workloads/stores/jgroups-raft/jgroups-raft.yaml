@@ -10,8 +10,7 @@ command: >-
 ports: [client, peer]
 member: "{id}={address}:{peer.link}"
 start: {within: 90s}
-# It exits if it is back before the others have missed it; a receiver thread may then log its closed stream last.
-restart: {expected: "view with duplicate members|IOException: Stream closed"}
+restart: {expected: view with duplicate members} # if it is back before the others have missed it
 takeover: 12s
 # A server that joins during the election may not learn who leads until somebody writes:
 # https://github.com/jgroups-extras/jgroups-raft/issues/253
