@@ -293,8 +293,8 @@ record DenseRounds(
   }
 
   /**
-   * A slow store's outages count toward the quota of successions. They are short, so half of its
-   * rounds take about a quarter of its time.
+   * A slow store's outages count toward the quota of successions. They are short, so they get half
+   * of its rounds.
    */
   private boolean isOutageDue(StoreView view) {
     return view.isSlow() && requiredTypes(untestedTypes(view)).isEmpty() && oneIn(2, "outage");

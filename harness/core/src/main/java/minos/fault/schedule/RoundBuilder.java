@@ -123,8 +123,8 @@ final class RoundBuilder {
   List<RoundStep> finish() {
     await(Kind.WRITE, Purpose.RECOVERY);
     addLoadTime(1);
-    await(
-        Kind.WRITE, Purpose.RECOVERY); // a node that was still rejoining may have blocked the store
+    // A node that was still rejoining may have blocked the store.
+    await(Kind.WRITE, Purpose.RECOVERY);
     return List.copyOf(steps);
   }
 

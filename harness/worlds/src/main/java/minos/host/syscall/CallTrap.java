@@ -97,7 +97,7 @@ final class CallTrap {
       return target.kind().equals(kind)
           || OLD_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
     }
-    if (isOnSkippedFile(kind)) {
+    if (skipsFirstFile && isOnFirstFile(kind)) {
       return false;
     }
     if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
@@ -114,12 +114,12 @@ final class CallTrap {
    * Half of the armed faults skip the first file. A node that rejoins nearly always stores the new
    * term first, which would take most hits from the catch-up that follows.
    */
-  private boolean isOnSkippedFile(String kind) {
+  private boolean isOnFirstFile(String kind) {
     String file = CallKinds.patternOf(kind);
     if (firstFile.isEmpty()) {
       firstFile = file;
     }
-    return skipsFirstFile && file.equals(firstFile);
+    return file.equals(firstFile);
   }
 
   void release() {
