@@ -4,12 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Verdict;
 import minos.check.weaker.StaleReads;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.Node;
+import minos.cluster.ServerExit;
 import minos.cluster.StateRequest;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
@@ -55,7 +58,11 @@ final class ReplicaComparison implements AutoCloseable {
   /** Starts comparing the states of the replicas, if the store exposes them. */
   void startComparing(Stream<Long> ballastKeys) {
     if (plan.background().stateRequest() != StateRequest.NONE) {
-      stateComparison = Optional.of(startAgreement(stateRequests(ballastKeys)));
+      // A node in a crash loop looks alive. Waiting for it would leave the others uncompared.
+      Set<String> crashedNodes =
+          cluster.exits().stream().map(ServerExit::node).collect(Collectors.toSet());
+      stateComparison =
+          Optional.of(startAgreement(stateRequests(ballastKeys)).withOptionalNodes(crashedNodes));
     }
   }
 

@@ -42,7 +42,10 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   private final long timeoutNanos;
   private final long deadlineNanos;
   private long settlingEndNanos;
-  private boolean dropsFailingNodes;
+
+  /** The nodes to leave out of the comparison once they fail a read that another node answers. */
+  private Set<String> optionalNodes = Set.of();
+
   private Map<String, Completion> lastAnswers = Map.of();
   private long lastChangeNanos;
   private boolean hasSeenValue;
@@ -72,7 +75,12 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
    */
   public ReplicaAgreement withSettleTime(Duration wait) {
     settlingEndNanos = time.nanos() + wait.toNanos();
-    dropsFailingNodes = true;
+    return withOptionalNodes(nodes());
+  }
+
+  /** Compares these nodes only as long as they answer. */
+  public ReplicaAgreement withOptionalNodes(Set<String> optional) {
+    optionalNodes = optional;
     return this;
   }
 
@@ -102,8 +110,8 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     lastKey = pendingReads.getFirst().key();
     hasSeenValue |= round.values().stream().anyMatch(answer -> answer.value() != null);
     boolean isPastSettling = time.nanos() >= settlingEndNanos;
-    if (isPastSettling && dropsFailingNodes && !nodesByAnswer(round).isEmpty()) {
-      nodes.removeAll(failingNodes(round));
+    if (isPastSettling && !nodesByAnswer(round).isEmpty()) {
+      failingNodes(round).stream().filter(optionalNodes::contains).forEach(nodes::remove);
       round.keySet().retainAll(nodes);
     }
     boolean agree =

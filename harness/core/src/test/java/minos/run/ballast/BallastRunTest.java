@@ -282,4 +282,22 @@ class BallastRunTest {
     assertEquals(
         taken < 1 << 20, found.limits().reductionReason().orElse("").endsWith("(too large)"));
   }
+
+  @Test
+  void compares_the_other_replicas_while_one_is_in_a_crash_loop() {
+    run.system.deaths = List.of("n3 exited with code 1");
+    run.system.distortion = (op, done) -> op.f().equals(Client.STATE) ? stateWithoutN3(op) : done;
+
+    Verdict verdict = RunTrustCheck.check(result(true, StateRequest.BY_KEY)).runVerdict();
+
+    assertInvalid(verdict, "The replicas do not agree.*key 4000010.*9 at n1, n2, n5; 5 at n4.*");
+  }
+
+  private static Completion stateWithoutN3(Op request) {
+    Object node = request.extra().get(Client.CONTINUE_AT);
+    if ("n3".equals(node)) {
+      return new Completion(Op.Type.FAIL, null, Map.of("error", "connection refused"));
+    }
+    return ok("n4".equals(node) && Objects.equals(request.key(), 4_000_010L) ? 5L : 9L);
+  }
 }
