@@ -1,4 +1,5 @@
 import java.io.ByteArrayInputStream;
+import java.util.logging.LogManager;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.raft.RAFT;
 
@@ -14,7 +15,7 @@ public final class JgroupsServer {
         <TCP bind_addr="%s" bind_port="%s" port_range="0" external_addr="%s" external_port="%s"
             diag.enabled="false"/>
         <TCPPING initial_hosts="%s" port_range="0"/>
-        <MERGE3 min_interval="1000" max_interval="3000"/>
+        <MERGE3 min_interval="500" max_interval="1000"/>
         <FD_ALL3 timeout="3000" interval="500"/>
         <VERIFY_SUSPECT timeout="500"/>
         <pbcast.NAKACK2 use_mcast_xmit="false"/>
@@ -34,6 +35,7 @@ public final class JgroupsServer {
     try {
       start(args);
     } catch (Throwable e) {
+      LogManager.getLogManager().reset(); // a later warning would look like the cause
       e.printStackTrace();
       Runtime.getRuntime().halt(1); // its threads would keep the process alive
     }
@@ -45,7 +47,7 @@ public final class JgroupsServer {
     String stack =
         STACK.formatted(args[1], args[3], args[1], args[4], hosts, ids, args[0], args[5]);
     JChannel channel = new JChannel(new ByteArrayInputStream(stack.getBytes())).name(args[0]);
-    JgroupsMap map = new JgroupsMap(channel);
+    JgroupsStateMachine map = new JgroupsStateMachine(channel);
     map.raftId(args[0]).timeout(2000);
     RAFT raft = channel.getProtocolStack().findProtocol(RAFT.class);
     raft.logUseFsync(true);

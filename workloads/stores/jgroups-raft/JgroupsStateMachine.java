@@ -5,11 +5,11 @@ import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.Util;
 
 /** The replicated map of {@link JgroupsServer}. */
-final class JgroupsMap extends ReplicatedStateMachine<String, String> {
+final class JgroupsStateMachine extends ReplicatedStateMachine<String, String> {
   /** The superclass has this command only from 1.0.11 on. */
   private static final byte GET_COMMAND = 3;
 
-  JgroupsMap(JChannel channel) {
+  JgroupsStateMachine(JChannel channel) {
     super(channel);
   }
 
