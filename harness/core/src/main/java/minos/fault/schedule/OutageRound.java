@@ -27,6 +27,7 @@ final class OutageRound {
   private final RoundBuilder steps;
   private final Predicate<FaultType> isolatesNodes;
   private final Predicate<FaultType> isPartition;
+  private final Predicate<FaultType> isKill;
   private final Predicate<FaultType> isCrash;
 
   OutageRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
@@ -35,6 +36,7 @@ final class OutageRound {
     this.steps = steps;
     this.isolatesNodes = DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
     this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
+    this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
     this.isCrash = type -> isCrashAtCall(type) && targets.hitsMainRole(type);
   }
 
@@ -54,10 +56,12 @@ final class OutageRound {
 
     if (steps.percentChance(survivesTwoFaults() ? 20 : 75)) {
       crashReturningLeader();
-    } else if (survivesTwoFaults() && canStall() && steps.nextSeed().flip()) {
-      stallLeaderOfAbsentFollower();
-    } else {
+    } else if (!survivesTwoFaults() || !canStall() || steps.percentChance(20)) {
       crashVoter();
+    } else if (faults.has(isKill) && steps.nextSeed().flip()) {
+      killInStalledElection();
+    } else {
+      stallLeaderOfAbsentFollower();
     }
     return steps.finish();
   }
@@ -90,6 +94,26 @@ final class OutageRound {
     steps.add(heal);
   }
 
+  /**
+   * Votes take milliseconds. A stalled voter can keep the election open until a kill lands in it.
+   */
+  private void killInStalledElection() {
+    RoundStep heal = isolate(targets.leader(), isolatesNodes);
+    RoundStep release =
+        steps.stallAtCall(targets.followers().getFirst(), stallNanos(), CallPoint.Timing.ARMED);
+    steps.add(new RoundStep.Sleep(ARMING_NANOS));
+    steps.add(new RoundStep.AwaitArmedFault());
+    RoundStep restart = isolate(targets.followers().get(1), isKill);
+    steps.add(release);
+    steps.await(Kind.WRITE, Purpose.TRIGGER);
+    steps.add(restart);
+    steps.add(heal);
+  }
+
+  private long stallNanos() {
+    return Math.min(targets.view().failoverNanos() * 3 / 2, STALL_NANOS_MAX);
+  }
+
   private boolean canStall() {
     return faults.has(BuiltInFaultType.STALL_AT_CALL::equals)
         && targets.hitsMainRole(BuiltInFaultType.STALL_AT_CALL);
@@ -100,11 +124,10 @@ final class OutageRound {
    * that the leader has not stored.
    */
   private void stallLeaderOfAbsentFollower() {
-    long stallNanos = Math.min(targets.view().failoverNanos() * 3 / 2, STALL_NANOS_MAX);
-    long catchUpNanos = stallNanos / 3;
+    long catchUpNanos = stallNanos() / 3;
     RoundStep heal = isolate(targets.followers().getFirst(), isPartition);
-    RoundStep release = steps.stallAtCall(targets.leader(), stallNanos);
-    steps.add(new RoundStep.Sleep(stallNanos - catchUpNanos));
+    RoundStep release = steps.stallAtCall(targets.leader(), stallNanos(), CallPoint.Timing.NOW);
+    steps.add(new RoundStep.Sleep(stallNanos() - catchUpNanos));
     steps.add(heal);
     steps.add(new RoundStep.Sleep(catchUpNanos));
     steps.add(release);

@@ -84,9 +84,10 @@ final class RoundBuilder {
   /**
    * Holds a thread of a node at a system call for this long, and returns the step that releases it.
    */
-  RoundStep stallAtCall(String node, long nanos) {
+  RoundStep stallAtCall(String node, long nanos, CallPoint.Timing when) {
     FaultType type = BuiltInFaultType.STALL_AT_CALL;
-    return injectAtCall(type, node, drawCallPoint(type).withHoldMillis(nanos / 1_000_000));
+    return injectAtCall(
+        type, node, drawCallPoint(type).withHoldMillis(nanos / 1_000_000).withTiming(when));
   }
 
   private CallPoint drawCallPoint(FaultType type) {

@@ -2,6 +2,8 @@ package minos.fault.schedule;
 
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,16 @@ class OutageRoundTest {
   @Test
   void hits_the_returning_leader_or_a_voter_or_the_leader_of_an_absent_follower() {
     assertEquals(Set.of(RETURN, ELECTION, STALL), drawnRounds(FAULTS, 5));
+  }
+
+  @Test
+  void kills_a_second_follower_while_a_voter_stalls_if_a_majority_remains() {
+    String round =
+        "partition leader, armed stall-at-call follower, kill follower, restart, start,"
+            + " stop-partition";
+
+    assertTrue(drawnRounds(FAULTS + ",kill", 5).contains(round));
+    assertFalse(drawnRounds(FAULTS + ",kill", 3).contains(round));
   }
 
   @Test

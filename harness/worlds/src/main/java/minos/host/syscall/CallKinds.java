@@ -134,8 +134,10 @@ public final class CallKinds {
    *     usually belong to an election, even if writes use the same kinds
    */
   synchronized double armedChance(String kind, CallPoint fault, int occurrence, boolean wasIdle) {
+    // With only a log and a term file, a catch-up has no calls of its own to wait for.
     boolean isRoutine =
         !wasIdle
+            && hasManyFiles()
             && steadyCounts.getOrDefault(kind, 0L) * ROUTINE_ONE_IN > counts.getOrDefault(kind, 0L);
     double meanHits =
         counts.keySet().stream().mapToInt(each -> hits(each, fault)).average().orElse(0);

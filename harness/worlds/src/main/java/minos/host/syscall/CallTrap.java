@@ -97,6 +97,9 @@ final class CallTrap {
       return target.kind().equals(kind)
           || OLD_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
     }
+    if (wasIdle && isArmedStall()) {
+      return true; // this call probably begins an election or a catch-up, which the stall prolongs
+    }
     if (skipsFirstFile && isOnFirstFile(kind)) {
       return false;
     }
@@ -128,5 +131,9 @@ final class CallTrap {
 
   void fail() {
     failCall.run();
+  }
+
+  private boolean isArmedStall() {
+    return target.timing() == CallPoint.Timing.ARMED && target.action() == CallPoint.Action.GO_ON;
   }
 }

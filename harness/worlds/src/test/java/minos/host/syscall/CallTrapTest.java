@@ -33,7 +33,7 @@ class CallTrapTest {
   }
 
   @Test
-  void that_is_armed_prefers_calls_that_no_steady_leader_makes() {
+  void that_is_armed_prefers_calls_that_no_steady_leader_makes_if_the_store_has_many_files() {
     CallKinds kinds = new CallKinds();
     String routine = kinds.recordCall("write", Path.of("wal"), new HashMap<>(), true);
     String ofElection = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
@@ -42,6 +42,11 @@ class CallTrapTest {
             CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
 
     double electionChance = kinds.armedChance(ofElection, fault, 1, false);
+    assertEquals(electionChance, kinds.armedChance(routine, fault, 1, false));
+
+    kinds.recordCall("write", Path.of("snapshot"), new HashMap<>(), false);
+    kinds.recordCall("write", Path.of("index"), new HashMap<>(), false);
+
     assertTrue(electionChance > 3 * kinds.armedChance(routine, fault, 1, false));
     assertEquals(electionChance, kinds.armedChance(routine, fault, 1, true));
   }
