@@ -14,13 +14,19 @@ import minos.text.Sha256;
 public record Signature(String reason, List<String> frames) {
   private static final Pattern FOLDERS = Pattern.compile("(?<![\\w.])\\.{0,2}/[\\w.@+/-]*/");
   private static final Pattern WORD = Pattern.compile("[\\w.+-]+");
+
+  /** A counter from 10 to 15 in hex, such as ZooKeeper's epoch; not the article "a". */
+  private static final Pattern HEX_LETTER =
+      Pattern.compile("(?<=[ =(])(?:[b-f](?= )|[a-f](?=[,;)]|$))");
+
   private static final Pattern NUMBERS = Pattern.compile("N(?:\\W{1,3}N\\b){1,100}");
   private static final int REASON_LENGTH_MAX = 200;
 
   /** Turns {@code key k17 is missing in /tmp/n2/log} into {@code key N is missing in log}. */
   public static Signature of(String message, List<String> frames) {
+    String withoutFolders = FOLDERS.matcher(message).replaceAll("");
     String masked =
-        WORD.matcher(FOLDERS.matcher(message).replaceAll(""))
+        WORD.matcher(HEX_LETTER.matcher(withoutFolders).replaceAll("N"))
             .replaceAll(
                 word -> word.group().chars().anyMatch(Character::isDigit) ? "N" : word.group());
     String reason = NUMBERS.matcher(masked).replaceAll("N").replaceAll("\\s+", " ").strip();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The samples are what the runtimes have printed for small programs of ours. */
 @DisplayName("The signature")
@@ -167,5 +168,13 @@ class SignatureTest {
     assertEquals(
         ofCrash(crash.replace("RUN", "a".repeat(200))),
         ofCrash(crash.replace("RUN", "a".repeat(220))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9", "a", "c", "1f"})
+  void is_the_same_for_each_value_of_a_counter_in_hex(String epoch) {
+    assertEquals(
+        "The epoch, N, of a db is too old",
+        Signature.of("The epoch, " + epoch + ", of a db is too old", List.of()).reason());
   }
 }
