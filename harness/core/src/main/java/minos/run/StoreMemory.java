@@ -68,6 +68,10 @@ public final class StoreMemory {
             .collect(Collectors.toSet()),
         hasFindings);
     for (FaultRecord fault : faults) {
+      // Clients cannot observe a fault that no server survives. It would end every later run, too.
+      if (hasFindings && fault.effective() && !fault.errors().isEmpty()) {
+        testedTypes.add(fault.fault().type());
+      }
       FaultValue value = fault.value();
       if (value != null && fault.proven() && !fault.errors().isEmpty()) {
         value

@@ -1,0 +1,17 @@
+package minos.minos.run;
+
+class StoreMemoryTest {
+@ParameterizedTest
+@CsvSource({"true, true, true", "true, false, false", "false, true, false"})
+void counts_an_unobserved_fault_as_tested_only_if_its_restart_failed_the_run(boolean restartFails, boolean hasFindings, boolean isTested) {
+FaultRecord fault = ProvenFaults.active("power-loss-all", new FaultValue.Nodes(List.of("n1")));
+FaultRecord unobserved = new FaultRecord(fault.fault(), fault.value(), 0, fault.injection(), fault.healing(),
+restartFails ? List.of("n1 ended before it was ready") : List.of(), fault.availability(), fault.exposure()).asUnobserved("no changed object was read after it");
+StoreMemory memory = new StoreMemory();
+
+memory.addTested(List.of(unobserved));
+memory.addOutcome(List.of(unobserved), hasFindings);
+
+assertEquals(isTested, memory.testedTypes().contains(BuiltInFaultType.POWER_LOSS));
+}
+}
