@@ -81,8 +81,10 @@ final class ProcessNode implements ServerNode {
     }
     recordCrash();
     try {
-      if (!launch().ready().get(launcher.startTimeout(name).toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new FaultNotInjected(name + " ended before it was ready: it " + lastWords());
+      RunningProgram launched = launch();
+      if (!launched.ready().get(launcher.startTimeout(name).toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new FaultNotInjected(
+            name + " ended before it was ready: it " + lastWordsOf(launched));
       }
     } catch (TimeoutException e) {
       throw new FaultNotInjected(
@@ -301,7 +303,11 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized String lastWords() {
-    return current == null ? "" : diagnostics.statusAndLastOutput(current.processTree());
+    return current == null ? "" : lastWordsOf(current);
+  }
+
+  private synchronized String lastWordsOf(RunningProgram program) {
+    return diagnostics.statusAndLastOutput(program.processTree());
   }
 
   /** Restarts the program if it has exited and should be restarted; its exit is still reported. */
