@@ -15,7 +15,7 @@ public final class JgroupsServer {
         <TCP bind_addr="%s" bind_port="%s" port_range="0" external_addr="%s" external_port="%s"
             diag.enabled="false"/>
         <TCPPING initial_hosts="%s" port_range="0"/>
-        <MERGE3 min_interval="500" max_interval="1000"/>
+        <MERGE3 min_interval="1000" max_interval="3000"/>
         <FD_ALL3 timeout="3000" interval="500"/>
         <VERIFY_SUSPECT timeout="500"/>
         <pbcast.NAKACK2 use_mcast_xmit="false"/>
