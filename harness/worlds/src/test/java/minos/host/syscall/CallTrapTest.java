@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.cluster.CallPoint;
+import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -108,5 +110,22 @@ class CallTrapTest {
     assertTrue(
         new CallTrap(recorded, new CallKinds())
             .tryHold(1, Optional.of("write */data"), "data", () -> {}, () -> {}));
+  }
+
+  @Test
+  void that_is_an_armed_stall_holds_the_first_call_after_an_idle_second() {
+    List<CallTrap> traps = IntStream.range(0, 20).mapToObj(CallTrapTest::armedStall).toList();
+
+    Polling.pause(Duration.ofMillis(1_100));
+
+    for (CallTrap trap : traps) {
+      assertTrue(trap.tryHold(1, Optional.of("write vote"), "vote", () -> {}, () -> {}));
+    }
+  }
+
+  private static CallTrap armedStall(int seed) {
+    String label =
+        "armed; before '%s%d'; hold 9 ms; go on".formatted(CallPoint.ANY_KIND_PREFIX, seed);
+    return new CallTrap(CallPoint.parse(label).orElseThrow(), new CallKinds());
   }
 }
