@@ -119,9 +119,7 @@ record UntestedFaults(
           "'promises' leaves it out",
           "add it to 'faults' there if the store should survive it");
     }
-    if (topic.types().stream().noneMatch(support::hasEnoughNodes)) {
-      return entry(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
-    }
+
     Optional<FaultType> usable =
         topic.types().stream().filter(type -> support.whyUnavailable(type).isEmpty()).findFirst();
     if (usable.isEmpty()) {
@@ -129,6 +127,9 @@ record UntestedFaults(
           topic,
           support.whyUnavailable(topic.types().getFirst()).orElseThrow(),
           describedStore.isPresent() ? topic.remedy() : "see: minos list faults");
+    }
+    if (topic.types().stream().noneMatch(support::hasEnoughNodes)) {
+      return entry(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
     }
 
     return entry(

@@ -45,7 +45,8 @@ class UntestedFaultsTest {
   @CsvSource({"available, true", "partition, false"})
   void a_store_without_snapshots_can_pass_if_its_disk_is_hit(String faults, boolean canPass) {
     assertEquals(
-        canPass, untested(faults, new StoreMemory()).untestable().noneMatch(NotTested::isRequired));
+        canPass,
+        untested(3, faults, new StoreMemory()).untestable().noneMatch(NotTested::isRequired));
   }
 
   @ParameterizedTest
@@ -62,7 +63,7 @@ class UntestedFaultsTest {
 
     assertEquals(
         List.of(stillRequired),
-        untested("available", memory)
+        untested(3, "available", memory)
             .notTestedBy(List.of())
             .filter(NotTested::isRequired)
             .map(NotTested::subject)
@@ -70,8 +71,24 @@ class UntestedFaultsTest {
             .toList());
   }
 
-  private static UntestedFaults untested(String faults, StoreMemory memory) {
-    FaultSupport support = new FaultSupport(3, Map.of(Capability.SNAPSHOT_FILES, "it has none"));
+  @ParameterizedTest
+  @CsvSource({
+    "damaged logs, Minos does that only to a minority of the nodes",
+    "damaged snapshots, it has none"
+  })
+  void more_nodes_are_advised_only_if_they_would_help(String subject, String reason) {
+    assertEquals(
+        List.of(reason),
+        untested(1, "available", new StoreMemory())
+            .notTestedBy(List.of())
+            .filter(entry -> entry.subject().startsWith(subject))
+            .map(NotTested::reason)
+            .toList());
+  }
+
+  private static UntestedFaults untested(int nodes, String faults, StoreMemory memory) {
+    FaultSupport support =
+        new FaultSupport(nodes, Map.of(Capability.SNAPSHOT_FILES, "it has none"));
     FaultPlan plan =
         new FaultPlan(
             NamedFaults.parse(faults, support),
