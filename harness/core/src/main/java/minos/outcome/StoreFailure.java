@@ -11,7 +11,8 @@ import java.util.Optional;
  */
 public enum StoreFailure {
   /** Clients still failed after all faults were healed. */
-  DID_NOT_RECOVER("The store did not serve clients again after all faults were healed."),
+  DID_NOT_RECOVER(
+      "The store, or one of its nodes, did not serve clients again after all faults were healed."),
   /** A server exited without an injected fault, or violated its protocol. */
   SERVER_FAILED("A server crashed, or violated its protocol.");
 

@@ -201,7 +201,7 @@ public final class VerdictJson {
         .situations()
         .forEach((situation, count) ->
             tested.withObjectProperty("reached").put(situation.label(), count));
-    depth.agreeing().forEach(node -> tested.withArrayProperty("agreeing").add(node));
+    depth.replicas().agreeing().forEach(node -> tested.withArrayProperty("agreeing").add(node));
   }
 
   private static void fill(ObjectNode node, Verdict verdict) {

@@ -12,7 +12,6 @@ import minos.fault.Situation;
  *
  * @param maintenance counts of snapshots, compactions and similar events
  * @param situations how often each situation occurred; no entry if never
- * @param agreeing the nodes with identical state after healing
  * @param verdicts the ballast and replica verdicts that did not pass
  */
 public record Depth(
@@ -20,10 +19,10 @@ public record Depth(
     Map<StoreEvent.Kind, Long> maintenance,
     SystemCalls.Kinds calls,
     Map<Situation, Integer> situations,
-    List<String> agreeing,
+    Replicas replicas,
     List<Verdict> verdicts) {
   public static final Depth NONE =
-      new Depth(Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, Map.of(), List.of(), List.of());
+      new Depth(Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, Map.of(), Replicas.NONE, List.of());
 
   /** The names of the verdicts. */
   public static final String BALLAST = "ballast";
@@ -48,6 +47,17 @@ public record Depth(
       List<String> readBackAt,
       List<Answer> contradiction) {
     public static final Ballast NONE = new Ballast(0, 0, 0, 0, 0, List.of(), List.of());
+  }
+
+  /**
+   * The result of comparing the replicas after healing.
+   *
+   * @param agreeing the nodes with identical state
+   * @param silent the running nodes that did not report their state in time, while the others
+   *     agreed
+   */
+  public record Replicas(List<String> agreeing, List<String> silent) {
+    public static final Replicas NONE = new Replicas(List.of(), List.of());
   }
 
   /** The description of a ballast operation, and when it ended. */

@@ -122,8 +122,8 @@ public final class CoverageText {
     if (depth.eventCount(StoreEvent.Kind.COMPACTION) > 0) {
       parts.add("compactions: " + depth.eventCount(StoreEvent.Kind.COMPACTION));
     }
-    if (depth.agreeing().size() > 1) {
-      parts.add(depth.agreeing().size() + " replicas agree");
+    if (depth.replicas().agreeing().size() > 1) {
+      parts.add(depth.replicas().agreeing().size() + " replicas agree");
     }
     return String.join(" · ", parts);
   }

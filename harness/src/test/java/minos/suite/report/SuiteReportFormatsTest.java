@@ -124,7 +124,8 @@ class SuiteReportFormatsTest {
             .contains("Failed: a server failed"));
     assertTrue(
         HtmlSummary.of(silent, "")
-            .contains("The store did not serve clients again after all faults were healed."));
+            .contains(
+                "one of its nodes, did not serve clients again after all faults were healed."));
   }
 
   @Test

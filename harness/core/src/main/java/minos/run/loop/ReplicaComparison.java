@@ -16,6 +16,7 @@ import minos.cluster.ServerExit;
 import minos.cluster.StateRequest;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
+import minos.run.Depth;
 import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
 import minos.run.UnrecordedClient;
@@ -120,11 +121,13 @@ final class ReplicaComparison implements AutoCloseable {
         .toList();
   }
 
-  List<String> agreeingNodes() {
-    return stateComparison
-        .or(() -> convergence)
-        .map(ReplicaAgreement::agreeingNodes)
-        .orElse(List.of());
+  Depth.Replicas result() {
+    return new Depth.Replicas(
+        stateComparison
+            .or(() -> convergence)
+            .map(ReplicaAgreement::agreeingNodes)
+            .orElse(List.of()),
+        stateComparison.map(ReplicaAgreement::silentNodes).orElse(List.of()));
   }
 
   /** A failure to settle gives no verdict here: the final reads expose it. */

@@ -392,7 +392,7 @@ public final class Runner {
         recorder.observer().events().maintenanceCounts(),
         SystemCalls.Kinds.of(cluster.nodes()),
         dispatcher.situations(),
-        replicas.agreeingNodes(),
+        replicas.result(),
         Stream.concat(ballast.flatMap(BallastLoad::verdict).stream(), replicas.verdict().stream())
             .toList());
   }

@@ -161,6 +161,13 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     return pendingReads.isEmpty() ? List.copyOf(nodes) : List.of();
   }
 
+  /** Returns the nodes that still failed at the timeout, if all others gave the same answer. */
+  public List<String> silentNodes() {
+    return isDone() && nodesByAnswer(lastAnswers).size() == 1
+        ? failingNodes(lastAnswers)
+        : List.of();
+  }
+
   /**
    * Returns the verdict; empty if the nodes agreed, or if the run did not wait for the comparison.
    */

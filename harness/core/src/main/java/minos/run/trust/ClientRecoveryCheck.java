@@ -5,12 +5,15 @@ import static minos.run.trust.RunTrustCheck.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import minos.generate.Generator.Invocation;
 import minos.outcome.Doubt;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.outcome.StoreFailure;
+import minos.run.Coverage;
+import minos.run.Coverage.Successes;
 import minos.run.RunResult;
 
 /**
@@ -62,7 +65,29 @@ public record ClientRecoveryCheck(
     return wasServing
         && areFaultsHealed
         && (!result.stopped() || recovery.allNodesExited())
-        && !(reads.missing().isEmpty() && recovery.persistentErrors().isEmpty());
+        && areRequestsFailing();
+  }
+
+  private boolean areRequestsFailing() {
+    return !reads.missing().isEmpty()
+        || !recovery.persistentErrors().isEmpty()
+        || !hungNodes().isEmpty();
+  }
+
+  /**
+   * The running nodes that answered clients earlier, but now answer neither reads nor {@code
+   * state}. Failing reads alone prove nothing: many stores serve them only at the leader.
+   */
+  private List<String> hungNodes() {
+    // A server may refuse to work with a damaged file.
+    if (result.faults().stream().anyMatch(it -> it.proven() && it.fault().type().damagesFile())) {
+      return List.of();
+    }
+    Coverage coverage = result.operations().coverage();
+    return coverage.depth().replicas().silent().stream()
+        .filter(node -> !coverage.nodes().getOrDefault(node, Successes.NONE).equals(Successes.NONE))
+        .filter(node -> Objects.equals(coverage.readBack().byNode().get(node), 0L))
+        .toList();
   }
 
   /** Whether all servers are down, and at least one crashed on its own. */
@@ -78,7 +103,7 @@ public record ClientRecoveryCheck(
           ? List.of()
           : List.of("No final read was made after the faults were healed.");
     }
-    if (reads.missing().isEmpty() && recovery.persistentErrors().isEmpty()) {
+    if (!areRequestsFailing()) {
       return List.of();
     }
     List<String> reasons = new ArrayList<>();
@@ -97,6 +122,11 @@ public record ClientRecoveryCheck(
             reasons.add(
                 "No server answered %s within %s, although reads succeeded; last error: %s."
                     .formatted(f, describeTimeLimit(), error)));
+    for (String node : hungNodes()) {
+      reasons.add(
+          "%s is running and served clients earlier, but did not answer within %s."
+              .formatted(node, describeTimeLimit()));
+    }
     recovery.lastLeaderChange().map(ClientRecoveryCheck::describe).ifPresent(reasons::add);
     return reasons;
   }

@@ -190,7 +190,7 @@ record CoverageGaps(
   private Stream<NotTested> replicaGaps() {
     return nodeCount == 1
             || plan.stateRequest() != StateRequest.NONE
-            || background().agreeing().size() >= nodeCount
+            || background().replicas().agreeing().size() >= nodeCount
         ? Stream.empty()
         : Stream.of(
             new NotTested(

@@ -23,8 +23,11 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.history.Op;
+import minos.outcome.Outcome;
+import minos.outcome.StoreFailure;
 import minos.run.BallastLimits;
 import minos.run.Depth;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.SimulatedMapRun;
@@ -74,6 +77,12 @@ class BallastRunTest {
 
   private Verdict verdict(boolean readsAreCurrent) {
     return RunTrustCheck.check(result(readsAreCurrent, StateRequest.NONE)).runVerdict();
+  }
+
+  private void readBackAtEachNode() {
+    run.nextAttempt = NodeSwitchingGenerator::routeAnywhere;
+    run.finalReads =
+        NodeSwitchingGenerator.atEachNode(List.of("n1", "n2", "n3", "n4", "n5"), run.finalReads);
   }
 
   private static boolean isBallast(Op op) {
@@ -252,6 +261,7 @@ class BallastRunTest {
 
   @Test
   void is_unknown_if_a_running_replica_does_not_show_its_state() {
+    readBackAtEachNode();
     run.system.distortion =
         (op, done) ->
             op.f().equals(Client.STATE) && "n3".equals(op.extra().get(Client.CONTINUE_AT))
@@ -263,6 +273,29 @@ class BallastRunTest {
     assertEquals(
         List.of("n3 did not show its state within 30 s after the healing: HTTP 503."),
         verdict.reasons());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "0, false"})
+  void reports_a_hang_of_a_silent_replica_only_if_it_served_clients_earlier(
+      int silentFromSecond, boolean isHang) {
+    readBackAtEachNode();
+    long silentFromNanos = run.time.nanos() + Duration.ofSeconds(silentFromSecond).toNanos();
+    run.system.distortion =
+        (op, done) ->
+            run.time.nanos() >= silentFromNanos
+                    && ("n3".equals(op.extra().get(Client.CONTINUE_AT))
+                        || "n3".equals(done.extra().get("node")))
+                ? new Completion(Op.Type.INFO, null, Map.of("error", "timeout"))
+                : done;
+
+    Outcome outcome = RunTrustCheck.check(result(true, StateRequest.WHOLE));
+
+    assertEquals(Validity.UNKNOWN, outcome.validity());
+    assertEquals(
+        isHang ? Optional.of(StoreFailure.DID_NOT_RECOVER) : Optional.empty(),
+        outcome.storeFailure(),
+        outcome::toString);
   }
 
   @ParameterizedTest
