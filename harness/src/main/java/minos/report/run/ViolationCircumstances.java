@@ -41,6 +41,9 @@ public final class ViolationCircumstances {
    */
   public static String of(
       Contradiction contradiction, List<FaultPeriod> faults, List<NodeStates> nodes) {
+    boolean hasEarlierFault =
+        faults.stream()
+            .anyMatch(period -> period.proven() && period.overlaps(0, contradiction.startNanos()));
     String fault =
         faults.stream()
             .filter(period ->
@@ -49,7 +52,7 @@ public final class ViolationCircumstances {
             .map(FaultPeriod::family)
             .min(Comparator.comparingInt(ViolationCircumstances::severityRank))
             .map("after "::concat)
-            .orElse("without a fault");
+            .orElse(hasEarlierFault ? "after earlier faults" : "without a fault");
     return contradiction.operations().stream()
         .filter(operation ->
             operation.index() == contradiction.illegalIndex() && !operation.node().isEmpty())

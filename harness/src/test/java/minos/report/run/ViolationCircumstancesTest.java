@@ -68,7 +68,11 @@ class ViolationCircumstancesTest {
 
     assertEquals("after kill", ViolationCircumstances.of(at("n1"), faults, List.of()));
     assertEquals(
-        "without a fault", ViolationCircumstances.of(at("n1"), faults.subList(0, 1), List.of()));
+        "after earlier faults",
+        ViolationCircumstances.of(at("n1"), faults.subList(0, 1), List.of()));
+    assertEquals(
+        "without a fault",
+        ViolationCircumstances.of(at("n1"), List.of(fault("kill-one", 25, 30)), List.of()));
   }
 
   @ParameterizedTest
