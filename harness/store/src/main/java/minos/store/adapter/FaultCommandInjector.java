@@ -24,6 +24,9 @@ final class FaultCommandInjector implements CustomFaults {
   /** How long to poll a fault's proof command, since many stores act on requests asynchronously. */
   private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
 
+  /** A command may return before the exit that it causes, as {@code consul leave} does. */
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
+
   private static final MinosLog LOG = MinosLog.of(FaultCommandInjector.class);
 
   private final StoreDescription store;
@@ -81,6 +84,7 @@ final class FaultCommandInjector implements CustomFaults {
     FaultCommand faultCommand = faultCommand(fault, node);
     List<String> observations = new ArrayList<>();
     if (faultCommand.mayCrashServer()) {
+      boolean unused = Polling.until(EXIT_TIMEOUT, () -> node.state().isGone());
       node.start();
       node.mayEnd(false);
       observations.add(node.name() + ": " + node.state());

@@ -40,10 +40,15 @@ class FaultCommandInjectorTest {
       faults:
       """;
 
-  private static final Node NODE = new IdleNode("n1");
+  private static final Node NODE = new IdleNode();
 
   /** A node that is always running. */
-  private record IdleNode(String name) implements Node {
+  private static class IdleNode implements Node {
+    @Override
+    public String name() {
+      return "n1";
+    }
+
     @Override
     public void kill() {}
 
@@ -59,6 +64,22 @@ class FaultCommandInjectorTest {
     @Override
     public State state() {
       return State.RUNNING;
+    }
+  }
+
+  /** Still runs when it is first polled, and is gone from then on. */
+  private static final class ExitingNode extends IdleNode {
+    private int polls;
+    private boolean wasRestarted;
+
+    @Override
+    public void start() {
+      wasRestarted = state() == State.GONE;
+    }
+
+    @Override
+    public State state() {
+      return wasRestarted || polls++ == 0 ? State.RUNNING : State.GONE;
     }
   }
 
@@ -91,6 +112,17 @@ class FaultCommandInjectorTest {
     assertTrue(evidence.getLast().startsWith("proof: n1: 'cat "), evidence::toString);
     assertTrue(evidence.getLast().endsWith(" succeeded: full"), evidence::toString);
     assertTrue(healed.getFirst().contains("removed"), healed::toString);
+  }
+
+  @Test
+  void restarts_a_server_that_exits_just_after_the_command_has_returned() throws Exception {
+    FaultCommandInjector faults = faults("leave: {command: 'true', crashes: true}");
+    ExitingNode node = new ExitingNode();
+    faults.inject("leave", node);
+
+    faults.heal("leave", node);
+
+    assertTrue(node.wasRestarted);
   }
 
   @Test
