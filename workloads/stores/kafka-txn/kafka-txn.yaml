@@ -17,6 +17,7 @@ templates:
     replica.lag.time.max.ms=5000
     log.cleaner.dedupe.buffer.size=2097152
     log.roll.ms=5000
+    log.flush.interval.messages=1
     log.cleaner.backoff.ms=1000
     metadata.log.max.record.bytes.between.snapshots=4096
     metadata.log.segment.ms=5000

@@ -1,4 +1,5 @@
 # Kafka with controllers and brokers. With acks=all, a message is acknowledged when two brokers have it; with 1, when one has it.
+# Brokers sync each message; by default they do not, and a power loss of all of them loses acknowledged ones.
 name: Kafka
 build: .
 variables: {acks: [all, "1"]}
@@ -40,6 +41,7 @@ roles:
         replica.lag.time.max.ms=5000
         log.cleaner.dedupe.buffer.size=2097152
         log.roll.ms=5000
+        log.flush.interval.messages=1
     ports: [client]
     restart: {expected: waiting for the controller} # it exits if faults keep it from registering for a minute
     faults: # a broker that is not in sync yet is rightly refused

@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 public abstract class OffsetTrackingClient implements Client {
   private static final long RETRY_PAUSE_NANOS = 100_000_000;
 
-  /** Empty answers to tolerate from a lagging server before missing data counts as lost. */
-  private static final int EMPTY_ANSWERS_MAX = 20;
+  /**
+   * How long a lagging server may return nothing new before missing data counts as lost. A limit on
+   * attempts would let slow answers reach the operation's timeout, which hides the loss.
+   */
+  private static final long LAG_NANOS_MAX = 2_000_000_000;
 
   final Client delegate;
   private final Time time;
@@ -75,24 +78,23 @@ public abstract class OffsetTrackingClient implements Client {
   }
 
   final void readToEnd(Cursor cursor, Consumer<Completion> done) {
-    readToEnd(cursor, 0, done);
+    readToEnd(cursor, time.nanos(), done);
   }
 
-  private void readToEnd(Cursor cursor, int emptyAnswers, Consumer<Completion> done) {
+  private void readToEnd(Cursor cursor, long lastProgressNanos, Consumer<Completion> done) {
     if (closed) {
       return;
     }
+    boolean isLastAttempt = time.nanos() - lastProgressNanos >= LAG_NANOS_MAX;
     delegate.invoke(
         cursor.request(),
         answer -> {
           if (answer.type() == Op.Type.OK && cursor.addResult(answer.value())) {
-            readToEnd(cursor, 0, done);
-          } else if (answer.type() != Op.Type.OK
-              || cursor.isComplete()
-              || emptyAnswers == EMPTY_ANSWERS_MAX) {
+            readToEnd(cursor, done);
+          } else if (answer.type() != Op.Type.OK || cursor.isComplete() || isLastAttempt) {
             done.accept(completion(cursor, answer));
           } else {
-            time.after(RETRY_PAUSE_NANOS, () -> readToEnd(cursor, emptyAnswers + 1, done));
+            time.after(RETRY_PAUSE_NANOS, () -> readToEnd(cursor, lastProgressNanos, done));
           }
         });
   }

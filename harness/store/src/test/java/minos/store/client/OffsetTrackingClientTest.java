@@ -28,6 +28,7 @@ class OffsetTrackingClientTest {
   private final VirtualTime time = new VirtualTime();
   private final Deque<Object> answers = new ArrayDeque<>();
   private final List<String> requests = new ArrayList<>();
+  private long latencyNanos;
 
   @Test
   void goes_on_after_the_last_revision_and_waits_for_a_server_that_lags() {
@@ -85,6 +86,17 @@ class OffsetTrackingClientTest {
     assertEquals(Map.of(), results.getLast());
   }
 
+  @Test
+  void shows_a_lost_message_before_the_timeout_even_if_answers_are_slow() {
+    Client client = OffsetTrackingClient.of("kafka", time).apply(new Store());
+    answers.add(4L);
+    answers.addAll(Collections.nCopies(30, Map.of()));
+    latencyNanos = 500_000_000;
+
+    assertEquals(4L, perform(client, "send", List.of(1L, 9L)));
+    assertEquals(Map.of(), perform(client, "poll-all", null));
+  }
+
   private Object perform(Client client, String f, @Nullable Object value) {
     List<Client.Completion> done = new ArrayList<>();
     client.invoke(new Op(0, 0, 0, Op.Type.INVOKE, f, null, value, Map.of()), done::add);
@@ -96,7 +108,8 @@ class OffsetTrackingClientTest {
     @Override
     public void invoke(Op op, Consumer<Completion> done) {
       requests.add(op.f() + " " + op.value());
-      done.accept(new Completion(Op.Type.OK, answers.remove(), Map.of()));
+      time.after(
+          latencyNanos, () -> done.accept(new Completion(Op.Type.OK, answers.remove(), Map.of())));
     }
 
     @Override
