@@ -1,5 +1,6 @@
 package minos.cluster;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -12,6 +13,22 @@ public interface Node {
 
   /** Restarts a killed process with the same disk and address. Does nothing if it is running. */
   void start() throws FaultNotInjected;
+
+  /** The nodes that were launched at the same time as this one, and so may restart together. */
+  default List<String> startGroup() {
+    return List.of();
+  }
+
+  /** Begins a {@link #start} without waiting. By default, all work is left to the result. */
+  default Restart beginStart() throws FaultNotInjected {
+    return this::start;
+  }
+
+  /** A restart in progress. */
+  interface Restart {
+    /** Returns when the node is ready. */
+    void await() throws FaultNotInjected;
+  }
 
   /** Pauses the process (SIGSTOP). Returns when it is paused. */
   void pause() throws FaultNotInjected;

@@ -79,6 +79,7 @@ public final class ClusterPrograms implements AutoCloseable {
         nodes.stream().filter(node -> names.contains(node.name())).toList();
     try {
       for (ProcessNode node : startingNodes) {
+        node.setStartGroup(names);
         node.launch();
       }
     } catch (FaultNotInjected e) {

@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import minos.cluster.DiskUse;
@@ -51,6 +48,7 @@ final class ProcessNode implements ServerNode {
 
   private Optional<Pattern> expectedExitPattern = Optional.empty();
   private volatile boolean staysDown;
+  private volatile List<String> startGroup = List.of();
 
   ProcessNode(
       String name,
@@ -73,28 +71,28 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public void start() throws FaultNotInjected {
+    beginStart().await();
+  }
+
+  @Override
+  public Restart beginStart() throws FaultNotInjected {
     if (staysDown) {
       throw new FaultNotInjected(name + " was killed for good");
     }
     if (state() != State.GONE) {
-      return;
+      return () -> {};
     }
     recordCrash();
-    try {
-      RunningProgram launched = launch();
-      if (!launched.ready().get(launcher.startTimeout(name).toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new FaultNotInjected(
-            name + " ended before it was ready: it " + lastWordsOf(launched));
-      }
-    } catch (TimeoutException e) {
-      throw new FaultNotInjected(
-          whyNotReady(launcher.startTimeout(name).toSeconds() + " s after the start"), e);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new FaultNotInjected("interrupted", e);
-    }
+    return new PendingStart(this, launch(), launcher.startTimeout(name));
+  }
+
+  @Override
+  public List<String> startGroup() {
+    return startGroup;
+  }
+
+  void setStartGroup(List<String> names) {
+    startGroup = List.copyOf(names);
   }
 
   /** Starts the program without waiting until it is ready. */
@@ -306,7 +304,7 @@ final class ProcessNode implements ServerNode {
     return current == null ? "" : lastWordsOf(current);
   }
 
-  private synchronized String lastWordsOf(RunningProgram program) {
+  synchronized String lastWordsOf(RunningProgram program) {
     return diagnostics.statusAndLastOutput(program.processTree());
   }
 

@@ -1,8 +1,10 @@
 package minos.fault.inject;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -137,23 +139,49 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
    */
   FaultOutcome heal(Predicate<String> stillFaulty, Set<String> paused) {
     List<String> changedNodes = new ArrayList<>();
+    Map<String, Node.Restart> restarts = new HashMap<>();
     FaultOutcome.Change<Node> healing =
         node -> {
-          boolean keepsFault = stillFaulty.test(node.name());
           State state = node.state();
-          if (keepsFault || state != faultState) {
+          if (!restarts.containsKey(node.name())
+              && (stillFaulty.test(node.name()) || state != faultState)) {
             return List.of(node.name() + ": " + state);
           }
-          return paused.contains(node.name())
-              ? changeState(node, this::undoAndPause, State.PAUSED, changedNodes)
-              : changeState(node, undo, State.RUNNING, changedNodes);
+          if (faultState == State.GONE) {
+            beginGroupRestart(node, stillFaulty, restarts);
+          }
+          boolean staysPaused = paused.contains(node.name());
+          NodeAction action =
+              it -> {
+                restarts.getOrDefault(it.name(), () -> undo.applyTo(it)).await();
+                if (staysPaused) {
+                  it.pause();
+                }
+              };
+          return changeState(
+              node, action, staysPaused ? State.PAUSED : State.RUNNING, changedNodes);
         };
     return FaultOutcome.attemptOnNodes(cluster, any -> true, healing)
         .with(new FaultValue.Nodes(changedNodes));
   }
 
-  private void undoAndPause(Node node) throws FaultNotInjected {
-    undo.applyTo(node);
-    node.pause();
+  /**
+   * Launches a node's whole start group before waiting for any of it. For example, a Galera member
+   * listens for clients only once its peers are up.
+   *
+   * @param restarts the restarts that have begun, by node; receives the new ones
+   */
+  private void beginGroupRestart(
+      Node node, Predicate<String> staysDown, Map<String, Node.Restart> restarts)
+      throws FaultNotInjected {
+
+    for (Node peer : cluster.nodes()) {
+      if (node.startGroup().contains(peer.name())
+          && !restarts.containsKey(peer.name())
+          && !staysDown.test(peer.name())
+          && peer.state() == State.GONE) {
+        restarts.put(peer.name(), peer.beginStart());
+      }
+    }
   }
 }

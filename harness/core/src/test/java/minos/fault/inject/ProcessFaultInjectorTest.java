@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 import minos.cluster.Cluster;
 import minos.cluster.DiskUse;
 import minos.cluster.Node;
@@ -42,6 +44,18 @@ class ProcessFaultInjectorTest {
       calls.add("start " + name);
     }
 
+    /** The first node had a head start. */
+    @Override
+    public List<String> startGroup() {
+      return name.equals("n1") ? List.of(name) : List.of("n2", "n3", "n4");
+    }
+
+    @Override
+    public Restart beginStart() {
+      start();
+      return () -> calls.add("await " + name);
+    }
+
     @Override
     public void pause() {
       calls.add("pause " + name);
@@ -54,7 +68,9 @@ class ProcessFaultInjectorTest {
 
     @Override
     public State state() {
-      return calls.contains("kill " + name) ? State.GONE : State.RUNNING;
+      return calls.contains("kill " + name) && !calls.contains("start " + name)
+          ? State.GONE
+          : State.RUNNING;
     }
 
     @Override
@@ -71,15 +87,9 @@ class ProcessFaultInjectorTest {
         List.of(
             new Recording("n1", calls, Optional.empty()),
             new Recording("n2", calls, Optional.of("its log")));
-    Cluster onlyNodes =
-        (Cluster)
-            Proxy.newProxyInstance(
-                Cluster.class.getClassLoader(),
-                new Class<?>[] {Cluster.class},
-                (self, method, arguments) -> nodes);
 
     FaultOutcome outcome =
-        new ProcessFaultInjector(onlyNodes, Node.State.GONE, Node::start)
+        injector(nodes)
             .injectResolved(
                 BuiltInFaultType.POWER_LOSS,
                 new FaultValue.Nodes(List.of("n1", "n2")),
@@ -90,5 +100,31 @@ class ProcessFaultInjectorTest {
     assertEquals(
         Optional.of("n2 lost nothing; Minos had to spare its log"),
         outcome.exposure().ineffectiveReason());
+  }
+
+  @Test
+  void restarts_nodes_together_only_if_they_first_started_together() {
+    List<String> calls = new ArrayList<>(List.of("kill n1", "kill n2", "kill n3", "kill n4"));
+    List<Node> nodes =
+        Stream.of("n1", "n2", "n3", "n4")
+            .<Node>map(name -> new Recording(name, calls, Optional.empty()))
+            .toList();
+
+    FaultOutcome outcome = injector(nodes).heal("n3"::equals, Set.of());
+
+    assertEquals(
+        List.of("start n1", "await n1", "start n2", "start n4", "await n2", "await n4"),
+        calls.subList(4, calls.size()));
+    assertEquals(new FaultValue.Nodes(List.of("n1", "n2", "n4")), outcome.value());
+  }
+
+  private static ProcessFaultInjector injector(List<Node> nodes) {
+    Cluster onlyNodes =
+        (Cluster)
+            Proxy.newProxyInstance(
+                Cluster.class.getClassLoader(),
+                new Class<?>[] {Cluster.class},
+                (self, method, arguments) -> nodes);
+    return new ProcessFaultInjector(onlyNodes, Node.State.GONE, Node::start);
   }
 }
