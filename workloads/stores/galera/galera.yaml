@@ -23,7 +23,8 @@ templates:
     binlog-format=ROW
     wsrep-on=ON
     wsrep-sync-wait={var.sync-wait}
-    wsrep-sst-method=skip
+    wsrep-sst-method=tar
+    wsrep-sst-receive-address={ip}:{copy}
     wsrep-cluster-address=gcomm://{members}
     wsrep-node-address={ip}
     wsrep-provider-options="gmcast.listen_addr=tcp://{ip}:{group};ist.recv_addr={ip}:{transfer};gcache.size=128M;pc.wait_prim_timeout=PT80S"
@@ -33,7 +34,7 @@ templates:
     CREATE USER IF NOT EXISTS minos IDENTIFIED BY 'minos';
     GRANT ALL ON minos.* TO minos;
     GRANT RELOAD ON *.* TO minos;
-  # All members begin with the same data, as after a stop of the whole cluster. So none needs a copy, as long as gcache has all that it missed.
+  # All members begin with the same data, as after a stop of the whole cluster. So none needs a copy at its first start.
   db/grastate.dat: |
     version: 2.1
     uuid: 0{var.id}
@@ -45,6 +46,7 @@ templates:
     view_id: 3 1{var.id} 1
     bootstrap: 0
 prepare: |
+  install -D transfer.sh {data}/bin/wsrep_sst_tar
   base=/usr; [ ! -d root/usr/share/mysql ] || base=$PWD/root/usr # unpacked, not installed
   printf 'basedir=%s\nlc-messages-dir=%s/share/mysql\n' "$base" "$base" >>{data}/my.cnf
   { printf 'CREATE DATABASE mysql;\nUSE mysql;\n'; cat "$base"/share/mysql/mysql_system_tables.sql "$base"/share/mysql/mysql_system_tables_data.sql
@@ -55,8 +57,8 @@ prepare: |
 command: >-
   sh -c 'last=$(mariadbd --defaults-file={data}/my.cnf --wsrep-recover --skip-networking 2>&1
   | sed -n "s/.*Recovered position: 0{var.id}:\([0-9][0-9]*\).*/\1/p");
-  exec mariadbd --defaults-file={data}/my.cnf --init-file={data}/init.sql --wsrep-start-position=0{var.id}:${last:-0}'
-ports: [client, group, {transfer: optional}]
+  TRANSFER_PATH=$PATH PATH={data}/bin:$PATH exec mariadbd --defaults-file={data}/my.cnf --init-file={data}/init.sql --wsrep-start-position=0{var.id}:${last:-0}'
+ports: [client, group, {transfer: optional}, {copy: optional}]
 member: "{address}:{group}"
 start: {within: 90s}
 takeover: 10s # the others go on without a member after 5 s
