@@ -148,7 +148,8 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
             return List.of(node.name() + ": " + state);
           }
           if (faultState == State.GONE) {
-            beginGroupRestart(node, stillFaulty, restarts);
+            // A node that stays paused must not serve while its peers are awaited.
+            beginGroupRestart(node, stillFaulty.or(paused::contains), restarts);
           }
           boolean staysPaused = paused.contains(node.name());
           NodeAction action =
@@ -172,16 +173,27 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
    * @param restarts the restarts that have begun, by node; receives the new ones
    */
   private void beginGroupRestart(
-      Node node, Predicate<String> staysDown, Map<String, Node.Restart> restarts)
+      Node node, Predicate<String> isExcluded, Map<String, Node.Restart> restarts)
       throws FaultNotInjected {
 
     for (Node peer : cluster.nodes()) {
       if (node.startGroup().contains(peer.name())
           && !restarts.containsKey(peer.name())
-          && !staysDown.test(peer.name())
+          && !isExcluded.test(peer.name())
           && peer.state() == State.GONE) {
-        restarts.put(peer.name(), peer.beginStart());
+        restarts.put(peer.name(), beginRestart(peer));
       }
+    }
+  }
+
+  /** Defers a failed launch to the wait, so that it does not keep other nodes from starting. */
+  private static Node.Restart beginRestart(Node node) {
+    try {
+      return node.beginStart();
+    } catch (FaultNotInjected e) {
+      return () -> {
+        throw e;
+      };
     }
   }
 }
