@@ -127,7 +127,10 @@ final class ReplicaComparison implements AutoCloseable {
             .or(() -> convergence)
             .map(ReplicaAgreement::agreeingNodes)
             .orElse(List.of()),
-        stateComparison.map(ReplicaAgreement::silentNodes).orElse(List.of()));
+        stateComparison.stream()
+            .flatMap(comparison -> comparison.silentNodes().stream())
+            .filter(node -> runningNodes().contains(node))
+            .toList());
   }
 
   /** A failure to settle gives no verdict here: the final reads expose it. */

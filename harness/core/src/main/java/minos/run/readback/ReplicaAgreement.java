@@ -161,11 +161,15 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     return pendingReads.isEmpty() ? List.copyOf(nodes) : List.of();
   }
 
-  /** Returns the nodes that still failed at the timeout, if all others gave the same answer. */
+  /**
+   * Returns the nodes that still failed at the timeout, if a majority gave the same answer. Without
+   * one, the request may be of a kind that only the leader answers.
+   */
   public List<String> silentNodes() {
-    return isDone() && nodesByAnswer(lastAnswers).size() == 1
-        ? failingNodes(lastAnswers)
-        : List.of();
+    List<String> failing = failingNodes(lastAnswers);
+    boolean majorityAgrees =
+        nodesByAnswer(lastAnswers).size() == 1 && 2 * failing.size() < lastAnswers.size();
+    return isDone() && majorityAgrees ? failing : List.of();
   }
 
   /**

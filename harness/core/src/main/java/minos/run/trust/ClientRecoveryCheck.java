@@ -79,11 +79,13 @@ public record ClientRecoveryCheck(
    * state}. Failing reads alone prove nothing: many stores serve them only at the leader.
    */
   private List<String> hungNodes() {
+    Coverage coverage = result.operations().coverage();
     // A server may refuse to work with a damaged file.
-    if (result.faults().stream().anyMatch(it -> it.proven() && it.fault().type().damagesFile())) {
+    boolean hasDamage =
+        result.faults().stream().anyMatch(it -> it.proven() && it.fault().type().damagesFile());
+    if (hasDamage || coverage.readBack().anywhere() == 0) {
       return List.of();
     }
-    Coverage coverage = result.operations().coverage();
     return coverage.depth().replicas().silent().stream()
         .filter(node -> !coverage.nodes().getOrDefault(node, Successes.NONE).equals(Successes.NONE))
         .filter(node -> Objects.equals(coverage.readBack().byNode().get(node), 0L))

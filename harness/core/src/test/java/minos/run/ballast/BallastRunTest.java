@@ -276,16 +276,17 @@ class BallastRunTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, true", "0, false"})
-  void reports_a_hang_of_a_silent_replica_only_if_it_served_clients_earlier(
-      int silentFromSecond, boolean isHang) {
+  @CsvSource({"n3, 2, true", "n3, 0, false", "n[2-5], 2, false"})
+  void reports_a_hang_only_of_a_silent_minority_that_served_clients_earlier(
+      String silentNodes, int silentFromSecond, boolean isHang) {
     readBackAtEachNode();
     long silentFromNanos = run.time.nanos() + Duration.ofSeconds(silentFromSecond).toNanos();
     run.system.distortion =
         (op, done) ->
             run.time.nanos() >= silentFromNanos
-                    && ("n3".equals(op.extra().get(Client.CONTINUE_AT))
-                        || "n3".equals(done.extra().get("node")))
+                    && String.valueOf(
+                            done.extra().getOrDefault("node", op.extra().get(Client.CONTINUE_AT)))
+                        .matches(silentNodes)
                 ? new Completion(Op.Type.INFO, null, Map.of("error", "timeout"))
                 : done;
 
