@@ -22,7 +22,7 @@ find_tables() {
   find "$data" -mindepth 1 -maxdepth 1 \( -type d -o -name 'ibdata*' -o -name 'ib_logfile*' -o -name 'aria_log*' \) "$@"
 }
 
-send() { socat -u STDIN "TCP:$address,retry=20,interval=0.1"; }
+send() { socat -u -T 20 STDIN "TCP:$address,retry=20,interval=0.1"; }
 
 donate() {
   if [ "$kind" = incremental ]; then
@@ -44,6 +44,7 @@ donate() {
 receive() {
   read -r kind position
   if [ "$kind" = full ]; then
+    # Galera has marked the data as invalid, so it repeats an interrupted transfer.
     find_tables -exec rm -r {} +
     tar -x -C "$data"
     find "$data" -exec sync {} +
@@ -55,5 +56,5 @@ if [ "$role" = donor ]; then
   donate
 else
   echo "ready $address"
-  socat -u "TCP-LISTEN:${address##*:},bind=${address%:*},reuseaddr" STDOUT | receive
+  socat -u -T 20 "TCP-LISTEN:${address##*:},bind=${address%:*},reuseaddr" STDOUT | receive
 fi
