@@ -160,8 +160,13 @@ public class HostNode implements ServerNode {
     if (state() == State.GONE) {
       throw new FaultNotInjected(name() + " is down and cannot be paused");
     }
-    process.signal(Signal.STOP);
-    awaitState("PAUSED after SIGSTOP", () -> state() == State.PAUSED);
+    // Repeated, since a server such as PostgreSQL may fork while its processes are being listed.
+    awaitState(
+        "PAUSED after SIGSTOP",
+        () -> {
+          process.signal(Signal.STOP);
+          return state() == State.PAUSED;
+        });
   }
 
   @Override
