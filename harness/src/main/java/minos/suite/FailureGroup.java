@@ -44,7 +44,7 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
     return others.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the same in %d more %s: %s%s"
+            "the same symptom in %d more %s: %s%s"
                 .formatted(
                     others.size(),
                     others.size() == 1 ? "case" : "cases",
