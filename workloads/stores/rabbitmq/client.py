@@ -55,6 +55,6 @@ for line in sys.stdin:
     if result["type"] != "ok":
         result["error"] = error
     print(json.dumps({"id": request["id"], **result}), flush=True)
-    if error:
+    if error and channel is not None:
         # A clean close would wait for the server; a new program has no connection.
         os.execv(sys.executable, [sys.executable, *sys.argv])

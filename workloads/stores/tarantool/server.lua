@@ -8,6 +8,7 @@ box.cfg({
   wal_dir = folder,
   vinyl_dir = folder,
   memtx_memory = 32 * 1024 * 1024,
+  wal_mode = 'fsync', -- by default, a power loss takes confirmed writes
   wal_max_size = 8 * 1024, -- but no automatic snapshots: one at the master may hang
   checkpoint_count = 10000, -- a restarted master would delete logs that a replica still needs
   replication = not is_master and master or nil,
