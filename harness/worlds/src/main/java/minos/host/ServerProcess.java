@@ -52,7 +52,9 @@ public interface ServerProcess {
   /** See {@link Node#followOutput}. */
   void followOutput(Consumer<String> listener);
 
-  /** The tail of the server's output, long enough to hold a full thread dump. */
+  /**
+   * The tail of the server's output since its latest start, long enough to hold a full thread dump.
+   */
   String recentOutput();
 
   /** See {@link Node#lastWords()}. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.WeakHashMap;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.ServerExit;
 import minos.host.Gdb;
@@ -21,21 +22,35 @@ final class ProcessDiagnostics {
   private final ProgramOutput output;
   private final Map<ProcessTree, ServerExit> crashes = new LinkedHashMap<>();
   private int startCount;
-  private ProgramOutput.Position startPosition = new ProgramOutput.Position(0, 0);
+
+  /**
+   * Where the output of each start begins. Weak, since a long run restarts a server thousands of
+   * times.
+   */
+  private final Map<ProcessTree, ProgramOutput.Position> startPositions = new WeakHashMap<>();
 
   ProcessDiagnostics(String node, ProgramOutput output) {
     this.node = node;
     this.output = output;
   }
 
-  void beforeStart() {
+  void recordStart(ProcessTree program, ProgramOutput.Position outputStart) {
     startCount++;
-    startPosition = output.position(node);
+    startPositions.put(program, outputStart);
   }
 
-  /** The last output of the latest program, with its exit code if it has ended. */
+  private ProgramOutput.Position startOf(ProcessTree program) {
+    return startPositions.getOrDefault(program, ProgramOutput.Position.START);
+  }
+
+  /** The last output of a program, with its exit code if it has ended. */
   String statusAndLastOutput(ProcessTree program) {
-    String lastOutput = output.lastOutput(node);
+    // Older output cannot explain an exit. But it may show why a server in a crash loop is not
+    // ready.
+    String lastOutput =
+        program.state().isGone()
+            ? output.lastOutput(node, startOf(program))
+            : output.lastOutput(node);
     return program.describeStatus()
         + (startCount > 1 && program.state().isGone() ? " after a restart" : "")
         + (lastOutput.isEmpty() ? " without any output" : "; last output: " + lastOutput);
@@ -51,7 +66,7 @@ final class ProcessDiagnostics {
               node + " " + statusAndLastOutput(program),
               program.describeStatus(),
               OptionalLong.of(program.exitNanos()),
-              output.readSince(node, startPosition),
+              output.readSince(node, startOf(program)),
               ""));
     }
   }

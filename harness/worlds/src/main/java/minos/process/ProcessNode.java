@@ -74,8 +74,9 @@ final class ProcessNode implements ServerNode {
     beginStart().await();
   }
 
+  /** Holds the lock, or {@link #restartIfDied} could launch a second program meanwhile. */
   @Override
-  public Restart beginStart() throws FaultNotInjected {
+  public synchronized Restart beginStart() throws FaultNotInjected {
     if (staysDown) {
       throw new FaultNotInjected(name + " was killed for good");
     }
@@ -98,8 +99,9 @@ final class ProcessNode implements ServerNode {
   /** Starts the program without waiting until it is ready. */
   synchronized RunningProgram launch() throws FaultNotInjected {
     try {
-      diagnostics.beforeStart();
+      ProgramOutput.Position outputStart = outputFiles.position(name);
       RunningProgram launched = launcher.launch(name, violations);
+      diagnostics.recordStart(launched.processTree(), outputStart);
       current = launched;
 
       shouldRun = true;

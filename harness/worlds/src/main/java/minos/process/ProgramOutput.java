@@ -37,11 +37,20 @@ public record ProgramOutput(Path folder) {
 
   /** Extracts the crash reason from the tail of a node's output; see {@link CrashReasonFinder}. */
   String lastOutput(String node) {
-    return CrashReasonFinder.reasonIn(readTail(node, preferredStream(node), 0, TAIL_BYTES));
+    return lastOutput(node, Position.START);
+  }
+
+  /** Like {@link #lastOutput(String)}, but ignores everything before a position. */
+  String lastOutput(String node, Position from) {
+    String stream = preferredStream(node, from);
+    long offset = stream.equals(STDOUT) ? from.stdoutBytes() : from.stderrBytes();
+    return CrashReasonFinder.reasonIn(readTail(node, stream, offset, TAIL_BYTES));
   }
 
   /** A position in a node's stderr and stdout files. */
-  record Position(long stderrBytes, long stdoutBytes) {}
+  record Position(long stderrBytes, long stdoutBytes) {
+    static final Position START = new Position(0, 0);
+  }
 
   Position position(String node) {
     return new Position(file(node, STDERR).toFile().length(), file(node, STDOUT).toFile().length());
@@ -84,15 +93,16 @@ public record ProgramOutput(Path folder) {
     }
   }
 
-  /** Standard error, or standard output if the program wrote only there. */
-  private String preferredStream(String node) {
-    boolean isStderrEmpty = file(node, STDERR).toFile().length() == 0;
-    return isStderrEmpty && file(node, STDOUT).toFile().length() > 0 ? STDOUT : STDERR;
+  /** Standard error, or standard output if the program wrote only there since the position. */
+  private String preferredStream(String node, Position from) {
+    Position end = position(node);
+    boolean isStderrEmpty = end.stderrBytes() == from.stderrBytes();
+    return isStderrEmpty && end.stdoutBytes() > from.stdoutBytes() ? STDOUT : STDERR;
   }
 
   /** Where {@link #copyTo} puts the file that {@link #lastOutput} reads. */
   Path pathOfCopy(Path target, String node) {
-    return target.resolve(node).resolve(preferredStream(node));
+    return target.resolve(node).resolve(preferredStream(node, Position.START));
   }
 
   /** Copies the output of one node's programs to {@code target/<node>/<stream>}. */

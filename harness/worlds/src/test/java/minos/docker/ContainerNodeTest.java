@@ -2,6 +2,7 @@ package minos.docker;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -68,6 +69,15 @@ class ContainerNodeTest {
     assertEquals(State.GONE, node.state());
     assertTrue(node.lastWords().endsWith("ends"), node.lastWords());
     assertEquals(List.of(), cluster.deaths());
+  }
+
+  @Test
+  void quotes_no_output_of_an_earlier_start() throws FaultNotInjected {
+    node.stop();
+    node.start();
+    awaitAnswer();
+
+    assertFalse(node.lastWords().contains("ends"), node.lastWords());
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import minos.cluster.Node.State;
 import minos.local.LocalProgram;
 import minos.time.Polling;
@@ -54,6 +55,22 @@ class ProcessNodeTest {
     node.start();
 
     assertEquals(Optional.empty(), node.diagnosis());
+    node.close();
+  }
+
+  @Test
+  void does_not_excuse_a_crash_with_the_output_of_an_earlier_start() throws Exception {
+    ProcessNode node = node("[ -e second ] && exit 4; touch second; echo no quorum >&2; exit 3");
+    node.expectExits(Pattern.compile("no quorum"));
+    node.start();
+    assertTrue(Polling.until(Duration.ofSeconds(10), () -> node.state() == State.GONE));
+    assertEquals(Optional.empty(), node.diagnosis());
+
+    node.start();
+    assertTrue(Polling.until(Duration.ofSeconds(10), () -> node.state() == State.GONE));
+
+    assertEquals(
+        Optional.of("n1 exited with code 4 after a restart without any output"), node.diagnosis());
     node.close();
   }
 

@@ -3,6 +3,7 @@ package minos.docker.engine;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.LogContainerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
 import java.io.ByteArrayOutputStream;
@@ -15,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import minos.cluster.LogArrivalTimes;
@@ -63,19 +64,45 @@ public final class ContainerLogs {
         });
   }
 
+  /** When the engine received the container's last output; {@link Instant#MIN} if there is none. */
+  public static Instant lastOutputTime(Engine engine, String container) {
+    try {
+      return lastFrames(engine, container, 1).stream()
+          .flatMap(frame -> frame.received().stream())
+          .max(Instant::compareTo)
+          .orElse(Instant.MIN);
+    } catch (DockerException e) {
+      return Instant.MIN; // Some logging drivers cannot be read.
+    }
+  }
+
   /**
    * The last {@code TAIL_LENGTH} lines of output; {@link #lastOutput} needs only that many
    * characters.
+   *
+   * @param after output up to this time is left out. The engine's own filter has only whole seconds
    */
-  public static String tail(Engine engine, String container) {
+  public static String tail(Engine engine, String container, Instant after) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
-    copy(engine.client().logContainerCmd(container).withTail(TAIL_LENGTH), tail::writeBytes);
+    for (TimedFrame frame : lastFrames(engine, container, TAIL_LENGTH)) {
+      if (frame.received().map(time -> time.isAfter(after)).orElse(true)) {
+        tail.writeBytes(frame.output());
+      }
+    }
     return tail.toString(StandardCharsets.UTF_8);
   }
 
-  /** The last error in the output, or the end of the output, in one line. */
-  public static String lastOutput(Engine engine, String container) {
-    String text = tail(engine, container);
+  private static List<TimedFrame> lastFrames(Engine engine, String container, int lines) {
+    List<TimedFrame> frames = new ArrayList<>();
+    copy(
+        engine.client().logContainerCmd(container).withTimestamps(true).withTail(lines),
+        frame -> frames.add(new TimedFrame(frame)));
+    return frames;
+  }
+
+  /** The last error in the {@linkplain #tail tail}, or its end, in one line. */
+  public static String lastOutput(Engine engine, String container, Instant after) {
+    String text = tail(engine, container, after);
     String last =
         CrashReasonFinder.reasonIn(text.substring(Math.max(0, text.length() - TAIL_LENGTH)));
     return last.isEmpty() ? "none" : last;
@@ -113,29 +140,16 @@ public final class ContainerLogs {
       times = new LogArrivalTimes.Recorder(file);
     }
 
-    void add(byte[] frame) {
-      int spaceIndex = 0;
-      while (spaceIndex < frame.length && frame[spaceIndex] != ' ') {
-        spaceIndex++;
-      }
+    void add(byte[] payload) {
+      TimedFrame frame = new TimedFrame(payload);
       try {
-        addWithoutTimestamp(frame, spaceIndex);
+        log.write(frame.output());
+        size += frame.output().length;
+        if (frame.received().isPresent()) {
+          times.recordSize(size, frame.received().get());
+        }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
-      }
-    }
-
-    private void addWithoutTimestamp(byte[] frame, int spaceIndex) throws IOException {
-      try {
-        Instant received =
-            Instant.parse(new String(frame, 0, spaceIndex, StandardCharsets.US_ASCII));
-        int textStart = Math.min(spaceIndex + 1, frame.length);
-        log.write(frame, textStart, frame.length - textStart);
-        size += frame.length - textStart;
-        times.recordSize(size, received);
-      } catch (DateTimeParseException e) {
-        log.write(frame); // This engine sends no timestamps.
-        size += frame.length;
       }
     }
 

@@ -44,6 +44,10 @@ final class ContainerProcesses implements ServerProcess {
 
   private volatile String id;
   private volatile long lastPid;
+
+  /** The time of the last output before the latest start. */
+  private volatile Instant earlierOutputEnd = Instant.MIN;
+
   private volatile Optional<Consumer<String>> outputListener = Optional.empty();
 
   /**
@@ -86,6 +90,7 @@ final class ContainerProcesses implements ServerProcess {
       networkOwner.get().start();
     }
     try {
+      earlierOutputEnd = ContainerLogs.lastOutputTime(engine, id);
       engine.client().startContainerCmd(id).exec();
       outputListener.ifPresent(listener -> ContainerLogs.follow(engine, id, listener));
     } catch (RuntimeException e) {
@@ -124,12 +129,12 @@ final class ContainerProcesses implements ServerProcess {
 
   @Override
   public String recentOutput() {
-    return ContainerLogs.tail(engine, id);
+    return ContainerLogs.tail(engine, id, earlierOutputEnd);
   }
 
   @Override
   public String lastWords() {
-    return ContainerLogs.lastOutput(engine, id);
+    return ContainerLogs.lastOutput(engine, id, earlierOutputEnd);
   }
 
   @Override

@@ -37,6 +37,7 @@ final class RemoteProcess implements ServerProcess {
     // The launch script may contain passwords. In a pod, the server's user must be able to read it.
     host.runOrFail(
         """
+        { stat -c %%s %1$s/output 2>/dev/null || echo 0; } >%1$s/output-offset
         [ -p %1$s/starts ] || umask 077
         printf %%s %2$s >%1$s/launch && umask 022 && exec bash %1$s/node start
         """
@@ -89,14 +90,19 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public String recentOutput() {
-    return outputOrEmpty("tail -c 1000000 " + host.folder() + "/output");
+    return tailSinceStart(1_000_000);
   }
 
   @Override
   public String lastWords() {
-    String reason =
-        CrashReasonFinder.reasonIn(outputOrEmpty("tail -c 16384 " + host.folder() + "/output"));
+    String reason = CrashReasonFinder.reasonIn(tailSinceStart(16_384));
     return reason.isEmpty() ? "none" : reason;
+  }
+
+  private String tailSinceStart(int bytesMax) {
+    return outputOrEmpty(
+        "tail -c +$(($(cat %1$s/output-offset 2>/dev/null || echo 0) + 1)) %1$s/output 2>/dev/null | tail -c %2$d"
+            .formatted(host.folder(), bytesMax));
   }
 
   private String outputOrEmpty(String script) {
