@@ -67,9 +67,12 @@ public final class StoreMemory {
             .map(it -> it.fault().type())
             .collect(Collectors.toSet()),
         hasFindings);
+    if (!hasFindings) {
+      return; // If a restart failed, the exit was expected or a retry succeeded.
+    }
     for (FaultRecord fault : faults) {
       // Clients cannot observe a fault that no server survives. It would end every later run, too.
-      if (hasFindings && fault.effective() && !fault.errors().isEmpty()) {
+      if (fault.effective() && !fault.errors().isEmpty()) {
         testedTypes.add(fault.fault().type());
       }
       FaultValue value = fault.value();

@@ -54,6 +54,7 @@ final class SuspectFaults {
     return type.denseRole() == DenseUse.ALONE
         || type.denseRole() == DenseUse.DAMAGE
         || type == BuiltInFaultType.ERROR_AT_CALL
+        || type == BuiltInFaultType.STALL_AT_CALL
         || discardsUnsyncedData(type);
   }
 

@@ -33,6 +33,13 @@ class SuspectFaultsTest {
     assertEquals(0.75, shareWithout(BuiltInFaultType.POWER_LOSS), 0.05);
   }
 
+  @Test
+  void include_stalled_calls() {
+    suspects.addRun(Set.of(BuiltInFaultType.STALL_AT_CALL), true);
+
+    assertEquals(0.5, shareWithout(BuiltInFaultType.STALL_AT_CALL), 0.05);
+  }
+
   private double shareWithout(FaultType type) {
     return LongStream.range(0, 1_000)
             .filter(seed -> suspects.drawSkippedTypes(new Seed(seed)).contains(type))

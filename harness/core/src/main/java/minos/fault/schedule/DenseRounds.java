@@ -1,11 +1,13 @@
 package minos.fault.schedule;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.DenseUse;
@@ -156,7 +158,28 @@ record DenseRounds(
 
   @Override
   public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
-    return Optional.of(drawRound(view, nanos));
+    DrawnRound round = drawRound(view, nanos);
+    List<RoundStep> steps = new ArrayList<>(retryFailedRestarts(view));
+    steps.addAll(round.steps());
+    return Optional.of(new DrawnRound(steps, round.laterRounds()));
+  }
+
+  /**
+   * A restart may fail only once, for example because the peers have not yet noticed that the
+   * server was gone. Without a retry, later rounds would treat its node as down.
+   */
+  private static List<RoundStep> retryFailedRestarts(StoreView view) {
+    return view.activeFaults().stream()
+        .filter(fault -> !fault.errors().isEmpty())
+        .map(fault -> fault.fault().family())
+        .filter(family -> family.has(FamilyTrait.TAKES_NODES_DOWN))
+        .distinct()
+        .<RoundStep>flatMap(family ->
+            Stream.of(
+                new RoundStep.Perform(
+                    new FaultAction.Heal(family), /* awaited= */ true, /* deferrable= */ false),
+                new RoundStep.Await(StoreEvent.Kind.WRITE, RoundStep.Purpose.RECOVERY)))
+        .toList();
   }
 
   private DrawnRound drawRound(StoreView view, long nanos) {

@@ -13,7 +13,10 @@ import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
+import minos.fault.FaultExposure;
+import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
+import minos.fault.FaultValue;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Next;
 import minos.generate.Seed;
@@ -73,13 +76,33 @@ class StuckStoreTest {
         ((RoundSchedule) begin.remaining()).position().steps());
   }
 
+  @Test
+  void a_failed_restart_is_retried_before_the_next_fault() {
+    FaultRecord kill =
+        new FaultRecord(
+            Fault.onNodes(BuiltInFaultType.KILL, List.of("n3")),
+            new FaultValue.Nodes(List.of("n3")),
+            0,
+            new FaultRecord.Proof(SECOND, List.of("n3: GONE")),
+            FaultRecord.Proof.NONE,
+            List.of("n3 ended before it was ready"),
+            FaultRecord.StoreAvailability.NONE,
+            FaultExposure.FULL);
+
+    Next next = recovering(99, 100, kill).next(101 * SECOND);
+
+    assertEquals(
+        new FaultAction.Heal(Fault.Family.KILL), assertInstanceOf(Next.Begin.class, next).action());
+  }
+
   private static RoundStep.Perform restart(long faultNumber) {
     return new RoundStep.Perform(
         new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(faultNumber)), true, false);
   }
 
   /** A schedule that has waited for the store's recovery since second 10. */
-  private static RoundSchedule recovering(long lastWriteSecond, long lastFailureSecond) {
+  private static RoundSchedule recovering(
+      long lastWriteSecond, long lastFailureSecond, FaultRecord... unhealed) {
     RoundSchedule dense =
         (RoundSchedule) DenseRounds.schedule(KINDS, ROLES, Optional.empty(), new Seed(1));
     RoundStep wait = new RoundStep.Await(Kind.WRITE, RoundStep.Purpose.RECOVERY);
@@ -92,7 +115,7 @@ class StuckStoreTest {
                 eventAt(lastWriteSecond),
                 Kind.FAILED_WRITE,
                 eventAt(lastFailureSecond)),
-            List.of(),
+            List.of(unhealed),
             SECOND,
             new StoreView.TestCoverage(KINDS, true, Map.of(), Set.of()));
     return new RoundSchedule(
