@@ -42,7 +42,10 @@ end
 local connection = not is_master and require('net.box').connect(master, {reconnect_after = 0.1})
 
 local function perform(request)
-  local method, key, value = request:match('^(%u+) /(%d+)/?(%d*)')
+  local method, key, value = request:match('^(%u+) /(%d+)/?(%d*) ')
+  if not method then
+    error('keys and values must be integers')
+  end
   local name = method == 'GET' and 'read' or 'write'
   if is_master or name == 'read' and readers == 'replicas' then
     return _G[name](tonumber(key), tonumber(value))

@@ -1,5 +1,6 @@
 package minos.gallery;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -51,6 +52,7 @@ class EveryGalleryVersionTest {
         EmbeddedCommandLine.execute(
             Stream.concat(command.stream(), Stream.of("--results", results.toString())).toList());
 
+    assertFalse(run.text().contains("javac failed"), run::text);
     assumeFalse(run.text().contains("cannot fetch " + version), run::text);
     assertTrue(
         CHECKED.contains(run.exitCode()) && hasSuccessfulOperation(results),
