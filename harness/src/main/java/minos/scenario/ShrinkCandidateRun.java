@@ -19,7 +19,7 @@ import minos.process.message.MessageDeliveryFaults;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
-import minos.run.Depth;
+import minos.run.BackgroundResults;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.FailedRun;
@@ -100,8 +100,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
             contradiction(matchingFinding.get()),
             findingNanos(
                 matchingFinding.get(),
-                finished.coverage().depth().ballast().contradiction().stream()
-                    .map(Depth.Answer::nanos)
+                finished.coverage().background().ballast().contradiction().stream()
+                    .map(BackgroundResults.Answer::nanos)
                     .toList()),
             messageFaults(finished.folder(), context.templateTest()),
             Optional.of(withExecutedSchedule(executed, finished))));

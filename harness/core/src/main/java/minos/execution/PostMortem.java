@@ -20,8 +20,11 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.local.Folders;
 import minos.log.MinosLog;
+import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
+import minos.outcome.StoreFailure;
+import minos.outcome.stack.ErrorReport;
 import minos.outcome.stack.ThreadDump;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -55,9 +58,17 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
         folder.write("stacks-" + node.name() + ".txt", stacks);
       }
     }
-    return outcome.mapFindings(
-        RunCheck.RECOVERY,
-        hang -> hang.with(ThreadDump.summarize(hang.signature().reason(), dumps)));
+    return outcome.mapFindings(RunCheck.RECOVERY, hang -> withStacks(hang, dumps));
+  }
+
+  /** A deadlock gets the same signature whether it stops one replica or the whole cluster. */
+  static Finding withStacks(Finding hang, SortedMap<String, String> dumps) {
+    SortedMap<String, String> hungDumps = new TreeMap<>(dumps);
+    hang.evidence().node().ifPresent(node -> hungDumps.keySet().retainAll(List.of(node)));
+    ErrorReport stacks =
+        ThreadDump.summarize(StoreFailure.DID_NOT_RECOVER.displayName(), hungDumps);
+    boolean hasBlockedThread = !stacks.signature().frames().isEmpty();
+    return hang.with(hasBlockedThread ? stacks : new ErrorReport(hang.signature(), stacks.text()));
   }
 
   private static String dumpStacks(Node node) {

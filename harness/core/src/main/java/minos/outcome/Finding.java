@@ -115,11 +115,17 @@ public record Finding(
    * signature is generic.
    */
   public boolean matches(Finding other) {
-    return hasSpecificSignature() ? signature.equals(other.signature) : check == other.check;
+    // Without stacks, the signature still distinguishes a hung replica from a hung cluster.
+    boolean areComparable =
+        hasSpecificSignature() || (kind() == Kind.HANG && !other.hasSpecificSignature());
+    return areComparable ? signature.equals(other.signature) : check == other.check;
   }
 
-  /** Whether the signature is more specific than the name of the check. */
+  /** Whether the signature points to a cause, and does not just name the symptom. */
   public boolean hasSpecificSignature() {
+    if (kind() == Kind.HANG) {
+      return !signature.frames().isEmpty();
+    }
     return !signature.equals(of(check, isViolation, List.of()).signature);
   }
 

@@ -19,8 +19,8 @@ import minos.history.read.jepsen.JepsenResults;
 import minos.json.JsonTrees;
 import minos.outcome.Outcome;
 import minos.outcome.StoreFailure;
+import minos.run.BackgroundResults;
 import minos.run.Coverage;
-import minos.run.Depth;
 import minos.schema.StoredJsonFormat;
 import minos.untested.NotTestedJson;
 import minos.untested.NotTestedText;
@@ -55,7 +55,7 @@ public final class VerdictJson {
             .put("changed", readBack.changed())
             .put("readBack", readBack.anywhere());
     readBack.byNode().forEach(objects.putObject("readBackAt")::put);
-    fill(tested, coverage.depth());
+    fill(tested, coverage.background());
     NotTestedText.sentences(coverage.notTested()).forEach(tested.putArray("advice")::add);
     NotTestedJson.write(coverage.notTested(), root);
     return JsonTrees.prettyPrint(root);
@@ -186,22 +186,25 @@ public final class VerdictJson {
     return folder.readJson(StoredJsonFormat.VERDICT, VerdictJson::read);
   }
 
-  private static void fill(ObjectNode tested, Depth depth) {
-    if (depth.ballast().changes() > 0) {
-      tested.set("ballast", JSON.valueToTree(depth.ballast()));
+  private static void fill(ObjectNode tested, BackgroundResults background) {
+    if (background.ballast().changes() > 0) {
+      tested.set("ballast", JSON.valueToTree(background.ballast()));
     }
-    depth
+    background
         .maintenance()
         .forEach(
             (kind, count) -> tested.withObjectProperty("maintenance").put(kind.label(), count));
-    if (depth.calls().seen() > 0) {
-      tested.set("kindsOfCalls", JSON.valueToTree(depth.calls()));
+    if (background.calls().seen() > 0) {
+      tested.set("kindsOfCalls", JSON.valueToTree(background.calls()));
     }
-    depth
+    background
         .situations()
         .forEach((situation, count) ->
             tested.withObjectProperty("reached").put(situation.label(), count));
-    depth.replicas().agreeing().forEach(node -> tested.withArrayProperty("agreeing").add(node));
+    background
+        .replicas()
+        .agreeing()
+        .forEach(node -> tested.withArrayProperty("agreeing").add(node));
   }
 
   private static void fill(ObjectNode node, Verdict verdict) {

@@ -13,7 +13,7 @@ import minos.untested.NotTested;
  *     unknown
  * @param total successful operations on all nodes
  * @param leaderChanges empty if no leader was ever known
- * @param depth the results of checks outside the history
+ * @param background the results of checks outside the history
  * @param notTested the run's gaps, most important first
  */
 public record Coverage(
@@ -21,7 +21,7 @@ public record Coverage(
     Successes total,
     OptionalInt leaderChanges,
     ReadBack readBack,
-    Depth depth,
+    BackgroundResults background,
     List<NotTested> notTested) {
   /** With fewer acknowledged writes, most faults of the dense schedule have nothing to destroy. */
   public static final int ACKED_WRITES_MIN = 100;
@@ -32,7 +32,7 @@ public record Coverage(
           Successes.NONE,
           OptionalInt.empty(),
           new ReadBack(0, 0, Map.of()),
-          Depth.NONE,
+          BackgroundResults.NONE,
           List.of());
 
   /**
@@ -64,16 +64,16 @@ public record Coverage(
       Map<String, Successes> successes,
       OptionalInt leaderChanges,
       ReadBack readBack,
-      Depth depth) {
+      BackgroundResults background) {
     Map<String, Successes> nodes = new LinkedHashMap<>();
     if (names.stream().anyMatch(successes::containsKey)) {
       names.forEach(name -> nodes.put(name, successes.getOrDefault(name, Successes.NONE)));
     }
     Successes total = successes.values().stream().reduce(Successes.NONE, Successes::plus);
-    return new Coverage(nodes, total, leaderChanges, readBack, depth, List.of());
+    return new Coverage(nodes, total, leaderChanges, readBack, background, List.of());
   }
 
   public Coverage withNotTested(List<NotTested> entries) {
-    return new Coverage(nodes, total, leaderChanges, readBack, depth, entries);
+    return new Coverage(nodes, total, leaderChanges, readBack, background, entries);
   }
 }

@@ -94,6 +94,11 @@ public record RunResult(
       boolean isRequired,
       boolean allNodesExited,
       Optional<LeaderChange> lastLeaderChange) {
+    /** Whether a final read, or another kind of request, succeeded at no node. */
+    public boolean areRequestsFailing() {
+      return !reads.missing().isEmpty() || !persistentErrors.isEmpty();
+    }
+
     Recovery withPersistentErrors(Map<String, String> operations) {
       return new Recovery(
           reads, operations, limitNanos, isRequired, allNodesExited, lastLeaderChange);

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import minos.cluster.Client.Completion;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
+import minos.history.Op;
 import minos.run.MapSystem.Vice;
 import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -93,5 +97,25 @@ class RunLengthTest {
 
     assertEquals(3, result.recovery().reads().missing().size());
     assertTrue(result.phases().getLast().endNanos() < 8 * SECOND, result.phases()::toString);
+  }
+
+  @Test
+  void is_not_extended_for_dense_faults_once_the_store_is_stuck() {
+    runs.isDense = true;
+    runs.faults = "partition,kill,pause";
+    runs.length = Duration.ofSeconds(40);
+    runs.sink =
+        op -> {
+          if (op.isByNemesis()) {
+            runs.system.distortion =
+                (request, done) -> new Completion(Op.Type.INFO, null, Map.of("error", "timeout"));
+          }
+        };
+
+    RunResult result = runs.run();
+
+    assertEquals(40, result.phases().getFirst().endNanos() / 1e9, 0.5);
+    String doubts = RunTrustCheck.check(result).doubts().toString();
+    assertTrue(doubts.contains("never started: the store had stopped serving clients"), doubts);
   }
 }

@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.Pace;
+import minos.fault.schedule.SchedulePattern;
 import minos.fault.schedule.TurnsForTests;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
@@ -40,6 +44,7 @@ public final class SimulatedMapRun {
   Optional<Duration> faultInterval = Optional.empty();
   public Optional<FaultScript> faultScript = Optional.empty();
   Optional<OpScript> opScript = Optional.empty();
+  boolean isDense;
   public long seed = 1;
   public double rate = 100;
   public int surge = 1;
@@ -65,6 +70,12 @@ public final class SimulatedMapRun {
         faultInterval
             .map(interval -> Pace.ofInterval(interval, length))
             .orElseGet(() -> Pace.fitToRun(length, kinds.size()));
+    Supplier<FaultSchedule> schedule =
+        () ->
+            isDense
+                ? new FaultTiming(SchedulePattern.DENSE, faultInterval)
+                    .schedule(kinds, system.roles(), length, root.child("faults"))
+                : TurnsForTests.schedule(kinds, pace, root.child("faults"));
     return new RunPlan(
         new RunPlan.Operations(
             Generators.stagger(root.child("rate"), Math.round(1e9 / rate), load),
@@ -74,9 +85,7 @@ public final class SimulatedMapRun {
         new RunPlan.Clients(concurrency, 1, surge, routesClients, Optional.empty()),
         new FaultPlan(
             faultScript.map(FaultScript::kinds).orElse(kinds),
-            faultScript
-                .map(FaultScript::schedule)
-                .orElseGet(() -> TurnsForTests.schedule(kinds, pace, root.child("faults"))),
+            faultScript.map(FaultScript::schedule).orElseGet(schedule),
             faultScript,
             root.child("nemesis"),
             true,

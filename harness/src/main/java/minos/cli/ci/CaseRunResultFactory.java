@@ -206,7 +206,7 @@ public final class CaseRunResultFactory {
     report
         .finished()
         .coverage()
-        .depth()
+        .background()
         .situations()
         .forEach((situation, count) -> situations.put(situation.label(), count));
     Percentiles latencies = report.statistics().overallLatency();

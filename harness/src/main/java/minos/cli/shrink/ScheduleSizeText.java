@@ -23,8 +23,12 @@ final class ScheduleSizeText {
     if (schedule.generatedLoad().isEmpty()) {
       parts.add(pluralize(schedule.activeClients().size(), "client"));
     }
-    parts.add(Durations.readable(schedule.endNanos()));
-    schedule.generatedLoad().ifPresent(load -> parts.add("repeated for " + Durations.label(load)));
+    String length = Durations.readable(schedule.endNanos());
+    parts.add(
+        schedule
+            .generatedLoad()
+            .map(load -> "a round of %s, repeated for %s".formatted(length, Durations.label(load)))
+            .orElse(length));
     return String.join(", ", parts);
   }
 

@@ -12,9 +12,9 @@ import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
+import minos.run.BackgroundResults;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
-import minos.run.Depth;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -34,7 +34,7 @@ public final class CoverageText {
     List<String> lines = new ArrayList<>(List.of(successes(coverage)));
     List<String> events = new ArrayList<>();
     leaderChanges(coverage).ifPresent(events::add);
-    SystemCalls.Kinds calls = coverage.depth().calls();
+    SystemCalls.Kinds calls = coverage.background().calls();
     if (calls.hit() > 0) {
       events.add("faults at " + calls.hit() + " of " + calls.seen() + " crash points");
     }
@@ -43,11 +43,11 @@ public final class CoverageText {
     if (coverage.readBack().changed() > 0) {
       lines.add(readBack(coverage.readBack()));
     }
-    if (coverage.depth().ballast().changes() > 0) {
-      lines.add(ballast(coverage.depth().ballast()));
+    if (coverage.background().ballast().changes() > 0) {
+      lines.add(ballast(coverage.background().ballast()));
     }
-    lines.add(maintenance(coverage.depth()));
-    lines.add(situations(coverage.depth()));
+    lines.add(maintenance(coverage.background()));
+    lines.add(situations(coverage.background()));
     return lines.stream().filter(line -> !line.isEmpty()).toList();
   }
 
@@ -58,8 +58,8 @@ public final class CoverageText {
   }
 
   /** Formats {@code a crash in an election: 3 · a crash in a recovery: 1}. */
-  private static String situations(Depth depth) {
-    return depth.situations().entrySet().stream()
+  private static String situations(BackgroundResults background) {
+    return background.situations().entrySet().stream()
         .map(it -> it.getKey().description() + ": " + it.getValue())
         .collect(Collectors.joining(" · "));
   }
@@ -89,7 +89,7 @@ public final class CoverageText {
   }
 
   /** Formats {@code ballast: 8,120 changes, values up to 1 MB · 1,302 keys read back at n1, n2}. */
-  private static String ballast(Depth.Ballast ballast) {
+  private static String ballast(BackgroundResults.Ballast ballast) {
     List<String> nodes = ballast.readBackAt();
     String values =
         ballast.largestBytes() == 0
@@ -105,10 +105,10 @@ public final class CoverageText {
   }
 
   /** Formats {@code snapshots: 41 taken, 2 installed · compactions: 9 · 3 replicas agree}. */
-  private static String maintenance(Depth depth) {
+  private static String maintenance(BackgroundResults background) {
     List<String> parts = new ArrayList<>();
-    long taken = depth.eventCount(StoreEvent.Kind.SNAPSHOT);
-    long installed = depth.eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL);
+    long taken = background.eventCount(StoreEvent.Kind.SNAPSHOT);
+    long installed = background.eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL);
     if (taken + installed > 0) {
       parts.add(
           "snapshots: "
@@ -116,14 +116,14 @@ public final class CoverageText {
               + " taken"
               + (installed > 0 ? ", " + installed + " installed" : ""));
     }
-    if (depth.eventCount(StoreEvent.Kind.LOG_ROLL) > 0) {
-      parts.add("new log files: " + depth.eventCount(StoreEvent.Kind.LOG_ROLL));
+    if (background.eventCount(StoreEvent.Kind.LOG_ROLL) > 0) {
+      parts.add("new log files: " + background.eventCount(StoreEvent.Kind.LOG_ROLL));
     }
-    if (depth.eventCount(StoreEvent.Kind.COMPACTION) > 0) {
-      parts.add("compactions: " + depth.eventCount(StoreEvent.Kind.COMPACTION));
+    if (background.eventCount(StoreEvent.Kind.COMPACTION) > 0) {
+      parts.add("compactions: " + background.eventCount(StoreEvent.Kind.COMPACTION));
     }
-    if (depth.replicas().agreeing().size() > 1) {
-      parts.add(depth.replicas().agreeing().size() + " replicas agree");
+    if (background.replicas().agreeing().size() > 1) {
+      parts.add(background.replicas().agreeing().size() + " replicas agree");
     }
     return String.join(" · ", parts);
   }

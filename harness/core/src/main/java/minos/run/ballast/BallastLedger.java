@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.Depth;
+import minos.run.BackgroundResults;
 import minos.run.ballast.BallastViolation.Rule;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +69,8 @@ final class BallastLedger {
       return value.map(it -> it.matches(readValue)).orElse(readValue == null);
     }
 
-    private Depth.Answer toTimedOp() {
-      return new Depth.Answer(
+    private BackgroundResults.Answer toTimedOp() {
+      return new BackgroundResults.Answer(
           call.endNanos(), request().f() + " of ballast at " + call.node() + ": ok");
     }
 
@@ -166,12 +166,12 @@ final class BallastLedger {
                 : lastAcknowledged.call.node()
                     + " had acknowledged "
                     + lastAcknowledged.describe());
-    List<Depth.Answer> timedOps = new ArrayList<>();
+    List<BackgroundResults.Answer> timedOps = new ArrayList<>();
     if (lastAcknowledged != null) {
       timedOps.add(lastAcknowledged.toTimedOp());
     }
     timedOps.add(
-        new Depth.Answer(
+        new BackgroundResults.Answer(
             read.endNanos(),
             "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
     Rule rule = violatedRule(sourceWrite, readValue);

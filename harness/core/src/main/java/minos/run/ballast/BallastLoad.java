@@ -16,7 +16,7 @@ import minos.check.Verdict;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.history.Op;
-import minos.run.Depth;
+import minos.run.BackgroundResults;
 import minos.run.RunPlan;
 import minos.run.UnrecordedClient;
 import minos.time.Time;
@@ -318,8 +318,8 @@ public final class BallastLoad implements AutoCloseable {
     return violations.stream().findFirst().map(first -> first.withRemark(remark).verdict());
   }
 
-  public Depth.Ballast summary() {
-    return new Depth.Ballast(
+  public BackgroundResults.Ballast summary() {
+    return new BackgroundResults.Ballast(
         ackedChanges,
         deletes,
         largestBytes,

@@ -10,7 +10,7 @@ import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.generate.Generator.Invocation;
 import minos.history.Operation;
-import minos.run.Depth;
+import minos.run.BackgroundResults;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ record BallastViolation(
     BallastCall read,
     @Nullable Object readValue,
     String evidence,
-    List<Depth.Answer> timedOps) {
+    List<BackgroundResults.Answer> timedOps) {
   /**
    * Reports identify operations by index, so ballast indices start above the indices of any
    * history.
@@ -96,7 +96,7 @@ record BallastViolation(
         new Counterexample(core.getLast(), List.of(), proof, () -> explanation, List::of);
     return new Verdict(
         Validity.INVALID,
-        Depth.BALLAST,
+        BackgroundResults.BALLAST,
         List.of("Ballast key " + key + ": " + counterexample.sentence()),
         List.of(),
         Optional.of(counterexample));

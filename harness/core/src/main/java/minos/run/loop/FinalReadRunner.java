@@ -219,10 +219,11 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   /**
    * Returns the result. If reads are missing, it includes each node's last answer or process state.
    */
-  RunResult.Reads result(List<Node> nodes) {
-    String defaultStatus = lastAnswers.isEmpty() ? "running" : "no answer";
+  RunResult.Reads result(List<Node> nodes, List<String> clientNodes) {
     Map<String, String> byNode = new LinkedHashMap<>();
     for (Node node : hasMissingReads() ? nodes : List.<Node>of()) {
+      boolean isAnswerDue = !lastAnswers.isEmpty() && clientNodes.contains(node.name());
+      String defaultStatus = isAnswerDue ? "no answer" : "running";
       byNode.put(
           node.name(),
           unavailableReason(node).orElse(lastAnswers.getOrDefault(node.name(), defaultStatus)));

@@ -2,6 +2,7 @@ package minos.run.loop;
 
 import java.time.Duration;
 import minos.cluster.Cluster;
+import minos.cluster.StoreEvent.Kind;
 import minos.run.Coverage;
 import minos.run.RunPlan;
 
@@ -61,7 +62,19 @@ final class LoadLength {
     boolean needsMore =
         nemesis.needsMoreLoad(planned, overtime)
             || (overtime < OVERTIME_NANOS && needsMoreWrites());
-    return overtime >= overtimeMax || !needsMore;
+    return overtime >= overtimeMax || !needsMore || (plan.faults().isDense() && isStoreStuck());
+  }
+
+  /**
+   * Whether writes have failed for longer than the recovery limit, although no fault is active. The
+   * dense schedule injects nothing into such a store, so overtime would be wasted.
+   */
+  private boolean isStoreStuck() {
+    StoreEvents events = recorder.observer().events();
+    long failingSinceNanos = events.latestNanos(Kind.WRITE, Kind.HEAL, Kind.RESTART);
+    long failingNanos = events.latestNanos(Kind.FAILED_WRITE) - failingSinceNanos;
+    return failingNanos > plan.timeouts().recovery(cluster.takeover()).toNanos()
+        && !nemesis.hasActiveFault();
   }
 
   /** False if no write succeeded at all, since more time would not help. */

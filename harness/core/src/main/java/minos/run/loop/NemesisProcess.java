@@ -208,6 +208,10 @@ final class NemesisProcess {
     return failedRestarts;
   }
 
+  boolean hasActiveFault() {
+    return nemesis.records().stream().anyMatch(fault -> !fault.healed() && !fault.hitNoNode());
+  }
+
   boolean isBusy() {
     return isHealing || !runningCalls.isEmpty();
   }

@@ -16,7 +16,7 @@ import minos.cluster.ServerExit;
 import minos.cluster.StateRequest;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
-import minos.run.Depth;
+import minos.run.BackgroundResults;
 import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
 import minos.run.UnrecordedClient;
@@ -121,8 +121,8 @@ final class ReplicaComparison implements AutoCloseable {
         .toList();
   }
 
-  Depth.Replicas result() {
-    return new Depth.Replicas(
+  BackgroundResults.Replicas result() {
+    return new BackgroundResults.Replicas(
         stateComparison
             .or(() -> convergence)
             .map(ReplicaAgreement::agreeingNodes)

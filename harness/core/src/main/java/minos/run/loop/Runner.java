@@ -16,9 +16,9 @@ import minos.fault.inject.Nemesis;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.BackgroundResults;
 import minos.run.ClientPlan;
 import minos.run.Coverage;
-import minos.run.Depth;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunResult.Phase;
@@ -377,7 +377,7 @@ public final class Runner {
             leaders.reportsLeaders()),
         steps.spans(),
         new RunResult.Recovery(
-            reads.result(cluster.nodes()),
+            reads.result(cluster.nodes(), nodes),
             Map.of(),
             reads.limitNanos(),
             plan.timeouts().requiresRecovery(),
@@ -386,9 +386,9 @@ public final class Runner {
         stopRequested);
   }
 
-  private Depth backgroundResults() {
-    return new Depth(
-        ballast.map(BallastLoad::summary).orElse(Depth.Ballast.NONE),
+  private BackgroundResults backgroundResults() {
+    return new BackgroundResults(
+        ballast.map(BallastLoad::summary).orElse(BackgroundResults.Ballast.NONE),
         recorder.observer().events().maintenanceCounts(),
         SystemCalls.Kinds.of(cluster.nodes()),
         dispatcher.situations(),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import minos.cluster.StoreEvent;
 import minos.fault.schedule.StoreView;
 
@@ -25,6 +26,15 @@ final class StoreEvents {
   /** The latest event of this kind, which must have occurred. */
   StoreView.SeenEvent latestOf(StoreEvent.Kind kind) {
     return Objects.requireNonNull(latest.get(kind));
+  }
+
+  /** The time of the latest event of any of these kinds; 0 if there was none. */
+  long latestNanos(StoreEvent.Kind... kinds) {
+    return Stream.of(kinds)
+        .filter(latest::containsKey)
+        .mapToLong(kind -> latestOf(kind).nanos())
+        .max()
+        .orElse(0);
   }
 
   void listen(Consumer<StoreEvent.Kind> listener) {

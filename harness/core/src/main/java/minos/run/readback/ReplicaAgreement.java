@@ -17,7 +17,7 @@ import minos.cluster.Client.Completion;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
-import minos.run.Depth;
+import minos.run.BackgroundResults;
 import minos.run.NodeSwitchingGenerator;
 import minos.run.UnrecordedClient;
 import minos.run.readback.ReadBackLoop.Decision;
@@ -179,7 +179,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     if (pendingReads.isEmpty() && !lastAnswers.isEmpty() && !hasSeenValue) {
       return Optional.of(
           Verdict.unknown(
-              Depth.REPLICAS,
+              BackgroundResults.REPLICAS,
               "The request 'state' found nothing at any node, so no replicas were compared; correct"
                   + " it."));
     }
@@ -192,7 +192,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
       String node = failingNodes(lastAnswers).getFirst();
       return Optional.of(
           Verdict.unknown(
-              Depth.REPLICAS,
+              BackgroundResults.REPLICAS,
               "%s did not show its %s within %d s after the healing: %s."
                   .formatted(
                       node,
@@ -208,11 +208,11 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     return Optional.of(
         hasStalled()
             ? Verdict.invalid(
-                Depth.REPLICAS,
+                BackgroundResults.REPLICAS,
                 "The replicas do not agree: after the healing, their %s stayed different for %d s: %s."
                     .formatted(state, seconds, differences))
             : Verdict.unknown(
-                Depth.REPLICAS,
+                BackgroundResults.REPLICAS,
                 "The %s of the replicas kept changing after the healing, and was never the same: %s. Make 'state' query a value that is constant while the store is idle."
                     .formatted(state, differences)));
   }

@@ -4,14 +4,18 @@ import static java.util.stream.Collectors.joining;
 import static minos.run.trust.RunTrustCheck.formatSeconds;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import minos.generate.Generator.Invocation;
 import minos.outcome.Doubt;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.outcome.StoreFailure;
+import minos.outcome.stack.Signature;
 import minos.run.Coverage;
 import minos.run.Coverage.Successes;
 import minos.run.RunResult;
@@ -26,6 +30,13 @@ public record ClientRecoveryCheck(
   public static final String NOT_RUNNING = "not running";
 
   private static final int LISTED_READS_MAX = 5;
+
+  /**
+   * Differs from the signature of a hung cluster, so that a quarantine of one does not hide the
+   * other.
+   */
+  private static final Signature HUNG_REPLICA =
+      new Signature("a replica did not recover", List.of());
 
   /**
    * Adds a {@linkplain StoreFailure#DID_NOT_RECOVER did not recover} finding if the store stayed
@@ -51,7 +62,13 @@ public record ClientRecoveryCheck(
               haveAllCrashed() ? Doubt.Rank.CONSEQUENCE : Doubt.Rank.INDEPENDENT,
               reasons));
     }
-    return outcome.withFindings(List.of(Finding.of(RunCheck.RECOVERY, isViolation, reasons)));
+    Finding hang = Finding.of(RunCheck.RECOVERY, isViolation, reasons);
+    if (!recovery.areRequestsFailing()) {
+      hang =
+          hang.with(
+              HUNG_REPLICA, Finding.Evidence.at(hungNodes().getFirst(), OptionalLong.empty(), ""));
+    }
+    return outcome.withFindings(List.of(hang));
   }
 
   /**
@@ -65,13 +82,11 @@ public record ClientRecoveryCheck(
     return wasServing
         && areFaultsHealed
         && (!result.stopped() || recovery.allNodesExited())
-        && areRequestsFailing();
+        && isStoreOrNodeHung();
   }
 
-  private boolean areRequestsFailing() {
-    return !reads.missing().isEmpty()
-        || !recovery.persistentErrors().isEmpty()
-        || !hungNodes().isEmpty();
+  private boolean isStoreOrNodeHung() {
+    return recovery.areRequestsFailing() || !hungNodes().isEmpty();
   }
 
   /**
@@ -86,7 +101,7 @@ public record ClientRecoveryCheck(
     if (hasDamage || coverage.readBack().anywhere() == 0) {
       return List.of();
     }
-    return coverage.depth().replicas().silent().stream()
+    return coverage.background().replicas().silent().stream()
         .filter(node -> !coverage.nodes().getOrDefault(node, Successes.NONE).equals(Successes.NONE))
         .filter(node -> Objects.equals(coverage.readBack().byNode().get(node), 0L))
         .toList();
@@ -105,7 +120,7 @@ public record ClientRecoveryCheck(
           ? List.of()
           : List.of("No final read was made after the faults were healed.");
     }
-    if (!areRequestsFailing()) {
+    if (!isStoreOrNodeHung()) {
       return List.of();
     }
     List<String> reasons = new ArrayList<>();
@@ -139,9 +154,15 @@ public record ClientRecoveryCheck(
         + (hadFaults ? " after the faults were healed" : " after the load ended");
   }
 
+  /** For example {@code n1, n2: connection refused; n3: no leader}. */
   private String describeAnswers() {
-    return reads.statusByNode().entrySet().stream()
-        .map(answer -> answer.getKey() + ": " + answer.getValue())
+    Map<String, String> nodesByAnswer = new LinkedHashMap<>();
+    reads
+        .statusByNode()
+        .forEach((node, answer) ->
+            nodesByAnswer.merge(answer, node, (nodes, next) -> nodes + ", " + next));
+    return nodesByAnswer.entrySet().stream()
+        .map(entry -> entry.getValue() + ": " + entry.getKey())
         .collect(joining("; "));
   }
 
@@ -155,14 +176,12 @@ public record ClientRecoveryCheck(
   }
 
   static String describeReads(List<Invocation> reads) {
-    String firstReads =
-        reads.stream()
-            .limit(LISTED_READS_MAX)
-            .map(ClientRecoveryCheck::describe)
-            .collect(joining(", "));
-    return reads.size() <= LISTED_READS_MAX
+    // A key is read once at each node.
+    List<String> distinct = reads.stream().map(ClientRecoveryCheck::describe).distinct().toList();
+    String firstReads = distinct.stream().limit(LISTED_READS_MAX).collect(joining(", "));
+    return distinct.size() <= LISTED_READS_MAX
         ? firstReads
-        : firstReads + " and " + (reads.size() - LISTED_READS_MAX) + " more";
+        : firstReads + " and " + (distinct.size() - LISTED_READS_MAX) + " more";
   }
 
   private static String describe(Invocation read) {

@@ -11,9 +11,9 @@ import minos.fault.BugClass;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.Situation;
+import minos.run.BackgroundResults;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
-import minos.run.Depth;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.untested.NotTested;
@@ -46,8 +46,8 @@ record CoverageGaps(
         .flatMap(entries -> entries);
   }
 
-  private Depth background() {
-    return result.operations().coverage().depth();
+  private BackgroundResults background() {
+    return result.operations().coverage().background();
   }
 
   private Stream<NotTested> dataAssumedDurable() {
@@ -98,7 +98,7 @@ record CoverageGaps(
 
   private Stream<NotTested> ballastGaps() {
     BallastLimits limits = plan.ballast();
-    Depth.Ballast written = background().ballast();
+    BackgroundResults.Ballast written = background().ballast();
     if (written.changes() == 0) {
       boolean isOff = limits.equals(BallastLimits.OFF);
       return Stream.of(

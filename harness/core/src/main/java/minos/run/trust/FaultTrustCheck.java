@@ -101,7 +101,16 @@ record FaultTrustCheck(RunResult result) {
                         : "hit no node ("
                             + String.join("; ", faultsOf(kind).getLast().injection().evidence())
                             + ")",
-                    result.stopped() ? "the run was stopped" : "use a longer --time"));
+                    causeOrRemedy()));
+  }
+
+  private String causeOrRemedy() {
+    if (result.stopped()) {
+      return "the run was stopped";
+    }
+    return result.recovery().areRequestsFailing()
+        ? "the store had stopped serving clients"
+        : "use a longer --time";
   }
 
   /** Why a kind's first fault did not count; empty if any of its faults counted. */

@@ -144,7 +144,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               "use --faults power-loss-all"));
     }
     Optional<SystemCalls.Spared> preserved =
-        result.operations().coverage().depth().calls().spared().stream()
+        result.operations().coverage().background().calls().spared().stream()
             .filter(SystemCalls.Spared::mayHideMissingSync)
             .sorted()
             .findFirst();

@@ -37,7 +37,7 @@ public final class RunTrustCheck {
     Outcome outcome =
         Outcome.EMPTY.withChecks(
             RunCheck.FAULTS, RunCheck.NODES, RunCheck.PROGRESS, RunCheck.RECOVERY);
-    for (Verdict verdict : result.operations().coverage().depth().verdicts()) {
+    for (Verdict verdict : result.operations().coverage().background().verdicts()) {
       outcome = outcome.withCheckResult(RunCheck.fromLabel(verdict.checker()), verdict);
     }
     outcome =

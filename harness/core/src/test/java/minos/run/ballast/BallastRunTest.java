@@ -25,8 +25,8 @@ import minos.generate.Seed;
 import minos.history.Op;
 import minos.outcome.Outcome;
 import minos.outcome.StoreFailure;
+import minos.run.BackgroundResults;
 import minos.run.BallastLimits;
-import minos.run.Depth;
 import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
 import minos.run.RunResult;
@@ -101,7 +101,7 @@ class BallastRunTest {
   @Test
   void reads_all_keys_back_at_each_node_and_keeps_them_out_of_the_history() {
     RunResult result = result(true, StateRequest.NONE);
-    Depth.Ballast ballast = result.operations().coverage().depth().ballast();
+    BackgroundResults.Ballast ballast = result.operations().coverage().background().ballast();
 
     assertEquals(Validity.VALID, RunTrustCheck.check(result).validity());
     assertTrue(ballast.changes() > 1_000 && ballast.deletes() > 100, ballast::toString);
@@ -163,8 +163,8 @@ class BallastRunTest {
             + " 'k4000010v.*");
     assertLinesMatch(
         Stream.of("write of ballast at n.: ok", "read of ballast at n4: nothing"),
-        result.operations().coverage().depth().ballast().contradiction().stream()
-            .map(Depth.Answer::what));
+        result.operations().coverage().background().ballast().contradiction().stream()
+            .map(BackgroundResults.Answer::what));
   }
 
   @Test
@@ -297,6 +297,9 @@ class BallastRunTest {
         isHang ? Optional.of(StoreFailure.DID_NOT_RECOVER) : Optional.empty(),
         outcome.storeFailure(),
         outcome::toString);
+    assertEquals(
+        isHang ? List.of("a replica did not recover") : List.of(),
+        outcome.findings().stream().map(hang -> hang.signature().describe()).toList());
   }
 
   @ParameterizedTest

@@ -54,7 +54,7 @@ class ClientRecoveryCheckTest {
         reasons);
     assertTrue(
         reasons.contains(
-            "Last answers of the servers: n1: disk on fire; n2: not running; n3: disk on fire;"),
+            "Last answers of the servers: n1, n3, n4, n5: disk on fire; n2: not running."),
         reasons);
     assertTrue(
         reasons.matches("(?s).*The last known leader change was at [56].\\d s: n4 began to lead.*"),

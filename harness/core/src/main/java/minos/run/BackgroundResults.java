@@ -14,15 +14,16 @@ import minos.fault.Situation;
  * @param situations how often each situation occurred; no entry if never
  * @param verdicts the ballast and replica verdicts that did not pass
  */
-public record Depth(
+public record BackgroundResults(
     Ballast ballast,
     Map<StoreEvent.Kind, Long> maintenance,
     SystemCalls.Kinds calls,
     Map<Situation, Integer> situations,
     Replicas replicas,
     List<Verdict> verdicts) {
-  public static final Depth NONE =
-      new Depth(Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, Map.of(), Replicas.NONE, List.of());
+  public static final BackgroundResults NONE =
+      new BackgroundResults(
+          Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, Map.of(), Replicas.NONE, List.of());
 
   /** The names of the verdicts. */
   public static final String BALLAST = "ballast";
