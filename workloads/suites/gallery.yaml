@@ -30,7 +30,7 @@ scenarios:
     concurrency: 6
     keys: 2
     set: "reads-after-write=3"
-  - name: "known bug: watches miss changes, or are told of progress too early"
+  - name: "known bug: watches miss changes, or get a progress notification too early"
     system: "etcd@3.4.23"
     workload: revisions
     nodes: 3
@@ -39,7 +39,7 @@ scenarios:
     rate: 400
     expect: invalid
     attempts: 3
-  - name: "without the bug: watches miss changes, or are told of progress too early"
+  - name: "without the bug: watches miss changes, or get a progress notification too early"
     system: "etcd@3.5.30"
     workload: revisions
     nodes: 3

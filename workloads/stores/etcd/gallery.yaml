@@ -8,7 +8,7 @@ versions:
   3.5.30: {debian: [etcd-server, etcd-client], release: sid}
 bugs:
   - version: 3.4.23
-    violation: watches miss changes, or are told of progress too early
+    violation: watches miss changes, or get a progress notification too early
     shows: [early progress notification, progress that goes back, a watch that misses a change, a watch that misses a deletion]
     fixed: 3.4.34
     report: https://github.com/etcd-io/etcd/issues/15220
