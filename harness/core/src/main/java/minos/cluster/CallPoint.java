@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * A fault at one of a server's file system calls.
  *
  * @param kind the call, file pattern and preceding call, as in {@code fsync wal/*.log after write}.
- *     If not chosen yet, {@link #ANY_KIND_PREFIX} plus a seed
+ *     Until the call is chosen, it is {@link #ANY_KIND_PREFIX} followed by a seed
  * @param isAfterCall whether the fault follows the call
  * @param holdMillis how long the calling thread is blocked while other threads run
  */
@@ -18,10 +18,11 @@ public record CallPoint(
     String kind, boolean isAfterCall, long holdMillis, Action action, Timing timing) {
   public static final String ANY_KIND_PREFIX = "any call by ";
 
-  private static final Pattern LABEL_PATTERN =
-      Pattern.compile(
-          "(restart; |armed; |)(before|after) '(.{1,400})'; hold (\\d{1,5}) ms; (kill|power loss|go"
-              + " on|fail)");
+  /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
+private static final Pattern LABEL_PATTERN =
+Pattern.compile(
+"(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
++ "hold (?<millis>\\d{1,5}) ms; (?<action>kill|power loss|go on|fail)");
 
   /** What happens after the hold. */
   public enum Action {
@@ -68,11 +69,11 @@ public record CallPoint(
     }
     return Optional.of(
         new CallPoint(
-            parts.group(3),
-            parts.group(2).equals("after"),
-            Long.parseLong(parts.group(4)),
-            Action.valueOf(parts.group(5).toUpperCase(Locale.ROOT).replace(' ', '_')),
-            Timing.fromPrefix(parts.group(1))));
+            parts.group("kind"),
+parts.group("side").equals("after"),
+Long.parseLong(parts.group("millis")),
+Action.valueOf(parts.group("action").toUpperCase(Locale.ROOT).replace(' ', '_')),
+Timing.fromPrefix(parts.group("timing"))));
   }
 
   /** Example: {@code before 'rename *.snap after fsync'; hold 40 ms; kill}. */

@@ -89,8 +89,8 @@ public enum Capability {
 
   /** Whether the capability needs support from the store, not just from its operating system. */
   public boolean needsHelp() {
-    // OS_LEVEL includes the file, learner and transfer capabilities: they matter only together with
-    // DISK_ROT or MEMBER_ROLES.
+    // LOG_FILES, SNAPSHOT_FILES, LEARNERS and TRANSFER depend on the store, but are in OS_LEVEL:
+    // they matter only together with DISK_ROT or MEMBER_ROLES, which are not.
     return !Capabilities.OS_LEVEL.contains(this);
   }
 

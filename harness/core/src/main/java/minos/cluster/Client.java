@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Client extends AutoCloseable {
   /**
-   * The invocation field naming the client's next node. Always present if {@link
+   * The field of an invocation that names the node that the client should use from now on. Always present if {@link
    * SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose their node ignore it.
    */
   String CONTINUE_AT = "continue-at";

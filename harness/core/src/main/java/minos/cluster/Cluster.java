@@ -72,7 +72,7 @@ public interface Cluster
   }
 
   /**
-   * Called when all faults are healed; also ends the simulated network's background disturbances.
+   * Called when all faults are healed. The simulation then also stops the background disturbances of its network.
    */
   default void clearUp() {}
 

@@ -49,7 +49,7 @@ public record Deployment(
       Map<String, String> variables) {
     this(
         system, world, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables,
-        List.of());
+/* hosts= */ List.of());
   }
 
   /** Creates a deployment without roles and variables. */
@@ -74,7 +74,7 @@ public record Deployment(
         swarm,
         firstNode,
         Roles.NONE,
-        Map.of());
+/* variables= */ Map.of());
   }
 
   /** Creates a deployment whose nodes are named {@code n1, n2, ...}. */
@@ -87,12 +87,12 @@ public record Deployment(
       List<String> program,
       Optional<Latency> latency,
       boolean swarm) {
-    this(system, world, nodes, flaws, image, program, latency, swarm, 1);
+    this(system, world, nodes, flaws, image, program, latency, swarm, /* firstNode= */ 1);
   }
 
   /** Creates a deployment with the default network and no user-provided program. */
   public Deployment(String system, World world, int nodes, List<String> flaws, String image) {
-    this(system, world, nodes, flaws, image, List.of(), Optional.empty(), false);
+    this(system, world, nodes, flaws, image, /* program= */ List.of(), /* latency= */ Optional.empty(), false);
   }
 
   public Deployment in(World other) {

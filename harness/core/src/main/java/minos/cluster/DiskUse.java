@@ -26,7 +26,8 @@ public record DiskUse(
     List<String> undone,
     Optional<String> blindness,
     boolean isOnlyPosix) {
-  private static final String UNSYNCED_PREFIX = "; files that were not synced: ";
+  private static final int LISTED_FILES_MAX = 8;
+private static final String UNSYNCED_PREFIX = "; files that were not synced: ";
   private static final String UNDONE_PREFIX =
       "; changes of names in an unsynced folder were undone: ";
 
@@ -42,7 +43,7 @@ public record DiskUse(
   }
 
   public DiskUse(String folders, long written, OptionalLong lost, long torn) {
-    this(folders, written, lost, torn, List.of(), List.of(), Optional.empty());
+    this(folders, written, lost, torn, /* unsynced= */ List.of(), /* undone= */ List.of(), /* blindness= */ Optional.empty());
   }
 
   /** Whether a power loss could have discarded any data. */
@@ -53,7 +54,8 @@ public record DiskUse(
   /** Describes the writes and losses in one line, as evidence. */
   public String describe(String node) {
     String keptDataNote = blindness.map(what -> "; Minos had to spare " + what).orElse("");
-    if (blindness.isPresent() && unsynced.isEmpty() && undone.isEmpty()) {
+    boolean noFileLostChanges = unsynced.isEmpty() && undone.isEmpty();
+if (blindness.isPresent() && noFileLostChanges) {
       return node + " lost nothing" + keptDataNote;
     }
     if (written == 0 && undone.isEmpty()) {
@@ -84,7 +86,7 @@ public record DiskUse(
     return files.isEmpty()
         ? ""
         : prefix
-            + String.join(", ", files.stream().limit(8).toList())
-            + (files.size() > 8 ? " and more" : "");
+            + String.join(", ", files.stream().limit(LISTED_FILES_MAX).toList())
++ (files.size() > LISTED_FILES_MAX ? " and more" : "");
   }
 }

@@ -1,8 +1,7 @@
 package minos.cluster;
 
 /**
- * Thrown if healing reveals that a fault never took effect. Unlike other healing errors, it still
- * counts if a retry succeeds.
+ * Thrown if healing reveals that a fault never took effect. Unlike other healing errors, this one is not cleared by a successful retry.
  */
 public final class FaultDisproven extends FaultNotInjected {
 

@@ -85,15 +85,24 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
   }
 
   private boolean isConnectedMajority(Set<String> component, Collection<String> nodes) {
-    return 2 * component.size() > nodes.size()
-        && component.stream()
-            .allMatch(node ->
-                nodes.stream()
-                    .allMatch(other ->
-                        component.contains(other)
-                            ? !cuts(node, other) && !cuts(other, node)
-                            : cuts(node, other) == cuts(other, node)));
-  }
+    boolean isMajority = 2 * component.size() > nodes.size();
+return isMajority
+&& component.stream()
+.allMatch(node ->
+nodes.stream()
+.allMatch(other ->
+component.contains(other)
+? isOpenBothWays(node, other)
+: isSymmetric(node, other)));
+}
+
+private boolean isOpenBothWays(String node, String other) {
+return !cuts(node, other) && !cuts(other, node);
+}
+
+private boolean isSymmetric(String node, String other) {
+return cuts(node, other) == cuts(other, node);
+}
 
   /** Whether packets between clients and any node are dropped. */
   public boolean namesClients() {

@@ -11,10 +11,10 @@ import minos.time.Durations;
 /**
  * The fault-free message latency between nodes, in a network that Minos provides.
  *
- * @param mishaps individual messages that are lost, duplicated or delayed anyway
+ * @param mishaps individual messages that are lost, duplicated or delayed even without a fault
  */
 public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
-  /** Short enough to be negligible. */
+  /** The latency of a fast local network: short enough to be negligible. */
   private static final Duration LOCAL_NETWORK_LATENCY = Duration.ofMillis(1);
 
   public Latency {

@@ -36,7 +36,9 @@ public final class LogArrivalTimes {
       for (String line : Files.readAllLines(timesFile(log), StandardCharsets.US_ASCII)) {
         String[] fields = line.split(" ", 2);
         try {
-          times.microsBySize.put(Long.parseLong(fields[1]), Long.parseLong(fields[0]));
+          long size = Long.parseLong(fields[1]);
+long micros = Long.parseLong(fields[0]);
+times.microsBySize.put(size, micros);
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
           break; // The last line is incomplete.
         }
@@ -74,7 +76,7 @@ public final class LogArrivalTimes {
     public void recordSize(long bytes, Instant time) throws IOException {
       if (bytes > size) {
         size = bytes;
-        // Several engines and threads may report; keep the arrival times monotonic.
+        // Times may come from several container engines and threads; keep them monotonic.
         lastMicros = Math.max(lastMicros, ChronoUnit.MICROS.between(Instant.EPOCH, time));
         out.write(lastMicros + " " + size + "\n");
       }

@@ -13,8 +13,11 @@ import java.util.stream.Collectors;
  * @param lateMicros extra delay of each delivered copy; empty if the message is lost
  */
 public record Mishap(String source, String target, long number, List<Long> lateMicros) {
-  private static final Pattern LABEL_PATTERN =
-      Pattern.compile("(\\S+) to (\\S+), (\\d{1,18}): (.+)");
+  /** Matches {@code n1 to n2, 17: lost}. */
+private static final Pattern LABEL_PATTERN =
+Pattern.compile("(?<source>\\S+) to (?<target>\\S+), (?<number>\\d{1,18}): (?<effect>.+)");
+
+private static final String EFFECT_REGEX = "lost|\\d{1,18} us( and \\d{1,18} us)*";
   private static final String LOST = "lost";
   private static final String UNIT = " us";
   private static final String DELAY_SEPARATOR = " and ";
@@ -30,20 +33,20 @@ public record Mishap(String source, String target, long number, List<Long> lateM
    */
   public static Mishap parse(String text) {
     Matcher parts = LABEL_PATTERN.matcher(text);
-    if (!parts.matches() || !parts.group(4).matches("lost|\\d{1,18} us( and \\d{1,18} us)*")) {
+    if (!parts.matches() || !parts.group("effect").matches(EFFECT_REGEX)) {
       throw new IllegalArgumentException(
           "'"
               + text
               + "' is not a lost, duplicated or late message; use the form 'n1 to n2, 17: lost'");
     }
-    String effect = parts.group(4);
+    String effect = parts.group("effect");
     List<Long> delays =
         effect.equals(LOST)
             ? List.of()
             : Arrays.stream(effect.split(DELAY_SEPARATOR, -1))
                 .map(each -> Long.valueOf(each.substring(0, each.length() - UNIT.length())))
                 .toList();
-    return new Mishap(parts.group(1), parts.group(2), Long.parseLong(parts.group(3)), delays);
+    return new Mishap(parts.group("source"), parts.group("target"), Long.parseLong(parts.group("number")), delays);
   }
 
   /**

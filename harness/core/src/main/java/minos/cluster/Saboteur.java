@@ -52,7 +52,7 @@ public interface Saboteur {
   /**
    * The node's active faults, and their effects since the process started.
    *
-   * @param disk which writes survive a kill: {@code real} keeps all, {@code volatile} keeps synced
+   * @param disk the disk mode, which says which writes survive a kill: {@code real} keeps all, {@code volatile} keeps synced
    *     writes, {@code torn} also keeps random unsynced writes
    * @param armed label of the pending crash point, or empty
    * @param slowed number of delayed fsyncs

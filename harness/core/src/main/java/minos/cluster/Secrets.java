@@ -18,8 +18,7 @@ public final class Secrets {
   public static final Secrets NONE = new Secrets(List.of());
 
   /**
-   * Shorter secrets, such as {@code pw}, occur inside other words, so they are masked only as whole
-   * words. They are also masked after MySQL's password flag, as in {@code -ppw}.
+   * Secrets of at least this length are masked wherever they occur. Shorter ones, such as {@code pw}, also occur inside other words, so they are masked only as whole words and after MySQL's password flag, as in {@code -ppw}.
    */
   private static final int SUBSTRING_LENGTH_MIN = 8;
 
@@ -29,7 +28,13 @@ public final class Secrets {
    */
   private static final int PREFIX_LENGTH_MIN = 5;
 
-  private final List<String> encodings;
+  /** Matches at the start of a word, or right after the flag {@code -p}. */
+private static final String WORD_START = "(?:(?<![A-Za-z0-9])|(?<= -p))";
+
+private static final String WORD_END = "(?![A-Za-z0-9])";
+
+/** All encodings of all secrets, longest first. */
+private final List<String> encodings;
 
   /** The encoded secrets as UTF-8 bytes, one char per byte. */
   private final List<String> byteEncodings;
@@ -59,9 +64,9 @@ public final class Secrets {
     return Stream.of(
         value,
         value.lines().map(String::strip).collect(Collectors.joining(" ")), // joined into one line
-        value.replace("\\", "\\\\").replace("\"", "\\\""),
-        value.replace("'", "''"),
-        value.replace("'", "'\\''"),
+        value.replace("\\", "\\\\").replace("\"", "\\\""), // in a JSON string
+        value.replace("'", "''"), // in YAML's single quotes
+        value.replace("'", "'\\''"), // in a shell's single quotes
         URLEncoder.encode(value, StandardCharsets.UTF_8),
         Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
   }
@@ -71,7 +76,7 @@ public final class Secrets {
         encodings
             .map(encoding ->
                 encoding.length() < SUBSTRING_LENGTH_MIN
-                    ? "(?:(?<![A-Za-z0-9])|(?<= -p))" + Pattern.quote(encoding) + "(?![A-Za-z0-9])"
+                    ? WORD_START + Pattern.quote(encoding) + WORD_END
                     : Pattern.quote(encoding))
             .collect(Collectors.joining("|"));
     return alternatives.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(alternatives));
@@ -86,7 +91,9 @@ public final class Secrets {
     String masked =
         stringPattern.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
     for (String encoding : encodings) {
-      masked = encoding.length() < SUBSTRING_LENGTH_MIN ? masked : maskTruncated(masked, encoding);
+      if (encoding.length() >= SUBSTRING_LENGTH_MIN) {
+masked = maskTruncated(masked, encoding);
+}
     }
     return masked;
   }
@@ -101,7 +108,8 @@ public final class Secrets {
           && text.charAt(to) == secret.charAt(to - from)) {
         to++;
       }
-      if (to == text.length() || ".;".indexOf(text.charAt(to)) >= 0) {
+      boolean endsAtTruncation = to == text.length() || ".;".indexOf(text.charAt(to)) >= 0;
+if (endsAtTruncation) {
         return text.substring(0, from) + "***" + maskTruncated(text.substring(to), secret);
       }
     }

@@ -28,13 +28,15 @@ public record ServerExit(
 
   /** Creates an exit from a message alone, if the cluster has no details. */
   public static ServerExit fromMessage(String message) {
-    return new ServerExit(
-        message.split("\\W", 2)[0], message, "", OptionalLong.empty(), message, "");
+    String node = message.split("\\W", 2)[0];
+return new ServerExit(
+node, message, /* status= */ "", /* nanos= */ OptionalLong.empty(), /* output= */ message, /* coreStack= */ "");
   }
 
   /** The exit status, or the name of the signal that ended the server. */
   public String cause() {
-    return SIGNALS.getOrDefault(status.substring(status.lastIndexOf(' ') + 1), status);
+    String exitCode = status.substring(status.lastIndexOf(' ') + 1);
+return SIGNALS.getOrDefault(exitCode, status);
   }
 
   public ServerExit withMessage(String other) {

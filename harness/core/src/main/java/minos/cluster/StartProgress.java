@@ -4,7 +4,7 @@ package minos.cluster;
 @FunctionalInterface
 public interface StartProgress {
   /** A listener that ignores all calls. */
-  StartProgress NONE = (step, share) -> {};
+  StartProgress NONE = (step, progress) -> {};
 
   /**
    * Reports progress.

@@ -17,7 +17,7 @@ public record StoreEvent(Kind kind, String node) {
     VOTE,
     /** A client's change was acknowledged. */
     WRITE,
-    /** A change has timed out, or one that a healthy store always accepts was refused. */
+    /** A client's change timed out, or the store refused one that a healthy store always accepts. */
     FAILED_WRITE,
     /** Killed nodes are running again. */
     RESTART,
@@ -25,7 +25,7 @@ public record StoreEvent(Kind kind, String node) {
     HEAL,
     /** A node has logged a line that matches a trigger pattern. */
     LOG_LINE,
-    /** The ballast load has started. */
+    /** The ballast (background writes outside the history) has started. */
     BALLAST,
     /** A node has taken a snapshot. */
     SNAPSHOT,

@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The parts of a store description that runs and checks use. They are bundled so that a new setting
- * needs no new method beside {@link SystemUnderTest#profile}.
+ * The parts of a store description that runs and checks use. {@link SystemUnderTest#profile} returns them together, so that a new setting needs no new method in that interface.
  *
  * @param logFormat how to parse term, role and commit index from the logs of the first
  *     client-facing role
@@ -24,10 +23,10 @@ public record StoreProfile(
   /** The profile of a store without a description. */
   public static final StoreProfile NONE =
       new StoreProfile(
-          Optional.empty(),
-          LogLineRules.NONE,
-          Optional.empty(),
-          StateRequest.NONE,
-          Optional.empty(),
+          /* logFormat= */ Optional.empty(),
+LogLineRules.NONE,
+/* clientTimeout= */ Optional.empty(),
+StateRequest.NONE,
+/* weakReadGuarantee= */ Optional.empty(),
           false);
 }

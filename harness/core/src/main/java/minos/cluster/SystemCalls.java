@@ -16,7 +16,7 @@ public interface SystemCalls {
   record Hit(CallPoint point, String file) {}
 
   /**
-   * Data that a real power loss could discard, but the simulated one for plain processes preserves.
+   * Data that a real power loss could discard, but that survives the power loss that Minos simulates for plain processes.
    */
   enum Spared {
     ASYNCHRONOUS_IO("what is written with io_uring or AIO", "let the store use ordinary calls"),
@@ -62,7 +62,7 @@ public interface SystemCalls {
    * @param spared the cluster's data that a simulated power loss cannot discard
    */
   record Kinds(int seen, int hit, Set<Spared> spared) {
-    public static final Kinds NONE = new Kinds(0, 0, Set.of());
+    public static final Kinds NONE = new Kinds(/* seen= */ 0, /* hit= */ 0, /* spared= */ Set.of());
 
     /** Reads the counts from any one node, since all nodes of a cluster share them. */
     public static Kinds of(List<Node> nodes) {

@@ -68,7 +68,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Removes only the labeled leftovers of killed runs.
+   * Removes what killed runs left behind; touches only resources that Minos has labeled.
    *
    * @param killedRuns killed runs with active faults; clusters that the user kept are healed
    * @return the actions taken, one line each
@@ -209,7 +209,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
     if (!choices.variables().isEmpty()) {
       throw new IllegalArgumentException("--var: " + name() + " has no variables; drop --var");
     }
-    if (!Set.of("").containsAll(choices.nodeCounts().keySet())) {
+    boolean namesRole = choices.nodeCounts().keySet().stream().anyMatch(role -> !role.isEmpty());
+if (namesRole) {
       throw new IllegalArgumentException("--nodes: " + name() + " has no roles; give one number");
     }
     return this;
@@ -281,7 +282,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
 
     /** Creates a setup for any workload, without faults that need preparation. */
     public Setup(String run, Deployment deployment, long seed) {
-      this(run, deployment, seed, "", Set.of(), false, false, Optional.empty());
+      this(run, deployment, seed, /* workload= */ "", /* needs= */ Set.of(), false, false, /* logs= */ Optional.empty());
     }
 
     /** The node names; never empty. */

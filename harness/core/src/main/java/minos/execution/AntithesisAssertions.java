@@ -57,22 +57,23 @@ final class AntithesisAssertions {
     if (!assertion.path("hit").asBoolean()) {
       return;
     }
-    // 'reachable' and 'unreachable' differ only in whether they must be hit.
+    // 'reachable' and 'unreachable' both have the type "reachability". Only 'reachable' has
+    // must_hit, so a hit without it means that unreachable code ran.
     boolean holds = type.equals("reachability") ? mustHit : assertion.path("condition").asBoolean();
     if (holds) {
       passedMessages.add(message);
     } else if (!type.equals("sometimes") && !isExcusedByFault.test(line)) {
       String sentence = "An assertion has failed at %s: %s.".formatted(line.node(), message);
-      failures.putIfAbsent(
+      String details =
+"location: %.500s\ndetails: %.2000s"
+.formatted(assertion.path("location"), assertion.path("details"));
+OptionalLong unknownTime = OptionalLong.empty();
+failures.putIfAbsent(
           message,
           Finding.of(RunCheck.LOG_REPORTS, true, List.of(sentence))
               .with(
-                  new Signature("failed assertion: " + message, List.of()),
-                  Finding.Evidence.at(
-                      line.node(),
-                      OptionalLong.empty(),
-                      "location: %.500s\ndetails: %.2000s"
-                          .formatted(assertion.path("location"), assertion.path("details")))));
+                  new Signature("failed assertion: " + message, /* frames= */ List.of()),
+                  Finding.Evidence.at(line.node(), unknownTime, details)));
     }
   }
 

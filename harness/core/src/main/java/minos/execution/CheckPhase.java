@@ -52,7 +52,7 @@ final class CheckPhase {
     this.timedCheck = new TimedCheck(request.limits());
   }
 
-  /** Thread-safe. */
+  /** Cancels a running history check, and skips the rerun of the seed. Thread-safe. */
   void cancelIfStarted() {
     stopRequested = true;
     if (checking) {
@@ -132,10 +132,12 @@ final class CheckPhase {
   }
 
   private Outcome checkRepeatability(Outcome outcome, History history) {
-    if (!request.rerunsSeed()
-        || stopRequested
-        || history.ops().isEmpty()
-        || outcome.hasDoubtFrom(RunCheck.REPEATABILITY)) {
+    boolean skipsRerun =
+!request.rerunsSeed()
+|| stopRequested
+|| history.ops().isEmpty()
+|| outcome.hasDoubtFrom(RunCheck.REPEATABILITY);
+if (skipsRerun) {
       return outcome;
     }
     listener.onPhase("running the seed again");
@@ -167,7 +169,7 @@ final class CheckPhase {
           live.map(liveChecker -> liveChecker.fallbackVerdict(List.of(why)))
               .orElseGet(
                   () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
-      return new CheckedHistory(new History(List.of()), verdict, 0);
+      return new CheckedHistory(new History(List.of()), verdict, /* nanos= */ 0);
     }
   }
 

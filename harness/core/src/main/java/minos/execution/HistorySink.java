@@ -29,7 +29,9 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
     try {
       writer.append(op);
     } catch (IOException e) {
-      failure = failure == null ? FileAccessException.writeError(folder.historyFile(), e) : failure;
+      if (failure == null) {
+failure = FileAccessException.writeError(folder.historyFile(), e);
+}
       throw new IllegalStateException(failure.getMessage(), e);
     }
   }

@@ -28,14 +28,17 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   private static final int QUEUE_CAPACITY = 1 << 17;
   private static final int OPS_PER_PROGRESS_UPDATE = 1024;
 
-  /** Waking the thread for each operation would cost more than checking it. */
+  /** How long the thread sleeps once the queue is empty. Waking it for each operation would cost more than the check itself. */
   private static final Duration BATCH_INTERVAL = Duration.ofMillis(20);
 
   private final LinearizabilityMonitor monitor;
   private final Duration drainTimeout;
   private final Consumer<LinearizabilityViolation> onViolation;
-  private final BlockingQueue<Optional<Op>> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
-  private final Optional<Thread> thread;
+  /** The operations that wait for the thread; an empty element marks the end of the history. */
+private final BlockingQueue<Optional<Op>> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
+
+/** Empty if the check is synchronous. */
+private final Optional<Thread> thread;
   private volatile LinearizabilityMonitor.Progress progress = LinearizabilityMonitor.Progress.NONE;
 
   private volatile Optional<LinearizabilityViolation> violation = Optional.empty();
@@ -137,7 +140,9 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
 
   /** Waits for the thread to finish, and stops it when time is up. */
   private void awaitThread(Thread checkerThread) throws InterruptedException {
-    if (!queue.offer(Optional.empty()) || !checkerThread.join(drainTimeout)) {
+    boolean isEndQueued = queue.offer(Optional.empty());
+boolean hasFinished = isEndQueued && checkerThread.join(drainTimeout);
+if (!hasFinished) {
       abort(
           "The live check did not finish within %d s after the run."
               .formatted(drainTimeout.toSeconds()));

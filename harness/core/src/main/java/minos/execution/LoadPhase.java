@@ -107,12 +107,11 @@ final class LoadPhase {
             : BallastLimits.OFF;
     Deployment deployment = request.test().deployment();
     var setup = new StoreMemory.ProbedSetup(requested, deployment.world(), deployment.variables());
-    Optional<BallastLimits> cached =
-        requested.valueBytes().isEmpty()
-            ? Optional.of(requested)
-            : storeMemory.ballastLimits(setup);
-    if (cached.isPresent()) {
-      return new BallastProbe.Result(cached.get(), false);
+    boolean isBallastOff = requested.valueBytes().isEmpty();
+Optional<BallastLimits> knownLimits =
+isBallastOff ? Optional.of(requested) : storeMemory.ballastLimits(setup);
+if (knownLimits.isPresent()) {
+return new BallastProbe.Result(knownLimits.get(), false);
     }
     BallastProbe.Result probed =
         BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
@@ -179,14 +178,14 @@ final class LoadPhase {
       return new Result(
           info,
           Outcome.EMPTY.withFindings(List.of(unexpectedReply)),
-          List.of(),
+/* faults= */ List.of(),
           Coverage.NONE,
           liveChecker);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       liveChecker.ifPresent(LiveChecker::close);
       Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
-      return new Result(info, aborted, List.of(), Coverage.NONE, liveChecker);
+      return new Result(info, aborted, /* faults= */ List.of(), Coverage.NONE, liveChecker);
     } finally {
       runner = Optional.empty();
     }
@@ -221,11 +220,15 @@ final class LoadPhase {
           liveChecker.ifPresent(checker -> listener.onCheckProgress(checker.progress()));
           listener.onStatus(status);
           stopIfAllNodesExited(cluster);
-          runner
-              .filter(run -> request.failFast() && run.hasBallastViolation())
-              .ifPresent(Runner::stop);
-        });
-  }
+          runner.ifPresent(this::failFastOnBallastViolation);
+});
+}
+
+private void failFastOnBallastViolation(Runner activeRunner) {
+if (request.failFast() && activeRunner.hasBallastViolation()) {
+activeRunner.stop();
+}
+}
 
   /**
    * Ends the run if all nodes have exited for good: clients would only wait for timeouts, and final
@@ -265,8 +268,7 @@ final class LoadPhase {
   }
 
   /**
-   * Only simulated runs that hunt or reproduce node bugs check liveness. That check takes nodes
-   * down, which a user's store need not tolerate.
+   * Chooses how the run checks that the cluster has recovered. Only simulated runs that hunt or reproduce node bugs check liveness, because that check takes nodes down, which a user's store need not tolerate.
    */
   private FinalCheck finalCheck() {
     boolean isBugHunt =
@@ -281,9 +283,11 @@ final class LoadPhase {
 
   /** Adds the violation at which {@code --fail-fast} stopped the run, if any. */
   private Outcome withStopReason(Outcome outcome, Optional<LiveChecker> liveChecker) {
-    return liveChecker
-        .flatMap(LiveChecker::violation)
-        .filter(violation -> request.failFast())
+    if (!request.failFast()) {
+return outcome;
+}
+return liveChecker
+.flatMap(LiveChecker::violation)
         .map(violation ->
             RunTrustCheck.withStopReason(outcome, violation.detectionTime(), violation.reason()))
         .orElse(outcome);

@@ -60,8 +60,7 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
   }
 
   /**
-   * One finding for each distinct forbidden line, earliest first, so that a known line does not
-   * hide others.
+   * One finding for each distinct forbidden line, earliest first, so that the line of a known bug does not hide the others.
    */
   List<Finding> findings(List<NodeLogs.Line> lines) {
     Map<Signature, NodeLogs.Line> firstBySignature = new LinkedHashMap<>();
@@ -76,15 +75,15 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
                 .with(
                     signature(line),
                     Finding.Evidence.at(
-                        line.node(), OptionalLong.of(Math.max(0, line.nanos())), "")))
+                        line.node(), OptionalLong.of(Math.max(0, line.nanos())), /* report= */ "")))
         .toList();
   }
 
   private static Signature signature(NodeLogs.Line line) {
-    return Signature.of(line.text(), List.of());
+    return Signature.of(line.text(), /* frames= */ List.of());
   }
 
-  /** Keeps only the lines that may change the verdict, since millions may match. */
+  /** A stateful filter that keeps only the lines that may change the verdict, since millions may match: the first match of each required pattern, the earliest forbidden line so far, and forbidden lines with a new signature. */
   private Predicate<NodeLogs.Line> relevantLineFilter() {
     List<Pattern> missing = new ArrayList<>(rules.required());
     AtomicLong earliestNanos = new AtomicLong(Long.MAX_VALUE);
@@ -96,11 +95,9 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
       if (isEarliest) {
         earliestNanos.set(line.nanos());
       }
-      boolean isNewSignature =
-          seen.size() < FINDINGS_MAX
-              && comparedCount.incrementAndGet() <= COMPARED_LINES_MAX
-              && isForbidden(line)
-              && seen.add(signature(line));
+      boolean mayCompare =
+seen.size() < FINDINGS_MAX && comparedCount.incrementAndGet() <= COMPARED_LINES_MAX;
+boolean isNewSignature = mayCompare && isForbidden(line) && seen.add(signature(line));
       return isRequired || isEarliest || isNewSignature;
     };
   }
@@ -151,8 +148,8 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
   private static boolean mayCausePanicAt(FaultRecord record, long nanos) {
     Fault fault = record.fault();
     if (fault.type() == BuiltInFaultType.ERROR_AT_CALL) {
-      return nanos - LOG_DELAY_NANOS
-          <= Objects.requireNonNullElse(record.healedNanos(), Long.MAX_VALUE);
+      long healedNanos = Objects.requireNonNullElse(record.healedNanos(), Long.MAX_VALUE);
+return nanos - LOG_DELAY_NANOS <= healedNanos;
     }
     return fault.family() == Fault.Family.DISK && fault.type() != BuiltInFaultType.DISK_SLOW;
   }

@@ -36,12 +36,14 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
   private static final MinosLog LOG = MinosLog.of(PostMortem.class);
   private static final long KEPT_BYTES_MAX = 256L << 20;
 
-  /** Limits reading time, since zero blocks do not count against the byte budget. */
+  /** Larger files are skipped. Blocks of zeros do not count against {@link #KEPT_BYTES_MAX}, so only this limit bounds the time spent reading a file. */
   private static final long FILE_BYTES_MAX = 2L << 30;
 
   private static final int BLOCK_BYTES = 1 << 16;
 
-  /** Adds the servers' stacks to the finding of a hang. Dumping the stacks may end the servers. */
+  private record FileCopy(Path from, Path to) {}
+
+/** Adds the servers' stacks to the finding of a hang. Dumping the stacks may end the servers. */
   Outcome collectStacks(Outcome outcome, Cluster cluster) throws FileAccessException {
     boolean isStuck =
         !outcome.findingsOf(RunCheck.RECOVERY).isEmpty()
@@ -61,7 +63,7 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
     return outcome.mapFindings(RunCheck.RECOVERY, hang -> withStacks(hang, dumps));
   }
 
-  /** A deadlock gets the same signature whether it stops one replica or the whole cluster. */
+  /** Adds the stacks of the hung nodes to a finding. A deadlock gets the same signature whether it stops one replica or the whole cluster. */
   static Finding withStacks(Finding hang, SortedMap<String, String> dumps) {
     SortedMap<String, String> hungDumps = new TreeMap<>(dumps);
     hang.evidence().node().ifPresent(node -> hungDumps.keySet().retainAll(List.of(node)));
@@ -82,32 +84,27 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
 
   /** Copies the smallest files first; lists the files that exceed the budget. */
   void saveData(Cluster cluster) throws IOException, FileAccessException {
-    List<Map.Entry<Path, Path>> copies = new ArrayList<>();
+    List<FileCopy> copies = new ArrayList<>();
     Map<Path, Long> sizes = new HashMap<>();
     for (Map.Entry<String, Path> source : cluster.remains().entrySet()) {
-      for (Path file : Folders.files(source.getValue())) {
-        copies.add(
-            Map.entry(
-                file,
-                folder
-                    .dataFolder()
-                    .resolve(source.getKey())
-                    .resolve(source.getValue().relativize(file))));
+      Path sourceFolder = source.getValue();
+for (Path file : Folders.files(sourceFolder)) {
+Path targetFolder = folder.dataFolder().resolve(source.getKey());
+copies.add(new FileCopy(file, targetFolder.resolve(sourceFolder.relativize(file))));
         sizes.put(file, file.toFile().length());
       }
     }
-    copies.removeIf(copy -> !Files.isRegularFile(copy.getKey(), LinkOption.NOFOLLOW_LINKS));
-    copies.sort(Comparator.comparingLong(copy -> sizes.getOrDefault(copy.getKey(), 0L)));
+    copies.removeIf(copy -> !Files.isRegularFile(copy.from(), LinkOption.NOFOLLOW_LINKS));
+    copies.sort(Comparator.comparingLong(copy -> sizes.getOrDefault(copy.from(), 0L)));
     List<String> skippedFiles = new ArrayList<>();
     long remainingBytes = KEPT_BYTES_MAX;
-    for (Map.Entry<Path, Path> copy : copies) {
-      remainingBytes =
-          remainingBytes < 0 || copy.getKey().toFile().length() > FILE_BYTES_MAX
-              ? -1
-              : copySparse(copy.getKey(), copy.getValue(), remainingBytes);
-      if (remainingBytes < 0) {
-        Files.deleteIfExists(copy.getValue());
-        skippedFiles.add(folder.dataFolder().relativize(copy.getValue()).toString());
+    for (FileCopy copy : copies) {
+// Once a file does not fit, the budget stays negative, and all later files are skipped.
+      boolean mayFit = remainingBytes >= 0 && copy.from().toFile().length() <= FILE_BYTES_MAX;
+remainingBytes = mayFit ? copySparse(copy.from(), copy.to(), remainingBytes) : -1;
+if (remainingBytes < 0) {
+Files.deleteIfExists(copy.to());
+skippedFiles.add(folder.dataFolder().relativize(copy.to()).toString());
       }
     }
     if (!skippedFiles.isEmpty()) {

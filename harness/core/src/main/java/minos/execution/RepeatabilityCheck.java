@@ -39,8 +39,8 @@ record RepeatabilityCheck(RunnableTest run) {
     InheritableThreadLocal<Boolean> threadDetector =
         new InheritableThreadLocal<>() {
           @Override
-          protected Boolean childValue(Boolean parent) {
-            if (parent) {
+          protected Boolean childValue(Boolean isCreatedBySimulation) {
+if (isCreatedBySimulation) {
               threadCreators.add(creatorFrame());
             }
             return false;
@@ -49,14 +49,15 @@ record RepeatabilityCheck(RunnableTest run) {
     threadDetector.set(true);
     try {
       List<Op> repeatedOps = new ArrayList<>();
-      rerun(repeatedOps::add, event -> {});
+      rerun(repeatedOps::add, /* traceListener= */ event -> {});
       if (repeatedOps.equals(recorded.ops())) {
         return Verdict.valid(NAME);
       }
-      RunDifference difference =
-          RunDifference.findFirst(collectSteps(), collectSteps())
-              .or(() ->
-                  RunDifference.findFirst(collectSteps(recorded.ops()), collectSteps(repeatedOps)))
+      // Two traced runs may happen to agree; then compare the two histories that differed.
+RunDifference difference =
+RunDifference.findFirst(rerunWithTrace(), rerunWithTrace())
+.or(() ->
+RunDifference.findFirst(toSteps(recorded.ops()), toSteps(repeatedOps)))
               .orElseThrow();
       String cause =
           threadCreators.isEmpty()
@@ -71,7 +72,8 @@ record RepeatabilityCheck(RunnableTest run) {
     }
   }
 
-  private static String creatorFrame() {
+  /** The innermost stack frame outside the JDK and this package. */
+private static String creatorFrame() {
     return StackWalker.getInstance()
         .walk(frames ->
             frames
@@ -81,11 +83,11 @@ record RepeatabilityCheck(RunnableTest run) {
                 .orElse("the JDK"));
   }
 
-  private static List<RunDifference.Step> collectSteps(List<Op> ops) {
+  private static List<RunDifference.Step> toSteps(List<Op> ops) {
     return ops.stream().map(RunDifference.Step::of).toList();
   }
 
-  private List<RunDifference.Step> collectSteps() {
+  private List<RunDifference.Step> rerunWithTrace() {
     List<RunDifference.Step> steps = new ArrayList<>();
     rerun(
         op -> steps.add(RunDifference.Step.of(op)),

@@ -21,8 +21,12 @@ import minos.time.WallClock;
  */
 record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered) {
   private static final int EXCERPT_CHARS_MAX = 160;
-  private static final Pattern IDENTITY_HASH = Pattern.compile("(?<=\\w)@\\p{XDigit}{4,8}\\b");
-  private static final Pattern NUMBER = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+");
+  private static final int SECONDS_PER_HOUR = 3600;
+
+/** Matches the end of {@code Vote@1b6d3586}, from the at sign on. */
+private static final Pattern IDENTITY_HASH = Pattern.compile("(?<=\\w)@\\p{XDigit}{4,8}\\b");
+  /** Matches {@code 2025-01-31T12:00:00.5} or {@code 1738324800}. */
+private static final Pattern NUMBER = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+");
 
   /** A message or a history line, stored as a string since a message may be mutated later. */
   record Step(long nanos, String text) {
@@ -111,12 +115,13 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
       return "an identity hash, which orders a HashMap or HashSet whose keys are enums or have no"
           + " hashCode";
     }
-    if (NUMBER
-        .matcher(firstRunStep.text)
-        .results()
-        .map(MatchResult::group)
-        .filter(it -> !secondRunStep.text.contains(it))
-        .anyMatch(RunDifference::isRealTimestamp)) {
+    boolean differsInRealTimestamp = NUMBER
+.matcher(firstRunStep.text)
+.results()
+.map(MatchResult::group)
+.filter(it -> !secondRunStep.text.contains(it))
+.anyMatch(RunDifference::isRealTimestamp);
+if (differsInRealTimestamp) {
       return "a real clock, such as System.currentTimeMillis or System.nanoTime";
     }
     return firstRunStep.nanos == secondRunStep.nanos
@@ -124,15 +129,18 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
         : "a real clock or random numbers without a seed, in the delay of a timer";
   }
 
-  /** Whether a number is within an hour of this machine's wall or monotonic clock. */
+  /** Whether the text is a date in this year, or a number within an hour of this machine's wall clock (in s, ms, us or ns) or monotonic clock. */
   private static boolean isRealTimestamp(String number) {
     Instant now = WallClock.now();
-    if (number.contains("T")) {
-      return number.startsWith(now.toString().substring(0, 4));
-    }
+    boolean isDate = number.contains("T");
+if (isDate) {
+String currentYear = now.toString().substring(0, 4);
+return number.startsWith(currentYear);
+}
     double value = Double.parseDouble(number);
-    return DoubleStream.of(1, 1e3, 1e6, 1e9)
-            .anyMatch(perSecond -> Math.abs(value / perSecond - now.getEpochSecond()) < 3600)
-        || (value > 1e9 && Math.abs(value - RealTime.systemNanos()) < 3600e9);
+    boolean isNearWallClock = DoubleStream.of(1, 1e3, 1e6, 1e9)
+.anyMatch(perSecond -> Math.abs(value / perSecond - now.getEpochSecond()) < SECONDS_PER_HOUR);
+return isNearWallClock
+|| (value > 1e9 && Math.abs(value - RealTime.systemNanos()) < SECONDS_PER_HOUR * 1e9);
   }
 }

@@ -86,8 +86,8 @@ public final class RunExecution {
             request.limits(),
             started,
             SoftwareVersions.current(),
-            Map.of(),
-            Optional.empty());
+/* clusterInfo= */ Map.of(),
+/* knownBug= */ Optional.empty());
     info.writeTo(folder);
     try (RunLog log = FileAccessException.writeOrThrow(folder.logFile(), RunLog::open)) {
       log.info(info.repeatCommand(folder.path().toString()));
@@ -98,8 +98,9 @@ public final class RunExecution {
         // Count faults as tested even if the run failed: the suite fails anyway, and later runs
         // should try other faults.
         storeMemory.addTested(finished.faults());
-        storeMemory.addOutcome(finished.faults(), !finished.outcome().findings().isEmpty());
-        if (finished.outcome().findings().isEmpty() && Files.exists(folder.dataFolder())) {
+        boolean hasFindings = !finished.outcome().findings().isEmpty();
+storeMemory.addOutcome(finished.faults(), hasFindings);
+if (!hasFindings && Files.exists(folder.dataFolder())) {
           Folders.deleteTemporary(folder.dataFolder());
         }
         return finished;
@@ -109,7 +110,7 @@ public final class RunExecution {
       String why = masker.mask(String.valueOf(e.getMessage()));
       Verdict verdict =
           Verdict.unknown(RunCheck.RUN.label(), "The cluster did not start: " + why + ".");
-      folder.write("verdict.json", VerdictJson.toJson(verdict, 0));
+      folder.write("verdict.json", VerdictJson.toJson(verdict, /* checkNanos= */ 0));
       throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.logFile() : why, e);
     } finally {
       masker.maskLogs(folder.logFile());
@@ -141,7 +142,7 @@ public final class RunExecution {
     return aborted;
   }
 
-  /** Ends the run by throwing on its event loop. Heals only faults that would outlive Minos. */
+  /** Ends the run by throwing on its event loop. If faults would outlive Minos, it throws an ordinary exception, after which they are healed; {@link RunAbortedException} skips healing. */
   private void abortEventLoop(Time time) {
     boolean mustHeal = request.test().deployment().world().outlivesMinos();
     Time.Timer unused =
@@ -207,8 +208,7 @@ public final class RunExecution {
   }
 
   /**
-   * Starts and probes the cluster. If a probe value may have damaged it, starts a fresh cluster so
-   * that the run does not fail.
+   * Starts and probes the cluster. The probe writes large values to find the store's limits; if that may have damaged the cluster, starts a fresh one so that the run does not fail.
    */
   private ProbedCluster startAndProbe(RunFolder folder, Time time) throws ClusterFailed {
     Cluster cluster = startCluster(folder, time);
@@ -242,7 +242,7 @@ public final class RunExecution {
     if (test.isSimulated()) {
       listener.onPhase(phaseLabel);
     } else {
-      listener.at(phaseLabel, "");
+      listener.at(phaseLabel, /* progress= */ "");
     }
     SystemUnderTest.Setup setup =
         request
@@ -293,7 +293,7 @@ public final class RunExecution {
     }
   }
 
-  /** Always copies the node data, since the cluster is gone before the verdict is known. */
+  /** Saves stacks and node data. It copies the data even if nothing has failed yet, since the cluster is gone before the verdict is known. */
   private Outcome runPostMortem(Cluster cluster, RunFolder folder, Outcome outcome)
       throws FileAccessException {
     PostMortem postMortem = new PostMortem(folder, masker);

@@ -1,10 +1,10 @@
 package minos.execution;
 
+import java.util.HashSet;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
 import minos.check.Limits;
 import minos.check.knossos.Knossos;
 import minos.cluster.SystemUnderTest;
@@ -17,7 +17,7 @@ import minos.run.Workload;
  *
  * @param resultsFolder folder of all runs
  * @param limits resource limits for the check
- * @param knossos also checks the history, if the workload is checked for linearizability
+ * @param knossos if present, gives a second opinion on a workload that is checked for linearizability
  */
 public record RunRequest(
     RunnableTest run,
@@ -45,8 +45,8 @@ public record RunRequest(
         new RunnableTest(test, workload, system),
         results,
         Limits.DEFAULT,
-        Set.of(),
-        Optional.empty());
+        /* modes= */ Set.of(),
+/* knossos= */ Optional.empty());
   }
 
   public RunRequest with(Test other) {
@@ -59,10 +59,11 @@ public record RunRequest(
 
   /** A copy with this mode added, if the flag is true. */
   public RunRequest with(Mode mode, boolean isEnabled) {
-    Set<Mode> all =
-        Stream.concat(modes.stream(), Stream.of(mode).filter(it -> isEnabled))
-            .collect(Collectors.toSet());
-    return new RunRequest(run, resultsFolder, limits, all, knossos);
+    Set<Mode> newModes = new HashSet<>(modes);
+if (isEnabled) {
+newModes.add(mode);
+}
+return new RunRequest(run, resultsFolder, limits, newModes, knossos);
   }
 
   public RunRequest withKnossos(Optional<Knossos> other) {

@@ -26,15 +26,19 @@ final class SanitizerReports {
   private final List<NodeLogs.Line> reportLines = new ArrayList<>();
 
   /**
-   * A report truncated by a kill. Used only as a fallback, since it would look like a separate bug.
+   * The first report that was cut off, as by a kill. It counts only if no report is complete, since it would look like a separate bug.
    */
   private Optional<Finding> truncatedFinding = Optional.empty();
 
   static List<Finding> findIn(NodeLogs logs) throws FileAccessException {
     SanitizerReports reports = new SanitizerReports();
-    logs.scan(text -> !reports.reportLines.isEmpty() || startsReport(text), reports::add);
-    return reports.finish();
-  }
+    logs.scan(text -> reports.isInReport() || startsReport(text), reports::add);
+return reports.finish();
+}
+
+private boolean isInReport() {
+return !reportLines.isEmpty();
+}
 
   private static boolean startsReport(String text) {
     return KEYWORDS.test(text) && ErrorReport.SANITIZER_START.matcher(text).find();
@@ -42,24 +46,34 @@ final class SanitizerReports {
 
   void add(NodeLogs.Line line) {
     boolean startsReport = startsReport(line.text());
-    if (!reportLines.isEmpty()
-        && (startsReport
-            || !line.node().equals(reportLines.getFirst().node())
-            || reportLines.size() == LINES_MAX)) {
-      finishReport(false);
-    }
-    if (startsReport || !reportLines.isEmpty()) {
-      reportLines.add(line);
-      // GCC's UBSan ends a report with an empty line.
-      if (ErrorReport.SANITIZER_END.matcher(line.text()).find()
-          || (line.text().isEmpty() && reportLines.getFirst().text().contains("runtime error"))) {
-        // Go begins and ends a report with the same line.
-        finishReport(
-            !line.text().startsWith("=")
-                || reportLines.stream().anyMatch(it -> it.text().startsWith("Goroutine ")));
-      }
-    }
-  }
+    if (isInReport() && (startsReport || !canAppend(line))) {
+finishReport(false);
+}
+if (startsReport || isInReport()) {
+reportLines.add(line);
+if (endsReport(line.text())) {
+// Go's ===== line also precedes each report, so it completes the current one only after a
+        // Goroutine section.
+boolean isGoSeparator = line.text().startsWith("=");
+boolean isComplete = !isGoSeparator || hasGoroutineSection();
+finishReport(isComplete);
+}
+}
+}
+
+private boolean canAppend(NodeLogs.Line line) {
+return line.node().equals(reportLines.getFirst().node()) && reportLines.size() != LINES_MAX;
+}
+
+private boolean endsReport(String text) {
+// GCC's UBSan ends a report with an empty line.
+return ErrorReport.SANITIZER_END.matcher(text).find()
+|| (text.isEmpty() && reportLines.getFirst().text().contains("runtime error"));
+}
+
+private boolean hasGoroutineSection() {
+return reportLines.stream().anyMatch(it -> it.text().startsWith("Goroutine "));
+}
 
   private void finishReport(boolean isComplete) {
     NodeLogs.Line first = reportLines.getFirst();
@@ -86,8 +100,8 @@ final class SanitizerReports {
   }
 
   List<Finding> finish() {
-    if (!reportLines.isEmpty()) {
-      finishReport(false);
+    if (isInReport()) {
+finishReport(false);
     }
     return completeFindings.isEmpty()
         ? truncatedFinding.stream().toList()

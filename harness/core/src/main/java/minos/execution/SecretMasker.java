@@ -84,7 +84,8 @@ record SecretMasker(Secrets secrets) {
     }
     try {
       for (Path file : Folders.files(path)) {
-        if (!file.toString().endsWith(".times")) {
+        boolean holdsArrivalTimes = file.toString().endsWith(".times");
+if (!holdsArrivalTimes) {
           maskLog(file);
         }
       }
@@ -123,7 +124,7 @@ record SecretMasker(Secrets secrets) {
     UnaryOperator<Operation> maskOperation =
         it -> new Operation(it.invocation(), it.completion().map(this::maskWithValue));
     List<Operation> maskedOps = certificate.operations().stream().map(maskOperation).toList();
-    Certificate proof =
+    Certificate maskedCertificate =
         new Certificate.Told(
             certificate.rule(),
             maskedOps,
@@ -132,7 +133,7 @@ record SecretMasker(Secrets secrets) {
     return new Counterexample(
         maskOperation.apply(counterexample.refused()),
         counterexample.possible(),
-        proof,
+maskedCertificate,
         counterexample.explanation(),
         counterexample.order());
   }

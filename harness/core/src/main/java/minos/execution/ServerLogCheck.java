@@ -31,7 +31,9 @@ final class ServerLogCheck {
   /** The tolerance when comparing the times of log lines with the times of faults. */
   private static final long TIME_TOLERANCE_NANOS = 2_000_000_000;
 
-  private final ServerLogFormat format;
+  private static final int QUOTED_CHARS_MAX = 200;
+
+private final ServerLogFormat format;
   private final List<FaultRecord> faults;
   private final boolean maySelfRestart;
   private final Map<Long, NodeLogs.Line> leaderByTerm = new HashMap<>();
@@ -56,8 +58,8 @@ final class ServerLogCheck {
       Outcome outcome, ServerLogFormat format, NodeLogs logs, List<FaultRecord> faults)
       throws FileAccessException {
     Roles roles = logs.info().test().deployment().roles();
-    // Each role counts its own terms.
-    Predicate<String> hasClientRole =
+    // Each role counts its own terms, so check only the first role that serves clients.
+Predicate<String> isInCheckedRole =
         node ->
             !roles.areNamed()
                 || roles.all().stream()
@@ -74,7 +76,7 @@ final class ServerLogCheck {
             KeywordFilter.prefilterFor(format.lines())
                 .or(text -> LogLineState.mayHaveField(format, text)),
             line ->
-                hasClientRole.test(line.node())
+                isInCheckedRole.test(line.node())
                     && !LogLineState.parse(format, line.text()).isEmpty());
     return outcome.withCheckResult(RunCheck.SERVER_LOGS, check.check(logs.verbatimLogs(selection)));
   }
@@ -86,12 +88,12 @@ final class ServerLogCheck {
    *     written
    */
   Verdict check(List<List<NodeLogs.Line>> logs) {
-    boolean noLineMatched = true;
+    boolean hasMatchedLine = false;
     for (List<NodeLogs.Line> log : logs) {
       commitByNode.clear(); // another log of the same server may begin earlier
       for (NodeLogs.Line line : log) {
         Map<String, String> state = LogLineState.parse(format, line.text());
-        noLineMatched &= state.isEmpty();
+        hasMatchedLine |= !state.isEmpty();
         Optional<String> violation =
             checkSingleLeader(line, state).or(() -> checkCommitIndex(line, state));
         if (violation.isPresent()) {
@@ -99,9 +101,9 @@ final class ServerLogCheck {
         }
       }
     }
-    return noLineMatched
-        ? Verdict.unknown(NAME, "No line of the servers' logs matches 'events'.")
-        : Verdict.valid(NAME);
+    return hasMatchedLine
+? Verdict.valid(NAME)
+: Verdict.unknown(NAME, "No line of the servers' logs matches 'events'.");
   }
 
   private Optional<String> checkSingleLeader(NodeLogs.Line line, Map<String, String> state) {
@@ -157,8 +159,8 @@ final class ServerLogCheck {
   static String quoteLine(NodeLogs.Line line) {
     String text = line.text().strip();
     boolean hasTime = line.nanos() > -Duration.ofDays(1).toNanos();
-    return "%s logged \"%s\""
-            .formatted(line.node(), text.length() > 200 ? text.substring(0, 200) + "…" : text)
+    String excerpt = text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "…" : text;
+return "%s logged \"%s\"".formatted(line.node(), excerpt)
         + (hasTime ? String.format(Locale.ROOT, " at %.3f s", line.nanos() / 1e9) : "");
   }
 }

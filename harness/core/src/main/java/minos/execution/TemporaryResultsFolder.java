@@ -20,7 +20,7 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
     Path parent = Path.of(System.getProperty("java.io.tmpdir"));
     return new TemporaryResultsFolder(
         FileAccessException.writeOrThrow(
-            parent, in -> Files.createTempDirectory(in, "minos-runs")));
+            parent, path -> Files.createTempDirectory(path, "minos-runs")));
   }
 
   /**

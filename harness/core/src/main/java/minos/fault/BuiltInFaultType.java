@@ -55,7 +55,7 @@ public enum BuiltInFaultType implements FaultType {
           "some nodes receive requests, but their responses are lost")),
   PACKETS_LOSS(packets(Trouble.LOSS)),
   PACKETS_DELAY(packets(Trouble.DELAY).survivable().denseWeight(4).provokes(BugClass.DELAYS)),
-  /** Most stores have no leader during this fault. */
+  /** Not selected with its family, since most stores have no leader during this fault. */
   PACKETS_LATE(
       packets(
               Trouble.DELAY,
@@ -182,7 +182,7 @@ public enum BuiltInFaultType implements FaultType {
           .notSelectedWithFamily()),
   DISK_SLOW(
       define(Family.DISK, Capability.DISK_SLOW, "every fsync takes longer")
-          .withChange(seed -> new NodeChange.SlowFsyncs(seed.between(20, 400)))),
+          .withChange(seed -> new NodeChange.SlowFsyncs(/* millis= */ seed.between(20, 400)))),
   DISK_FULL(
       define(Family.DISK, Capability.DISK_TROUBLE, "no file can grow (ENOSPC)")
           .withChange(seed -> NodeChange.SimpleChange.FULL)
@@ -292,7 +292,7 @@ public enum BuiltInFaultType implements FaultType {
     return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;
   }
 
-  /** Returns 0 for partial upgrades, because operators usually upgrade all nodes. */
+  /** Returns the target's weight, but 0 for an upgrade of only some nodes, because operators usually upgrade all. */
   @Override
   public int weight(FaultTarget target) {
     return this == UPGRADE && target != AutomaticTargetNodes.ALL ? 0 : target.weight();

@@ -26,7 +26,7 @@ public record CustomFaultType(String label) implements FaultType {
 
   /**
    * Why this name is invalid for a custom fault, as the end of a sentence; empty if it is valid.
-   * Labels such as {@code kill-leader} must be unambiguous.
+   * A name must not end like a label such as {@code kill-leader}, or labels would be ambiguous.
    */
   public static Optional<String> whyInvalid(String name) {
     if (!NAME.matcher(name).matches()) {
@@ -58,7 +58,7 @@ public record CustomFaultType(String label) implements FaultType {
   static Optional<Fault> fromRecordedLabel(String label) {
     String withoutRole = label.replaceFirst("@.*", "");
     return targetSuffix(withoutRole)
-        .map(target -> withoutRole.substring(0, withoutRole.length() - target.length() - 1))
+        .map(target -> withoutRole.substring(0, withoutRole.lastIndexOf("-" + target)))
         .filter(name -> whyInvalid(name).isEmpty())
         .flatMap(name -> new CustomFaultType(name).findByLabel(label));
   }

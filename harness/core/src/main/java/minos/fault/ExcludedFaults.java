@@ -19,7 +19,7 @@ public record ExcludedFaults(List<String> groups) {
     return new ExcludedFaults(
         names.stream()
             .filter(name -> name.startsWith(EXCLUSION_PREFIX))
-            .map(name -> name.substring(1))
+            .map(name -> name.substring(EXCLUSION_PREFIX.length()))
             .toList());
   }
 

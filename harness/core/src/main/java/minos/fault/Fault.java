@@ -51,8 +51,9 @@ public sealed interface Fault {
   record OnNodes(FaultType type, TargetNodes target) implements Fault {
     @Override
     public boolean appliesToSize(int nodeCount) {
-      return target.appliesToSize(nodeCount)
-          && !(losesData() && target.sizeMax(nodeCount) > (nodeCount - 1) / 2);
+      int largestMinority = (nodeCount - 1) / 2;
+return target.appliesToSize(nodeCount)
+&& (!losesData() || target.sizeMax(nodeCount) <= largestMinority);
     }
 
     @Override
@@ -136,12 +137,13 @@ public sealed interface Fault {
     @Override
     public Invocation operation() {
       return new Invocation(
-          type().operationName(), null, value.storedForm(), Map.of("as", original.label()));
+          type().operationName(), /* key= */ null, value.storedForm(), Map.of("as", original.label()));
     }
   }
 
   /** A group of faults that one operation heals together. */
   enum Family {
+    // Arguments: inject and heal operation, required node state, use in dense rounds, traits.
     PARTITION(
         "start-partition",
         "stop-partition",
@@ -329,7 +331,7 @@ public sealed interface Fault {
   default Invocation operation() {
     String prefix = family().label() + "-";
     String value = label().startsWith(prefix) ? label().substring(prefix.length()) : variant();
-    return new Invocation(type().operationName(), null, value);
+    return new Invocation(type().operationName(), /* key= */ null, value);
   }
 
   /**
@@ -347,9 +349,10 @@ public sealed interface Fault {
               && value.grudge().leavesMajority(roles.mainRole().nodes());
       case KILL, PAUSE ->
           roles.faultTargets().stream()
-              .allMatch(role ->
-                  2 * role.nodes().stream().filter(value.nodes()::contains).count()
-                      < role.nodes().size());
+              .allMatch(role -> {
+long hitCount = role.nodes().stream().filter(value.nodes()::contains).count();
+return 2 * hitCount < role.nodes().size();
+});
       case PACKETS, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> false;
     };
   }

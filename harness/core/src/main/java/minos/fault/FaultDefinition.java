@@ -87,7 +87,7 @@ public final class FaultDefinition {
 
   static FaultDefinition atCall(CallPoint.Action callAction, String summary) {
     FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
-    atCall.operationName = Optional.empty(); // the label distinguishes the types
+    atCall.operationName = Optional.empty(); // so each type uses its own label
     return atCall
         .withChange(seed -> NodeChanges.atCall(callAction, seed))
         .survivable()

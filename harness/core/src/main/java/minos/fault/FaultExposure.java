@@ -13,13 +13,13 @@ public record FaultExposure(
     boolean missedLeader, Optional<String> ineffectiveReason, Optional<String> unobservedReason) {
   /** The exposure of a fault that was effective and observed. */
   public static final FaultExposure FULL =
-      new FaultExposure(false, Optional.empty(), Optional.empty());
+      new FaultExposure(false, /* ineffectiveReason= */ Optional.empty(), /* unobservedReason= */ Optional.empty());
 
   public static FaultExposure leaderMissed(String why) {
-    return new FaultExposure(true, Optional.of(why), Optional.empty());
+    return new FaultExposure(true, Optional.of(why), /* unobservedReason= */ Optional.empty());
   }
 
   public static FaultExposure ineffective(String why) {
-    return new FaultExposure(false, Optional.of(why), Optional.empty());
+    return new FaultExposure(false, Optional.of(why), /* unobservedReason= */ Optional.empty());
   }
 }

@@ -40,7 +40,7 @@ public record FaultRecord(
    * @param trigger the event that triggered the injection; empty if it was scheduled by time
    */
   public record Proof(@Nullable Long nanos, List<String> evidence, Optional<FaultTrigger> trigger) {
-    public static final Proof NONE = new Proof(null, List.of());
+    public static final Proof NONE = new Proof(/* nanos= */ null, /* evidence= */ List.of());
 
     public Proof(@Nullable Long nanos, List<String> evidence) {
       this(nanos, evidence, Optional.empty());
@@ -48,7 +48,7 @@ public record FaultRecord(
 
     /** A copy whose evidence no longer counts as a proof. */
     public Proof asUnproven() {
-      return with(null, evidence);
+      return with(/* newNanos= */ null, evidence);
     }
 
     public Proof with(@Nullable Long newNanos, List<String> newEvidence) {
@@ -63,8 +63,7 @@ public record FaultRecord(
    * @param ok client operations that succeeded during the fault; 0 until healed
    * @param leavesMajority whether the store had to stay available: it was serving and kept a
    *     healthy majority
-   * @param opsAfterFailover client operations started after the failover deadline, with time to
-   *     finish before healing. Set when the run ends; not stored
+   * @param opsAfterFailover client operations that started after failover should have ended, and early enough to finish before healing. Set when the run ends; not stored
    */
   public record StoreAvailability(
       long operations, long ok, boolean leavesMajority, long opsAfterFailover) {
@@ -85,9 +84,10 @@ public record FaultRecord(
 
   /** The label of the actual fault: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
-    // A run confines data loss to a fixed minority, so the fault may have been redirected to other
-    // nodes.
-    if (fault.losesData() && fault.target() instanceof ExplicitTargetNodes && !nodes().isEmpty()) {
+    // A run confines data loss to a fixed minority, so it may redirect a fault away from the nodes
+    // that the user named. The label then names the nodes that were hit.
+boolean mayBeRedirected = fault.losesData() && fault.target() instanceof ExplicitTargetNodes;
+if (mayBeRedirected && !nodes().isEmpty()) {
       return Fault.onNodes(fault.type(), nodes().stream().sorted().toList()).label();
     }
     return (exposure.missedLeader() ? fault.leaderlessVariant() : fault).label();
@@ -155,7 +155,8 @@ public record FaultRecord(
     Function<String, Object> sideOf = nodes()::contains;
     if (fault.family() == Fault.Family.PARTITION && targets != null && !nodes().isEmpty()) {
       Grudge grudge = targets.grudge();
-      sideOf =
+// Nodes are on the same side if they are cut off from the same nodes and clients.
+sideOf =
           node ->
               Stream.concat(nodes().stream(), Stream.of(Grudge.CLIENTS))
                   .filter(other -> grudge.cuts(node, other) || grudge.cuts(other, node))
@@ -202,7 +203,8 @@ public record FaultRecord(
    * active.
    */
   public Collection<String> unavailableNodes(List<String> allNodes) {
-    if (fault.type().denseRole() != DenseUse.SEPARATE) {
+    boolean cutsNodesOff = fault.type().denseRole() == DenseUse.SEPARATE;
+if (!cutsNodesOff) {
       return List.of();
     }
     if (fault.family() != Fault.Family.PARTITION) {

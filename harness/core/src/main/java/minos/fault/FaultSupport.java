@@ -42,11 +42,11 @@ public record FaultSupport(
 
   public FaultSupport(
       int nodeCount, Map<Capability, String> missingCapabilities, Collection<String> customFaults) {
-    this(nodeCount, missingCapabilities, customFaults, Set.of(), new StoreVariants() {}, false);
+    this(nodeCount, missingCapabilities, customFaults, /* exemptFamilies= */ Set.of(), new StoreVariants() {}, false);
   }
 
   public FaultSupport(int nodeCount, Map<Capability, String> missingCapabilities) {
-    this(nodeCount, missingCapabilities, List.of());
+    this(nodeCount, missingCapabilities, /* customFaults= */ List.of());
   }
 
   /**
@@ -97,9 +97,10 @@ public record FaultSupport(
 
   /** Expands a fault without a role into one fault for each role to which it applies. */
   Stream<Fault> expandByRole(Fault fault) {
-    if (!variants.roles().areNamed()
-        || !(fault instanceof Fault.Partition || fault instanceof Fault.OnNodes)
-        || fault.target() instanceof ExplicitTargetNodes) {
+    boolean canConfineToRole =
+(fault instanceof Fault.Partition || fault instanceof Fault.OnNodes)
+&& !(fault.target() instanceof ExplicitTargetNodes);
+if (!variants.roles().areNamed() || !canConfineToRole) {
       return Stream.of(fault);
     }
     Stream<Fault> perRole =
@@ -135,7 +136,8 @@ public record FaultSupport(
   }
 
   boolean supports(Fault fault) {
-    boolean isolatesOne =
+    // Even a role's only node can be cut off from the nodes of other roles.
+boolean isolatesOne =
         fault.role().isPresent()
             && fault.target() instanceof PartitionShape shape
             && RolePartitions.isolatesOne(shape)
@@ -183,8 +185,8 @@ public record FaultSupport(
         && !variants.customFaultsOfRole(role).contains(fault.type().label())) {
       return Optional.of("the role " + role + " does not define it");
     }
-    return fault.needsLeader() && !variants.roles().findByName(role).orElseThrow().hasLeader()
-        ? Optional.of("the role " + role + " has no 'leads'")
+    boolean lacksNeededLeader = fault.needsLeader() && !variants.roles().findByName(role).orElseThrow().hasLeader();
+return lacksNeededLeader ? Optional.of("the role " + role + " has no 'leads'")
         : whyUnavailable(fault.type(), variants.lacksInRole(role));
   }
 

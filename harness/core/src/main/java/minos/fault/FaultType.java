@@ -78,7 +78,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().denseRole;
   }
 
-  /** The type's relative probability in the dense schedule. */
+  /** The type's relative probability in {@code --fault-schedule dense}. */
   default int denseWeight() {
     return definition().denseWeight;
   }
@@ -146,10 +146,12 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     }
     String[] parts = variant.split("@", 2);
     if (parts.length == 2) {
-      return namedVariants()
-          .filter(fault -> fault.variant().equals(parts[0]))
-          .findFirst()
-          .map(fault -> new Fault.InRole(fault, parts[1]));
+      String target = parts[0];
+String role = parts[1];
+return namedVariants()
+.filter(fault -> fault.variant().equals(target))
+.findFirst()
+.map(fault -> new Fault.InRole(fault, role));
     }
     return Stream.concat(
             namedVariants().filter(fault -> fault.variant().equals(variant)),

@@ -27,23 +27,23 @@ public sealed interface FaultValue {
         names -> names.stream().flatMap(old -> nameMapper.apply(old).stream()).toList();
     return switch (this) {
       case Nodes(List<String> names) -> new Nodes(renameAll.apply(names));
-      case Amounts(Map<String, Long> amounts) -> new Amounts(renameNodes(amounts, nameMapper));
+      case Amounts(Map<String, Long> amounts) -> new Amounts(renameKeys(amounts, nameMapper));
       case Changes(Map<String, NodeChange> changes) ->
-          new Changes(renameNodes(changes, nameMapper));
+          new Changes(renameKeys(changes, nameMapper));
       case CutLinks(Grudge grudge) ->
           new CutLinks(
               new Grudge(
                   mapValues(
-                      renameNodes(grudge.drops(), nameMapper),
+                      renameKeys(grudge.drops(), nameMapper),
                       dropped -> Set.copyOf(renameAll.apply(dropped)))));
     };
   }
 
-  private static <T> Map<String, T> renameNodes(
+  private static <T> Map<String, T> renameKeys(
       Map<String, T> byNode, Function<String, Optional<String>> nameMapper) {
     Map<String, T> result = new TreeMap<>();
     byNode.forEach(
-        (node, value) -> nameMapper.apply(node).ifPresent(other -> result.put(other, value)));
+        (node, value) -> nameMapper.apply(node).ifPresent(newName -> result.put(newName, value)));
     return result;
   }
 
@@ -134,9 +134,9 @@ public sealed interface FaultValue {
       case KILL, PAUSE, CUSTOM -> new Nodes(parseNames("the fault", stored));
       case PARTITION -> {
         Map<String, Set<String>> drops = new TreeMap<>();
-        byNode(
-                stored,
-                Object.class,
+        parseByNode(
+stored,
+Object.class,
                 "a partition maps each node to the nodes whose packets it drops")
             .forEach((node, dropped) -> drops.put(node, Set.copyOf(parseNames(node, dropped))));
         yield new CutLinks(new Grudge(drops));
@@ -144,19 +144,19 @@ public sealed interface FaultValue {
       case PACKETS ->
           new Amounts(
               mapValues(
-                  byNode(stored, Number.class, "each node needs a number"), Number::longValue));
+                  parseByNode(stored, Number.class, "each node needs a number"), Number::longValue));
       case CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE ->
           new Changes(
               mapValues(
-                  byNode(
-                      stored,
-                      String.class,
+                  parseByNode(
+stored,
+String.class,
                       "a fault maps each node to a string that describes its change"),
                   text -> NodeChangeParser.parse(family, text)));
     };
   }
 
-  private static <T> Map<String, T> byNode(Object stored, Class<T> valueType, String expected) {
+  private static <T> Map<String, T> parseByNode(Object stored, Class<T> valueType, String expected) {
     if (!(stored instanceof Map<?, ?> map)
         || map.isEmpty()
         || !map.values().stream().allMatch(valueType::isInstance)) {

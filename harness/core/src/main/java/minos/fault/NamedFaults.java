@@ -28,7 +28,8 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   private static final String NONE = "none";
   private static final String ALL = "all";
-  private static final int NODES_MAX = 99;
+  /** The largest cluster that an error message may suggest. */
+private static final int NODES_MAX = 99;
 
   /** Selects all supported faults that a correct store must survive, even when combined. */
   public static final String AVAILABLE = "available";
@@ -60,7 +61,8 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   private static Map<String, String> variantSummaries(BuiltInFaultType type) {
     Map<String, String> variants = new LinkedHashMap<>();
-    Stream.concat(type.faults().stream(), type.findVariant("n1+n3").stream())
+    Optional<Fault> exampleWithNodeList = type.findVariant("n1+n3");
+Stream.concat(type.faults().stream(), exampleWithNodeList.stream())
         .forEach(fault -> variants.put(fault.label(), fault.target().summary()));
     return variants;
   }
@@ -72,14 +74,14 @@ public record NamedFaults(String name, List<Fault> faults) {
             Stream.concat(Stream.of(type.label()), type.faults().stream().map(Fault::label)));
   }
 
-  private static List<String> names(FaultSupport support) {
+  private static List<String> knownNames(FaultSupport support) {
     Stream<String> typeNames = support.types().stream().map(FaultType::label);
     Stream<String> families = Arrays.stream(Fault.Family.values()).map(Fault.Family::label);
-    Stream<String> faults = faults(support, type -> true).map(Fault::label);
-    return Stream.of(typeNames, families, faults).flatMap(names -> names).distinct().toList();
+    Stream<String> labels = faultsOfTypes(support, type -> true).map(Fault::label);
+return Stream.of(typeNames, families, labels).flatMap(names -> names).distinct().toList();
   }
 
-  private static Stream<Fault> faults(FaultSupport support, Predicate<FaultType> filter) {
+  private static Stream<Fault> faultsOfTypes(FaultSupport support, Predicate<FaultType> filter) {
     return support.types().stream()
         .filter(filter)
         .flatMap(type ->
@@ -118,7 +120,9 @@ public record NamedFaults(String name, List<Fault> faults) {
     if (names.equals(List.of(ALL))) {
       return groupByFamily(support, FaultType::isSelectedWithFamily);
     }
-    if (names.equals(List.of(AVAILABLE)) && !support.customFaults().contains(AVAILABLE)) {
+    // "available" is a keyword unless the store has a custom fault of that name.
+boolean isAvailableKeyword = !support.customFaults().contains(AVAILABLE);
+if (names.equals(List.of(AVAILABLE)) && isAvailableKeyword) {
       List<NamedFaults> kinds =
           groupByFamily(support, support::mustSurvive).stream()
               .filter(
@@ -134,9 +138,8 @@ public record NamedFaults(String name, List<Fault> faults) {
     }
     Set<String> seen = new HashSet<>();
     for (String name : names) {
-      if (name.equals(NONE)
-          || name.equals(ALL)
-          || (name.equals(AVAILABLE) && !support.customFaults().contains(name))) {
+      boolean isKeyword = KEYWORDS.contains(name) || (name.equals(AVAILABLE) && isAvailableKeyword);
+if (isKeyword) {
         throw new IllegalArgumentException(
             "fault " + name + " cannot be combined with others: drop it or the others");
       }
@@ -173,7 +176,7 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   private static Stream<Fault> drawableFaults(FaultSupport support, Predicate<FaultType> filter) {
-    return faults(support, filter).filter(fault -> fault.weight() > 0);
+    return faultsOfTypes(support, filter).filter(fault -> fault.weight() > 0);
   }
 
   /** Draws one of the selected faults at random, by weight. */
@@ -218,9 +221,11 @@ public record NamedFaults(String name, List<Fault> faults) {
     if (faults.contains(fault.unresolved()) || fault.type().label().equals(name)) {
       return true;
     }
-    boolean matchesByType =
-        fault.target() instanceof ExplicitTargetNodes
-            || (fault.role().isEmpty() && faults.getFirst().role().isPresent());
+    // The targets cannot be compared if the fault lists its nodes, or if only the selected faults
+    // are confined to a role.
+boolean matchesByType =
+fault.target() instanceof ExplicitTargetNodes
+|| (fault.role().isEmpty() && faults.getFirst().role().isPresent());
     return matchesByType
         && faults.stream()
             .filter(selected -> !targetsLeader(selected.target()))
@@ -242,7 +247,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     }
     if (selectedFaults.isEmpty()) {
       String suggestion =
-          ClosestMatch.of(name, names(support))
+          ClosestMatch.of(name, knownNames(support))
               .map(closest -> ", did you mean " + closest + "?")
               .orElse("");
       throw new IllegalArgumentException(
@@ -263,18 +268,19 @@ public record NamedFaults(String name, List<Fault> faults) {
         support.types().stream().flatMap(type -> type.findByLabel(name).stream()).findFirst();
     if (exactMatch.isPresent()) {
       List<Fault> inRoles = support.expandByRole(exactMatch.get()).toList();
-      return inRoles.isEmpty() || inRoles.contains(exactMatch.get())
-          ? List.of(exactMatch.get())
-          : inRoles;
+      boolean isSplitByRole = !inRoles.isEmpty() && !inRoles.contains(exactMatch.get());
+return isSplitByRole ? inRoles : List.of(exactMatch.get());
     }
     String[] parts = name.split("@", 2);
     if (parts.length == 2) {
-      FaultSupport withoutRoles =
+      String nameWithoutRole = parts[0];
+String role = parts[1];
+FaultSupport withoutRoles =
           new FaultSupport(
               support.nodeCount(), support.missingCapabilities(), support.customFaults());
-      return selectedBy(parts[0], withoutRoles).stream()
+      return selectedBy(nameWithoutRole, withoutRoles).stream()
           .filter(fault -> fault.weight() > 0)
-          .<Fault>map(fault -> new Fault.InRole(fault, parts[1]))
+          .<Fault>map(fault -> new Fault.InRole(fault, role))
           .toList();
     }
     List<Fault> ofType = drawableFaults(support, type -> type.label().equals(name)).toList();

@@ -97,7 +97,7 @@ public sealed interface NodeChange {
     /** The next fsync fails. */
     FAIL,
     WIPE,
-    /** The node is restarted before it is admitted as a new member. */
+    /** The disk is wiped, and the node is restarted before it is admitted as a new member. */
     WIPE_AND_RESTART,
     REMOVE,
     REPLACE,

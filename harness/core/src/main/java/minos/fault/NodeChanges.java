@@ -7,7 +7,7 @@ import minos.generate.Seed;
 
 /** Picks random parameters for node faults. */
 final class NodeChanges {
-  /** Differs enough from a fast clock to break leases that lack a safety margin. */
+  /** The slow and the fast rate differ enough to break leases that lack a safety margin. */
   static final NodeChange SLOW_CLOCK = new NodeChange.Clock(new ClockSetting.Rate(0.6));
 
   static final NodeChange FAST_CLOCK = new NodeChange.Clock(new ClockSetting.Rate(1.6));
@@ -25,15 +25,18 @@ final class NodeChanges {
 
   /** A forward or backward jump, log-uniform from 250 ms to 256 s. */
   private static long jumpMillis(Seed seed) {
-    return (250L << seed.child("size").below(11)) * (seed.child("direction").flip() ? 1 : -1);
+    long millis = 250L << seed.child("size").below(11);
+return seed.child("direction").flip() ? millis : -millis;
   }
 
   static NodeChange cpuLimit(Seed seed) {
-    return new NodeChange.CpuLimit(BigDecimal.valueOf(5 + seed.below(16), 2));
+    long percent = 5 + seed.below(16);
+return new NodeChange.CpuLimit(BigDecimal.valueOf(percent, /* scale= */ 2));
   }
 
   static NodeChange memoryLimit(Seed seed) {
-    return new NodeChange.MemoryLimit(seed.between(4, 32) * (1 << 20));
+    long mebibytes = seed.between(4, 32);
+return new NodeChange.MemoryLimit(mebibytes * (1 << 20));
   }
 
   /** Draws a packet delay; the minimum is about the shortest election timeout of real stores. */
@@ -41,20 +44,17 @@ final class NodeChanges {
     return seed.between(300, 1_500);
   }
 
-  /** Half of the crashes block the thread first, for a log-uniform time. */
+  /** Draws a fault at a system call. Stalls, and half of the crashes, hold the thread for a log-uniform time. One crash in five waits for a call after a restart. */
   static NodeChange atCall(CallPoint.Action action, Seed seed) {
     boolean isStall = action == CallPoint.Action.GO_ON;
     boolean holdsThread = isStall || (action.kills() && seed.child("holds").flip());
-    long millis =
-        holdsThread ? Math.round(Math.pow(isStall ? 3_000 : 200, seed.child("hold").uniform())) : 0;
-    return new NodeChange.AtCall(
-        new CallPoint(
-            CallPoint.ANY_KIND_PREFIX + seed.state(),
-            action.kills() && seed.child("after").flip(),
-            millis,
-            action,
-            action.kills() && seed.child("start").below(5) == 0
-                ? CallPoint.Timing.AFTER_RESTART
-                : CallPoint.Timing.NOW));
+    int holdMillisMax = isStall ? 3_000 : 200;
+long holdMillis =
+holdsThread ? Math.round(Math.pow(holdMillisMax, seed.child("hold").uniform())) : 0;
+String kind = CallPoint.ANY_KIND_PREFIX + seed.state();
+boolean isAfterCall = action.kills() && seed.child("after").flip();
+boolean restartsFirst = action.kills() && seed.child("start").below(5) == 0;
+CallPoint.Timing timing = restartsFirst ? CallPoint.Timing.AFTER_RESTART : CallPoint.Timing.NOW;
+return new NodeChange.AtCall(new CallPoint(kind, isAfterCall, holdMillis, action, timing));
   }
 }

@@ -62,7 +62,8 @@ public final class Knossos implements AutoCloseable {
   public synchronized Verdict check(Columns columns, KnossosModel model, Budget budget)
       throws KnossosMissingException {
     start();
-    if (columns.keys() == 0 && !columns.isEmpty()) {
+    boolean hasOnlyNemesisEvents = columns.keys() == 0 && !columns.isEmpty();
+if (hasOnlyNemesisEvents) {
       return Verdict.valid(NAME);
     }
     long startNanos = budget.nanoClock().getAsLong();

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The main class of the JVM that runs Knossos: reads one request per line, and answers each with
  * one line. A request is {@code {:model [name argument...], :history [op...], :time-limit ms}},
  * with {@code :minos [name initial nil-reads]} instead of {@code :model} for a {@link
- * KnossosModelAdapter}. An answer is {@code valid}, {@code invalid OP} or {@code unknown WHY}. The
- * first line is {@code ready} or {@code missing WHY}.
+ * KnossosModelAdapter}. An answer is {@code valid}, {@code invalid OP} or {@code unknown WHY}. At
+ * startup, this JVM prints {@code ready} or {@code missing WHY}.
  */
 final class KnossosMain {
   private static final String MODEL_NAMESPACE = "knossos.model";
@@ -129,10 +129,9 @@ final class KnossosMain {
   /** Creates a Minos model from its name, its initial value, and its interpretation of nil. */
   private static Object minosModel(List<?> modelSpec) {
     NilReads nilReads = NilReads.valueOf(String.valueOf(modelSpec.get(2)));
-    return Models.named(
-            String.valueOf(modelSpec.getFirst()),
-            KnossosModelAdapter.toJava(modelSpec.get(1)),
-            nilReads)
+String name = String.valueOf(modelSpec.getFirst());
+Object initial = KnossosModelAdapter.toJava(modelSpec.get(1));
+return Models.named(name, initial, nilReads)
         .map(KnossosModelAdapter::of)
         .orElseThrow();
   }

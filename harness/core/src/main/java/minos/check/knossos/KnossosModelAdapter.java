@@ -48,7 +48,7 @@ record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHand
               && Proxy.isProxyClass(argument.getClass())
               && equals(Proxy.getInvocationHandler(argument));
       case "hashCode" -> hashCode();
-      default -> model.describe(state);
+      default -> model.describe(state); // toString
     };
   }
 

@@ -36,10 +36,11 @@ final class KnossosProcess implements AutoCloseable {
    */
   KnossosProcess(String classPath, long heapBytes) throws IOException {
     stderrFile = Files.createTempFile("minos-knossos-", ".log");
-    LocalProgram program =
+    long heapKibibytes = heapBytes >> 10;
+LocalProgram program =
         LocalProgram.java()
             .withArguments(
-                "-Xmx" + (heapBytes >> 10) + "k",
+                "-Xmx" + heapKibibytes + "k",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 ClassPaths.of(KnossosMain.class, Models.class) + File.pathSeparator + classPath,

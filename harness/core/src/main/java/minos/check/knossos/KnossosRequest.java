@@ -104,9 +104,11 @@ final class KnossosRequest {
   }
 
   private void appendEvent(int event) throws UnsupportedByKnossosException {
-    int opIndex = event >> 1;
+    // An event is 2 * opIndex for an invocation, and 2 * opIndex + 1 for a completion.
+int opIndex = event >> 1;
     Operation operation = columns.operation(opIndex);
-    if (columns.isFailed(opIndex) || (isRead(operation) && !operation.isOk())) {
+    boolean isReadWithoutResult = isRead(operation) && !operation.isOk();
+if (columns.isFailed(opIndex) || isReadWithoutResult) {
       return;
     }
     boolean isInvocation = (event & 1) == 0;
@@ -172,7 +174,8 @@ final class KnossosRequest {
     if (call.f().equals("add")) {
       return new KnossosOperation("add", EdnText.value(call.argument()));
     }
-    if (!call.f().equals("read") || (call.known() && !(call.result() instanceof List))) {
+    boolean hasNonListResult = call.known() && !(call.result() instanceof List);
+if (!call.f().equals("read") || hasNonListResult) {
       throw new UnsupportedByKnossosException(
           "Knossos' set supports only add, and read of the whole set.");
     }
@@ -182,7 +185,8 @@ final class KnossosRequest {
 
   private static String toEdnSet(List<?> elements) {
     String list = EdnText.value(elements.stream().distinct().toList());
-    return "#{" + list.substring(1, list.length() - 1) + "}";
+    String withoutBrackets = list.substring(1, list.length() - 1);
+return "#{" + withoutBrackets + "}";
   }
 
   private static KnossosOperation queueOperation(Call call, boolean isOk)
@@ -207,7 +211,9 @@ final class KnossosRequest {
   private String translateTxn(@Nullable Object value, boolean hasResult)
       throws UnsupportedByKnossosException {
     List<String> steps = new ArrayList<>();
-    for (Object step : value instanceof List<?> list ? list : List.of(String.valueOf(value))) {
+    // A value that is not a list becomes one malformed step, which the loop rejects.
+List<?> givenSteps = value instanceof List<?> list ? list : List.of(String.valueOf(value));
+for (Object step : givenSteps) {
       if (!(step instanceof List<?> parts) || parts.size() != 3) {
         throw new UnsupportedByKnossosException(
             "A txn has [read, name, value] and [write, name, value], not " + step + ".");

@@ -5,10 +5,10 @@ import java.util.Set;
 
 /** The known bugs that can be planted in a system. */
 public interface PlantableFlaws {
-  /** Marks a flaw that needs a dedicated test; no run reveals it. */
+  /** In {@link #sights}, marks a flaw that needs a dedicated test, since no run reveals it. */
   String SCENE = "scene";
 
-  /** Marks a flaw that is visible to clients. */
+  /** In {@link #sights}, marks a flaw that is visible to clients. */
   String CLIENTS = "clients";
 
   /** The flaws that can be planted, by id, with one sentence each; usually none. */

@@ -23,7 +23,7 @@ import minos.fault.FaultType;
 record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
 
   ActiveFaults(List<Fault.Resolved> all) {
-    this(all, List.of());
+    this(all, /* leaders= */ List.of());
   }
 
   /** The nodes hit by faults of these families. */

@@ -32,7 +32,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     this.hasDamagedData = hasDamagedData;
   }
 
-  /** If true, an armed fault stops waiting for its call. Thread-safe. */
+  /** If true, an armed fault (one that waits for its call until it is healed) stops waiting. Thread-safe. */
   void setDisarmed(boolean disarmed) {
     isDisarmed = disarmed;
   }
@@ -46,10 +46,11 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     Optional<SystemCalls.Hit> maybeHit =
         calls.awaitCall(
             callPoint, () -> isDisarmed && callPoint.timing() == CallPoint.Timing.ARMED);
-    if (maybeHit.isEmpty()
-        && callPoint.timing() == CallPoint.Timing.AFTER_RESTART
-        && node.state().isGone()) {
-      // The node died during this fault's restart, probably because of it, so record the fault.
+    boolean diedInRestart = maybeHit.isEmpty()
+&& callPoint.timing() == CallPoint.Timing.AFTER_RESTART
+&& node.state().isGone();
+if (diedInRestart) {
+// This fault restarted the node and probably caused its exit, so record it as injected.
       String why =
           node.name() + " exited in the restart that precedes the call: " + callPoint.label();
       return new Injected(change, List.of(why), FaultExposure.ineffective(why));

@@ -42,13 +42,12 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     killedLeaders.clear();
     node.mayEnd(true);
     Optional<String> armError = tryArm(node, point);
-    // A busy node may reach the point and exit before it confirms the command.
-    if (armError.isPresent()
-        && !cluster.await(EXIT_TIMEOUT, () -> NodeReadinessWait.isGone(node))) {
+// A busy node may reach the point and exit before it confirms the command.
+if (armError.isPresent() && !awaitExit(node, EXIT_TIMEOUT)) {
       throw new FaultNotInjected(armError.get());
     }
     String electionNote = needsElection(point) ? forceElection(node) : "";
-    if (!cluster.await(CRASH_TIMEOUT, () -> NodeReadinessWait.isGone(node))) {
+    if (!awaitExit(node, CRASH_TIMEOUT)) {
       Saboteur.Report ignored = node.saboteur().desist();
       throw new FaultNotApplicableException(
           "%s did not reach crash point %s within %d s"
@@ -64,7 +63,12 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
         change, List.of(node.name() + ": " + State.GONE + " at " + pointLabel + electionNote));
   }
 
-  private Optional<String> tryArm(Node node, CrashPoint point) {
+  private boolean awaitExit(Node node, Duration timeout) {
+return cluster.await(timeout, () -> NodeReadinessWait.isGone(node));
+}
+
+/** Sets the crash point; returns the error if that fails. */
+private Optional<String> tryArm(Node node, CrashPoint point) {
     try {
       // The node may still be starting, if it was the leader killed to force an election.
       boolean isArmed =
@@ -86,7 +90,9 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
 
   /**
    * Forces an election, since a node writes its vote only in a new term. Kills the leader or, if
-   * that would leave no majority, transfers leadership to the voter.
+   * that would leave no majority, transfers leadership to the voter. If the voter is the leader, transfers leadership to another node.
+   *
+   * @return a note to append to the evidence; empty if nothing was done
    */
   private String forceElection(Node voter) throws FaultNotInjected {
     // The node may have already voted in an ongoing election before its crash point was set.

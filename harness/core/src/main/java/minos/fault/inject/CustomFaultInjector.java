@@ -68,16 +68,15 @@ final class CustomFaultInjector implements TargetedFaultInjector {
     FaultOutcome outcome = FaultOutcome.succeeded(List.of());
     for (Node node : cluster.nodes()) {
       if (!down.contains(node.name()) && pendingHeals.remove(node.name())) {
-        FaultOutcome[] lastAttempt = {FaultOutcome.attempt(null, node, this::heal)};
+        FaultOutcome[] lastAttempt = {tryHeal(node)};
         // A server that has just been started may not yet answer.
         boolean healed =
             cluster.await(
                 START_TIMEOUT,
                 () -> {
-                  lastAttempt[0] =
-                      lastAttempt[0].isSuccess()
-                          ? lastAttempt[0]
-                          : FaultOutcome.attempt(null, node, this::heal);
+                  if (!lastAttempt[0].isSuccess()) {
+lastAttempt[0] = tryHeal(node);
+}
                   return lastAttempt[0].isSuccess();
                 });
         if (!healed) {
@@ -89,7 +88,11 @@ final class CustomFaultInjector implements TargetedFaultInjector {
     return outcome;
   }
 
-  private List<String> heal(Node node) throws FaultNotInjected {
+  private FaultOutcome tryHeal(Node node) {
+return FaultOutcome.attempt(/* value= */ null, node, this::heal);
+}
+
+private List<String> heal(Node node) throws FaultNotInjected {
     String fault = Objects.requireNonNull(faultByNode.get(node.name()));
     List<String> evidence =
         node.state() == State.LOST

@@ -47,13 +47,13 @@ record DamagedFile(
       return Optional.empty();
     }
     String name = seed.pick(List.copyOf(corruptible.keySet()));
-    int written = Objects.requireNonNull(corruptible.get(name));
-    Seed offsetSeed = seed.child("where");
-    return Optional.of(
-        corruption.flipsBit()
-            ? new NodeChange.FlippedBit(name, offsetSeed.below(written), seed.child("bit").below(8))
-            : new NodeChange.TruncatedFile(
-                name, written - 1 - offsetSeed.below((written + 1) / 2)));
+    int length = Objects.requireNonNull(corruptible.get(name));
+Seed offsetSeed = seed.child("where");
+if (corruption.flipsBit()) {
+return Optional.of(new NodeChange.FlippedBit(name, offsetSeed.below(length), seed.child("bit").below(Byte.SIZE)));
+}
+int removedBytes = 1 + offsetSeed.below((length + 1) / 2);
+return Optional.of(new NodeChange.TruncatedFile(name, length - removedBytes));
   }
 
   /** The number of corruptible bytes, by file name. */
@@ -61,9 +61,9 @@ record DamagedFile(
       throws FaultNotInjected {
     Map<String, Integer> corruptible = new LinkedHashMap<>();
     for (String name : files.list(corruption.fileKind())) {
-      int bytes =
-          StoredFiles.written(files.read(name))
-              - (corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0);
+      int lengthWithoutPadding = StoredFiles.written(files.read(name));
+int protectedTailBytes = corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0;
+int bytes = lengthWithoutPadding - protectedTailBytes;
       if (bytes > 0) {
         corruptible.put(name, bytes);
       }
@@ -75,7 +75,7 @@ record DamagedFile(
   static DamagedFile damage(Node node, StoredFiles files, NodeChange change)
       throws FaultNotInjected {
     if (change instanceof NodeChange.FlippedBit(String name, long offset, int bit)) {
-      return flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), 1 << bit);
+      return flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), /* mask= */ 1 << bit);
     }
     if (change instanceof NodeChange.TruncatedFile(String name, long size)) {
       return truncate(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
@@ -108,8 +108,8 @@ record DamagedFile(
     return new DamagedFile(
         name,
         false,
-        0,
-        before,
+/* position= */ 0,
+before,
         older,
         "%s of %d bytes replaced by its older copy of %d, which differs from byte %d on"
             .formatted(name, before.length, older.length, Arrays.mismatch(before, older)));
@@ -155,7 +155,7 @@ record DamagedFile(
     return false;
   }
 
-  /** A fault script may name any file, so only logs and snapshots are accepted. */
+  /** Reads a log or a snapshot. Rejects other files, since a fault script may name any file. */
   private static byte[] read(Node node, StoredFiles files, String name) throws FaultNotInjected {
     require(isLogOrSnapshot(files, name), node, name + " is not one of its logs or snapshots");
     return files.read(name);

@@ -28,8 +28,7 @@ final class DataLossLimit {
   }
 
   /**
-   * Reserves and returns the requested nodes that fit the limit. If none fits, returns a previously
-   * reserved node.
+   * Reserves and returns the requested nodes that may lose data within the limit. If none may, returns a previously reserved node of the same role instead, if there is one.
    */
   List<String> reserveLoss(List<String> requested) {
     List<String> allowed = withinLimit(requested);
@@ -56,9 +55,10 @@ final class DataLossLimit {
     reservedNodes.addAll(removedNodes);
     List<String> chosen = new ArrayList<>();
     for (String node : requested) {
-      List<String> peers = roles.get().roleOf(node).nodes();
-      if (reservedNodes.contains(node)
-          || peers.stream().filter(reservedNodes::contains).count() < (peers.size() - 1) / 2) {
+      List<String> roleNodes = roles.get().roleOf(node).nodes();
+long reservedInRole = roleNodes.stream().filter(reservedNodes::contains).count();
+int largestMinority = (roleNodes.size() - 1) / 2;
+if (reservedNodes.contains(node) || reservedInRole < largestMinority) {
         reservedNodes.add(node);
         chosen.add(node);
       }

@@ -105,8 +105,9 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
       return List.of(node.name() + ": " + repairNote.get());
     }
     if (node.state() == State.GONE) {
-      if (node.saboteur().hearsWhileGone()) {
-        Report ignored = node.saboteur().desist(); // otherwise the node might exit again at once
+      // If possible, end the disk fault before the restart, or the node might exit again at once.
+if (node.saboteur().hearsWhileGone()) {
+Report ignored = node.saboteur().desist();
       }
       node.start();
     }

@@ -43,7 +43,8 @@ final class FaultInjector {
   private final CustomFaultInjector customFaults;
   private final GracefulStopInjector stops;
   private final CallPointInjector callPoints;
-  private final Object linkLock = new Object();
+  /** See {@link #withLinkLock}. */
+private final Object linkLock = new Object();
 
   FaultInjector(Cluster cluster) {
     this.cluster = cluster;
@@ -55,7 +56,7 @@ final class FaultInjector {
     kills = new ProcessFaultInjector(cluster, State.GONE, Node::start);
     stops = new GracefulStopInjector(kills);
     pauses = new ProcessFaultInjector(cluster, State.PAUSED, Node::resume);
-    permanentKills = new ProcessFaultInjector(cluster, State.LOST, node -> {});
+    permanentKills = new ProcessFaultInjector(cluster, State.LOST, /* undo= */ node -> {});
     clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), lossLimit);
     FileCorruptor corruptor = new FileCorruptor(cluster);
     disks =
@@ -107,13 +108,9 @@ final class FaultInjector {
   private FaultOutcome inject(
       FaultType type, TargetNodes targets, TargetChooser chooser, ActiveFaults active, Seed seed) {
     boolean canStack = type.family().has(FamilyTrait.ADDS_UP);
-    try {
-      TargetNodes.Choice choice =
-          chooser.choose(
-              targets,
-              seed,
-              type.requiredState(),
-              canStack ? Set.of() : active.nodes(type.family()));
+Set<String> excludedNodes = canStack ? Set.of() : active.nodes(type.family());
+try {
+TargetNodes.Choice choice = chooser.choose(targets, seed, type.requiredState(), excludedNodes);
       return choice.nodes().isEmpty()
           ? FaultOutcome.notApplicable(choice.notes())
           : injector(type).inject(type, choice.nodes(), active, seed).withNotes(choice.notes());
@@ -179,15 +176,15 @@ final class FaultInjector {
     return switch (family) {
       case PARTITION -> partitions.heal(active);
       case PACKETS -> packets.heal(active);
-      case KILL ->
-          kills.heal(
-              hasNewerFault
-                  .or(stillFaulty::contains)
-                  .or(wiped::contains)
-                  .or(active.damagedNodes()::contains)
-                  .or(active.armedNodes()::contains),
-              active.nodes(Family.PAUSE));
-      case PAUSE -> pauses.heal(hasNewerFault.or(stillFaulty::contains), Set.of());
+      case KILL -> {
+Predicate<String> mustNotRestart = hasNewerFault
+.or(stillFaulty::contains)
+.or(wiped::contains)
+.or(active.damagedNodes()::contains)
+.or(active.armedNodes()::contains);
+yield kills.heal(mustNotRestart, active.nodes(Family.PAUSE));
+}
+      case PAUSE -> pauses.heal(hasNewerFault.or(stillFaulty::contains), /* paused= */ Set.of());
       case CLOCK -> clocks.heal(stillFaulty, wiped);
       case DISK -> disks.heal(stillFaulty, wiped);
       case CRASH -> crashes.heal(stillFaulty, wiped);
@@ -202,9 +199,9 @@ final class FaultInjector {
     };
   }
 
-  /** Readmits wiped nodes, and then performs their deferred heals. */
+  /** Readmits wiped nodes, and then heals the other faults on them, which had to wait while they were down. */
   private FaultOutcome readmit(Set<String> stillFaulty, Set<String> wiped) {
-    FaultOutcome healed = wipes.heal(stillFaulty, Set.of());
+    FaultOutcome healed = wipes.heal(stillFaulty, /* wiped= */ Set.of());
     for (MultiNodeFaultInjector each : List.of(clocks, disks, crashes, resources)) {
       healed = healed.merge(each.healDelayed(wiped));
     }

@@ -51,16 +51,16 @@ final class FaultLog {
     }
   }
 
-  /** Adds a fault that is about to be injected: from now on it may be active. */
+  /** Adds a fault that is about to be injected, and returns its index. From now on it may be active. */
   int beginInjection(Fault fault, long nanos, Optional<FaultTrigger> trigger) {
     FaultRecord requested =
         new FaultRecord(
             fault,
-            null,
-            nanos,
-            new FaultRecord.Proof(null, List.of(), trigger),
-            FaultRecord.Proof.NONE,
-            List.of(),
+/* value= */ null,
+nanos,
+/* injection= */ new FaultRecord.Proof(null, List.of(), trigger),
+/* healing= */ FaultRecord.Proof.NONE,
+/* errors= */ List.of(),
             FaultRecord.StoreAvailability.NONE,
             FaultExposure.FULL);
     entries.add(new Entry(fault, requested));
@@ -93,7 +93,7 @@ final class FaultLog {
                 .with(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
             FaultRecord.Proof.NONE,
             outcome.errors(),
-            new FaultRecord.StoreAvailability(0, 0, leavesMajority),
+            new FaultRecord.StoreAvailability(/* operations= */ 0, /* ok= */ 0, leavesMajority),
             outcome.exposure());
   }
 
@@ -103,7 +103,7 @@ final class FaultLog {
   /**
    * Starts healing one fault or a whole family, and retries earlier failed heals.
    *
-   * @param faultNumber as in {@link minos.fault.schedule.FaultAction.Heal}; empty for all
+   * @param faultNumber the fault's index plus 1, as in {@link minos.fault.schedule.FaultAction.Heal}; empty for all
    * @throws IllegalArgumentException if there was no such fault
    */
   Healing beginHealing(Fault.Family family, OptionalLong faultNumber) {
@@ -139,8 +139,8 @@ final class FaultLog {
    * Healing an older fault must skip these nodes.
    */
   Predicate<String> newerFaultFilter() {
-    int next = entries.size();
-    return node -> lastFaultByNode.getOrDefault(node, -1) >= next;
+    int nextIndex = entries.size();
+return node -> lastFaultByNode.getOrDefault(node, -1) >= nextIndex;
   }
 
   /**
@@ -153,8 +153,8 @@ final class FaultLog {
         .filter(other -> other.fault.family() != entry.fault.family())
         .filter(other ->
             Objects.requireNonNullElse(other.record.healedNanos(), Long.MAX_VALUE) >= since)
-        // Include planned targets: a system call crash can fail a command before the crash is
-        // recorded.
+        // Include planned targets, since a crash at a system call can make another fault's command
+        // fail before the crash itself is recorded.
         .flatMap(other -> Stream.of(other.record.nodes(), FaultFootprint.nodes(other.fault)))
         .anyMatch(faultNodes -> !Collections.disjoint(faultNodes, nodes));
   }
@@ -185,9 +185,10 @@ final class FaultLog {
 
   /** The faults that remain active when these faults are healed. */
   ActiveFaults activeExcept(Healing healing) {
-    return activeMatching(entry ->
-        (!entry.healRequested || entry.isHealing)
-            && !healing.indexes().contains(entries.indexOf(entry)));
+    return activeMatching(entry -> {
+boolean awaitsHealingRetry = entry.healRequested && !entry.isHealing;
+return !awaitsHealingRetry && !healing.indexes().contains(entries.indexOf(entry));
+});
   }
 
   private ActiveFaults activeMatching(Predicate<Entry> filter) {
@@ -207,14 +208,14 @@ final class FaultLog {
       return Optional.of(resolved);
     }
     Fault original = entry.fault.unresolved();
-    Set<String> nodes = isProcessFault(original) ? FaultFootprint.nodes(entry.fault) : Set.of();
+    Set<String> plannedNodes = isProcessFault(original) ? FaultFootprint.nodes(entry.fault) : Set.of();
     FaultValue value = entry.record.value();
     if (value != null && !entry.record.nodes().isEmpty()) {
       return Optional.of(new Fault.Resolved(original, value));
     }
-    return nodes.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Fault.Resolved(original, new FaultValue.Nodes(List.copyOf(nodes))));
+    return plannedNodes.isEmpty()
+? Optional.empty()
+: Optional.of(new Fault.Resolved(original, new FaultValue.Nodes(List.copyOf(plannedNodes))));
   }
 
   /** Records whether faults were healed. */
@@ -223,14 +224,17 @@ final class FaultLog {
       Entry entry = entries.get(index);
       if (!entry.record.healed()) {
         entry.isHealing = false;
-        entry.record = recordHealing(entry, outcome, progress);
+        entry.record = recordAfterHealing(entry, outcome, progress);
       }
     }
   }
 
-  private static FaultRecord recordHealing(
+  private static FaultRecord recordAfterHealing(
       Entry entry, FaultOutcome outcome, Nemesis.LoadProgress progress) {
     FaultRecord previous = entry.record;
+boolean wasInjected = previous.injectedNanos() != null;
+long overlappingOps = wasInjected ? progress.startedOps() - entry.opsCompletedBefore : 0;
+long okOps = wasInjected ? progress.okOps() - entry.opsOkBefore : 0;
     return new FaultRecord(
         previous.fault(),
         previous.value(),
@@ -239,8 +243,7 @@ final class FaultLog {
         new FaultRecord.Proof(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
         Stream.concat(previous.errors().stream(), outcome.errors().stream()).distinct().toList(),
         new FaultRecord.StoreAvailability(
-            previous.injectedNanos() == null ? 0 : progress.startedOps() - entry.opsCompletedBefore,
-            previous.injectedNanos() == null ? 0 : progress.okOps() - entry.opsOkBefore,
+            overlappingOps, okOps,
             previous.availability().leavesMajority()),
         previous.exposure());
   }

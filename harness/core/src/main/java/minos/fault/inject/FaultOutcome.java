@@ -47,7 +47,7 @@ record FaultOutcome(
    */
   static <T> FaultOutcome attempt(@Nullable FaultValue value, T target, Change<T> change) {
     try {
-      return new FaultOutcome(value, change.apply(target), List.of());
+      return new FaultOutcome(value, change.apply(target), /* errors= */ List.of());
     } catch (FaultNotInjected e) {
       return failed(value, e);
     }
@@ -61,26 +61,28 @@ record FaultOutcome(
       Cluster cluster, Predicate<String> filter, Change<Node> change) {
     FaultOutcome combined = succeeded(List.of());
     for (Node node : cluster.nodes()) {
-      combined = filter.test(node.name()) ? combined.merge(attempt(null, node, change)) : combined;
+      if (filter.test(node.name())) {
+combined = combined.merge(attempt(/* value= */ null, node, change));
+}
     }
     return combined;
   }
 
-  FaultOutcome with(FaultValue other) {
-    return new FaultOutcome(other, evidence, errors, exposure, disprovesFault);
+  FaultOutcome with(FaultValue newValue) {
+return new FaultOutcome(newValue, evidence, errors, exposure, disprovesFault);
   }
 
-  FaultOutcome with(FaultExposure other) {
-    return new FaultOutcome(value, evidence, errors, other, disprovesFault);
+  FaultOutcome with(FaultExposure newExposure) {
+return new FaultOutcome(value, evidence, errors, newExposure, disprovesFault);
   }
 
   /** A successful outcome without a fault value. */
   static FaultOutcome succeeded(List<String> evidence) {
-    return new FaultOutcome(null, evidence, List.of());
+    return new FaultOutcome(/* value= */ null, evidence, /* errors= */ List.of());
   }
 
   static FaultOutcome failed(Exception cause) {
-    return failed(null, cause);
+    return failed(/* value= */ null, cause);
   }
 
   /**
@@ -91,8 +93,8 @@ record FaultOutcome(
   static FaultOutcome failed(@Nullable FaultValue value, Exception cause) {
     return new FaultOutcome(
         value,
-        List.of(),
-        List.of(messageOf(cause)),
+/* evidence= */ List.of(),
+List.of(messageOf(cause)),
         FaultExposure.FULL,
         FaultDisproven.isCauseOf(cause));
   }
@@ -107,7 +109,7 @@ record FaultOutcome(
    * @param why at least one line
    */
   static FaultOutcome notApplicable(List<String> why) {
-    return new FaultOutcome(FaultValue.Nodes.EMPTY, why, List.of());
+    return new FaultOutcome(FaultValue.Nodes.EMPTY, /* evidence= */ why, /* errors= */ List.of());
   }
 
   static FaultOutcome notApplicable(String why) {

@@ -41,7 +41,8 @@ final class FileCorruptor {
   /** The nodes to heal, including nodes that had no file to corrupt. */
   private final Set<String> nodesToHeal = new HashSet<>();
 
-  private final Set<String> damagedNodes = new HashSet<>();
+  /** The nodes that may have loaded damaged data, and so may exit at any time, even after healing. */
+private final Set<String> damagedNodes = new HashSet<>();
 
   FileCorruptor(Cluster cluster) {
     this.cluster = cluster;
@@ -56,10 +57,12 @@ final class FileCorruptor {
     if (node.state() == Node.State.LOST) {
       throw new FaultNotApplicableException(node.name() + " is down for good");
     }
-    if (change instanceof NodeChange.Corruption corruption
-        && !cluster.await(FILE_TIMEOUT, () -> hasFile(node, corruption.kind().fileKind()))) {
-      throw noFileError(node, corruption.kind());
-    }
+    if (change instanceof NodeChange.Corruption corruption) {
+boolean fileExists = cluster.await(FILE_TIMEOUT, () -> hasFile(node, corruption.kind().fileKind()));
+if (!fileExists) {
+throw noFileError(node, corruption.kind());
+}
+}
     node.mayEnd(true);
     node.kill();
     if (change instanceof NodeChange.Corruption corruption && corruption.kind().reverts()) {
@@ -87,7 +90,7 @@ final class FileCorruptor {
         runTime.compareTo(FILE_TIMEOUT) < 0;
         runTime = runTime.multipliedBy(2)) {
       node.start();
-      cluster.await(runTime, () -> false);
+      cluster.await(runTime, () -> false); // sleeps on the cluster's clock
       node.kill();
       StoredFiles files = node.files();
       for (String name : new Seed(change.seed()).shuffle(files.list(kind))) {
@@ -147,8 +150,7 @@ final class FileCorruptor {
   }
 
   /**
-   * Returns whether the node exits because of the damaged file. Only healing waits for this, so the
-   * next fault can hit before the node catches up.
+   * Returns whether the node exits because of the damaged file. Injection does not wait for this, so that the next fault can hit before the node catches up.
    */
   private boolean awaitRejection(Node node) {
     return reportsReadiness(node)
@@ -173,11 +175,15 @@ final class FileCorruptor {
    */
   Optional<String> heal(Node node) throws FaultNotInjected {
     DamagedFile damagedFile = damageByNode.remove(node.name());
-    boolean isGone = damagedFile != null && awaitRejection(node);
-    boolean isRestored = damagedFile != null && isGone && damagedFile.restore(node.files());
-    if (reportsReadiness(node) || !nodesToHeal.remove(node.name())) {
-      return Optional.empty();
-    }
+    boolean hasRejectedFile = damagedFile != null && awaitRejection(node);
+boolean isRestored = damagedFile != null && hasRejectedFile && damagedFile.restore(node.files());
+if (reportsReadiness(node)) {
+return Optional.empty();
+}
+boolean neededHealing = nodesToHeal.remove(node.name());
+if (!neededHealing) {
+return Optional.empty();
+}
     if (node.state() == Node.State.LOST) {
       return Optional.of("the node is down for good");
     }
@@ -189,13 +195,14 @@ final class FileCorruptor {
     }
     // A server that has loaded damaged data may legitimately exit at any later time.
     damagedNodes.add(node.name());
-    if (!isGone) {
-      return Optional.of(
-          damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile)
-              ? "the node kept running; the bit was restored"
+    if (!hasRejectedFile) {
+boolean isBitRestored = damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile);
+return Optional.of(
+isBitRestored ? "the node kept running; the bit was restored"
               : "the node kept running; the file was not restored");
     }
-    if (tryStart(node) && !awaitRejection(node)) {
+    boolean staysUp = tryStart(node) && !awaitRejection(node);
+if (staysUp) {
       return Optional.of("the node has changed the file, and started with it");
     }
     String lastOutput = node.lastWords();

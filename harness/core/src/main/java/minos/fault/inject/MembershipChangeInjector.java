@@ -43,8 +43,8 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
           .orElseGet(() -> FaultOutcome.notApplicable("all spare nodes have joined"));
     }
     Map<String, NodeChange> changes = new TreeMap<>();
-    (change == SimpleChange.TRANSFER ? nodes : lossLimit.reserveRemoval(nodes))
-        .forEach(node -> changes.put(node, change));
+    List<String> targets = change == SimpleChange.TRANSFER ? nodes : lossLimit.reserveRemoval(nodes);
+targets.forEach(node -> changes.put(node, change));
     return requestChanges(changes);
   }
 
@@ -67,7 +67,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
         return FaultOutcome.notApplicable(evidence);
       }
       evidence.add(voters.get() + " according to the leader");
-      return new FaultOutcome(new FaultValue.Changes(changes), evidence, List.of());
+      return new FaultOutcome(new FaultValue.Changes(changes), evidence, /* errors= */ List.of());
     } catch (FaultNotInjected e) {
       // A store may refuse a transfer, for example to a partitioned node; the membership is then
       // unchanged.
@@ -98,7 +98,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
 
   private static Stream<Wish> requestsForNode(String node, NodeChange change) {
     return switch (change) {
-      case SimpleChange.DEMOTE -> Stream.empty(); // removed together
+      case SimpleChange.DEMOTE -> Stream.empty(); // changeRequests removes them all at once
       case SimpleChange.REMOVE -> Stream.of(new Wish.Remove(List.of(node)));
       case SimpleChange.REPLACE -> Stream.of(new Wish.Remove(List.of(node)), new Wish.Add(node));
       case SimpleChange.JOIN -> Stream.of(new Wish.Add(node));
@@ -114,7 +114,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
    */
   FaultOutcome heal(Set<String> stillRemoved) {
     return needsHealing
-        ? FaultOutcome.attempt(null, stillRemoved, this::readmitAllBut)
+        ? FaultOutcome.attempt(/* value= */ null, stillRemoved, this::readmitAllBut)
         : FaultOutcome.succeeded(List.of());
   }
 
@@ -128,8 +128,10 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
     for (String node : expected) {
       evidence = requester.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
     }
-    requester.requestUntil(
-        new Wish.Add(expected.getFirst()), voters -> List.copyOf(voters).equals(expected));
+    // Wait until the voters are exactly the expected nodes. The first of them is a voter by now,
+    // so the request is only a placeholder.
+requester.requestUntil(
+new Wish.Add(expected.getFirst()), voters -> List.copyOf(voters).equals(expected));
     needsHealing = !stillRemoved.isEmpty();
     if (stillRemoved.isEmpty()) {
       lossLimit.markAllRejoined();

@@ -39,7 +39,8 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
     Map<String, NodeChange> changes = new LinkedHashMap<>();
-    for (String node : type.losesData() ? lossLimit.reserveLoss(nodes) : nodes) {
+    List<String> targets = type.losesData() ? lossLimit.reserveLoss(nodes) : nodes;
+for (String node : targets) {
       changes.put(node, type.drawChange(seed.child("how").child(node)));
     }
     return inject(changes);
@@ -65,8 +66,9 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
           SingleNodeFaultInjector.Injected injected = injector.inject(node, change);
           applied.put(node.name(), injected.change());
           evidence.addAll(injected.evidence());
-          exposure =
-              injected.exposure().ineffectiveReason().isPresent() ? injected.exposure() : exposure;
+          if (injected.exposure().ineffectiveReason().isPresent()) {
+exposure = injected.exposure();
+}
         } catch (FaultNotApplicableException e) {
           skipNotes.add("not applicable: " + e.getMessage());
         } catch (FaultNotInjected | IllegalArgumentException e) {
@@ -74,12 +76,12 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
         }
       }
     }
-    return applied.isEmpty() && errors.isEmpty() && !skipNotes.isEmpty()
-        ? FaultOutcome.notApplicable(skipNotes)
-        : new FaultOutcome(
-                new FaultValue.Changes(applied.isEmpty() ? changes : applied), evidence, errors)
-            .with(exposure)
-            .withNotes(skipNotes);
+    boolean skippedAllNodes = applied.isEmpty() && errors.isEmpty() && !skipNotes.isEmpty();
+if (skippedAllNodes) {
+return FaultOutcome.notApplicable(skipNotes);
+}
+FaultValue value = new FaultValue.Changes(applied.isEmpty() ? changes : applied);
+return new FaultOutcome(value, evidence, errors).with(exposure).withNotes(skipNotes);
   }
 
   /**

@@ -30,8 +30,7 @@ import minos.time.Time;
  */
 public final class Nemesis {
   /**
-   * Skip data-loss faults until a request succeeds. A bootstrapping store may need every node to
-   * confirm that its data is intact.
+   * The outcome of a data-loss fault before any request has succeeded. It is skipped, since a bootstrapping store may need every node to confirm that its data is intact.
    */
   private static final FaultOutcome TOO_EARLY =
       FaultOutcome.notApplicable("no client request has succeeded yet");
@@ -114,7 +113,7 @@ public final class Nemesis {
     log.abandonHealings();
   }
 
-  /** Tells an armed fault to stop waiting for its system call. */
+  /** Cancels the wait of an armed fault, which waits for its system call while other faults proceed. */
   public void disarm() {
     injector.setDisarmed(true);
   }
@@ -138,10 +137,10 @@ public final class Nemesis {
     abandonActions();
     for (Family family : Family.values()) {
       if (log.hasUnhealed(family)) {
-        FaultLog.Healing healing = log.beginHealing(family, OptionalLong.empty());
+        FaultLog.Healing healing = log.beginHealing(family, /* faultNumber= */ OptionalLong.empty());
         FaultOutcome outcome =
             outcome(
-                Attempt.at(() -> injector.heal(family, log.activeExcept(healing), node -> false)));
+                Attempt.at(() -> injector.heal(family, log.activeExcept(healing), /* hasNewerFault= */ node -> false)));
         recordHealing(family, healing, outcome);
         errors.addAll(outcome.errors());
       }
@@ -206,31 +205,30 @@ public final class Nemesis {
   }
 
   /**
-   * The command of a custom fault may legitimately fail on a server that is down or catching up.
+   * Counts a failed custom fault as ineffective instead of as an error, if another fault hit its nodes: its command may legitimately fail on a server that is down or catching up.
    */
   private FaultOutcome excuseIfOverlapped(Fault fault, int index, FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
-    if (fault.family() != Family.CUSTOM
-        || outcome.isSuccess()
-        || faultValue == null
-        || !log.hadOtherFault(index, faultValue.nodes(), cluster.takeover().toNanos())) {
-      return outcome;
-    }
+    boolean isFailedCustomFault = fault.family() == Family.CUSTOM && !outcome.isSuccess();
+boolean isExcused = isFailedCustomFault
+&& faultValue != null
+&& log.hadOtherFault(index, faultValue.nodes(), cluster.takeover().toNanos());
+if (!isExcused) {
+return outcome;
+}
     String why = "it failed during or just after another fault: " + outcome.errors().getFirst();
-    return new FaultOutcome(faultValue, outcome.errors(), List.of())
+    return new FaultOutcome(faultValue, /* evidence= */ outcome.errors(), /* errors= */ List.of())
         .with(FaultExposure.ineffective(why));
   }
 
   /**
-   * Rejects a fault that hit no node. Its evidence may come from links that other partitions cut.
+   * Marks a fault that hit no node as not applicable, even if it has evidence: that may come from links that other partitions cut.
    */
   private static FaultOutcome rejectIfEmpty(FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
-    return outcome.isSuccess()
-            && faultValue != null
-            && faultValue.nodes().isEmpty()
-            && !faultValue.equals(FaultValue.Nodes.EMPTY)
-        ? FaultOutcome.notApplicable("it would hit no node and no link")
+    boolean hitNoNode = outcome.isSuccess() && faultValue != null && faultValue.nodes().isEmpty();
+boolean isAlreadyMarked = FaultValue.Nodes.EMPTY.equals(faultValue);
+return hitNoNode && !isAlreadyMarked ? FaultOutcome.notApplicable("it would hit no node and no link")
         : outcome;
   }
 

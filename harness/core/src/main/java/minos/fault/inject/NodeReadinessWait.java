@@ -50,7 +50,8 @@ final class NodeReadinessWait {
 
   private static boolean isResponding(Node node) {
     try {
-      return !isGone(node) && node.saboteur().report().failed() >= 0;
+      // Any report will do: the comparison always holds, and report() throws if none arrives.
+return !isGone(node) && node.saboteur().report().failed() >= 0;
     } catch (FaultNotInjected e) {
       return false;
     }

@@ -44,7 +44,9 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
   private int countAlive(List<String> peers) throws FaultNotInjected {
     int living = 0;
     for (Node node : cluster.nodes()) {
-      living += node.state().isGone() || !peers.contains(node.name()) ? 0 : 1;
+      if (!node.state().isGone() && peers.contains(node.name())) {
+living++;
+}
     }
     return living;
   }
@@ -91,7 +93,9 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
   }
 
   /**
-   * @param changedNodes receives the node if it has reached the wanted state
+   * Applies the action, and verifies that the node is then in the expected state.
+   *
+   * @param changedNodes receives the node if it has reached that state
    */
   private static List<String> changeState(
       Node node, NodeAction action, State expected, List<String> changedNodes)
@@ -143,18 +147,24 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     FaultOutcome.Change<Node> healing =
         node -> {
           State state = node.state();
-          if (!restarts.containsKey(node.name())
-              && (stillFaulty.test(node.name()) || state != faultState)) {
+          boolean hasBegunRestart = restarts.containsKey(node.name());
+boolean needsHealing = hasBegunRestart || (!stillFaulty.test(node.name()) && state == faultState);
+if (!needsHealing) {
             return List.of(node.name() + ": " + state);
           }
           if (faultState == State.GONE) {
-            // A node that stays paused must not serve while its peers are awaited.
+            // Leave out nodes that stay paused: they would serve clients while their peers start.
             beginGroupRestart(node, stillFaulty.or(paused::contains), restarts);
           }
           boolean staysPaused = paused.contains(node.name());
           NodeAction action =
               it -> {
-                restarts.getOrDefault(it.name(), () -> undo.applyTo(it)).await();
+                Node.Restart begun = restarts.get(it.name());
+if (begun != null) {
+begun.await();
+} else {
+undo.applyTo(it);
+}
                 if (staysPaused) {
                   it.pause();
                 }
@@ -186,7 +196,7 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     }
   }
 
-  /** Defers a failed launch to the wait, so that it does not keep other nodes from starting. */
+  /** Begins a restart. If that fails, the error is thrown only by {@link Node.Restart#await}, so that it does not keep other nodes from starting. */
   private static Node.Restart beginRestart(Node node) {
     try {
       return node.beginStart();

@@ -69,7 +69,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
         }
       }
     }
-    return new FaultOutcome(new FaultValue.Changes(attempted), evidence, List.of());
+    return new FaultOutcome(new FaultValue.Changes(attempted), evidence, /* errors= */ List.of());
   }
 
   private String restart(Node node, String version) throws FaultNotInjected {
@@ -85,6 +85,8 @@ final class UpgradeInjector implements TargetedFaultInjector {
   /**
    * Stops a node, and kills it if it does not stop in time, as container engines and service
    * managers do.
+   *
+   * @return a note for the evidence if the node was killed; otherwise empty
    */
   private static String stop(Node node) throws FaultNotInjected {
     try {

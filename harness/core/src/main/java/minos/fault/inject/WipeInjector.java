@@ -38,8 +38,9 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       return List.of(node.name() + ": " + node.state());
     }
     Optional<Members> members = requester.cluster().members();
-    if (members.isEmpty()
-        || (members.get().acceptsEmptyMember() && node.state() == Node.State.RUNNING)) {
+    boolean staysMember = members.isEmpty()
+|| (members.get().acceptsEmptyMember() && node.state() == Node.State.RUNNING);
+if (staysMember) {
       node.start();
       return List.of(node.name() + ": " + node.state());
     }
