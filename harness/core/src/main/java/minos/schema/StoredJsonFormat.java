@@ -72,8 +72,8 @@ public enum StoredJsonFormat {
         throw UnreadableJsonException.damaged(source, "is not a JSON object");
       }
       JsonNode storedVersion = root.path(VERSION_FIELD);
-      if (!storedVersion.isMissingNode()
-          && !(storedVersion.isInt() && storedVersion.intValue() == version)) {
+      boolean isKnownVersion = storedVersion.isInt() && storedVersion.intValue() == version;
+      if (!storedVersion.isMissingNode() && !isKnownVersion) {
         throw UnreadableJsonException.unknownVersion(source, storedVersion.toString(), version);
       }
       return root;

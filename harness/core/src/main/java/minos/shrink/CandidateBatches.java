@@ -22,8 +22,7 @@ final class CandidateBatches<R> {
   private static final double CPU_LOAD_MAX = 0.7;
 
   /**
-   * How long to wait for cluster removal after cancelling runs; it then continues in the
-   * background.
+   * How long to wait past the deadline for cancelled runs to remove their clusters. The removal then continues in the background.
    */
   private static final long CLEANUP_WAIT_NANOS = 2_000_000_000;
 
@@ -96,20 +95,23 @@ final class CandidateBatches<R> {
       if (shouldContinue) {
         // Start one run at a time, since a run affects the CPU load only once its cluster has
         // started.
-        if (schedules.hasNext()
-            && (pool.activeJobs().isEmpty()
-                || (pool.activeJobs().size() < parallelism && hasSpareCpu()))) {
+        if (schedules.hasNext() && canStartRun()) {
           start(schedules.next());
           started++;
         }
       } else {
         pool.activeJobs().forEach(entry -> entry.run.cancel());
       }
-      if (pool.activeJobs().isEmpty() || remainingNanos < -CLEANUP_WAIT_NANOS) {
+      boolean isCleanupOverdue = remainingNanos < -CLEANUP_WAIT_NANOS;
+      if (pool.activeJobs().isEmpty() || isCleanupOverdue) {
         return new Batch<>(failed, started, finishedRuns - finishedBefore);
       }
       await(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
     }
+  }
+
+  private boolean canStartRun() {
+    return pool.activeJobs().isEmpty() || (pool.activeJobs().size() < parallelism && hasSpareCpu());
   }
 
   /** On a busy machine, nodes time out, which masks the effects of faults. */
@@ -143,11 +145,14 @@ final class CandidateBatches<R> {
             : result.orThrow(RuntimeException.class);
     if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
       failed.add(new Failed<>(run.candidate.schedule(), failure));
-      failedRunNanos =
-          (run.nanosLeftAtStart - deadline.remainingNanos()) / (1 + pool.activeJobs().size());
+      long runNanos = run.nanosLeftAtStart - deadline.remainingNanos();
+      int concurrentRuns = 1 + pool.activeJobs().size();
+      failedRunNanos = runNanos / concurrentRuns;
     }
     if (ending instanceof Ending.Aborted<R>(String why, boolean wasCancelled)) {
-      parallelism = wasCancelled ? parallelism : Math.max(1, parallelism / 2);
+      if (!wasCancelled) {
+        parallelism = Math.max(1, parallelism / 2);
+      }
     } else {
       finishedRuns++;
     }

@@ -21,7 +21,8 @@ final class DeltaDebugging {
    * @return a subsequence that still fails
    */
   static <T> List<T> reduce(List<T> whole, Function<List<List<T>>, OptionalInt> firstFailing) {
-    if (whole.isEmpty() || firstFailing.apply(List.of(List.of())).isPresent()) {
+    List<T> emptyCandidate = List.of();
+    if (whole.isEmpty() || firstFailing.apply(List.of(emptyCandidate)).isPresent()) {
       return List.of();
     }
     List<T> current = List.copyOf(whole);

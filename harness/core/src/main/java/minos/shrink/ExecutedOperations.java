@@ -56,7 +56,8 @@ final class ExecutedOperations {
     for (Operation operation : run.history().operations()) {
       int client = operation.process() % schedule.clientCount();
       // Each client runs its scheduled operations first, then final reads.
-      boolean isFinal = remainingByClient.merge(client, -1, Integer::sum) < 0;
+      int scheduledOpsLeft = remainingByClient.merge(client, -1, Integer::sum);
+      boolean isFinal = scheduledOpsLeft < 0;
       all.add(
           new Executed(
               operation,
@@ -104,17 +105,18 @@ final class ExecutedOperations {
     for (Executed executed : subset) {
       Op invocation = executed.operation().invocation();
       if (executed.isFinal()) {
-        finalReads.add(RunSchedule.reschedule(invocation, 0, 0));
+        finalReads.add(RunSchedule.reschedule(invocation, /* time= */ 0, /* client= */ 0));
       } else {
         ops.add(
             RunSchedule.reschedule(
                 invocation, executed.startNanos(), clientOf.applyAsInt(executed)));
       }
     }
+    int highestClient = ops.stream().mapToInt(Op::process).max().orElse(0);
     return schedule
         .withOps(ops)
         .withFinalReads(finalReads.stream().distinct().toList())
-        .withClients(1 + ops.stream().mapToInt(Op::process).max().orElse(0));
+        .withClients(highestClient + 1);
   }
 
   /**
@@ -127,9 +129,9 @@ final class ExecutedOperations {
     return executed ->
         numbers.computeIfAbsent(
             List.of(executed.client(), executed.node()),
-            any ->
-                executed.node()
-                    + (clientsOfNode.merge(executed.node(), 1, Integer::sum) - 1)
-                        * schedule.nodeCount());
+            any -> {
+              int earlierClients = clientsOfNode.merge(executed.node(), 1, Integer::sum) - 1;
+              return executed.node() + earlierClients * schedule.nodeCount();
+            });
   }
 }

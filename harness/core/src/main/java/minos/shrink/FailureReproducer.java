@@ -74,7 +74,7 @@ public record FailureReproducer(
             ? runDetectors(
                 withRetries, test, workload, system, EnumSet.of(BugDetector.LIVENESS), shouldAbort)
             : safetyDetections;
-    // A failure that clients see has priority.
+    // HISTORY comes first, since a failure that clients see has priority.
     return Stream.concat(Stream.of(BugDetector.HISTORY), Stream.of(BugDetector.values()))
         .filter(detected::containsKey)
         .findFirst()
@@ -87,7 +87,7 @@ public record FailureReproducer(
                   system,
                   detector,
                   findings(detection, withRetries).findFirst(),
-                  new ConcurrentSkipListMap<>(),
+                  /* otherFailures= */ new ConcurrentSkipListMap<>(),
                   shouldAbort);
           RunSchedule withoutRetries = RecordedSchedules.of(test, history, faults, false);
           return new Reproduction(
@@ -136,6 +136,7 @@ public record FailureReproducer(
     return detection.findings().stream().filter(schedule::canDistinguish);
   }
 
+  /** Without a target finding, only a failure without any finding counts as the same failure. */
   private boolean hasTargetFinding(List<Finding> found) {
     return targetFinding.map(it -> found.stream().anyMatch(it::matches)).orElse(found.isEmpty());
   }

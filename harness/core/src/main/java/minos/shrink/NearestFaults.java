@@ -36,11 +36,7 @@ final class NearestFaults {
             .sorted(
                 Comparator.comparingLong(
                     fault -> distance(fault, run, end) + distancePenalty(fault)))
-            .map(fault ->
-                fault.withTimes(
-                    fault.startNanos(),
-                    OptionalLong.of(
-                        Math.min(end + MARGIN_NANOS, fault.endNanos().orElse(Long.MAX_VALUE)))))
+            .map(fault -> healedNoLaterThan(end + MARGIN_NANOS, fault))
             .toList();
     return FAULT_COUNTS.stream()
         .map(count -> Math.min(count, ranked.size()))
@@ -56,6 +52,11 @@ final class NearestFaults {
         .toList();
   }
 
+  private static FaultScript.Entry healedNoLaterThan(long nanos, FaultScript.Entry fault) {
+    long healNanos = Math.min(nanos, fault.endNanos().orElse(Long.MAX_VALUE));
+    return fault.withTimes(fault.startNanos(), OptionalLong.of(healNanos));
+  }
+
   /**
    * Ranks slow packets and clock skew lower: they are active half the time, but cause fewer
    * failures.
@@ -64,13 +65,15 @@ final class NearestFaults {
     return fault.fault().type().denseRole() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
   }
 
+  /** The time between a fault and the nearest moment of the failure; 0 if it was active then. */
   private static long distance(FaultScript.Entry fault, FailedRun<?> run, long end) {
+    long faultEnd = fault.endNanos().orElse(Long.MAX_VALUE);
     return LongStream.concat(LongStream.of(end), run.contradictionNanos())
         .map(moment ->
             Math.max(
                 0,
                 Math.max(
-                    fault.startNanos() - moment, moment - fault.endNanos().orElse(Long.MAX_VALUE))))
+                    fault.startNanos() - moment, moment - faultEnd)))
         .min()
         .orElseThrow();
   }
@@ -85,9 +88,9 @@ final class NearestFaults {
     long gapStart = 0;
     for (FaultScript.Entry fault :
         faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::startNanos)).toList()) {
-      removedNanos +=
-          Math.max(
-              0, fault.startNanos() - gapStart - (gapStart == 0 ? MARGIN_NANOS : GAP_MAX_NANOS));
+      long gapNanos = fault.startNanos() - gapStart;
+      long allowedGapNanos = gapStart == 0 ? MARGIN_NANOS : GAP_MAX_NANOS;
+      removedNanos += Math.max(0, gapNanos - allowedGapNanos);
       gapStart = Math.max(gapStart, fault.endNanos().orElseThrow());
       long shiftNanos = removedNanos;
       moved.set(faults.indexOf(fault), fault.mapTimes(time -> time - shiftNanos));

@@ -70,34 +70,41 @@ public final class RealTrials<R> implements Trials {
    *     with faults generates new operations, because the recorded ones would miss a different
    *     leader
    * @param parallelism the maximum number of concurrent runs
-   * @param runs creates a run of a schedule, to be executed on another thread
+   * @param runFactory creates a run of a schedule, to be executed on another thread
    */
   public RealTrials(
       FailedRun<R> recorded,
       boolean keepsOperations,
       int parallelism,
       ShrinkDeadline deadline,
-      Function<RunSchedule, ScheduleExecution<R>> runs,
+      Function<RunSchedule, ScheduleExecution<R>> runFactory,
       Listener listener) {
     this.recorded = recorded;
     this.keepsOperations = keepsOperations;
     this.deadline = deadline;
-    this.runs = new CandidateBatches<>(runs, parallelism, deadline, listener);
+    this.runs = new CandidateBatches<>(runFactory, parallelism, deadline, listener);
     this.smallest = recorded;
+  }
+
+  /** Whether any trial has failed yet. */
+  private boolean hasReproduced() {
+    return !smallest.equals(recorded);
   }
 
   @Override
   public List<Reduction> likelyCauses() {
     RunSchedule current = smallest.schedule();
-    if (recorded.schedule().generatedLoad().isPresent()
-        || (!keepsOperations && !current.faults().isEmpty())) {
-      return smallest.equals(recorded)
-          ? NearestFaults.of(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX))
-          : List.of();
+    boolean generatesOperations =
+        recorded.schedule().generatedLoad().isPresent()
+            || (!keepsOperations && !current.faults().isEmpty());
+    if (generatesOperations) {
+      return hasReproduced()
+          ? List.of()
+          : NearestFaults.of(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX));
     }
     List<Reduction> causes =
         new ArrayList<>(ReductionsToContradiction.of(smallest.withRecordedOperations()));
-    if (smallest.equals(recorded)) {
+    if (!hasReproduced()) {
       causes.add(new Reduction("the whole run", current));
       return causes;
     }
@@ -107,9 +114,9 @@ public final class RealTrials<R> implements Trials {
           new Reduction(
               "the same lost messages", current.withReliableNetwork(smallest.messageFaults())));
     }
-    causes.removeIf(cause ->
-        current.generatedLoad().isEmpty()
-            && RunSchedule.BY_SIZE.compare(cause.schedule(), current) >= 0);
+    if (current.generatedLoad().isEmpty()) {
+      causes.removeIf(cause -> RunSchedule.BY_SIZE.compare(cause.schedule(), current) >= 0);
+    }
     return causes;
   }
 
@@ -129,12 +136,12 @@ public final class RealTrials<R> implements Trials {
                 untried.stream(),
                 untried.stream()
                     .filter(
-                        it -> it.schedule().generatedLoad().isEmpty() || smallest.equals(recorded))
-                    .map(it -> reseed(it.description(), it.schedule(), 1)))
+                        it -> it.schedule().generatedLoad().isEmpty() || !hasReproduced())
+                    .map(it -> reseed(it.description(), it.schedule(), /* seedOffset= */ 1)))
             .iterator();
     while (attempts.hasNext() && !isTimeUp()) {
       List<CandidateBatches.Failed<R>> failed =
-          new ArrayList<>(runs.run(attempts, 1, reservedNanos()).failed());
+          new ArrayList<>(runs.run(attempts, /* failuresMax= */ 1, reservedNanos()).failed());
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
       for (CandidateBatches.Failed<R> failure : failed) {
@@ -144,7 +151,7 @@ public final class RealTrials<R> implements Trials {
         }
       }
     }
-    if (smallest.equals(recorded)) {
+    if (!hasReproduced()) {
       // Nothing has failed yet, so the failure is rarer than it seemed: all candidates get another,
       // longer run.
       meanNanosToFailure = loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX).toNanos();
@@ -155,10 +162,9 @@ public final class RealTrials<R> implements Trials {
   }
 
   private static RunSchedule normalize(RunSchedule schedule) {
-    return (schedule.generatedLoad().isEmpty()
-            ? schedule
-            : schedule.withGeneratedLoad(Duration.ZERO))
-        .withSeed(0);
+    RunSchedule withoutDuration =
+        schedule.generatedLoad().isEmpty() ? schedule : schedule.withGeneratedLoad(Duration.ZERO);
+    return withoutDuration.withSeed(0);
   }
 
   private Reduction withTrialTiming(Reduction candidate) {
@@ -186,22 +192,26 @@ public final class RealTrials<R> implements Trials {
    */
   private boolean acceptIfReproducible(FailedRun<R> failure) {
     CandidateBatches.Batch<R> batch =
-        smallest.equals(recorded)
-            ? new CandidateBatches.Batch<>(List.of(), 0, 0)
-            : repeat(failure.schedule(), 2, 1, reservedNanos());
-    if (batch.failed().isEmpty() && !smallest.equals(recorded)) {
+        hasReproduced()
+            ? tryTwice(failure.schedule())
+            : new CandidateBatches.Batch<>(List.of(), /* startedRuns= */ 0, /* finishedRuns= */ 0);
+    if (batch.failed().isEmpty() && hasReproduced()) {
       return false;
     }
     smallest = failure;
-    long passedNanos =
-        failure.schedule().generatedLoad().map(Duration::toNanos).orElse(0L)
-            * (batch.finishedRuns() - batch.failed().size());
-    meanNanosToFailure =
-        (failure.failedAtNanos()
-                + batch.failed().stream().mapToLong(it -> it.run().failedAtNanos()).sum()
-                + passedNanos)
-            / (1 + batch.failed().size());
+    long loadNanos = failure.schedule().generatedLoad().map(Duration::toNanos).orElse(0L);
+    long nanosInPassedRuns = loadNanos * (batch.finishedRuns() - batch.failed().size());
+    long nanosInFailedRuns =
+        failure.failedAtNanos()
+            + batch.failed().stream().mapToLong(it -> it.run().failedAtNanos()).sum();
+    int failureCount = 1 + batch.failed().size();
+    meanNanosToFailure = (nanosInFailedRuns + nanosInPassedRuns) / failureCount;
     return true;
+  }
+
+  /** Runs a schedule up to twice, until it fails. */
+  private CandidateBatches.Batch<R> tryTwice(RunSchedule schedule) {
+    return repeat(schedule, /* times= */ 2, /* failuresMax= */ 1, reservedNanos());
   }
 
   private CandidateBatches.Batch<R> repeat(
@@ -221,25 +231,23 @@ public final class RealTrials<R> implements Trials {
   }
 
   /**
-   * Tries the smallest scenario with other fault groups, and returns the groups that also trigger
+   * Tries the smallest scenario with other kinds of faults, such as a pause instead of a partition. Returns the kinds that also trigger
    * the failure.
    */
   public List<String> findOtherTriggers() {
-    return smallest.equals(recorded)
-        ? List.of()
-        : WeakerFaults.lagVariants(smallest.schedule()).stream()
-            .filter(other ->
-                !repeat(withTrialTiming(other).schedule(), 2, 1, reservedNanos())
-                    .failed()
-                    .isEmpty())
+    if (!hasReproduced()) {
+      return List.of();
+    }
+    return WeakerFaults.lagVariants(smallest.schedule()).stream()
+            .filter(variant -> !tryTwice(withTrialTiming(variant).schedule()).failed().isEmpty())
             .map(Reduction::description)
             .toList();
   }
 
   /** Measures how often the smallest run fails, in the time that is left. */
   public Result<R> measureResult() {
-    if (smallest.equals(recorded)) {
-      return new Result<>(recorded, 0, 0);
+    if (!hasReproduced()) {
+      return new Result<>(recorded, /* repeats= */ 0, /* failedRepeats= */ 0);
     }
     RunSchedule smallestSchedule = smallest.schedule();
     // A failing run stops early, so a longer load only slows down passing runs.
@@ -251,7 +259,7 @@ public final class RealTrials<R> implements Trials {
                     .plusNanos(smallestSchedule.endNanos())
                     .plus(LOAD_MIN)
                     .truncatedTo(ChronoUnit.SECONDS));
-    CandidateBatches.Batch<R> batch = repeat(finalSchedule, REPEATS, Integer.MAX_VALUE, 0);
+    CandidateBatches.Batch<R> batch = repeat(finalSchedule, REPEATS, /* failuresMax= */ Integer.MAX_VALUE, /* reserveNanos= */ 0);
     FailedRun<R> reportedRun =
         smallestSchedule.generatedLoad().isEmpty()
             ? smallest
@@ -265,9 +273,9 @@ public final class RealTrials<R> implements Trials {
 
   /** The time to reserve for the last repeats; at most a third of the whole time. */
   private long reservedNanos() {
-    return smallest.equals(recorded)
-        ? 0
-        : Math.min(deadline.budgetNanos() / 3, REPEATS * runs.failedRunNanos());
+    return hasReproduced()
+        ? Math.min(deadline.budgetNanos() / 3, REPEATS * runs.failedRunNanos())
+        : 0;
   }
 
   @Override

@@ -38,20 +38,21 @@ public final class RecordedSchedules {
         test.deployment().firstNode(),
         test.clients().concurrency(),
         test.seed(Part.NETWORK),
-        Optional.empty(),
-        Optional.empty());
+        /* messageFaults= */ Optional.empty(),
+        /* generatedLoad= */ Optional.empty());
   }
 
   private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {
     List<Op> invoked = invocations(history, test.clients().concurrency());
-    long end = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;
-    return new OpScript(
-        invoked.stream().filter(op -> op.time() < end).toList(),
+    long loadEndNanos = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;
+    List<Op> load = invoked.stream().filter(op -> op.time() < loadEndNanos).toList();
+    List<Op> finalReads =
         invoked.stream()
-            .filter(op -> op.time() >= end)
-            .map(op -> RunSchedule.reschedule(op, 0, 0))
+            .filter(op -> op.time() >= loadEndNanos)
+            .map(op -> RunSchedule.reschedule(op, /* time= */ 0, /* client= */ 0))
             .distinct()
-            .toList());
+            .toList();
+    return new OpScript(load, finalReads);
   }
 
   /** The invocations of a history, each with the number of its client. */
@@ -95,7 +96,7 @@ public final class RecordedSchedules {
   }
 
   /**
-   * A fault has no recorded end if its node failed to restart. That restart may be the bug, so a
+   * A fault has no recorded end if its node failed to restart. The failed healing then counts as its end: that restart may be the bug, so a
    * scenario must repeat it.
    */
   private static boolean isEndOf(FaultScript.Entry fault, Op healResult) {

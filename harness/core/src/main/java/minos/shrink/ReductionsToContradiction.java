@@ -78,7 +78,7 @@ final class ReductionsToContradiction {
 
   private List<Reduction> all() {
     List<Reduction> reductions = new ArrayList<>();
-    RunSchedule minimal = contradictionPlus(operation -> false);
+    RunSchedule minimal = contradictionPlus(/* alsoKeep= */ operation -> false);
     reductions.add(
         new Reduction("the contradiction, with short pauses", minimal.withGapsUpTo(GAP_MAX_NANOS)));
     reductions.add(new Reduction("the contradiction", minimal));
@@ -151,7 +151,9 @@ final class ReductionsToContradiction {
     long groupStart = 0;
     long groupEnd = -1;
     for (Executed operation : contradiction) {
-      groupStart = operation.startNanos() <= groupEnd ? groupStart : operation.startNanos();
+      if (operation.startNanos() > groupEnd) {
+        groupStart = operation.startNanos();
+      }
       groupEnd = Math.max(groupEnd, operation.endNanos());
       alignedStarts.put(operation.startNanos(), groupStart);
     }
@@ -191,6 +193,7 @@ final class ReductionsToContradiction {
     }
     Set<Object> keys = new HashSet<>();
     for (Object step : steps) {
+      // A step is [f, key, value].
       keys.add(step instanceof List<?> parts && parts.size() == 3 ? parts.get(1) : op.f());
     }
     return keys;
@@ -208,10 +211,12 @@ final class ReductionsToContradiction {
           operation.startNanos() >= endNanos
               && operation.operation().isOk()
               && !operation.isFinal();
-      if (isLater
-          && invocation(operation).key() == null
-          && unreadKeys.removeAll(keysReadBy(invocation(operation)))) {
-        readers.add(invocation(operation));
+      boolean isTransaction = invocation(operation).key() == null;
+      if (isLater && isTransaction) {
+        boolean readsUnreadKey = unreadKeys.removeAll(keysReadBy(invocation(operation)));
+        if (readsUnreadKey) {
+          readers.add(invocation(operation));
+        }
       }
     }
     long end = readers.stream().mapToLong(Op::time).max().orElse(endNanos);
@@ -239,14 +244,11 @@ final class ReductionsToContradiction {
   }
 
   private RunSchedule contradictionPlus(Predicate<Executed> alsoKeep, long until) {
+    Predicate<Executed> isLoadInSpan =
+        it -> !it.isFinal() && it.startNanos() >= startNanos && it.startNanos() <= until;
     List<Executed> kept =
         executed.all().stream()
-            .filter(operation ->
-                operation.inContradiction()
-                    || (!operation.isFinal()
-                        && operation.startNanos() >= startNanos
-                        && operation.startNanos() <= until
-                        && alsoKeep.test(operation)))
+            .filter(it -> it.inContradiction() || (isLoadInSpan.test(it) && alsoKeep.test(it)))
             .toList();
     RunSchedule reduced = executed.scheduleOf(kept).withFaults(faults);
     return trimLeadTime(reduced);
@@ -254,7 +256,9 @@ final class ReductionsToContradiction {
 
   /** Shifts the schedule earlier, to begin shortly after the recorded run's first success. */
   private RunSchedule trimLeadTime(RunSchedule reduced) {
-    long lead = Math.min(startNanos, firstSuccessNanos + firstSuccessNanos / 2 + LEAD_NANOS);
-    return reduced.movedEarlier(-1, startNanos - lead);
+    long storeReadyNanos = firstSuccessNanos + firstSuccessNanos / 2 + LEAD_NANOS;
+    long newStartNanos = Math.min(startNanos, storeReadyNanos);
+    long beforeAllEvents = -1;
+    return reduced.movedEarlier(beforeAllEvents, startNanos - newStartNanos);
   }
 }

@@ -116,8 +116,8 @@ public record RunSchedule(
   /** Returns a copy in which the workload generates the operations, for the given duration. */
   RunSchedule withGeneratedLoad(Duration time) {
     return new RunSchedule(
-        List.of(),
-        List.of(),
+        /* ops= */ List.of(),
+        /* finalReads= */ List.of(),
         faults,
         nodeCount,
         firstNode,
@@ -131,14 +131,14 @@ public record RunSchedule(
   RunSchedule withFixedOps(List<Op> fixed) {
     return new RunSchedule(
         fixed,
-        List.of(),
+        /* finalReads= */ List.of(),
         faults,
         nodeCount,
         firstNode,
         clientCount,
         seed,
         messageFaults,
-        Optional.empty());
+        /* generatedLoad= */ Optional.empty());
   }
 
   /** The names of all nodes. */
@@ -189,7 +189,7 @@ public record RunSchedule(
   }
 
   /**
-   * Whether this schedule can identify the finding. Without a final read of the key, a stale read
+   * Whether a run of this schedule can tell the finding from others. Without a final read of the key, a stale read
    * looks like a lost write.
    */
   public boolean canDistinguish(Finding finding) {

@@ -1,5 +1,6 @@
 package minos.shrink;
 
+import java.util.function.ToLongFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -92,7 +93,8 @@ public final class Shrinker {
     if (!trials.areRunsCheap() && !hasMinimalGroups) {
       reduceFaultGroups();
     }
-    for (; seedCount <= (trials.areRunsCheap() ? SEEDS_MAX : 1); seedCount *= SEEDS_GROWTH_FACTOR) {
+    int seedsMax = trials.areRunsCheap() ? SEEDS_MAX : 1;
+    for (; seedCount <= seedsMax; seedCount *= SEEDS_GROWTH_FACTOR) {
       RunSchedule before;
       do {
         before = current;
@@ -108,7 +110,7 @@ public final class Shrinker {
   }
 
   /**
-   * Minimizes the fault groups. This comes first if runs are costly, since the groups identify the
+   * Minimizes the fault groups (such as partitions or kills) that the schedule uses. This comes first if runs are costly, since the groups identify the
    * kind of bug.
    */
   public void reduceFaultGroups() {
@@ -169,7 +171,7 @@ public final class Shrinker {
                 parts.stream().map(part -> replaceList.apply(current, part)).toList()));
   }
 
-  /** Tries small and large removals concurrently, since a failing run finishes much sooner. */
+  /** Removes faults from a schedule with a generated load. Tries small and large removals concurrently, since a failing run finishes much sooner. */
   private void reduceScenarioFaults() {
     boolean madeProgress = true;
     while (madeProgress && !current.faults().isEmpty()) {
@@ -228,6 +230,7 @@ public final class Shrinker {
     DeltaDebugging.reduce(
         current.ops(),
         parts -> {
+          // Large means that it removes at least a quarter of the operations.
           boolean isLargeReduction = 4 * parts.getFirst().size() <= 3 * current.ops().size();
           return trySchedules(
               "operations",
@@ -255,17 +258,20 @@ public final class Shrinker {
     List<String> names =
         fixedNodes || schedule.nodeCount() <= NODES_MIN ? List.of() : schedule.nodeNames();
     List<List<String>> removals = new ArrayList<>();
-    for (String node : names) {
-      names.stream()
-          .filter(other -> other.compareTo(node) > 0 && names.size() > NODES_MIN + 1)
-          .forEach(other -> removals.add(List.of(node, other)));
+    boolean canRemovePair = names.size() - 2 >= NODES_MIN;
+    if (canRemovePair) {
+      for (String node : names) {
+        names.stream()
+            .filter(other -> other.compareTo(node) > 0)
+            .forEach(other -> removals.add(List.of(node, other)));
+      }
     }
     names.forEach(node -> removals.add(List.of(node)));
     return (trials.areRunsCheap() ? removals : likelyRemovals(removals))
         .stream().map(removed -> new NodeRemoval(names, removed).applyTo(schedule));
   }
 
-  /** For real clusters, keeps the number of nodes odd, and keeps the nodes that were leaders. */
+  /** For real clusters, keeps the number of nodes odd, and keeps the nodes that were leaders. A schedule with a generated load also keeps more than one node. */
   private List<List<String>> likelyRemovals(List<List<String>> all) {
     List<String> leaders =
         current.faults().stream().flatMap(fault -> fault.leader().stream()).toList();
@@ -292,10 +298,11 @@ public final class Shrinker {
     List<Long> moments = new ArrayList<>(schedule.sortedEventTimes());
     moments.addFirst(0L);
     long gapMin = trials.areRunsCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS;
+    ToLongFunction<Integer> gapAfter = i -> moments.get(i + 1) - moments.get(i);
     return IntStream.range(0, moments.size() - 1)
-        .filter(i -> moments.get(i + 1) - moments.get(i) > gapMin)
         .boxed()
-        .sorted(Comparator.comparingLong(i -> moments.get(i) - moments.get(i + 1)))
+        .filter(i -> gapAfter.applyAsLong(i) > gapMin)
+        .sorted(Comparator.comparingLong(gapAfter).reversed())
         .flatMap(i -> shortenGap(schedule, moments.get(i), moments.get(i + 1)));
   }
 

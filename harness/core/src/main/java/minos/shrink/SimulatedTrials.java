@@ -1,5 +1,6 @@
 package minos.shrink;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,13 +40,11 @@ public final class SimulatedTrials implements Trials {
     for (int from = 0; from < tries.size() && !isTimeUp(); from += threads) {
       List<RunSchedule> batch = tries.subList(from, Math.min(tries.size(), from + threads));
       count += batch.size();
-      int first =
-          (threads > 1 ? batch.parallelStream() : batch.stream())
-              .map(fails::test)
-              .toList()
-              .indexOf(true);
-      if (first >= 0) {
-        return Optional.of(new Failure((from + first) % candidates.size(), batch.get(first)));
+      Stream<RunSchedule> schedules = threads > 1 ? batch.parallelStream() : batch.stream();
+      int firstFailing = schedules.map(fails::test).toList().indexOf(true);
+      if (firstFailing >= 0) {
+        int candidateIndex = (from + firstFailing) % candidates.size();
+        return Optional.of(new Failure(candidateIndex, batch.get(firstFailing)));
       }
     }
     return Optional.empty();

@@ -40,8 +40,12 @@ public final class WeakerFaults {
           new Replacement(BuiltInFaultType.ERROR_AT_CALL, BuiltInFaultType.CRASH_AT_CALL),
           new Replacement(BuiltInFaultType.KILL, BuiltInFaultType.PAUSE));
 
+  /** The fault types that make a node lag behind its peers, and so can expose stale state. */
   private static final List<FaultType> LAG_FAULT_TYPES =
       List.of(BuiltInFaultType.PARTITION, BuiltInFaultType.PAUSE, BuiltInFaultType.KILL);
+
+  /** The target that makes a fault type hit a single node, as in {@code pause-one}. */
+  private static final String ONE_NODE_TARGET = "one";
 
   private record Replacement(FaultType strong, FaultType weak) {
     FaultScript.Entry applyTo(FaultScript.Entry entry) {
@@ -51,12 +55,10 @@ public final class WeakerFaults {
         return entry;
       }
       List<String> nodes = value.nodes().stream().sorted().toList();
-      return entry.with(
-          new Fault.Resolved(
-              Fault.onNodes(weak, nodes).unresolved(),
-              weak == BuiltInFaultType.CRASH_AT_CALL
-                  ? asKillsAtCall(value)
-                  : new FaultValue.Nodes(nodes)));
+      Fault weakFault = Fault.onNodes(weak, nodes);
+      FaultValue weakValue =
+          weak == BuiltInFaultType.CRASH_AT_CALL ? asKillsAtCall(value) : new FaultValue.Nodes(nodes);
+      return entry.with(new Fault.Resolved(weakFault, weakValue));
     }
   }
 
@@ -104,23 +106,25 @@ public final class WeakerFaults {
     groups.forEach(
         group -> smaller.putIfAbsent(select(all, other -> !other.equals(group)), "no " + group));
     smaller.putIfAbsent(withKills(all), "plain kills");
-    return smaller.entrySet().stream()
-        .filter(each -> !groups(each.getKey()).equals(groups))
-        .map(each -> new Reduction(each.getValue(), schedule.withFaults(each.getKey())))
-        .toList();
+    List<Reduction> reductions = new ArrayList<>();
+    smaller.forEach((faults, description) -> {
+      if (!groups(faults).equals(groups)) {
+        reductions.add(new Reduction(description, schedule.withFaults(faults)));
+      }
+    });
+    return List.copyOf(reductions);
   }
 
   /**
-   * Swaps the fault that makes nodes lag: partitions, pauses and kills can all expose stale state.
-   * Applies only if the schedule uses just one of these groups. Skips stronger groups, and labels
-   * each variant with its group.
+   * If the schedule has only network faults, only pauses or only kills, returns variants with just its
+   * longest fault, changed to each of the other two groups unless that group is stronger. Each variant is labeled with its group.
    */
   static List<Reduction> lagVariants(RunSchedule schedule) {
-    List<FaultType> others =
+    List<String> originalGroups = groups(schedule.faults());
+    boolean hasOnlyOneLagGroup =
         LAG_FAULT_TYPES.stream()
-            .filter(type -> !groups(schedule.faults()).equals(List.of(FaultGroups.of(type))))
-            .toList();
-    if (schedule.nodeCount() == 1 || others.equals(LAG_FAULT_TYPES)) {
+            .anyMatch(type -> originalGroups.equals(List.of(FaultGroups.of(type))));
+    if (schedule.nodeCount() == 1 || !hasOnlyOneLagGroup) {
       return List.of();
     }
     FaultScript.Entry longest =
@@ -128,12 +132,12 @@ public final class WeakerFaults {
             schedule.faults(),
             Comparator.comparingLong(it -> it.endNanos().orElseThrow() - it.startNanos()));
     List<Reduction> variants = new ArrayList<>();
-    for (FaultType type : others) {
+    for (FaultType type : LAG_FAULT_TYPES) {
       String group = FaultGroups.of(type);
-      boolean isStronger = FaultGroups.selfAndWeaker(group).containsAll(groups(schedule.faults()));
-      if (!isStronger) {
-        FaultScript.Entry swapped =
-            longest.with(type.findVariant("one").orElseThrow()).withLeader(Optional.empty());
+      boolean subsumesOriginal = FaultGroups.selfAndWeaker(group).containsAll(originalGroups);
+      if (!subsumesOriginal) {
+        Fault onOneNode = type.findVariant(ONE_NODE_TARGET).orElseThrow();
+        FaultScript.Entry swapped = longest.with(onOneNode).withLeader(Optional.empty());
         variants.add(new Reduction(group, schedule.withFaults(List.of(swapped))));
       }
     }
@@ -157,8 +161,8 @@ public final class WeakerFaults {
     for (Replacement replacement : REPLACEMENTS) {
       List<FaultScript.Entry> faults =
           schedule.faults().stream().map(replacement::applyTo).toList();
-      if (!faults.equals(schedule.faults())
-          && (triesPauses || replacement.weak() != BuiltInFaultType.PAUSE)) {
+      boolean isAllowed = triesPauses || replacement.weak() != BuiltInFaultType.PAUSE;
+      if (isAllowed && !faults.equals(schedule.faults())) {
         weaker.add(
             new Reduction(
                 replacement.weak().label() + " instead of " + replacement.strong().label(),

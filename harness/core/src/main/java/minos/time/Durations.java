@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 /** Parses and formats durations: {@code 500ms}, {@code 30s}, {@code 5m}, {@code 1h}. */
 public final class Durations {
+  /** An amount (group 1) and a unit (group 2), as in {@code 1.5s}. */
   private static final Pattern PATTERN = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)(ms|s|m|h|d)");
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -51,8 +52,8 @@ public final class Durations {
   public static String label(Duration duration) {
     long millis = duration.toMillis();
     if (duration.toNanos() % NANOS_PER_MILLI != 0) {
-      return BigDecimal.valueOf(duration.toNanos() / 1_000, 3).stripTrailingZeros().toPlainString()
-          + "ms";
+      long micros = duration.toNanos() / 1_000;
+      return BigDecimal.valueOf(micros).movePointLeft(3).stripTrailingZeros().toPlainString() + "ms";
     }
     if (millis % 1_000 != 0) {
       return millis + "ms";
@@ -84,7 +85,12 @@ public final class Durations {
   private static String threeDigits(long nanos, long unit) {
     // No BigDecimal and no locale: initializing either takes up to a tenth of a short command's run
     // time.
-    int decimals = nanos >= 100 * unit ? 0 : nanos >= 10 * unit ? 1 : 2;
+    int decimals = 2;
+    if (nanos >= 100 * unit) {
+      decimals = 0;
+    } else if (nanos >= 10 * unit) {
+      decimals = 1;
+    }
     return String.format((Locale) null, "%." + decimals + "f", (double) nanos / unit);
   }
 }

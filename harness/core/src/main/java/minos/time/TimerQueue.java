@@ -14,7 +14,7 @@ final class TimerQueue {
 
   private final PriorityQueue<Entry> queue = new PriorityQueue<>();
   private long nextSequence;
-  private int cancelled;
+  private int cancelledCount;
 
   /**
    * Adds a task.
@@ -35,7 +35,7 @@ final class TimerQueue {
     Entry entry = queue.peek();
     while (entry != null && entry.cancelled) {
       queue.remove();
-      cancelled--;
+      cancelledCount--;
       entry = queue.peek();
     }
     return entry;
@@ -51,10 +51,10 @@ final class TimerQueue {
       return;
     }
     entry.cancelled = true;
-    cancelled++;
-    if (cancelled >= SWEEP_THRESHOLD && cancelled > queue.size() / 2) {
+    cancelledCount++;
+    if (cancelledCount >= SWEEP_THRESHOLD && cancelledCount > queue.size() / 2) {
       queue.removeIf(each -> each.cancelled);
-      cancelled = 0;
+      cancelledCount = 0;
     }
   }
 

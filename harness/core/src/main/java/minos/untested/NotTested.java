@@ -41,10 +41,9 @@ public record NotTested(
    * whose remedy is the most useful.
    */
   public static List<NotTested> commonTo(List<List<NotTested>> runs) {
-    return runs.stream()
-        .sorted(Comparator.comparingInt(List::size))
-        .limit(1)
-        .flatMap(List::stream)
+    List<NotTested> fewestGaps =
+        runs.stream().min(Comparator.comparingInt(List::size)).orElse(List.of());
+    return fewestGaps.stream()
         .filter(
             entry -> runs.stream().allMatch(run -> run.stream().anyMatch(entry::hasSameSubject)))
         .toList();

@@ -22,11 +22,9 @@ public final class NotTestedText {
   public static List<String> briefLines(List<NotTested> entries, String file) {
     List<String> lines = new ArrayList<>();
     List<NotTested> others = new ArrayList<>(entries);
-    byCause(
-            entries.stream()
-                .filter(entry -> entry.importance() != NotTested.Importance.LOW)
-                .toList())
-        .stream()
+    List<NotTested> important =
+        entries.stream().filter(entry -> entry.importance() != NotTested.Importance.LOW).toList();
+    byCause(important).stream()
         .limit(LINES_MAX)
         .forEach(group -> {
           lines.add(line(group));

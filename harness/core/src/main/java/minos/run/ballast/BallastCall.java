@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A completed ballast (background load) operation, without its value.
  *
  * @param startNanos nanoseconds since the run began
- * @param exchange see {@link Op#EXCHANGE}
+ * @param exchange the request and reply on the wire; see {@link Op#EXCHANGE}
  */
 record BallastCall(
     String node, long startNanos, long endNanos, Op.Type outcome, Optional<Object> exchange) {

@@ -29,6 +29,11 @@ final class BallastChanges {
   /** Keeps a long run from filling the disks. Large values stop at half this limit. */
   private static final long TOTAL_BYTES_MAX = 256 << 20;
 
+  private static final int LARGE_VALUE_ONE_IN = 40;
+  private static final int LARGEST_VALUE_ONE_IN = 10;
+  private static final int MEDIUM_VALUE_ONE_IN = 8;
+  private static final int DELETE_ONE_IN = 6;
+
   /** The estimated storage for a change, apart from its value. */
   private static final int OVERHEAD_BYTES = 100;
 
@@ -57,24 +62,28 @@ final class BallastChanges {
     if (suspectsCorruption && !hasWriteOnceValue(keys)) {
       return write(ledger.addKey(), bytesMax, bytesMax);
     }
-    boolean isLarge = bytesMax > MEDIUM_BYTES && totalBytes < TOTAL_BYTES_MAX / 2 && oneIn(40);
+    boolean mayBeLarge = bytesMax > MEDIUM_BYTES && totalBytes < TOTAL_BYTES_MAX / 2;
+    boolean isLarge = mayBeLarge && oneIn(LARGE_VALUE_ONE_IN);
+    boolean addsKey = oneIn(Math.max(4, keys.size() / KEY_GROWTH_SCALE));
     Optional<BallastLedger.Key> existingKey =
-        oneIn(Math.max(4, keys.size() / KEY_GROWTH_SCALE))
-            ? Optional.empty()
-            : pickKeyToOverwrite(isLarge);
+        addsKey ? Optional.empty() : pickKeyToOverwrite(isLarge);
     if (existingKey.isEmpty()) {
-      return write(ledger.addKey(), 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
+      return writeSmallOrMedium(ledger.addKey());
     }
     BallastLedger.Key key = existingKey.get();
     if (isLarge) {
-      return write(key, oneIn(10) ? bytesMax : MEDIUM_BYTES, bytesMax);
+      int minSize = oneIn(LARGEST_VALUE_ONE_IN) ? bytesMax : MEDIUM_BYTES;
+      return write(key, minSize, bytesMax);
     }
-    return supportsDeletes && oneIn(6)
-        ? ledger.beginDelete(key)
-        : write(key, 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
+    boolean isDelete = supportsDeletes && oneIn(DELETE_ONE_IN);
+    return isDelete ? ledger.beginDelete(key) : writeSmallOrMedium(key);
   }
 
-  /** A write of 4 KB to a new key, so that an unknown outcome costs no existing key. */
+  private BallastLedger.Change writeSmallOrMedium(BallastLedger.Key key) {
+    return write(key, /* minSize= */ 1, oneIn(MEDIUM_VALUE_ONE_IN) ? MEDIUM_BYTES : SMALL_BYTES);
+  }
+
+  /** A write of 4 KB. It uses a new key, since a key never changes after an unknown outcome. */
   BallastLedger.Change nextForCutOffLeader() {
     return write(ledger.addKey(), MEDIUM_BYTES, MEDIUM_BYTES);
   }

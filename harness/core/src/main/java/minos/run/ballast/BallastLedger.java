@@ -133,8 +133,8 @@ final class BallastLedger {
    * @param bytes the size of the value; see {@link BallastValue}
    */
   Change beginWrite(Key key, int bytes) {
-    key.pending =
-        new Change(key, Optional.of(new BallastValue(key.number, writes.size() + 1, bytes)));
+    int version = writes.size() + 1;
+    key.pending = new Change(key, Optional.of(new BallastValue(key.number, version, bytes)));
     writes.add(key.pending);
     return key.pending;
   }
@@ -153,6 +153,10 @@ final class BallastLedger {
     key.hadWrongRead = true;
     Optional<Change> sourceWrite = sourceWrite(key, readValue);
     String origin = describeOrigin(sourceWrite, readValue);
+    String expected =
+        lastAcknowledged == null
+            ? "no write was acknowledged"
+            : lastAcknowledged.call.node() + " had acknowledged " + lastAcknowledged.describe();
     String sentence =
         String.format(
             Locale.ROOT,
@@ -161,11 +165,7 @@ final class BallastLedger {
             read.node(),
             BallastValue.describe(readValue),
             origin,
-            lastAcknowledged == null
-                ? "no write was acknowledged"
-                : lastAcknowledged.call.node()
-                    + " had acknowledged "
-                    + lastAcknowledged.describe());
+            expected);
     List<BackgroundResults.Answer> timedOps = new ArrayList<>();
     if (lastAcknowledged != null) {
       timedOps.add(lastAcknowledged.toTimedOp());
@@ -212,6 +212,7 @@ final class BallastLedger {
     return wasRefused ? ", which " + write.node() + " had refused" : ", an older value";
   }
 
+  /** The write to this key that produced the value, if any. */
   private Optional<Change> sourceWrite(Key key, @Nullable Object readValue) {
     int version = readValue == null ? 0 : BallastValue.versionOf(readValue).orElse(0);
     if (version < 1 || version > writes.size()) {

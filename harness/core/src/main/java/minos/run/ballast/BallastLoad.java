@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class BallastLoad implements AutoCloseable {
   private static final long MILLISECOND = 1_000_000;
   private static final long RETRY_NANOS = 50 * MILLISECOND;
+  private static final long READ_PAUSE_NANOS = 2 * RETRY_NANOS;
   private static final long PAUSE_MAX_NANOS = 500 * MILLISECOND;
 
   /** Latencies up to this never trigger a backoff, even for a very fast store. */
@@ -125,9 +126,9 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   /**
-   * Sends a few extra writes to a leader that a partition has just cut off. It has to discard them
-   * later, and truncating many bytes, perhaps across log files, takes more steps than truncating a
-   * few.
+   * Sends a few extra writes to a leader that a partition has just cut off. That leader has to
+   * truncate them from its log later. Many bytes, perhaps across log files, exercise more of its
+   * truncation code than a few.
    */
   public void onLeaderCutOff(String node) {
     if (isStopped
@@ -150,7 +151,7 @@ public final class BallastLoad implements AutoCloseable {
     }
   }
 
-  /** Reads old keys from all nodes, since some have just come back. */
+  /** Starts a burst of reads at every node, since some nodes have just come back. */
   public void onHealed() {
     readers.values().forEach(Reader::startBurst);
   }
@@ -211,8 +212,9 @@ public final class BallastLoad implements AutoCloseable {
    */
   private long backoffNanos(long latencyNanos) {
     bestLatencyNanos = Math.min(bestLatencyNanos, latencyNanos);
-    return Math.clamp(
-        3 * (latencyNanos - 3 * bestLatencyNanos - LATENCY_SLACK_NANOS), 0, PAUSE_MAX_NANOS);
+    long toleratedNanos = 3 * bestLatencyNanos + LATENCY_SLACK_NANOS;
+    long excessNanos = latencyNanos - toleratedNanos;
+    return Math.clamp(3 * excessNanos, 0, PAUSE_MAX_NANOS);
   }
 
   /** Reads random keys at one node. */
@@ -262,8 +264,8 @@ public final class BallastLoad implements AutoCloseable {
                   .ifPresent(violations::add);
               burstReadsLeft--;
             }
-            pauseTimer =
-                context.time().after(isOk && burstReadsLeft > 0 ? 0 : 2 * RETRY_NANOS, this::read);
+            boolean continuesBurst = isOk && burstReadsLeft > 0;
+            pauseTimer = context.time().after(continuesBurst ? 0 : READ_PAUSE_NANOS, this::read);
           });
     }
   }
@@ -272,9 +274,10 @@ public final class BallastLoad implements AutoCloseable {
   private Optional<BallastLedger.Key> drawKey() {
     List<BallastLedger.Key> keys = ledger.keys();
     seed = seed.next();
-    int windowSize = seed.child("latest").flip() ? Math.min(keys.size(), BURST_KEYS) : keys.size();
-    return Optional.of(keys.get(keys.size() - 1 - seed.below(windowSize)))
-        .filter(BallastLedger.Key::mayBeRead);
+    boolean isFromNewest = seed.child("latest").flip();
+    int windowSize = isFromNewest ? Math.min(keys.size(), BURST_KEYS) : keys.size();
+    BallastLedger.Key key = keys.get(keys.size() - 1 - seed.below(windowSize));
+    return key.mayBeRead() ? Optional.of(key) : Optional.empty();
   }
 
   /** Begins no more operations. */

@@ -28,6 +28,9 @@ public final class BallastProbe {
   public static final long OPERATIONS_MAX = 1_000_000;
 
   private static final List<Integer> SIZES = List.of(32, 1 << 10, 16 << 10, 128 << 10, 1 << 20);
+  /** The size that makes a {@link BallastValue} an integer instead of a string. */
+  private static final int INTEGER_SIZE = 0;
+
   private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
   /** A new cluster may still have to elect its leader. */
@@ -82,18 +85,17 @@ public final class BallastProbe {
   private Result findLimits(BallastLimits requested) {
     long deadline =
         time.nanos() + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), 4 * cluster.takeover().toNanos());
-    Optional<String> failure = roundTrip(0);
-    while (failure.isPresent()
-        && time.nanos() < deadline
-        && !cluster.isExtinct()
-        && !awaitRetryDelay()) {
-      failure = roundTrip(0);
+    Optional<String> failure = roundTrip(INTEGER_SIZE);
+    while (failure.isPresent() && time.nanos() < deadline && !cluster.isExtinct()) {
+      if (awaitRetryDelay()) {
+        break;
+      }
+      failure = roundTrip(INTEGER_SIZE);
     }
     if (failure.isPresent()) {
+      String reason = "a write of key %d failed at the start (%s)".formatted(key, failure.get());
       return new Result(
-          BallastLimits.none(
-              "a write of key %d failed at the start (%s)".formatted(key, failure.get())),
-          !cluster.deaths().isEmpty());
+          BallastLimits.none(reason), /* mayHaveBrokenStore= */ !cluster.deaths().isEmpty());
     }
     boolean canDelete =
         requested.supportsDeletes()
@@ -104,8 +106,10 @@ public final class BallastProbe {
       mayHaveStored = false;
       wrongRead = Optional.empty();
       failure = roundTrip(size);
-      if (wrongRead.isPresent()
-          && (acceptedBytes > 0 || isTruncated(wrongRead.get().value(), size))) {
+      boolean supportsStrings = acceptedBytes > 0;
+      boolean isCorrupted =
+          wrongRead.isPresent() && (supportsStrings || isTruncated(wrongRead.get().value(), size));
+      if (isCorrupted) {
         String reason =
             "a string of %s was not read back at the start"
                 .formatted(BallastLimits.formatSize(size));
@@ -118,7 +122,7 @@ public final class BallastProbe {
                 .formatted(BallastLimits.formatSize(size), failure.get());
         return new Result(
             new BallastLimits(OptionalInt.of(acceptedBytes), canDelete, Optional.of(reason)),
-            mayHaveStored || !cluster.deaths().isEmpty());
+            /* mayHaveBrokenStore= */ mayHaveStored || !cluster.deaths().isEmpty());
       }
       acceptedBytes = size;
     }
@@ -132,11 +136,11 @@ public final class BallastProbe {
 
   /**
    * Whether the first string came back truncated. Other wrong results, such as 0, only mean that
-   * strings are unsupported. Ignores truncation at the dash, which a {@code \w+} pattern in the
-   * store description causes.
+   * strings are unsupported. A value cut at its dash ({@code k1v1} of {@code k1v1-Qm3x}) does not count: a {@code \w+} pattern in the
+   * store description causes that.
    */
   private boolean isTruncated(@Nullable Object readValue, int size) {
-    String written = new BallastValue(key, 1, size).content().toString();
+    String written = new BallastValue(key, /* version= */ 1, size).content().toString();
     return readValue instanceof String prefix
         && prefix.length() > 1
         && written.startsWith(prefix)
@@ -145,7 +149,8 @@ public final class BallastProbe {
 
   /** Writes a value to a new key, and reads it; returns what went wrong. */
   private Optional<String> roundTrip(int bytes) {
-    BallastValue value = new BallastValue(--key, 1, bytes);
+    key--; // The probe's keys lie below those of the load.
+    BallastValue value = new BallastValue(key, /* version= */ 1, bytes);
     return changeAndVerify(value.writeRequest(), value::matches);
   }
 
@@ -186,7 +191,7 @@ public final class BallastProbe {
     }
   }
 
-  /** Waits before a retry; returns whether the run was stopped meanwhile. */
+  /** Waits for the retry delay, or until the run is stopped. */
   private boolean awaitRetryDelay() {
     return time.await(RETRY_DELAY, isStopped);
   }

@@ -20,7 +20,10 @@ import minos.run.readback.SideReaders;
 /** Reads every ballast (background load) key at each node after healing. Starts on construction. */
 final class BallastReadBack implements AutoCloseable {
 
-  /** A node that refused the final reads is probably a follower that never serves reads. */
+  /**
+   * The timeout at a node that has answered no read. It is short, since that node is probably a
+   * follower that never serves reads.
+   */
   private static final long FOLLOWER_TIMEOUT_NANOS = 300_000_000;
 
   private final BallastLoad.LoadContext context;
@@ -116,7 +119,8 @@ final class BallastReadBack implements AutoCloseable {
      * node that answers.
      */
     private boolean shouldRetry(boolean hasAnsweredNow) {
-      if (!hasAnsweredNow && readKeys.size() < ledger.keys().size()) {
+      boolean hasUnreadKeys = readKeys.size() < ledger.keys().size();
+      if (!hasAnsweredNow && hasUnreadKeys) {
         return nanos() - lastProgressNanos < timeoutNanos;
       }
       return nanos() - nodeProgressNanos < (hasAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);

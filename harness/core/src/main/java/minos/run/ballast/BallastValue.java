@@ -23,6 +23,7 @@ record BallastValue(long key, int version, int bytes) {
   private static final byte[] LETTERS =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789".getBytes(US_ASCII);
 
+  /** Captures 523 from {@code k4000017v523-Qm3x} and from {@code 523}. */
   private static final Pattern VERSION = Pattern.compile("(?:k\\d+v)?(\\d{1,9})(?:-|$)");
 
   /** The value to write; padded with random letters, so that a store cannot compress it away. */

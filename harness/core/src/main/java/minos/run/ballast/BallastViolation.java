@@ -70,21 +70,10 @@ record BallastViolation(
     for (BallastLedger.Change change : changes) {
       Invocation sent = change.request();
       Invocation abbreviated = new Invocation(sent.f(), key, BallastValue.abbreviate(sent.value()));
-      core.add(
-          change
-              .call()
-              .toOperation(
-                  FIRST_INDEX + 2L * core.size(),
-                  WRITER_PROCESS,
-                  abbreviated,
-                  abbreviated.value()));
+      core.add(change.call().toOperation(nextIndex(core), WRITER_PROCESS, abbreviated, abbreviated.value()));
     }
-    core.add(
-        read.toOperation(
-            FIRST_INDEX + 2L * core.size(),
-            READER_PROCESS,
-            new Invocation("read", key, null),
-            readValue));
+    Invocation readRequest = new Invocation("read", key, null);
+    core.add(read.toOperation(nextIndex(core), READER_PROCESS, readRequest, readValue));
     List<String> explanation =
         List.of(
             "Cause: " + rule.title + ".",
@@ -93,12 +82,17 @@ record BallastViolation(
                 .formatted(WRITER_PROCESS, READER_PROCESS));
     Certificate proof = new Certificate.Told(rule.title, core, Reason.of(evidence), true);
     Counterexample counterexample =
-        new Counterexample(core.getLast(), List.of(), proof, () -> explanation, List::of);
+        new Counterexample(core.getLast(), /* possible= */ List.of(), proof, () -> explanation, /* order= */ List::of);
     return new Verdict(
         Validity.INVALID,
         BackgroundResults.BALLAST,
         List.of("Ballast key " + key + ": " + counterexample.sentence()),
-        List.of(),
+        /* parts= */ List.of(),
         Optional.of(counterexample));
+  }
+
+  /** Each operation takes two indices: one for its invocation, and one for its completion. */
+  private static long nextIndex(List<Operation> earlier) {
+    return FIRST_INDEX + 2L * earlier.size();
   }
 }

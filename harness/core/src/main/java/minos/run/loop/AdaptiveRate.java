@@ -44,17 +44,17 @@ final class AdaptiveRate {
 
   void recordStart(long nanos) {
     seed = seed.next();
-    accumulatedGapNanos +=
-        Math.max(gapMinNanos, Math.min(latency.nanos() / TARGET_IN_FLIGHT, GAP_MAX_NANOS));
+    long gapForLatency = Math.min(latency.nanos() / TARGET_IN_FLIGHT, GAP_MAX_NANOS);
+    accumulatedGapNanos += Math.max(gapMinNanos, gapForLatency);
     if (leftInBurst == 0 && seed.child("burst").below(BURST_ONE_IN) == 0) {
       leftInBurst = 1 + seed.child("size").below(BURST_MAX);
     } else if (leftInBurst > 0) {
       leftInBurst--;
     }
     if (leftInBurst == 0) {
-      dueNanos =
-          Math.max(dueNanos, nanos - accumulatedGapNanos)
-              + seed.between(0, 2 * accumulatedGapNanos);
+      // A load that is behind its schedule catches up by at most the accumulated gap.
+      long gapStartNanos = Math.max(dueNanos, nanos - accumulatedGapNanos);
+      dueNanos = gapStartNanos + seed.between(0, 2 * accumulatedGapNanos);
       accumulatedGapNanos = 0;
     }
   }

@@ -37,14 +37,14 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
       }
     });
     Runnable onFirstChange =
-        () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, ""), recorder.nanos());
+        () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, /* node= */ ""), recorder.nanos());
     time.after(
         startsAtOnce() ? 0 : plan.loadDuration().toNanos() / 2, () -> load.start(onFirstChange));
   }
 
   /**
-   * Repeating scenarios start ballast at once. So do 75% of a slow store's runs, since they have
-   * few rounds.
+   * Repeating scenarios start ballast at once. So do 75% of the runs of a store with slow failover, since they have
+   * time for only a few rounds of faults.
    */
   private boolean startsAtOnce() {
     boolean isSlow = cluster.takeover().toNanos() >= StoreView.SLOW_FAILOVER_NANOS;

@@ -44,14 +44,15 @@ final class ClientConnections {
    */
   List<Client> openAndWarmUp(RunPlan plan, Time time) {
     List<Client> clients =
-        IntStream.range(0, plan.clients().concurrency()).mapToObj(it -> open(it, it)).toList();
+        IntStream.range(0, plan.clients().concurrency()).mapToObj(slot -> open(slot, /* process= */ slot)).toList();
+    int stepsMax = 2; // The generator may pause before its first read.
     List<Invocation> reads =
         Lookahead.peekOperations(
-            plan.operations().finalReads(), 0, any -> 0, 2); // a pause may come first
+            plan.operations().finalReads(), /* startNanos= */ 0, /* process= */ any -> 0, stepsMax);
     int[] waiting = {0};
     for (int process = 0; process < clients.size() && !reads.isEmpty(); process++) {
       waiting[0]++;
-      Op read = NodeSwitchingGenerator.routeAnywhere(reads.getFirst()).op(0, 0, process);
+      Op read = NodeSwitchingGenerator.routeAnywhere(reads.getFirst()).op(/* index= */ 0, /* nanos= */ 0, process);
       clients.get(process).prepare(read, () -> waiting[0]--);
     }
     if (waiting[0] > 0) {

@@ -52,11 +52,11 @@ final class ClientReserve {
   long dueNanos(long nanos) {
     int idleClients = clientCount - pendingStartTimes.size();
     Long latestStart = pendingStartTimes.get(latestIndex);
-    if (latestStart == null
-        || idleClients > clientCount / RESERVED_ONE_IN
-        || !areHalfOverdue(nanos)) {
+    boolean isOnlyReserveIdle = idleClients <= clientCount / RESERVED_ONE_IN;
+    if (latestStart == null || !isOnlyReserveIdle || !areHalfOverdue(nanos)) {
       return nanos;
     }
+    // Spread the idle clients evenly over the time until the oldest operation times out.
     long firstTimeout = pendingStartTimes.firstEntry().getValue() + timeoutNanos;
     return latestStart + (firstTimeout - latestStart) / (idleClients + 1);
   }

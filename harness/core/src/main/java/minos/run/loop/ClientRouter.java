@@ -36,13 +36,19 @@ final class ClientRouter {
   /** A node that takes longer to answer probably hangs. */
   private static final long HANG_THRESHOLD_NANOS = 500_000_000;
 
+  /** A slow node is avoided once 1/3 of the clients wait there for writes, or 1/10 for reads. */
   private static final int WRITE_BACKLOG_DIVISOR = 3;
   private static final int READ_BACKLOG_DIVISOR = 10;
 
   /** A CAS or transaction can fail on a healthy node, but rarely this often in a row. */
   private static final int CONDITIONAL_FAILURES_MAX = 5;
 
-  /** A responsive node is probed every N * nodeCount operations. */
+  private static final int STICKY_ONE_IN = 3;
+
+  /** The value of {@code nextProbeOp} that makes a node due for a probe at once. */
+  private static final long PROBE_NOW = 0;
+
+  /** The operations between two probes of a responsive node, as a multiple of the node count. */
   private static final int PROBE_GAP_AFTER_OK = 2;
 
   private static final int PROBE_GAP_AFTER_FAIL = 6;
@@ -58,7 +64,7 @@ final class ClientRouter {
   private final RouteTable writes;
   private final Map<Integer, Integer> homeNodeByClient = new HashMap<>();
 
-  /** Clients that hold a lock; they stay put, since it may be tied to their connection. */
+  /** Clients that hold a lock; they stay at their node, since the lock may be tied to their connection. */
   private final Set<Integer> lockHolders = new HashSet<>();
 
   /**
@@ -94,7 +100,7 @@ final class ClientRouter {
   void probeAllNodes() {
     Stream.of(reads, writes)
         .flatMap(routes -> routes.targets.stream())
-        .forEach(target -> target.nextProbeOp = 0);
+        .forEach(target -> target.nextProbeOp = PROBE_NOW);
   }
 
   /** Forgets the hung requests at a newly elected leader, so that it gets traffic again. */
@@ -114,15 +120,15 @@ final class ClientRouter {
     return probeTarget.orElseGet(() -> home.isResponsive() ? home : routes.bestTarget()).node;
   }
 
-  /** If the workload has read-only clients, they are the sticky clients. */
+  /** Every third client is sticky; a workload with read-only clients picks the same ones. */
   private boolean isSticky(int client) {
-    return client % 3 == 0 && homeNodeByClient.size() > 1;
+    return client % STICKY_ONE_IN == 0 && homeNodeByClient.size() > 1;
   }
 
   /** Sticky clients start at different nodes, even in a cluster of three. */
   private int homeNode(int client) {
-    return homeNodeByClient.computeIfAbsent(
-        client, any -> (client % 3 == 0 ? client / 3 : client) % nodes.size());
+    int position = client % STICKY_ONE_IN == 0 ? client / STICKY_ONE_IN : client;
+    return homeNodeByClient.computeIfAbsent(client, any -> position % nodes.size());
   }
 
   /** An operation on its way to a node. */
@@ -147,7 +153,7 @@ final class ClientRouter {
 
     void end(Op.Type outcome) {
       if (outcome == Op.Type.OK) {
-        // Older requests may still wait for a former leader, but this node answers again.
+        // This node answers again, so forget its older requests, which may wait for an old leader.
         while (target.pending.contains(this)) {
           target.pending.removeFirst();
         }
@@ -238,8 +244,9 @@ final class ClientRouter {
         return;
       }
       boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.mayWrite();
+      // Any other failure marks the node as unresponsive at once.
       failures = isConditional ? failures + 1 : CONDITIONAL_FAILURES_MAX;
-      if (nextProbeOp > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
+      if (nextProbeOp != PROBE_NOW && failures >= CONDITIONAL_FAILURES_MAX) {
         int gap = outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL;
         nextProbeOp = lastStartedOp + (long) nodes.size() * gap;
       }

@@ -39,7 +39,8 @@ final class ClockOffsetRecorder {
   void recordOffsets() {
     boolean wasFaultActive = isFaultActive;
     isFaultActive = nemesis.hasUnhealed(Family.CLOCK);
-    if (isReading || !(wasFaultActive || isFaultActive)) {
+    boolean isActiveOrJustHealed = isFaultActive || wasFaultActive;
+    if (isReading || !isActiveOrJustHealed) {
       return;
     }
     isReading = true;

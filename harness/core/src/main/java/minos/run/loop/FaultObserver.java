@@ -39,6 +39,9 @@ final class FaultObserver {
 
   private static final long NEVER = Long.MIN_VALUE;
 
+  /** The node name of requests from clients that choose the node themselves. */
+  private static final String UNKNOWN_NODE = "";
+
   private final Cluster cluster;
   private final List<String> nodes;
   private final OverwriteGuard overwriteGuard;
@@ -92,9 +95,12 @@ final class FaultObserver {
     requests.slots.set(slot(invocation.time()), slot(nanos) + 1);
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (outcome != Op.Type.OK) {
-      if (outcome == Op.Type.INFO
-          ? effect.mayWrite()
-          : OperationEffect.isUnconditionalWrite(invocation.f())) {
+      // A healthy store also fails conditional writes such as CAS, so their failures do not count.
+      boolean isFailedWrite =
+          outcome == Op.Type.INFO
+              ? effect.mayWrite()
+              : OperationEffect.isUnconditionalWrite(invocation.f());
+      if (isFailedWrite) {
         events.add(new StoreEvent(StoreEvent.Kind.FAILED_WRITE, node), nanos);
       }
       return;
@@ -143,10 +149,11 @@ final class FaultObserver {
   /** Whether a fault has cut the power of all nodes right after an acknowledged change. */
   boolean testsDurability(FaultRecord fault) {
     Long injectedNanos = fault.injectedNanos();
-    return injectedNanos != null
-        && fault.isTotalPowerLoss(cluster.roles())
-        && acknowledgedSlots.previousSetBit(slot(injectedNanos))
-            >= slot(Math.max(0, fault.requestedNanos() - RECENT_CHANGE_NANOS));
+    if (injectedNanos == null || !fault.isTotalPowerLoss(cluster.roles())) {
+      return false;
+    }
+    int lastAckSlot = acknowledgedSlots.previousSetBit(slot(injectedNanos));
+    return lastAckSlot >= slot(Math.max(0, fault.requestedNanos() - RECENT_CHANGE_NANOS));
   }
 
   /** Stops expecting nodes to be down, since the nemesis may now restart them. */
@@ -164,9 +171,10 @@ final class FaultObserver {
     if (fault.proven()
         && Set.of(Fault.Family.KILL, Fault.Family.PAUSE).contains(fault.fault().family())) {
       downSinceNanos = nanos;
+      boolean areAllDown = fault.nodes().containsAll(nodes);
       cluster.nodes().stream()
           .filter(node -> fault.nodes().contains(node.name()))
-          .filter(node -> fault.nodes().containsAll(nodes) || !node.isKnownToServe())
+          .filter(node -> areAllDown || !node.isKnownToServe())
           .forEach(node -> expectedDown.put(node.name(), faults.size() - 1));
     }
   }
@@ -197,18 +205,21 @@ final class FaultObserver {
     Predicate<String> gotRequest =
         node -> {
           RequestTimes requests = requestsByNode.get(node);
-          int next = requests == null ? -1 : requests.slots.nextSetBit(slot(injectedNanos));
-          return (next >= 0 && next <= slot(end)) || (requests != null && requests.pending > 0);
+          if (requests == null) {
+            return false;
+          }
+          int firstBusySlot = requests.slots.nextSetBit(slot(injectedNanos));
+          return (firstBusySlot >= 0 && firstBusySlot <= slot(end)) || requests.pending > 0;
         };
     // Self-routing clients may have reached any node.
-    return gotRequest.test("")
+    return gotRequest.test(UNKNOWN_NODE)
         ? Optional.empty()
         : fault.sides(nodes).stream()
             .filter(side -> side.stream().noneMatch(gotRequest))
             .findFirst();
   }
 
-  /** Records how many operations the store should have served during a fault. */
+  /** Adds the number of operations that began during the fault, after the time for a failover. */
   FaultRecord withOpsAfterFailover(FaultRecord fault) {
     long injectedNanos = Objects.requireNonNullElse(fault.injectedNanos(), 0L);
     long from = Math.ceilDiv(injectedNanos + cluster.takeover().toNanos(), PERIOD_NANOS);

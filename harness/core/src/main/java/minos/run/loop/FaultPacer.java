@@ -93,20 +93,21 @@ final class FaultPacer {
    * #consume consumed}.
    */
   Next next(long nanos) {
-    if (schedule.isReactive()
-        && leaders.lastLeader().isEmpty()
-        && nanos < failoverNanos
-        && leaders.pollLeaderMissing()) {
-      return new Next.Wait(nanos + POLL_NANOS, schedule); // its first fault would hit a random node
+    boolean mayAwaitFirstLeader =
+        schedule.isReactive() && leaders.lastLeader().isEmpty() && nanos < failoverNanos;
+    if (mayAwaitFirstLeader && leaders.pollLeaderMissing()) {
+      // Without a leader, the schedule's first fault would hit a random node.
+      return new Next.Wait(nanos + POLL_NANOS, schedule);
     }
     FaultSchedule current = schedule.isReactive() ? schedule.withView(view(nanos)) : schedule;
     Next next = current.next(nanos - delayNanos);
-    if ((next instanceof Next.Done || beginsRound(next)) && mustRepeat()) {
-      Round again = round.orElseThrow();
+    boolean isRoundOver = next instanceof Next.Done || beginsRound(next);
+    if (isRoundOver && mustRepeat()) {
+      Round repeated = round.orElseThrow();
       round = Optional.empty();
       repeatCount++;
-      schedule = again.schedule();
-      delayNanos = nanos - again.nanos();
+      schedule = repeated.schedule();
+      delayNanos = nanos - repeated.nanos();
       return next(nanos);
     }
     return switch (next) {
@@ -115,8 +116,8 @@ final class FaultPacer {
         if (event == StoreEvent.Kind.LEADER) {
           leaders.expectElection();
         }
-        long again = event == StoreEvent.Kind.LEADER ? nanos + ELECTION_POLL_NANOS : Long.MAX_VALUE;
-        yield new Next.Await(event, Math.min(again, until + delayNanos), rest);
+        long nextPollNanos = event == StoreEvent.Kind.LEADER ? nanos + ELECTION_POLL_NANOS : Long.MAX_VALUE;
+        yield new Next.Await(event, Math.min(nextPollNanos, until + delayNanos), rest);
       }
       case Next.Begin begin ->
           schedule.isReactive()
@@ -197,13 +198,14 @@ final class FaultPacer {
 
   /** Whether some kind was injected only once, and too close to the end of the load. */
   private boolean hasLateFault(long endNanos) {
+    long lateAfterNanos = endNanos - Math.min(LATE_FAULT_NANOS, endNanos / 10);
     List<FaultRecord> faults = nemesis.records();
     return plan.faults().kinds().stream()
         .map(kind -> faults.stream().filter(fault -> kind.covers(fault.fault())).toList())
         .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
         .map(
             ofKind -> Objects.requireNonNullElse(ofKind.getFirst().injectedNanos(), Long.MAX_VALUE))
-        .anyMatch(applied -> applied > endNanos - Math.min(LATE_FAULT_NANOS, endNanos / 10));
+        .anyMatch(injectedNanos -> injectedNanos > lateAfterNanos);
   }
 
   /** See {@link FaultSchedule#shiftNanos}. */
@@ -250,9 +252,11 @@ final class FaultPacer {
 
   /** Never true while other faults are active: they may prevent writes and elections. */
   private boolean isTooEarly(Fault fault, boolean deferrable) {
-    return nemesis.unhealedLabels().isEmpty()
-        && ((deferrable && !observer.isReadyForFault(nemesis.records()))
-            || (fault.needsLeader() && leaders.pollLeaderMissing()));
+    if (!nemesis.unhealedLabels().isEmpty()) {
+      return false;
+    }
+    boolean awaitsClients = deferrable && !observer.isReadyForFault(nemesis.records());
+    return awaitsClients || (fault.needsLeader() && leaders.pollLeaderMissing());
   }
 
   private boolean hasIdleSide() {

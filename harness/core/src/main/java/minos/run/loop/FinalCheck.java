@@ -12,7 +12,7 @@ public enum FinalCheck {
   /** The cluster recovers, even with a minority down: {@link ClusterRecoveryCheck}. */
   LIVENESS;
 
-  /** The liveness check sends its own requests; earlier requests would change its result. */
+  /** Whether {@link FinalRequestCheck} runs. Not with {@link #LIVENESS}: that check sends its own requests, and earlier ones would change its result. */
   boolean sendsRequests() {
     return this == REQUESTS || this == REQUESTS_AND_SETTLING;
   }

@@ -155,9 +155,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   public Optional<Round> nextRound() {
     ChangedObjects changed = recorder.changedObjects();
     // A script, recorded or shrunk, already has its own final reads.
-    if (!missingReads.isEmpty()
-        || plan.operations().script().isPresent()
-        || (isStopping && isPastDeadline())) {
+    boolean isScripted = plan.operations().script().isPresent();
+    if (hasMissingReads() || isScripted || (isStopping && isPastDeadline())) {
       return Optional.empty();
     }
     if (stage == Stage.WORKLOAD) {
@@ -294,12 +293,14 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   @Override
   public Invocation nextAttempt(Invocation failed) {
     Invocation next = plan.operations().nextAttempt().apply(failed);
-    return plan.clients().areRouted()
-            && recorder.nanos() - startNanos < SAME_NODE_RETRY_NANOS
-            && failed.extra().get(Client.CONTINUE_AT) instanceof String node
-            && recorder.successesByNode().containsKey(node)
-        ? NodeSwitchingGenerator.routeTo(node, next)
-        : next;
+    boolean mayRetrySameNode =
+        plan.clients().areRouted() && recorder.nanos() - startNanos < SAME_NODE_RETRY_NANOS;
+    if (mayRetrySameNode
+        && failed.extra().get(Client.CONTINUE_AT) instanceof String node
+        && recorder.successesByNode().containsKey(node)) {
+      return NodeSwitchingGenerator.routeTo(node, next);
+    }
+    return next;
   }
 
   private boolean isPastDeadline() {
@@ -312,7 +313,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       return; // other nodes will be tried, or the user did not want to wait
     }
     missingReads.addAll(
-        Lookahead.peekOperations(remaining, recorder.nanos(), any -> 0, Integer.MAX_VALUE));
+        Lookahead.peekOperations(remaining, recorder.nanos(), /* process= */ any -> 0, /* stepsMax= */ Integer.MAX_VALUE));
   }
 
   /** Why a node cannot answer; empty if it is running. */

@@ -74,10 +74,10 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
    * of a workload may only read.
    */
   static List<Invocation> sample(Generator generator) {
-    return Lookahead.peekOperations(generator, 0, earlier -> UNUSED_PROCESS + earlier, STEPS_MAX);
+    return Lookahead.peekOperations(generator, /* startNanos= */ 0, position -> UNUSED_PROCESS + position, STEPS_MAX);
   }
 
-  /** Sends requests until a server answers one; returns the last error if none does. */
+  /** Sends requests until a server answers one; returns "" on an answer, or else the last error. */
   private String sendUntilAnswered(List<Invocation> requests, long index, long limitNanos) {
     long deadline = time.nanos() + limitNanos;
     String error = "";
@@ -99,6 +99,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     return error;
   }
 
+  /** A failed CAS is a regular answer; a failed unconditional write is not. */
   private static boolean isAnswer(Invocation request, Completion completion) {
     return switch (completion.type()) {
       case OK -> true;
@@ -110,7 +111,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   private Optional<Completion> send(Invocation request, long index, int process) {
     Completion[] reply = new Completion[1];
     try (Client client = cluster.open(process)) {
-      client.invoke(request.op(index, 0, process), completion -> reply[0] = completion);
+      client.invoke(request.op(index, /* nanos= */ 0, process), completion -> reply[0] = completion);
       boolean unused =
           time.await(
               plan.timeouts().opTimeout(), () -> reply[0] != null || isStopped.getAsBoolean());

@@ -40,7 +40,7 @@ final class GeneratedOperationStarter implements OperationStarter {
     return this;
   }
 
-  /** Limits the load to the given rate, and reports latencies to it. */
+  /** Paces the load with the given rate, which receives the latencies in return. */
   GeneratedOperationStarter withRate(Optional<AdaptiveRate> adaptive) {
     rate = adaptive;
     return this;
@@ -100,7 +100,8 @@ final class GeneratedOperationStarter implements OperationStarter {
 
   private void beginGenerated(Invocation generated) {
     rate.ifPresent(it -> it.recordStart(recorder.nanos()));
-    begin(rewriter.apply(rereads.map(it -> it.rewrite(generated)).orElse(generated)));
+    Invocation redirected = rereads.map(it -> it.rewrite(generated)).orElse(generated);
+    begin(rewriter.apply(redirected));
   }
 
   private void begin(Invocation invocation) {
@@ -109,11 +110,12 @@ final class GeneratedOperationStarter implements OperationStarter {
   }
 
   private void onCompletion(Invocation invocation, Completion completion, long beganNanos) {
-    // This operation's process is idle now.
-    rereads
-        .flatMap(it -> it.followUp(invocation, completion.type(), beganNanos, recorder.nanos()))
-        .filter(any -> !queue.isEmpty())
-        .ifPresent(this::begin);
+    Optional<Invocation> reread =
+        rereads.flatMap(
+            it -> it.followUp(invocation, completion.type(), beganNanos, recorder.nanos()));
+    if (reread.isPresent() && !queue.isEmpty()) {
+      begin(reread.get()); // The process of the completed operation is idle.
+    }
     if (completion.type() == Op.Type.OK) {
       rate.ifPresent(it -> it.latency().add(recorder.nanos() - beganNanos));
     }

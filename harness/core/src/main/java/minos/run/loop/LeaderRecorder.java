@@ -32,7 +32,7 @@ final class LeaderRecorder {
   /** Whether the leaders have changed since the pending poll began. */
   private boolean isPollStale;
 
-  /** Whether the latest poll found a leader; in virtual time, set before the result is recorded. */
+  /** Whether the latest poll found a leader. The polling task sets it, so in virtual time it is known before the poll's callback runs. */
   private volatile boolean hasLeader;
 
   private Optional<String> lastLeader = Optional.empty();
@@ -49,7 +49,7 @@ final class LeaderRecorder {
     this.recorder = recorder;
   }
 
-  /** The last known leader; the one with the highest term if several nodes claim to lead. */
+  /** The leader in the latest poll; the one with the highest term if several nodes claim to lead. */
   Optional<String> current() {
     return leaders.stream().findFirst();
   }
@@ -102,7 +102,7 @@ final class LeaderRecorder {
     return !isPolling;
   }
 
-  /** Polls between two status updates too, since leaders can change in less than a second. */
+  /** Polls if the pause after the last poll is over. Polling only at status updates would miss leaders that last less than a second. */
   void pollIfDue() {
     if (cluster.answersWhoLeads() && recorder.nanos() >= nextPollNanos) {
       poll();
@@ -137,12 +137,13 @@ final class LeaderRecorder {
   }
 
   private void recordLeaders(List<String> reportedLeaders) {
-    if (cluster.answersWhoLeads() && !reportedLeaders.equals(leaders)) {
+    boolean hasChanged = !reportedLeaders.equals(leaders);
+    if (cluster.answersWhoLeads() && hasChanged) {
       recorder.recordNemesis(
           new Invocation(Op.LEADERS, null, null),
           new Completion(Op.Type.INFO, reportedLeaders, Map.of()));
     }
-    if (!reportedLeaders.equals(leaders)) {
+    if (hasChanged) {
       lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), reportedLeaders));
     }
     // Not an election if a stale leader tops the list only because its successor stopped.
@@ -156,11 +157,8 @@ final class LeaderRecorder {
       lastLeader = current();
     }
     if (isElected) {
-      recorder
-          .observer()
-          .events()
-          .add(
-              new StoreEvent(StoreEvent.Kind.LEADER, reportedLeaders.getFirst()), recorder.nanos());
+      StoreEvent election = new StoreEvent(StoreEvent.Kind.LEADER, reportedLeaders.getFirst());
+      recorder.observer().events().add(election, recorder.nanos());
     }
   }
 

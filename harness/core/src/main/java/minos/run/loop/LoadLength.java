@@ -34,8 +34,7 @@ final class LoadLength {
   }
 
   /**
-   * A failed restart may be transient, so only a crash ends the load early; that run cannot pass
-   * anyway.
+   * Whether a restart has failed and a node has crashed. Such a run cannot pass, so its load ends early. A failed restart alone may be transient.
    */
   private boolean hasCrashedAtRestart() {
     if (nemesis.failedRestarts() > seenRestartFailures) {
@@ -55,14 +54,16 @@ final class LoadLength {
     if (overtime < 0) {
       return false;
     }
-    long overtimeMax =
-        Math.max(
-            OVERTIME_NANOS,
-            plan.faults().isDense() ? OVERTIME_FAILOVERS * cluster.takeover().toNanos() : 0);
+    long overtimeForFailovers =
+        plan.faults().isDense() ? OVERTIME_FAILOVERS * cluster.takeover().toNanos() : 0;
+    long overtimeMax = Math.max(OVERTIME_NANOS, overtimeForFailovers);
     boolean needsMore =
         nemesis.needsMoreLoad(planned, overtime)
             || (overtime < OVERTIME_NANOS && needsMoreWrites());
-    return overtime >= overtimeMax || !needsMore || (plan.faults().isDense() && isStoreStuck());
+    if (overtime >= overtimeMax || !needsMore) {
+      return true;
+    }
+    return plan.faults().isDense() && isStoreStuck();
   }
 
   /**

@@ -17,6 +17,8 @@ final class LoadSurges {
   /** Caps a surge during a slow nemesis action, such as a restart that takes many seconds. */
   private static final long SURGE_NANOS_MAX = 500_000_000;
 
+  private static final int NO_SURGE = 1;
+
   private final OperationStarter load;
   private final int factor;
   private final Time time;
@@ -39,7 +41,7 @@ final class LoadSurges {
    * before.
    */
   void expectActionIn(long nanos) {
-    if (factor == 1) {
+    if (factor == NO_SURGE) {
       return;
     }
     if (startTimer != null) {
@@ -59,7 +61,7 @@ final class LoadSurges {
   }
 
   private void surgeFor(long nanos) {
-    if (factor == 1) {
+    if (factor == NO_SURGE) {
       return;
     }
     if (endTimer == null) {
@@ -72,6 +74,6 @@ final class LoadSurges {
 
   private void endSurge() {
     endTimer = null;
-    load.surge(1);
+    load.surge(NO_SURGE);
   }
 }

@@ -158,7 +158,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     }
   }
 
-  /** A slot for one process at a time. */
+  /** Holds one process at a time. With n slots, slot i holds the processes i, i + n, i + 2n, ... */
   private final class Slot {
     private int process;
     private Client client;
@@ -208,7 +208,8 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
      * session, and stores guarantee session order only per connection.
      */
     private Invocation switchNode(String next, Invocation invocation) {
-      if (invocation.f().equals("txn") && !node.isEmpty() && !node.equals(next)) {
+      boolean changesNode = !node.isEmpty() && !node.equals(next);
+      if (invocation.f().equals("txn") && changesNode) {
         process += slots.size();
       }
       node = next;
@@ -227,7 +228,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
         throw failOnClientBug(operation.op, "completed an operation with invoke");
       }
       if (!operation.isAbandoned) {
-        end(operation, completion, completion.type() == Op.Type.INFO);
+        end(operation, completion, /* needsNewProcess= */ completion.type() == Op.Type.INFO);
       }
     }
 

@@ -14,7 +14,8 @@ final class MedianLatency {
   private long nanos = 20_000_000;
 
   void add(long latencyNanos) {
-    nanos += (latencyNanos > nanos ? 1 : -1) * (1 + nanos / STEP_DIVISOR);
+    long step = 1 + nanos / STEP_DIVISOR;
+    nanos += latencyNanos > nanos ? step : -step;
   }
 
   long nanos() {

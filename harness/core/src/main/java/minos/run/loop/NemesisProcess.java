@@ -36,7 +36,7 @@ final class NemesisProcess {
   private final Runnable onFaultChange;
   private Time.@Nullable Timer timer;
 
-  /** Running calls, with the nodes and links that they affect. */
+  /** The running calls to the nemesis (injections and healings), with the nodes and links that they affect. */
   private final Map<Call, FaultFootprint> runningCalls = new LinkedHashMap<>();
 
   /** Total time of the completed injections and healings. */
@@ -123,8 +123,8 @@ final class NemesisProcess {
           Time.Timer ignored = time.after(1, this::advanceConcurrently);
         }
         isAwaitingCall = isAwaited;
-        startCall(
-            action, isArmed(action) && !isAwaited ? this::advanceUnlessAwaiting : this::advance);
+        boolean firesInBackground = isArmed(action) && !isAwaited;
+        startCall(action, firesInBackground ? this::advanceUnlessAwaiting : this::advance);
       }
       case Next.Wait(long until, FaultSchedule rest) -> {
         pacer.consume(next, now);
@@ -148,8 +148,7 @@ final class NemesisProcess {
   }
 
   /**
-   * A pending system call fault may complete while another call is awaited; keep waiting in that
-   * case.
+   * Runs when an armed fault, which waits for a system call of a server, has completed. Does not advance if the schedule is waiting for another action to complete.
    */
   private void advanceUnlessAwaiting() {
     if (!isAwaitingCall || runningCalls.isEmpty()) {
@@ -193,14 +192,17 @@ final class NemesisProcess {
    */
   boolean needsMoreLoad(long plannedNanos, long overtimeNanos) {
     long overdue = overtimeNanos - pacer.delayNanos();
-    return overdue < 0
-        || (!stopped
-            && pacer.hasPendingFaults(plannedNanos)
-            && (pacer.lacksRequiredKind()
-                || overdue
-                    < plannedNanos / 2
-                        + totalCallNanos
-                        + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum()));
+    if (overdue < 0) {
+      return true;
+    }
+    if (stopped || !pacer.hasPendingFaults(plannedNanos)) {
+      return false;
+    }
+    return pacer.lacksRequiredKind() || overdue < plannedNanos / 2 + nanosSpentInCalls();
+  }
+
+  private long nanosSpentInCalls() {
+    return totalCallNanos + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum();
   }
 
   /** How often a server did not start again after a fault. */
@@ -307,7 +309,7 @@ final class NemesisProcess {
         }
         StoreEvent.Kind event =
             action.family() == Fault.Family.KILL ? StoreEvent.Kind.RESTART : StoreEvent.Kind.HEAL;
-        observer.events().add(new StoreEvent(event, ""), recorder.nanos());
+        observer.events().add(new StoreEvent(event, /* node= */ ""), recorder.nanos());
       }
       onFaultChange.run();
       surges.onActionEnd();

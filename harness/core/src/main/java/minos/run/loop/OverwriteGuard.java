@@ -37,7 +37,9 @@ final class OverwriteGuard {
   }
 
   void onHealStart() {
-    guardedKey = guardedKey == null ? lastChangedKey : guardedKey;
+    if (guardedKey == null) {
+      guardedKey = lastChangedKey;
+    }
     healedNanos = Long.MAX_VALUE;
   }
 
@@ -65,12 +67,15 @@ final class OverwriteGuard {
   /** Turns a write of the guarded key into a read; other operations are unchanged. */
   Invocation rewrite(Invocation next, long nanos) {
     Object key = guardedKey;
-    if (key != null && nanos - limitNanos > healedNanos) {
+    if (key == null) {
+      return next;
+    }
+    boolean hasGuardExpired = nanos - limitNanos > healedNanos;
+    if (hasGuardExpired) {
       guardedKey = null;
       return next;
     }
-    return key != null && key.equals(next.key()) && OVERWRITES.contains(next.f())
-        ? readByKey.getOrDefault(key, next)
-        : next;
+    boolean overwritesGuardedKey = key.equals(next.key()) && OVERWRITES.contains(next.f());
+    return overwritesGuardedKey ? readByKey.getOrDefault(key, next) : next;
   }
 }

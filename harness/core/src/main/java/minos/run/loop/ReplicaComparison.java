@@ -74,7 +74,9 @@ final class ReplicaComparison implements AutoCloseable {
   /** Marks a final read as required to be fresh, if its node had time to catch up. */
   Invocation markIfSettled(Invocation read) {
     Object node = read.extra().getOrDefault(Client.CONTINUE_AT, "");
-    if (convergence.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isEmpty()) {
+    boolean hasNodeSettled =
+        convergence.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isPresent();
+    if (!hasNodeSettled) {
       return read;
     }
     Map<String, Object> extra = new HashMap<>(read.extra());
@@ -110,8 +112,7 @@ final class ReplicaComparison implements AutoCloseable {
   }
 
   /**
-   * A node may legitimately stay down, such as after damage to its files. Other dead nodes are
-   * reported separately.
+   * The client nodes that are running. A node that is down is no failure here: it may legitimately stay down, such as after damage to its files, and other checks report the rest.
    */
   private List<String> runningNodes() {
     return cluster.nodes().stream()
@@ -122,15 +123,14 @@ final class ReplicaComparison implements AutoCloseable {
   }
 
   BackgroundResults.Replicas result() {
-    return new BackgroundResults.Replicas(
-        stateComparison
-            .or(() -> convergence)
-            .map(ReplicaAgreement::agreeingNodes)
-            .orElse(List.of()),
+    List<String> agreeingNodes =
+        stateComparison.or(() -> convergence).map(ReplicaAgreement::agreeingNodes).orElse(List.of());
+    List<String> silentNodes =
         stateComparison.stream()
             .flatMap(comparison -> comparison.silentNodes().stream())
             .filter(node -> runningNodes().contains(node))
-            .toList());
+            .toList();
+    return new BackgroundResults.Replicas(agreeingNodes, silentNodes);
   }
 
   /** A failure to settle gives no verdict here: the final reads expose it. */

@@ -60,15 +60,16 @@ final class Rereads {
 
   /** Redirects every second read to one of the newest unread suspects, if any. */
   Invocation rewrite(Invocation next) {
-    if (!isRead(next) || unread.isEmpty() || readCount++ % 2 == 0) {
+    if (!isRead(next) || unread.isEmpty()) {
       return next;
     }
-    return withKey(
-        next,
-        unread.stream()
-            .skip(readCount / 2 % Math.min(unread.size(), CHANGES_AROUND_FAULT))
-            .findFirst()
-            .orElseThrow());
+    readCount++;
+    if (readCount % 2 != 0) {
+      return next;
+    }
+    long redirectCount = readCount / 2;
+    long position = redirectCount % Math.min(unread.size(), CHANGES_AROUND_FAULT);
+    return withKey(next, unread.stream().skip(position).findFirst().orElseThrow());
   }
 
   /**
@@ -91,10 +92,10 @@ final class Rereads {
       return Optional.empty();
     }
     unread.remove(key);
-    Optional<Object> next =
-        unread.stream()
-            .filter(each -> pendingKeys.size() < PENDING_READS_MAX && !pendingKeys.contains(each))
-            .findFirst();
+    if (pendingKeys.size() >= PENDING_READS_MAX) {
+      return Optional.empty();
+    }
+    Optional<Object> next = unread.stream().filter(each -> !pendingKeys.contains(each)).findFirst();
     next.ifPresent(pendingKeys::add);
     return next.map(each -> withKey(invocation, each));
   }
@@ -115,10 +116,11 @@ final class Rereads {
   private void recordChange(Object key, Op.Type outcome, long latencyNanos) {
     if (outcome == Op.Type.OK) {
       addBounded(recentlyChanged, key, CHANGES_AROUND_FAULT);
-    }
-    if (outcome == Op.Type.OK
-        ? changesSinceFault++ < CHANGES_AROUND_FAULT
-        : latencyNanos > FAST_REJECT_NANOS) {
+      changesSinceFault++;
+      if (changesSinceFault <= CHANGES_AROUND_FAULT) {
+        addSuspect(key);
+      }
+    } else if (latencyNanos > FAST_REJECT_NANOS) {
       addSuspect(key);
     }
   }

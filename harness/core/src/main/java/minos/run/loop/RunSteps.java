@@ -75,7 +75,10 @@ final class RunSteps {
     onNewPhase.run();
   }
 
-  /** Runs at least one event loop task per phase; simulated timestamps depend on it. */
+  /**
+   * Runs the event loop until the step is done. The first step of a phase runs at least one task, even
+   * if it is done already; simulated timestamps depend on that.
+   */
   private void await(Step step, boolean beginsPhase) {
     AtomicBoolean needsTask = new AtomicBoolean(beginsPhase);
     time.runUntil(() -> {

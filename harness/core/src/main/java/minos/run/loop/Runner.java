@@ -167,9 +167,9 @@ public final class Runner {
   }
 
   /**
-   * Performs the run and a final check. Used for both stored and unstored runs.
+   * Performs the run and a final check. The caller may or may not save the run to disk.
    *
-   * @param test the test behind the plan
+   * @param test the test from which the plan was made
    */
   public RunObservations run(RunnableTest test, FinalCheck check) {
     ClientPlan clients = test.test().clients();
@@ -378,7 +378,7 @@ public final class Runner {
         steps.spans(),
         new RunResult.Recovery(
             reads.result(cluster.nodes(), nodes),
-            Map.of(),
+            /* persistentErrors= */ Map.of(),
             reads.limitNanos(),
             plan.timeouts().requiresRecovery(),
             cluster.isExtinct(),

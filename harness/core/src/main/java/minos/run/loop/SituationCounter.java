@@ -32,7 +32,7 @@ final class SituationCounter {
   private final Set<String> lagging = new HashSet<>();
 
   /**
-   * Nodes that have lagged since they last led, with the situation that electing them would reach.
+   * For each node that has lagged since it was last leader, the situation to count if it is elected.
    */
   private final Map<String, Situation> situationIfElected = new HashMap<>();
 
@@ -43,6 +43,7 @@ final class SituationCounter {
   private final BitSet countedFaults = new BitSet();
 
   private String leader = "";
+  /** Whether the current leader had lagged before its election. */
   private boolean hasLeaderLagged;
 
   /** Whether the leader is isolated, and no successor has acknowledged a write yet. */
@@ -111,7 +112,9 @@ final class SituationCounter {
 
   private void onWrite(long beganNanos) {
     isolatedSince.forEach((node, since) -> {
-      if (beganNanos > since && lagging.add(node)) {
+      boolean hasMissedWrite = beganNanos > since;
+      if (hasMissedWrite && !lagging.contains(node)) {
+        lagging.add(node);
         situationIfElected.put(node, Situation.LED_AFTER_DIFF);
       }
     });

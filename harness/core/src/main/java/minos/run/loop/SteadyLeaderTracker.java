@@ -9,8 +9,10 @@ import minos.fault.schedule.StoreView;
  * begins or ends. See {@link SystemCalls#setSteadyLeader}.
  */
 final class SteadyLeaderTracker {
+  private static final String NO_NODE = "";
+
   private final Cluster cluster;
-  private String steadyNode = "";
+  private String steadyNode = NO_NODE;
   private long faultNanos;
 
   SteadyLeaderTracker(Cluster cluster) {
@@ -19,7 +21,7 @@ final class SteadyLeaderTracker {
 
   void onFault(long nanos) {
     faultNanos = nanos;
-    markSteady("");
+    markSteady(NO_NODE);
   }
 
   /** If the store reports no leader, uses the node that acknowledged the write. */

@@ -45,7 +45,7 @@ final class StoreEvents {
     add(event, nanos, nanos);
   }
 
-  /** See {@link StoreView.SeenEvent}. */
+  /** Adds an event whose operation began at {@code beganNanos}; see {@link StoreView.SeenEvent}. */
   void add(StoreEvent event, long nanos, long beganNanos) {
     if (StoreEvent.Kind.MAINTENANCE.contains(event.kind())) {
       maintenanceCounts.merge(event.kind(), 1L, Long::sum);

@@ -19,7 +19,9 @@ final class Ticks {
   /** Counts a tick, and returns whether it is the first tick of a second. */
   boolean countTick(long nanos) {
     longestDelayNanos = Math.max(longestDelayNanos, nanos - dueNanos);
-    return count++ % TICKS_PER_SECOND == 0;
+    boolean beginsSecond = count % TICKS_PER_SECOND == 0;
+    count++;
+    return beginsSecond;
   }
 
   /** Records when the next tick is due, and returns the delay until then. */
@@ -33,9 +35,10 @@ final class Ticks {
    * healthy store with many threads causes that too.
    */
   Optional<String> overloadEvidence(ServerHealth servers) {
-    return longestDelayNanos < STALL_NANOS
-        ? Optional.empty()
-        : servers
+    if (longestDelayNanos < STALL_NANOS) {
+      return Optional.empty();
+    }
+    return servers
             .overload()
             .map(load ->
                 String.format(

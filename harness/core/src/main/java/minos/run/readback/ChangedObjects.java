@@ -50,7 +50,8 @@ public final class ChangedObjects {
 
   /** The object type, such as list or counter, which determines how to read it. */
   static String kind(String f, Map<String, Object> extra) {
-    return ((f.equals("txn") ? "txn " : "") + extra.getOrDefault("object", "")).intern();
+    String prefix = f.equals("txn") ? "txn " : "";
+    return (prefix + extra.getOrDefault("object", "")).intern();
   }
 
   public void onInvocation(Op op) {
@@ -91,7 +92,11 @@ public final class ChangedObjects {
       } else if (state != null && invocation.f().equals(DEQUEUE)) {
         // A queue counts as read once it is empty, or has returned more than could have been
         // enqueued.
-        if (result == null || --state.attemptedChanges < 0) {
+        boolean isQueueEmpty = result == null;
+        if (!isQueueEmpty) {
+          state.attemptedChanges--;
+        }
+        if (isQueueEmpty || state.attemptedChanges < 0) {
           state.readAtNodes = List.of(ALL_NODES);
         }
       } else if (state != null && !state.readAtNodes.contains(node)) {
@@ -139,7 +144,9 @@ public final class ChangedObjects {
   public Coverage.ReadBack count(Collection<String> nodes) {
     Map<String, Long> byNode = new LinkedHashMap<>();
     nodes.forEach(node -> byNode.put(node, count(state -> !isUnreadAt(node, state))));
-    return new Coverage.ReadBack(count(state -> true), count(state -> !isUnread(state)), byNode);
+    long changedCount = count(state -> true);
+    long readCount = count(state -> !isUnread(state));
+    return new Coverage.ReadBack(changedCount, readCount, byNode);
   }
 
   private long count(Predicate<State> filter) {

@@ -16,7 +16,7 @@ import minos.run.OperationEffect;
  * list only their initial objects, and need not track their writes.
  */
 public final class ObjectReads {
-  /** The template for each kind of object; empty if ambiguous. */
+  /** The template for each kind of object; empty if its final reads differ in their {@code f}. */
   private final Map<String, Optional<Invocation>> templates = new HashMap<>();
 
   /** Remembers a final read of the workload. */
@@ -60,10 +60,8 @@ public final class ObjectReads {
     }
     int size = Math.max(1, steps.size());
     long first = key - Math.floorMod(key, size);
-    return new Invocation(
-        template.f(),
-        null,
-        LongStream.range(first, first + size).mapToObj(it -> Arrays.asList("r", it, null)).toList(),
-        template.extra());
+    List<?> readSteps =
+        LongStream.range(first, first + size).mapToObj(it -> Arrays.asList("r", it, null)).toList();
+    return new Invocation(template.f(), /* key= */ null, readSteps, template.extra());
   }
 }

@@ -92,8 +92,8 @@ public final class ReadBackLoop {
   }
 
   private void add(Round round) {
-    queue.add(
-        Generators.from(clock.getAsLong() + (round.isRetry() ? retryNanos : 0), round.reads()));
+    long startNanos = clock.getAsLong() + (round.isRetry() ? retryNanos : 0);
+    queue.add(Generators.from(startNanos, round.reads()));
   }
 
   private void send(Invocation generated) {

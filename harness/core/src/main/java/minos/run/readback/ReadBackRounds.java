@@ -81,9 +81,8 @@ public final class ReadBackRounds {
       if (!node.answeredLastRound && nanos - node.lastSuccessNanos > timeoutNanos) {
         node.pending.clear();
       }
-      for (int quota = node.answeredLastRound ? READS_PER_NODE : 1;
-          quota > 0 && !node.pending.isEmpty();
-          quota--) {
+      int quota = node.answeredLastRound ? READS_PER_NODE : 1;
+      for (int taken = 0; taken < quota && !node.pending.isEmpty(); taken++) {
         round.add(node.pending.remove());
       }
       node.answeredLastRound = false;

@@ -66,7 +66,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     this.pendingReads = new ArrayDeque<>(pendingReads);
     this.nodes = new ArrayList<>(nodes);
     this.readers = new SideReaders(nodes.size(), source, time, this);
-    readers.start(List.of());
+    readers.start(/* firstRound= */ List.of());
   }
 
   /**
@@ -111,6 +111,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     hasSeenValue |= round.values().stream().anyMatch(answer -> answer.value() != null);
     boolean isPastSettling = time.nanos() >= settlingEndNanos;
     if (isPastSettling && !nodesByAnswer(round).isEmpty()) {
+      // Some node has answered, so drop the optional nodes that have failed.
       failingNodes(round).stream().filter(optionalNodes::contains).forEach(nodes::remove);
       round.keySet().retainAll(nodes);
     }
@@ -163,7 +164,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
 
   /**
    * Returns the nodes that still failed at the timeout, if a majority gave the same answer. Without
-   * one, the request may be of a kind that only the leader answers.
+   * a majority, returns no nodes, since perhaps only the leader answers this kind of request.
    */
   public List<String> silentNodes() {
     List<String> failing = failingNodes(lastAnswers);
@@ -176,19 +177,21 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
    * Returns the verdict; empty if the nodes agreed, or if the run did not wait for the comparison.
    */
   public Optional<Verdict> verdict() {
-    if (pendingReads.isEmpty() && !lastAnswers.isEmpty() && !hasSeenValue) {
+    boolean agreedOnAllReads = pendingReads.isEmpty();
+    if (agreedOnAllReads && !lastAnswers.isEmpty() && !hasSeenValue) {
       return Optional.of(
           Verdict.unknown(
               BackgroundResults.REPLICAS,
               "The request 'state' found nothing at any node, so no replicas were compared; correct"
                   + " it."));
     }
-    if (!isDone() || pendingReads.isEmpty() || lastAnswers.isEmpty()) {
+    if (!isDone() || agreedOnAllReads || lastAnswers.isEmpty()) {
       return Optional.empty();
     }
     String state = lastKey == null ? "state" : "state of key " + lastKey;
     long seconds = timeoutNanos / 1_000_000_000;
-    if (nodesByAnswer(lastAnswers).size() < 2) {
+    boolean answersDiffer = nodesByAnswer(lastAnswers).size() > 1;
+    if (!answersDiffer) {
       String node = failingNodes(lastAnswers).getFirst();
       return Optional.of(
           Verdict.unknown(

@@ -50,7 +50,8 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   @Override
   public @Nullable Integer nextIdleProcess() {
     int clientIndex = busy.nextClearBit(0);
-    return closed || clientIndex == clients.size() ? null : clientIndex;
+    boolean areAllBusy = clientIndex == clients.size();
+    return closed || areAllBusy ? null : clientIndex;
   }
 
   @Override

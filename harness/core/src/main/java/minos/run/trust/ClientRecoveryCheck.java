@@ -55,7 +55,8 @@ public record ClientRecoveryCheck(
     }
     boolean isViolation = recovery.isRequired() && result.servers().overload().isEmpty();
     // If all servers have crashed, reports name the crash, which is the root cause.
-    if (!isStoreToBlame() || (!isViolation && haveAllCrashed())) {
+    boolean isExplainedByCrashes = !isViolation && haveAllCrashed();
+    if (!isStoreToBlame() || isExplainedByCrashes) {
       return outcome.withDoubts(
           Doubt.of(
               RunCheck.RECOVERY,
@@ -64,9 +65,9 @@ public record ClientRecoveryCheck(
     }
     Finding hang = Finding.of(RunCheck.RECOVERY, isViolation, reasons);
     if (!recovery.areRequestsFailing()) {
-      hang =
-          hang.with(
-              HUNG_REPLICA, Finding.Evidence.at(hungNodes().getFirst(), OptionalLong.empty(), ""));
+      OptionalLong unknownTime = OptionalLong.empty();
+      String noReport = "";
+      hang = hang.with(HUNG_REPLICA, Finding.Evidence.at(hungNodes().getFirst(), unknownTime, noReport));
     }
     return outcome.withFindings(List.of(hang));
   }
@@ -90,15 +91,16 @@ public record ClientRecoveryCheck(
   }
 
   /**
-   * The running nodes that answered clients earlier, but now answer neither reads nor {@code
-   * state}. Failing reads alone prove nothing: many stores serve them only at the leader.
+   * The running nodes that answered clients earlier, but now answer neither reads nor the {@code
+   * state} request that compares replicas. Failing reads alone prove nothing: many stores serve them only at the leader.
    */
   private List<String> hungNodes() {
     Coverage coverage = result.operations().coverage();
     // A server may refuse to work with a damaged file.
     boolean hasDamage =
         result.faults().stream().anyMatch(it -> it.proven() && it.fault().type().damagesFile());
-    if (hasDamage || coverage.readBack().anywhere() == 0) {
+    boolean wasNothingReadBack = coverage.readBack().anywhere() == 0;
+    if (hasDamage || wasNothingReadBack) {
       return List.of();
     }
     return coverage.background().replicas().silent().stream()

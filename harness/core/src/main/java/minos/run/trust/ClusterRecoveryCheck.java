@@ -26,8 +26,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * Allows several message delays, even with a request to a removed node. Must be below the
-   * clients' 1 s timeout, which would look like a response.
+   * Long enough for several message delays, even with a request to a removed node. Must be below the
+   * clients' own timeout of 1 s, since a client that times out completes its operation, which would look like a response.
    */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(900);
 
@@ -73,12 +73,16 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
     boolean shouldSettle =
         result.servers().exitMessages().isEmpty()
             && result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNoNode());
-    return (shouldSettle ? awaitSettling() : Optional.<String>empty())
+    if (!shouldSettle) {
+      return Optional.empty();
+    }
+    return awaitSettling()
         .map(why ->
             "The nodes have not settled %d s after the final reads: %s."
                 .formatted(SETTLE_LIMIT.toSeconds(), why));
   }
 
+  /** Waits for the nodes to settle; returns why they did not, or empty if they did. */
   private Optional<String> awaitSettling() {
     return cluster.await(SETTLE_LIMIT, () -> cluster.unrest().isEmpty())
         ? Optional.empty()
@@ -87,13 +91,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
 
   /** Checks that operations other than the final reads also get a response. */
   private Optional<String> checkOtherOperations() {
-    Set<String> readNames = new HashSet<>();
-    Generator finalReads = workload.finalGenerator(options);
-    while (finalReads.next(new Generator.Context(0, UNUSED_PROCESS))
-            instanceof Next.Invoke(var read, var rest)
-        && readNames.add(read.f())) {
-      finalReads = rest;
-    }
+    Set<String> readNames = finalReadNames();
     Generator load = workload.generator(options);
     long nanos = 0;
     Optional<String> failure = Optional.empty();
@@ -113,16 +111,31 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
           load = rest;
           nanos = until;
         }
-        case Next.Done() -> attempt = ATTEMPTS;
+        case Next.Done() -> {
+          return failure;
+        }
       }
     }
     return failure;
   }
 
+  /** The {@code f} of each final read, up to the first repetition or pause. */
+  private Set<String> finalReadNames() {
+    Set<String> names = new HashSet<>();
+    Generator finalReads = workload.finalGenerator(options);
+    var context = new Generator.Context(0, UNUSED_PROCESS);
+    while (finalReads.next(context) instanceof Next.Invoke(var read, var rest)
+        && !names.contains(read.f())) {
+      names.add(read.f());
+      finalReads = rest;
+    }
+    return names;
+  }
+
   private boolean sendAndAwait(Invocation invocation, int process) {
     boolean[] answered = {false};
     try (Client client = cluster.open(process)) {
-      client.invoke(invocation.op(0, 0, process), done -> answered[0] = true);
+      client.invoke(invocation.op(/* index= */ 0, /* nanos= */ 0, process), done -> answered[0] = true);
       return cluster.await(RESPONSE_TIMEOUT, () -> answered[0]);
     }
   }

@@ -21,8 +21,8 @@ import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
 
 /**
- * Lists a run's coverage gaps with reasons: too little data, short faults, or weak checks. Needs a
- * store description.
+ * Lists a run's coverage gaps with reasons: too little data, short faults, or weak checks. Applies only to stores
+ * that have a description. Ballast is the background load of many keys and large values.
  *
  * @param isUserWorkload whether the user wrote the workload; its values are then opaque to Minos
  */
@@ -81,8 +81,8 @@ record CoverageGaps(
     boolean hasCallFaults =
         result.faultPlan().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
     return Stream.of(Situation.values())
-        .filter(it ->
-            !background().situations().containsKey(it) && (hasCallFaults || !it.needsCallFault()))
+        .filter(it -> !background().situations().containsKey(it))
+        .filter(it -> hasCallFaults || !it.needsCallFault())
         // A missing snapshot install has its own entry.
         .filter(it ->
             it != Situation.LED_AFTER_SNAPSHOT
@@ -121,8 +121,8 @@ record CoverageGaps(
       entries.add(
           entry(Importance.REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
     }
-    if (limits.reductionReason().isPresent()
-        || written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {
+    boolean wasSizeReduced = limits.reductionReason().isPresent();
+    if (wasSizeReduced || written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {
       entries.add(
           entry(
               Importance.HIGH,
@@ -130,7 +130,7 @@ record CoverageGaps(
               limits
                   .reductionReason()
                   .orElse("the largest had " + BallastLimits.formatSize(written.largestBytes())),
-              limits.reductionReason().isPresent()
+              wasSizeReduced
                   ? "if the store takes more, let 'write' and 'read' pass strings"
                   : "raise --time, or --set ballast"));
     }
@@ -174,9 +174,8 @@ record CoverageGaps(
               "no node's output said that it received one",
               "let the store keep a shorter log, or log 'installed snapshot'"));
     }
-    if (background().eventCount(StoreEvent.Kind.LOG_ROLL)
-            + background().eventCount(StoreEvent.Kind.COMPACTION)
-        == 0) {
+    if (background().eventCount(StoreEvent.Kind.LOG_ROLL) == 0
+        && background().eventCount(StoreEvent.Kind.COMPACTION) == 0) {
       entries.add(
           entry(
               Importance.LOW,
@@ -188,9 +187,11 @@ record CoverageGaps(
   }
 
   private Stream<NotTested> replicaGaps() {
-    return nodeCount == 1
+    boolean areReplicasCovered =
+        nodeCount == 1
             || plan.stateRequest() != StateRequest.NONE
-            || background().replicas().agreeing().size() >= nodeCount
+            || background().replicas().agreeing().size() >= nodeCount;
+    return areReplicasCovered
         ? Stream.empty()
         : Stream.of(
             new NotTested(
@@ -203,10 +204,11 @@ record CoverageGaps(
 
   private Stream<NotTested> sizeGaps() {
     String reason = "the workload keeps them short, and ballast has only registers";
-    return successfulOperations("enqueue", "append")
-        .limit(1)
-        .map(any ->
-            entry(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
+    if (successfulOperations("enqueue", "append").findAny().isEmpty()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        entry(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
   }
 
   private Stream<NotTested> outageGaps() {

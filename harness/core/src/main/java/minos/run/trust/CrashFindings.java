@@ -21,18 +21,19 @@ record CrashFindings(List<FaultRecord> faults) {
   /** Returns the findings; a repeated crash is reported once per node. */
   List<Finding> of(List<ServerExit> exits) {
     Map<List<Object>, Finding> distinct = new LinkedHashMap<>();
-    for (ServerExit exit :
+    List<ServerExit> inTimeOrder =
         exits.stream()
             .sorted(Comparator.comparingLong(it -> it.nanos().orElse(Long.MAX_VALUE)))
-            .toList()) {
-      Finding finding = of(exit, coreStack(exit, exits));
+            .toList();
+    for (ServerExit exit : inTimeOrder) {
+      Finding finding = toFinding(exit, coreStack(exit, exits));
       distinct.putIfAbsent(List.of(exit.node(), finding.signature()), finding);
     }
     return List.copyOf(distinct.values());
   }
 
   /**
-   * Falls back to a simultaneous crash's stack: replicas often crash on the same entry, and
+   * The stack from the exit's core dump, or else from that of a simultaneous crash: replicas often crash on the same entry, and
    * overwrite each other's core dumps.
    */
   private static String coreStack(ServerExit exit, List<ServerExit> all) {
@@ -51,7 +52,7 @@ record CrashFindings(List<FaultRecord> faults) {
         && Math.abs(one.nanos().getAsLong() - other.nanos().getAsLong()) < SIMULTANEOUS_NANOS;
   }
 
-  private Finding of(ServerExit exit, String coreStack) {
+  private Finding toFinding(ServerExit exit, String coreStack) {
     List<FaultRecord> earlierFaults =
         faults.stream()
             .filter(fault -> fault.requestedNanos() <= exit.nanos().orElse(Long.MAX_VALUE))
@@ -63,10 +64,8 @@ record CrashFindings(List<FaultRecord> faults) {
             ? ""
             : " " + describeTiming(exit.node(), exit.nanos().getAsLong(), earlierFaults);
     ErrorReport report = ErrorReport.ofCrash(exit.cause(), exit.output(), coreStack);
-    return Finding.of(
-            RunCheck.NODES,
-            false,
-            List.of(prefix + exit.message() + (exit.message().endsWith(".") ? "" : ".") + when))
+    String sentence = exit.message().endsWith(".") ? exit.message() : exit.message() + ".";
+    return Finding.of(RunCheck.NODES, false, List.of(prefix + sentence + when))
         .with(report.signature(), Finding.Evidence.at(exit.node(), exit.nanos(), report.text()));
   }
 

@@ -31,9 +31,9 @@ final class FaultScriptDeviations {
   static List<String> describe(FaultScript script, RunResult result) {
     List<FaultScript.Entry> scripted = script.inOrder();
     List<String> reasons = new ArrayList<>();
+    boolean hasFixedTimes = !script.hasTriggers();
     for (int number = 0; number < Math.min(scripted.size(), result.faults().size()); number++) {
-      reasons.addAll(
-          describe(scripted.get(number), result.faults().get(number), !script.hasTriggers()));
+      reasons.addAll(describe(scripted.get(number), result.faults().get(number), hasFixedTimes));
     }
     result.faults().forEach(fault -> reasons.addAll(describeEarlyEnd(fault, result.faults())));
     if (result.faults().size() < scripted.size()) {
@@ -53,7 +53,8 @@ final class FaultScriptDeviations {
                   scripted.labelWithTime(), String.join("; ", fault.injection().evidence())));
     }
     long end = scripted.endNanos().orElse(Long.MAX_VALUE);
-    return hasFixedTimes && end > scripted.startNanos() && fault.requestedNanos() >= end
+    boolean beganAfterItsEnd = end > scripted.startNanos() && fault.requestedNanos() >= end;
+    return hasFixedTimes && beganAfterItsEnd
         ? List.of(
             "Fault %s should have ended at %s but began only at %s: earlier faults took too long."
                 .formatted(
@@ -66,16 +67,17 @@ final class FaultScriptDeviations {
   /**
    * Describes a kill that ended early, because its nodes were restarted to heal another fault.
    *
+   * @param kill any fault; the result is empty unless it is a temporary kill
    * @param all all faults of the run
    */
   private static List<String> describeEarlyEnd(FaultRecord kill, List<FaultRecord> all) {
-    Set<String> downNodes =
-        kill.fault().family() == Family.KILL
-                && kill.fault().type() != BuiltInFaultType.KILL_FOR_GOOD
-            ? kill.nodes()
-            : Set.of();
+    if (kill.fault().family() != Family.KILL
+        || kill.fault().type() == BuiltInFaultType.KILL_FOR_GOOD) {
+      return List.of();
+    }
+    Set<String> downNodes = kill.nodes();
     return all.stream()
-        .filter(other -> !downNodes.isEmpty() && endsWithin(other, kill))
+        .filter(other -> endsWithin(other, kill))
         .filter(other -> other.fault().family().has(FamilyTrait.HEALED_BY_RESTART))
         .filter(other -> !Collections.disjoint(downNodes, other.nodes()))
         .map(other ->

@@ -30,8 +30,7 @@ record FaultTrustCheck(RunResult result) {
   }
 
   private List<String> describeUntestedKinds() {
-    if (!result.faultPlan().isUserSelected()
-        && untestedKinds().size() < result.faultPlan().kinds().size()) {
+    if (!result.faultPlan().isUserSelected() && hasTestedKind()) {
       return List.of();
     }
     Stream<String> notInjected =
@@ -59,11 +58,10 @@ record FaultTrustCheck(RunResult result) {
         + " another --fault-schedule.";
   }
 
-  /** The selected kinds that had no effective and observed fault. */
-  private List<NamedFaults> untestedKinds() {
+  /** Whether some selected kind had an effective and observed fault. */
+  private boolean hasTestedKind() {
     return result.faultPlan().kinds().stream()
-        .filter(kind -> completedFaults(kind).isEmpty() || whyUntested(kind).isPresent())
-        .toList();
+        .anyMatch(kind -> !completedFaults(kind).isEmpty() && whyUntested(kind).isEmpty());
   }
 
   /** Whether some fault kind never had an effect; machine overload cannot explain this. */
@@ -94,14 +92,13 @@ record FaultTrustCheck(RunResult result) {
         .filter(kind -> faultsOf(kind).stream().allMatch(FaultRecord::hitNoNode))
         .map(kind ->
             "Fault %s was requested but %s: %s."
-                .formatted(
-                    kind.name(),
-                    faultsOf(kind).isEmpty()
-                        ? "never started"
-                        : "hit no node ("
-                            + String.join("; ", faultsOf(kind).getLast().injection().evidence())
-                            + ")",
-                    causeOrRemedy()));
+                .formatted(kind.name(), describeAttempts(faultsOf(kind)), causeOrRemedy()));
+  }
+
+  private static String describeAttempts(List<FaultRecord> attempts) {
+    return attempts.isEmpty()
+        ? "never started"
+        : "hit no node (" + String.join("; ", attempts.getLast().injection().evidence()) + ")";
   }
 
   private String causeOrRemedy() {
@@ -135,9 +132,8 @@ record FaultTrustCheck(RunResult result) {
 
   /** Missing the leader matters only if the user targeted it and the store reports leaders. */
   private Optional<String> whyIneffective(NamedFaults kind, FaultRecord fault) {
-    boolean isExcused =
-        fault.exposure().missedLeader()
-            && !(kind.targetDependsOnLeader() && result.servers().reportsLeader());
+    boolean hadToHitLeader = kind.targetDependsOnLeader() && result.servers().reportsLeader();
+    boolean isExcused = fault.exposure().missedLeader() && !hadToHitLeader;
     return isExcused ? Optional.empty() : fault.exposure().ineffectiveReason();
   }
 

@@ -24,7 +24,7 @@ import minos.untested.NotTested.Kind;
 /**
  * Lists what a run could have tested and did not, the most important first.
  *
- * @param support the faults that its running cluster supports
+ * @param support the faults that the run's cluster supports
  */
 public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan plan) {
   /** The smallest cluster whose minority can hold the leader plus another node. */
@@ -101,16 +101,16 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   private Stream<NotTested> failedOperations(RunResult result) {
     return result.operations().counts().entrySet().stream()
         .filter(counts -> counts.getValue().ok() == 0)
-        .map(counts ->
-            new NotTested(
-                Kind.OPERATIONS,
-                describedStore().isPresent()
-                        && counts.getValue().invoked() >= SuccessRate.MIN_ATTEMPTS
-                    ? Importance.REQUIRED
-                    : Importance.HIGH,
-                counts.getKey(),
-                "none of " + counts.getValue().invoked() + " succeeded",
-                "look at their errors in history.jsonl, or raise --time"));
+        .map(counts -> {
+          long attempts = counts.getValue().invoked();
+          boolean blocksPass = describedStore().isPresent() && attempts >= SuccessRate.MIN_ATTEMPTS;
+          return new NotTested(
+              Kind.OPERATIONS,
+              blocksPass ? Importance.REQUIRED : Importance.HIGH,
+              counts.getKey(),
+              "none of " + attempts + " succeeded",
+              "look at their errors in history.jsonl, or raise --time");
+        });
   }
 
   /** Only for stores with a description, since the remedies refer to its keys. */
@@ -131,7 +131,8 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
     List<FaultRecord> totalLosses =
         losses.stream().filter(fault -> fault.isTotalPowerLoss(run.test().roles())).toList();
-    if (losses.isEmpty() || !UntestedFaults.testedFaults(totalLosses).isEmpty()) {
+    boolean hasTestedTotalLoss = !UntestedFaults.testedFaults(totalLosses).isEmpty();
+    if (losses.isEmpty() || hasTestedTotalLoss) {
       return Stream.empty();
     }
     if (totalLosses.isEmpty()) {
@@ -143,6 +144,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               "no power loss hit all nodes at once, and replicas hide what one loses",
               "use --faults power-loss-all"));
     }
+    // A simulated power loss spares some data, which can hide a missing sync.
     Optional<SystemCalls.Spared> preserved =
         result.operations().coverage().background().calls().spared().stream()
             .filter(SystemCalls.Spared::mayHideMissingSync)

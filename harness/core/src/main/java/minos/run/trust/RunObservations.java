@@ -64,6 +64,6 @@ public record RunObservations(
 
   private static Finding finding(Sighting violation) {
     return Finding.of(RunCheck.INVARIANTS, true, List.of(violation.sentence()))
-        .with(new ErrorReport(Signature.of(violation.property(), List.of()), ""));
+        .with(new ErrorReport(Signature.of(violation.property(), /* frames= */ List.of()), /* text= */ ""));
   }
 }

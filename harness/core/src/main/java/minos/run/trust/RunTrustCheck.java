@@ -66,7 +66,7 @@ public final class RunTrustCheck {
    */
   public static List<Doubt> coverageDoubts(List<NotTested> notTested, boolean wasStopped) {
     List<NotTested> required =
-        notTested.stream().filter(entry -> entry.isRequired() && !wasStopped).toList();
+        wasStopped ? List.of() : notTested.stream().filter(NotTested::isRequired).toList();
     return Doubt.of(RunCheck.COVERAGE, Doubt.Rank.CONSEQUENCE, NotTestedText.sentences(required));
   }
 
@@ -131,9 +131,8 @@ public final class RunTrustCheck {
    */
   private static boolean endedBeforeFirstWrite(RunResult result) {
     Counts total = Counts.total(result.operations().counts().values());
-    return hasNoAckedWrite(result)
-        && total.ok() < total.invoked()
-        && total.ok() - result.recovery().reads().succeeded() < OPERATIONS_MIN;
+    long okUnderLoad = total.ok() - result.recovery().reads().succeeded();
+    return hasNoAckedWrite(result) && total.ok() < total.invoked() && okUnderLoad < OPERATIONS_MIN;
   }
 
   private static boolean hasNoAckedWrite(RunResult result) {
@@ -164,7 +163,7 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Counts only requests sent after the failover time; earlier requests may time out at the old
+   * Describes each outage. Counts only requests sent after the failover time; earlier requests may time out at the old
    * leader.
    */
   private static Stream<String> describeStalls(RunResult result) {

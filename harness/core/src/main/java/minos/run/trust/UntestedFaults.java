@@ -18,7 +18,8 @@ import minos.run.FaultPlan;
 import minos.untested.NotTested;
 
 /**
- * Finds the fault categories that a run has not tested, and why.
+ * Finds the topics (categories of faults, such as partitions) that a run has not tested, and why.
+ *
  *
  * @param describedStore empty unless the user has described the store
  */
@@ -76,7 +77,7 @@ record UntestedFaults(
 
   /**
    * If Minos chose the faults, partitions and the families in the store description are required.
-   * Log damage also satisfies snapshot damage, since a short run may take no snapshot.
+   * One tested fault satisfies its whole built-in family: log damage also counts for snapshot damage, since a short run may take no snapshot.
    */
   private NotTested markIfRequired(FaultTopic topic, NotTested entry, List<Fault> testedFaults) {
     Fault.Family family = topic.family();
@@ -89,10 +90,12 @@ record UntestedFaults(
     boolean isDescribed =
         describedStore.get().configuresFamily(family)
             && topic.types().getFirst().isSurvivable()
-            && support.hasEnoughNodes(topic.types().getFirst())
-            && (family == Fault.Family.CUSTOM
-                || testedFaults.stream().noneMatch(fault -> fault.family() == family));
-    boolean isRequired = isDescribed || topic.equals(BugClass.PARTITIONS.topic());
+            && support.hasEnoughNodes(topic.types().getFirst());
+    boolean isFamilyTested =
+        family != Fault.Family.CUSTOM
+            && testedFaults.stream().anyMatch(fault -> fault.family() == family);
+    boolean isRequired =
+        (isDescribed && !isFamilyTested) || topic.equals(BugClass.PARTITIONS.topic());
     return isRequired && !isTestedInSuite(topic) ? entry.asRequired() : entry;
   }
 
