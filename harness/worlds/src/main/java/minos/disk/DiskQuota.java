@@ -21,11 +21,15 @@ final class DiskQuota {
    */
   synchronized boolean tryGrow(String name, long end) {
     long growth = end - sizes.getOrDefault(name, 0L);
-    if (growth > 0 && sizes.values().stream().mapToLong(Long::longValue).sum() + growth > limit) {
+    if (growth > 0 && totalSize() + growth > limit) {
       return false;
     }
     sizes.merge(name, end, Math::max);
     return true;
+  }
+
+  private long totalSize() {
+    return sizes.values().stream().mapToLong(Long::longValue).sum();
   }
 
   synchronized void recordTruncate(String name, long size) {

@@ -21,6 +21,9 @@ public enum FileRole {
     if (file.startsWith("snapshot")) {
       return file.endsWith(".tmp") ? TAKEN_SNAPSHOT : SNAPSHOT;
     }
-    return file.startsWith("log") ? LOG : file.startsWith("vote") ? VOTE : OTHER;
+    if (file.startsWith("log")) {
+      return LOG;
+    }
+    return file.startsWith("vote") ? VOTE : OTHER;
   }
 }

@@ -44,7 +44,7 @@ public final class SabotagedDisk extends ForwardingDisk {
    * The active faults and cumulative counters.
    *
    * @param disk {@code real}, {@code volatile} or {@code torn}
-   * @param armed the armed crash point, or empty
+   * @param armed the crash point at which the server will crash, or empty
    * @param slowed number of slow fsyncs
    * @param failed number of failed operations
    */
@@ -87,6 +87,7 @@ public final class SabotagedDisk extends ForwardingDisk {
       case "crash" -> armed = Optional.of(DiskCrashPoint.fromLabel(argument));
       case "slow" -> fsyncDelayNanos = parseMillis(argument).toNanos();
       case "full" -> setFull(true);
+      // Fsyncs that were requested before this command still succeed.
       case "fail" -> fsyncsBeforeFailure.set(requestedFsyncs.size());
       case "none" -> clearFaults();
       case "report" -> {}
@@ -212,10 +213,12 @@ public final class SabotagedDisk extends ForwardingDisk {
         slowed.incrementAndGet();
         sleeper.accept(delayNanos);
       }
-      if (!requestedFsyncs.remove(name)) {
+      boolean wasDeferred = requestedFsyncs.remove(name);
+      if (!wasDeferred) {
         crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), true));
       }
-      if (fsyncsBeforeFailure.getAndDecrement() == 0) {
+      boolean mustFail = fsyncsBeforeFailure.getAndDecrement() == 0;
+      if (mustFail) {
         throw recordFailure(IO_ERROR_MESSAGE);
       }
       super.fsync();

@@ -37,7 +37,7 @@ public final class SimulatedDisk extends ForwardingDisk {
 
   private SimulatedDisk(
       VolatileDisk cache, Function<String, FileRole> roles, Consumer<DiskCrashPoint> crash) {
-    this(cache, new SabotagedDisk(cache, "volatile", roles, crash, nanos -> {}));
+    this(cache, new SabotagedDisk(cache, "volatile", roles, crash, /* sleeper= */ nanos -> {}));
   }
 
   private SimulatedDisk(VolatileDisk cache, SabotagedDisk sabotagedDisk) {
@@ -139,7 +139,7 @@ public final class SimulatedDisk extends ForwardingDisk {
       }
       if (sabotagedDisk.failsNextFsync()) {
         cache.loseUnsynced(name);
-        super.fsync();
+        super.fsync(); // throws the injected failure
       } else {
         requestFsync(super::fsync);
       }

@@ -119,8 +119,8 @@ public final class VolatileDisk implements Disk {
     if (!names().contains(from)) {
       throw new NoSuchFileException(from);
     }
-    VolatileFile file =
-        openCached(from); // Open the file before its name changes on the backing disk.
+    // Open the file before its name changes on the backing disk.
+    VolatileFile file = openCached(from);
     discardFile(to);
     openFiles.remove(from);
     openFiles.put(to, file);
@@ -156,8 +156,9 @@ public final class VolatileDisk implements Disk {
    * prefix of the unsynced creations, renames and removals survives. Files must be reopened.
    */
   public synchronized void crash(RandomGenerator random) throws IOException {
-    syncNameChanges(
-        unsyncedNameChanges.isEmpty() ? 0 : random.nextInt(unsyncedNameChanges.size() + 1));
+    int survivingNameChanges =
+        unsyncedNameChanges.isEmpty() ? 0 : random.nextInt(unsyncedNameChanges.size() + 1);
+    syncNameChanges(survivingNameChanges);
     unsyncedNameChanges.clear();
     for (VolatileFile file : filesInOpenOrder) {
       file.crash(random);

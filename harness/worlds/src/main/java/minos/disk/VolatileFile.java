@@ -94,7 +94,8 @@ final class VolatileFile implements Disk.File {
 
   private void syncOldest(Disk.File file, int count) throws IOException {
     if (tearRandom.isPresent()) {
-      file.fsync(); // a kill during this call leaves a torn write
+      // Only the sectors that tear() picked are written yet, so a kill now leaves a torn write.
+      file.fsync();
     }
     for (Change change : unsynced.subList(0, count)) {
       change.applyTo(file);
@@ -126,11 +127,12 @@ final class VolatileFile implements Disk.File {
     for (Change change : unsynced) {
       long from = Math.max(position, change.position);
       long to = Math.min(position + length, change.position + change.bytes.length);
+      int offsetInResult = (int) (from - position);
       if (change.isTruncation() && from < position + length) {
-        Arrays.fill(result, (int) (from - position), length, (byte) 0);
+        Arrays.fill(result, offsetInResult, length, (byte) 0);
       } else if (from < to) {
-        int source = (int) (from - change.position);
-        System.arraycopy(change.bytes, source, result, (int) (from - position), (int) (to - from));
+        int offsetInChange = (int) (from - change.position);
+        System.arraycopy(change.bytes, offsetInChange, result, offsetInResult, (int) (to - from));
       }
     }
     return result;
@@ -206,15 +208,16 @@ final class VolatileFile implements Disk.File {
     int intactChanges = random.nextInt(unsynced.size() + 1);
     for (int i = 0; i < unsynced.size(); i++) {
       Change change = unsynced.get(i);
-      if (i < intactChanges && !keepsRandomSectors) {
-        change.applyTo(file);
-      } else if (keepsRandomSectors || i == intactChanges) {
+      if (keepsRandomSectors || i == intactChanges) {
         tear(file, change, random);
+      } else if (i < intactChanges) {
+        change.applyTo(file);
       }
     }
     unsynced.clear();
   }
 
+  /** Applies each sector of a write, or a whole truncation, with a chance of one half. */
   private static void tear(Disk.File file, Change change, RandomGenerator random)
       throws IOException {
     if (change.isTruncation()) {

@@ -45,7 +45,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
 
   /**
    * Removes the tool sidecars at exit. The code that created the nodes does not know about them,
-   * and may run no reaper.
+   * and might not clean up by label, as Testcontainers does.
    */
   private final Thread shutdownHook = new Thread(this::removeTools, "minos-docker-exit");
 
@@ -82,7 +82,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       ToolsImage.ensure(
           engine,
           line -> {
-            setup.progress().at("building image " + ToolsImage.NAME, "");
+            setup.progress().at("building image " + ToolsImage.NAME, /* progress= */ "");
             LOG.info("{}", line);
           });
       Map<String, String> labels = new HashMap<>(DockerLabels.of(setup.run()));
@@ -170,7 +170,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       ContainerLogs.collect(
           engine,
           List.of(containerId(node.name())),
-          List.of(),
+          /* files= */ List.of(),
           Files.createDirectories(folder.resolve(node.name())));
     }
   }
@@ -180,7 +180,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   public void close() {
     super.close();
     if (!closed.getAndSet(true)) {
-      ParallelTasks.forEach(nodes, RuntimeException.class, AdoptedContainers::heal);
+      ParallelTasks.forEach(nodes, /* exceptionType= */ RuntimeException.class, AdoptedContainers::heal);
       removeTools();
       engine.close();
       try {

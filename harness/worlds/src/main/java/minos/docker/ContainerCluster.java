@@ -51,8 +51,8 @@ public final class ContainerCluster extends ServerCluster {
         return problem;
       }
       if (Images.id(engine, Images.BASE).isPresent() || Images.id(engine, image).isPresent()) {
-        ContainerReachability ignored =
-            ContainerReachability.of(engine); // throws if the containers cannot be reached
+        // Throws if the containers cannot be reached.
+        ContainerReachability ignored = ContainerReachability.of(engine);
         return Optional.empty();
       }
       return ImagePuller.whyCannotPull(engine, Images.BASE)
@@ -109,12 +109,11 @@ public final class ContainerCluster extends ServerCluster {
       StartProgress progress)
       throws ClusterFailed {
     Containers.Preparation preparation =
-        engine ->
-            ContainerLayout.of(
-                specFactory.apply(
-                    imageOverride.isEmpty()
-                        ? defaultImage.ensure(engine)
-                        : requireImage(engine, imageOverride)));
+        engine -> {
+          String image =
+              imageOverride.isEmpty() ? defaultImage.ensure(engine) : requireImage(engine, imageOverride);
+          return ContainerLayout.of(specFactory.apply(image));
+        };
     return new ContainerCluster(
         Containers.create(preparation, time).startAll(progress), serviceFactory, time, progress);
   }

@@ -28,7 +28,7 @@ public record ContainerSettings(
     List<String> moreData,
     boolean watchedCalls) {
   public static final ContainerSettings NONE =
-      new ContainerSettings(false, List.of(), Map.of(), "", "", "");
+      new ContainerSettings(false, /* hostNames= */ List.of(), /* readOnly= */ Map.of(), /* user= */ "", /* workingFolder= */ "", /* image= */ "");
 
   /** Creates the settings of a container with one data folder. */
   public ContainerSettings(

@@ -80,7 +80,7 @@ public record ContainerSpec(
         List<Integer> ports,
         String dataPath,
         List<String> files) {
-      this(name, command, environment, ports, dataPath, files, Layout.UNKNOWN, 0);
+      this(name, command, environment, ports, dataPath, files, Layout.UNKNOWN, /* diskMegabytes= */ 0);
     }
 
     /** A copy with a dedicated disk, so that disk faults need no support from the server. */

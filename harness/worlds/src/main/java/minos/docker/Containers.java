@@ -246,7 +246,7 @@ public final class Containers extends HostServers<ContainerNode> {
    * The node keeps its address and data.
    */
   public void replace(ContainerSpec.NodeSpec next) throws FaultNotInjected {
-    replace(new ContainerLayout.Container(next, List.of()));
+    replace(new ContainerLayout.Container(next, /* files= */ List.of()));
   }
 
   /** Replaces a stopped node's container, and copies the given files into the new container. */
@@ -291,6 +291,7 @@ public final class Containers extends HostServers<ContainerNode> {
     }
   }
 
+  /** The data folders that this machine can read, by node name. */
   @Override
   public Map<String, Path> remains() {
     Map<String, Path> folders = new TreeMap<>();

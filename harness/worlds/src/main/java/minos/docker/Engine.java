@@ -34,6 +34,10 @@ public final class Engine implements AutoCloseable {
   /** Includes loading the client, which takes many seconds on a busy machine. */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
+  /** Captures the message from an error such as {@code Status 404: {"message":"no such image"}}. */
+  private static final String STATUS_WITH_JSON_MESSAGE =
+      "(?s)^Status \\d+: \\{.*?\"message\":\"((?:[^\"\\\\]|\\\\.)*)\".*}\\s*$";
+
   private final DockerClient client;
   private final Route route;
   private final Version version;
@@ -112,7 +116,7 @@ public final class Engine implements AutoCloseable {
         errors.add(endpoint + ": " + e.getMessage());
       }
     }
-    throw new Unreachable("(" + String.join("; ", errors) + ")", null);
+    throw new Unreachable("(" + String.join("; ", errors) + ")", /* cause= */ null);
   }
 
   /** Connects on another thread, since the client has no time limit. */
@@ -148,7 +152,7 @@ public final class Engine implements AutoCloseable {
     }
     String message = root.getMessage();
     return (message == null ? root.getClass().getSimpleName() : message)
-        .replaceAll("(?s)^Status \\d+: \\{.*?\"message\":\"((?:[^\"\\\\]|\\\\.)*)\".*}\\s*$", "$1")
+        .replaceAll(STATUS_WITH_JSON_MESSAGE, "$1")
         .replace("\\\"", "\"")
         .replaceAll("\\s+", " ")
         .strip();

@@ -18,6 +18,6 @@ public record ImageBuild(
 
   /** Creates the options for a folder with a Dockerfile. */
   public ImageBuild(Path context) {
-    this(context, DOCKERFILE, Map.of(), Optional.empty());
+    this(context, DOCKERFILE, /* arguments= */ Map.of(), /* target= */ Optional.empty());
   }
 }

@@ -39,6 +39,7 @@ public final class Images {
   /** The default base image for nodes. */
   public static final String BASE = "debian:bookworm-slim";
 
+  /** Matches the start of {@code Step 3/9 : RUN ...} in the output of a build. */
   private static final Pattern STEP_LINE = Pattern.compile("Step (\\d+)/(\\d+) ");
   private static final long BUILD_MINUTES_MAX = 15;
   private static final int SHORT_ID_CHARS = 12;
@@ -154,7 +155,7 @@ public final class Images {
    */
   public static Consumer<String> steps(String name, StartProgress progress, Consumer<String> log) {
     String building = "building image " + name;
-    progress.at(building, "");
+    progress.at(building, /* progress= */ "");
     return line -> {
       Matcher step = STEP_LINE.matcher(line);
       if (step.lookingAt()) {
@@ -176,7 +177,7 @@ public final class Images {
       Engine engine, String name, String fingerprint, ContextWriter writer, Consumer<String> log)
       throws ClusterFailed {
     Optional<InspectImageResponse> existing = inspect(engine, name);
-    if (existing.filter(image -> fingerprint.equals(fingerprint(image))).isPresent()) {
+    if (existing.isPresent() && fingerprint.equals(fingerprint(existing.get()))) {
       return String.valueOf(existing.get().getId());
     }
     log.accept(

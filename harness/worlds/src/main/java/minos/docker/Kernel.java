@@ -20,6 +20,7 @@ import minos.docker.image.OneShotContainer;
 public record Kernel(String netem, String tbf, String relay) {
   private static final Map<String, Kernel> RESULTS_BY_IMAGE = new ConcurrentHashMap<>();
 
+  /** A bash script that prints a line for each feature: {@code netem ok} or {@code netem ERROR}. */
   private static final String PROBE_SCRIPT =
       """
       ask() { if out=$(eval "$2" 2>&1); then echo "$1 ok"; else echo "$1 ${out//$'\\n'/ }"; fi; }
@@ -45,10 +46,11 @@ public record Kernel(String netem, String tbf, String relay) {
       String probedImage = Images.id(engine, image).isPresent() ? image : Images.BASE;
       return read(OneShotContainer.run(engine, probedImage, PROBE_SCRIPT));
     } catch (ClusterFailed e) {
-      return new Kernel("", "", "");
+      return new Kernel("", "", ""); // The probe could not run, so no feature counts as missing.
     }
   }
 
+  /** Parses the output of the probe script. */
   public static Kernel read(String output) {
     return new Kernel(error(output, "netem"), error(output, "tbf"), error(output, "relay"));
   }
@@ -75,7 +77,7 @@ public record Kernel(String netem, String tbf, String relay) {
     if (!relay.isEmpty()) {
       unavailable.put(
           Capability.PACKETS_HALF_OPEN,
-          missingFeatureMessage("no support for redirecting connections to " + "a relay", relay));
+          missingFeatureMessage("no support for redirecting connections to a relay", relay));
     }
     if (!netem.isEmpty() && !relay.isEmpty()) {
       unavailable.put(
