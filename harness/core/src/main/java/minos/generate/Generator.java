@@ -20,7 +20,7 @@ public interface Generator {
   }
 
   /**
-   * Follow-up operations for idle processes to start once this operation succeeds; usually none.
+   * The follow-up operations that idle processes start once the given operation has succeeded; usually none.
    * They bypass the rate limit.
    */
   default List<Invocation> after(Invocation succeeded) {
@@ -28,8 +28,8 @@ public interface Generator {
   }
 
   /**
-   * Returns a generator with a higher rate on fewer objects, for use around a fault. The default is
-   * unchanged.
+   * Returns a generator with a higher rate on fewer objects, for use around a fault. By default, returns
+   * this generator.
    *
    * @param factor the rate multiplier; 1 ends the surge
    */

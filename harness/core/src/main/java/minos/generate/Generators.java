@@ -54,7 +54,7 @@ public final class Generators {
 
   /** Creates an endless generator that draws each operation at random. */
   public static Generator draw(Seed seed, Draw draw) {
-    return new Drawn(0, seed, draw);
+    return new Drawn(/* number= */ 0, seed, draw);
   }
 
   /** Repeats a generator endlessly; ends only if it has no operation at all. */
@@ -126,7 +126,7 @@ public final class Generators {
    * a short stall. After a long stall, skips ahead to avoid a burst.
    */
   public static Generator stagger(Seed seed, long meanNanos, Generator generator) {
-    return new Staggered(seed, meanNanos, 1, OptionalLong.empty(), generator);
+    return new Staggered(seed, meanNanos, /* factor= */ 1, /* dueNanos= */ OptionalLong.empty(), generator);
   }
 
   private static Next wrap(Next next, UnaryOperator<Generator> wrapper) {
@@ -241,7 +241,7 @@ public final class Generators {
             new Next.Invoke(
                 invocation,
                 new Staggered(
-                    seed.next(), meanNanos, factor, OptionalLong.of(after(due, context)), rest));
+                    seed.next(), meanNanos, factor, OptionalLong.of(nextDue(due, context)), rest));
         case Next.Wait(long until, Generator rest) ->
             new Next.Wait(
                 until, new Staggered(seed, meanNanos, factor, OptionalLong.of(due), rest));
@@ -269,9 +269,9 @@ public final class Generators {
       return new Staggered(seed, meanNanos, newFactor, due, generator.surge(newFactor));
     }
 
-    private long after(long due, Context context) {
-      return Math.max(due, context.nanos() - CATCH_UP_NANOS)
-          + seed.between(0, 2 * meanNanos) / factor;
+    private long nextDue(long due, Context context) {
+      long gap = seed.between(0, 2 * meanNanos) / factor;
+      return Math.max(due, context.nanos() - CATCH_UP_NANOS) + gap;
     }
   }
 }

@@ -26,7 +26,7 @@ public record Seed(long state) {
 
   /** Draws a number from 0 (inclusive) to 1 (exclusive). */
   public double uniform() {
-    return (bits() >>> 11) * 0x1.0p-53;
+    return (bits() >>> 11) * 0x1.0p-53; // the top 53 bits: a double's precision
   }
 
   /** Draws an integer in [0, bound); the bound must be positive. */
@@ -34,6 +34,7 @@ public record Seed(long state) {
     if (bound < 1) {
       throw new IllegalArgumentException("the bound must be at least 1, not " + bound);
     }
+    // Scales 63 random bits to the range: bits * bound / 2^63.
     return (int) Math.multiplyHigh(bits() >>> 1, (long) bound << 1);
   }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import minos.run.Test;
 
 /**
- * How often and how fast a hunt caught one planted flaw.
+ * How often and how fast a hunt caught one planted flaw. A trial is one simulated run.
  *
  * @param flaw its id, or {@link Hunt#NO_FLAW}
  * @param doubts trials with an unknown verdict, grouped by reason, most frequent first
@@ -36,7 +36,7 @@ public record FlawResult(
     return doubts.stream().mapToLong(Doubt::trials).sum();
   }
 
-  /** Trials whose verdict was unknown for similar reasons. */
+  /** A number of trials whose verdict was unknown for similar reasons, and the first such trial. */
   public record Doubt(long trials, Test first, String reason) {}
 
   /** The first trial that caught the flaw. */
@@ -77,6 +77,7 @@ public record FlawResult(
     return ConfidenceInterval.of(caught, trials);
   }
 
+  /** Whether this is the control group: the trials without a flaw. */
   public boolean isControl() {
     return flaw.equals(Hunt.NO_FLAW);
   }

@@ -47,7 +47,7 @@ final class FlawResultBuilder {
     costSinceCatch = costSinceCatch.plus(outcome);
     byConditions.merge(
         conditions,
-        new ConditionsResult(conditions, outcome.caught() ? 1 : 0, 1),
+        new ConditionsResult(conditions, outcome.caught() ? 1 : 0, /* trials= */ 1),
         (sum, added) ->
             new ConditionsResult(conditions, sum.caught() + added.caught(), sum.trials() + 1));
     outcome.doubt().ifPresent(reason -> addDoubt(test, reason));
@@ -61,9 +61,10 @@ final class FlawResultBuilder {
   }
 
   private void addDoubt(Test test, String reason) {
+    String generalReason = VARIABLE_WORDS.matcher(reason).replaceAll("");
     doubts.merge(
-        VARIABLE_WORDS.matcher(reason).replaceAll(""),
-        new FlawResult.Doubt(1, test, reason),
+        generalReason,
+        new FlawResult.Doubt(/* trials= */ 1, test, reason),
         (sum, added) -> new FlawResult.Doubt(sum.trials() + 1, sum.first(), sum.reason()));
   }
 

@@ -24,8 +24,8 @@ import minos.time.RealTime;
 
 /**
  * Measures how reliably planted flaws are caught. Runs each flaw with varying conditions and seeds,
- * until it is caught often enough or time is up. Unused time goes to the other flaws. Parallelism
- * does not affect the trials.
+ * until it is caught often enough or time is up. Unused time goes to the other flaws. The number of threads
+ * does not affect the results of the trials.
  */
 public final class Hunt {
   /** The control: the store without a flaw. No detector should fire. */
@@ -99,7 +99,8 @@ public final class Hunt {
   }
 
   /**
-   * Continues each hunt for half its time share, saving the rest for harder flaws.
+   * Continues each flaw's hunt for half of its time share, and saves the rest for harder flaws. The
+   * control gets its whole share.
    *
    * @return the unfinished hunts
    */
@@ -153,14 +154,14 @@ public final class Hunt {
 
   private boolean isCaught(FlawResultBuilder hunt) {
     boolean needsHistoryCatch =
-        settings.detectors.contains(BugDetector.HISTORY)
-            && system
-                .sights()
-                .getOrDefault(hunt.flaw(), Set.of())
-                .contains(SystemUnderTest.CLIENTS);
+        settings.detectors.contains(BugDetector.HISTORY) && isVisibleToClients(hunt.flaw());
     return !isControl(hunt)
         && hunt.catchCount() >= settings.catches
         && (!needsHistoryCatch || hunt.caughtBy(BugDetector.HISTORY) > 0);
+  }
+
+  private boolean isVisibleToClients(String flaw) {
+    return system.sights().getOrDefault(flaw, Set.of()).contains(SystemUnderTest.CLIENTS);
   }
 
   /**
@@ -180,7 +181,8 @@ public final class Hunt {
                     .run(settings.detectors, () -> clock.nanos() >= deadlineNanos),
         (trialIndex, attempt) -> {
           Optional<Trial.Result> outcome = attempt.orThrow(ClusterFailed.class);
-          if (outcome.isPresent() && trialIndex == hunt.trials() && !isDone(hunt)) {
+          boolean areEarlierTrialsCounted = trialIndex == hunt.trials();
+          if (outcome.isPresent() && areEarlierTrialsCounted && !isDone(hunt)) {
             hunt.add(conditions(trialIndex), trial(hunt.flaw(), trialIndex).test(), outcome.get());
           }
         });

@@ -83,16 +83,18 @@ final class SwarmTestGenerator {
       List.of("partition-leader", "pause-leader", "kill-leader");
 
   /**
-   * Sequences behind published bugs, rarely drawn at random. In order: a vote forgotten between
-   * elections; voters demoted under a partitioned leader; voters demoted just before a split; a
-   * leadership transfer with delayed packets; a lease extended by a slow clock.
+   * Sequences behind published bugs, rarely drawn at random.
    */
   private static final List<List<String>> BUG_SEQUENCES =
       List.of(
+          // A vote is forgotten between elections.
           List.of("partition-leader", "kill-leader"),
+          // Voters are demoted under a partitioned leader, or just before a split.
           List.of("partition-leader", "members-demote-minority"),
           List.of("members-demote-minority", "partition-halves"),
+          // Leadership is transferred while packets are delayed.
           List.of("packets-delay-leader", "members-transfer-follower"),
+          // A slow clock extends a lease.
           List.of("clock-slow-leader", "partition-leader"));
 
   private SwarmTestGenerator() {}
@@ -118,14 +120,14 @@ final class SwarmTestGenerator {
           seed.child("known").flip()
               ? pickKnownSequence(seed.child("order"), support)
               : drawSequence(seed.child("in order"), support);
+    } else if (schedule == TURNS) {
+      faults = leaderFaults(seed.child("reigns"), support);
     } else {
-      faults =
-          schedule == TURNS
-              ? leaderFaults(seed.child("reigns"), support)
-              : drawKinds(seed, schedule, support);
+      faults = drawKinds(seed, schedule, support);
     }
+    boolean isRapid = schedule == TURNS || seed.child("hurry").below(4) == 0;
     long interval =
-        schedule == TURNS || seed.child("hurry").below(4) == 0
+        isRapid
             ? seed.child("interval").between(RAPID_INTERVAL_MIN_MILLIS, RAPID_INTERVAL_MAX_MILLIS)
             : seed.child("interval").between(INTERVAL_MIN_MILLIS, intervalMax(time, faults.size()));
     return template
@@ -144,7 +146,7 @@ final class SwarmTestGenerator {
   static FaultSelection faultPlan(
       List<String> faults, SchedulePattern schedule, long intervalMillis) {
     FaultTiming timing = new FaultTiming(schedule, Optional.of(Duration.ofMillis(intervalMillis)));
-    return new FaultSelection(faults, Optional.empty(), timing);
+    return new FaultSelection(faults, /* script= */ Optional.empty(), timing);
   }
 
   /** The longest interval that still fits every fault kind into the test, allowing for delays. */
@@ -175,6 +177,7 @@ final class SwarmTestGenerator {
             .filter(type -> schedule != ROTATION || families.add(type.family()))
             .limit(size)
             .toList();
+    // Data loss together with a membership change could leave no intact majority.
     boolean losesData = chosen.stream().anyMatch(FaultType::losesData);
     return chosen.stream()
         .filter(candidate -> !losesData || candidate.family() != Fault.Family.MEMBERS)
@@ -226,6 +229,7 @@ final class SwarmTestGenerator {
     if (seed.child("election").flip()) {
       sequence.add(Fault.byLabel(seed.child("vacancy").pick(ELECTION_FAULTS)).orElseThrow());
     }
+    // The list runs from the last fault to the first. Keep one fault of each family.
     Set<Fault.Family> seen = EnumSet.noneOf(Fault.Family.class);
     sequence.removeIf(fault -> !seen.add(fault.family()));
     return sequence.reversed().stream()

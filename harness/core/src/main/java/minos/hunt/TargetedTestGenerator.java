@@ -88,13 +88,13 @@ record TargetedTestGenerator(
     Seed seed = new Seed(template.seed()).child("sequences");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
     List<List<NamedFaults>> possible = supportedGroups(KnownSequences.names().stream(), nodes);
-    return baseTest(seed, nodes, seed.child("unusual").below(RANDOM_SETUP_ONE_IN) == 0)
+    List<List<NamedFaults>> chosen =
+        seed.child("faults").shuffle(possible).stream().limit(SEQUENCES_PER_TEST).toList();
+    boolean hasRandomSetup = seed.child("unusual").below(RANDOM_SETUP_ONE_IN) == 0;
+    return baseTest(seed, nodes, hasRandomSetup)
         .with(
             SwarmTestGenerator.faultPlan(
-                safeFaultNames(
-                    seed.child("faults").shuffle(possible).stream()
-                        .limit(SEQUENCES_PER_TEST)
-                        .toList()),
+                safeFaultNames(chosen),
                 SchedulePattern.KNOWN_SEQUENCES,
                 seed.child("interval").pick(List.of(1000, 1500, 2000))));
   }
@@ -106,11 +106,11 @@ record TargetedTestGenerator(
   Test drawStaggered() {
     Seed seed = new Seed(template.seed()).child("staggered");
     int nodes = seed.child("nodes").pick(CLUSTER_SIZES);
+    Stream<List<String>> singleFaultGroups = drawFaults(seed, nodes).stream().map(List::of);
     return baseTest(seed, nodes, true)
         .with(
             SwarmTestGenerator.faultPlan(
-                safeFaultNames(
-                    supportedGroups(drawFaults(seed, nodes).stream().map(List::of), nodes)),
+                safeFaultNames(supportedGroups(singleFaultGroups, nodes)),
                 SchedulePattern.STAGGERED,
                 seed.child("interval").pick(List.of(1000, 1750, 2750))));
   }
@@ -173,9 +173,9 @@ record TargetedTestGenerator(
    */
   private static List<String> safeFaultNames(List<List<NamedFaults>> groups) {
     boolean losesData = groups.stream().anyMatch(group -> hasAny(group, Fault::losesData));
+    Predicate<Fault> changesMembers = fault -> fault.family() == Fault.Family.MEMBERS;
     return groups.stream()
-        .filter(
-            group -> !losesData || !hasAny(group, fault -> fault.family() == Fault.Family.MEMBERS))
+        .filter(group -> !losesData || !hasAny(group, changesMembers))
         .flatMap(List::stream)
         .map(NamedFaults::name)
         .distinct()

@@ -43,7 +43,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    */
   public record Detection(long nanos, String title, String details, List<Finding> findings) {
     public Detection(long nanos, String title) {
-      this(nanos, title, "", List.of());
+      this(nanos, title, /* details= */ "", /* findings= */ List.of());
     }
 
     public String description() {
@@ -148,12 +148,15 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     } catch (UnexpectedReplyException e) {
       String message = String.valueOf(e.getMessage());
       boolean countsAsCatch = detectors.contains(BugDetector.HISTORY);
+      // The reply shows that the planted flaw, if any, took effect.
+      OptionalLong deviations =
+          test.deployment().flaws().isEmpty() ? OptionalLong.empty() : OptionalLong.of(1);
       return new Result(
           countsAsCatch
               ? Map.of(BugDetector.HISTORY, new Detection(time.nanos(), message))
               : Map.of(),
           countsAsCatch ? Optional.empty() : Optional.of(message),
-          test.deployment().flaws().isEmpty() ? OptionalLong.empty() : OptionalLong.of(1),
+          deviations,
           time.nanos(),
           CpuTime.nanos() - startCpuNanos);
     }
@@ -182,7 +185,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
           new Detection(
               cluster.firstDeath().orElse(endNanos),
               deaths.getFirst(),
-              "",
+              /* details= */ "",
               nodeOutcome.findingsOf(RunCheck.NODES)));
     }
     observations
@@ -190,7 +193,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         .ifPresent(why ->
             byDetector.put(
                 BugDetector.LIVENESS,
-                new Detection(endNanos, why, "", nodeOutcome.findingsOf(RunCheck.LIVENESS))));
+                new Detection(endNanos, why, /* details= */ "", nodeOutcome.findingsOf(RunCheck.LIVENESS))));
     observations
         .violatedInvariant()
         .ifPresent(it ->
@@ -216,7 +219,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         firstCheck == RunCheck.HISTORY
             ? "the history violates its model"
             : "the check of " + firstCheck.label() + " fails";
-    return new Detection(endNanos, title, "", violations);
+    return new Detection(endNanos, title, /* details= */ "", violations);
   }
 
   private static Optional<String> doubt(Verdict verdict) {

@@ -8,6 +8,8 @@ import java.util.List;
  * marks.
  */
 public final class CommandSplitter {
+  private static final char NO_QUOTE = 0;
+
   private CommandSplitter() {}
 
   /**
@@ -30,14 +32,18 @@ public final class CommandSplitter {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     boolean inWord = false;
-    char quote = 0;
+    char quote = NO_QUOTE;
     for (int at = 0; at < command.length(); at++) {
       char character = command.charAt(at);
-      boolean isSeparator = quote == 0 && Character.isWhitespace(character);
-      if (hasEscapes && character == '\\' && quote != '\'' && at + 1 < command.length()) {
+      boolean isQuoted = quote != NO_QUOTE;
+      boolean isSeparator = !isQuoted && Character.isWhitespace(character);
+      boolean isEscape = hasEscapes && character == '\\' && quote != '\'';
+      if (isEscape && at + 1 < command.length()) {
         word.append(command.charAt(++at));
-      } else if (quote == 0 ? character == '"' || character == '\'' : character == quote) {
-        quote = quote == 0 ? character : 0;
+      } else if (!isQuoted && (character == '"' || character == '\'')) {
+        quote = character;
+      } else if (isQuoted && character == quote) {
+        quote = NO_QUOTE;
       } else if (!isSeparator) {
         word.append(character);
       } else if (inWord) {
@@ -46,7 +52,7 @@ public final class CommandSplitter {
       }
       inWord = !isSeparator;
     }
-    if (quote != 0) {
+    if (quote != NO_QUOTE) {
       throw new IllegalArgumentException(unclosedMessage + quote);
     }
     if (inWord) {

@@ -13,6 +13,7 @@ public final class DebianMirror {
   /** The {@code apt-get indextargets} format that prints each source with its origin. */
   public static final String ORIGIN_FORMAT = "$(REPO_URI) $(ORIGIN)";
 
+  /** Matches {@code 'http://deb.debian.org/debian/dists/bookworm/InRelease' ...}. */
   private static final Pattern RELEASE =
       Pattern.compile("'(\\S+/)dists/(bullseye|bookworm|trixie|forky|sid|stable)/InRelease' .*");
 
@@ -21,7 +22,7 @@ public final class DebianMirror {
   /**
    * Returns the source whose origin is Debian. Most containers have no package lists, and so no
    * origins. The fallbacks are a source with an {@code -updates} suite, then a path ending in
-   * {@code debian}.
+   * {@code debian}, then any source without an origin.
    *
    * @param uris the output of {@code apt-get --print-uris update}
    * @param origins lines in the {@link #ORIGIN_FORMAT}

@@ -26,8 +26,8 @@ public final class FileArchives {
     List<String> names =
         Folders.children(folder).stream()
             .map(child -> child.getFileName().toString())
-            .filter(
-                name -> name.equals(".minos") || !(name.startsWith(".") || name.equals("results")))
+            .filter(name -> !name.equals("results"))
+            .filter(name -> !name.startsWith(".") || name.equals(".minos"))
             .toList();
     long bytes = 0;
     for (String name : names) {

@@ -26,7 +26,7 @@ public final class Folders {
 
   /** Deletes a folder or a file, if it exists; does not follow links. */
   public static void delete(Path folder) throws IOException {
-    deleteUnless(folder, file -> false);
+    deleteUnless(folder, /* isKept= */ file -> false);
   }
 
   /**

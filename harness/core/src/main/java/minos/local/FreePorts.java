@@ -12,9 +12,10 @@ import java.util.Set;
 public final class FreePorts {
   private static final int FIRST_PORT = 10_000;
   private static final int LAST_PORT = 30_000;
+  private static final int VALID_PORT_MAX = 65_535;
 
   /**
-   * The next port to try; seeded from the pid, so that Minos processes start at different ports.
+   * The next port to try; the first one depends on the pid, so that Minos processes start at different ports.
    */
   private static int nextPort =
       FIRST_PORT + (int) (ProcessHandle.current().pid() * 61 % (LAST_PORT - FIRST_PORT));
@@ -27,7 +28,7 @@ public final class FreePorts {
   /** Keeps {@link #allocate} from returning this port; returns whether it is free. */
   public static synchronized boolean reserve(int port) {
     RESERVED.add(port);
-    return port > 0 && port <= Character.MAX_VALUE && isFree(port);
+    return port > 0 && port <= VALID_PORT_MAX && isFree(port);
   }
 
   /** Returns a free port; a port is reused only after all others have been tried. */

@@ -123,7 +123,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
 
   /** Runs the program to completion; on timeout, kills it and its descendants. */
   public CommandResult run(Duration timeout) {
-    return run(timeout, "");
+    return run(timeout, /* input= */ "");
   }
 
   public CommandResult run(Duration timeout, String input) {

@@ -33,7 +33,9 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
             bootId.orElseGet(() -> String.valueOf(UniqueNumber.next())),
             readPidNamespace(),
             Folders.userCache(System.getenv()).resolve("boots"));
-    bootId.ifPresent(any -> identity.recordBoot());
+    if (bootId.isPresent()) {
+      identity.recordBoot();
+    }
     return identity;
   }
 
@@ -46,11 +48,9 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
   }
 
   private static Optional<String> macOsBootId() {
-    return Optional.of(
-            LocalProgram.of("/usr/sbin/sysctl", "-n", "kern.bootsessionuuid")
-                .run(Duration.ofSeconds(5)))
-        .filter(CommandResult::succeeded)
-        .map(result -> result.output().strip());
+    CommandResult sysctl =
+        LocalProgram.of("/usr/sbin/sysctl", "-n", "kern.bootsessionuuid").run(Duration.ofSeconds(5));
+    return sysctl.succeeded() ? Optional.of(sysctl.output().strip()) : Optional.empty();
   }
 
   private static String readPidNamespace() {
@@ -78,9 +78,10 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
   /** Whether a {@link #name} denotes this machine in an earlier boot. */
   boolean hasRebootedSince(String name) {
     String hostAndBoot = name.replaceFirst("_\\d+$", "");
-    return hostAndBoot.startsWith(host + "_")
-        && hostAndBoot.substring(host.length()).matches("_\\p{XDigit}+")
-        && !hostAndBoot.equals(host + "_" + bootId)
-        && Files.exists(bootsFolder.resolve(hostAndBoot));
+    boolean isSameHost =
+        hostAndBoot.startsWith(host + "_")
+            && hostAndBoot.substring(host.length()).matches("_\\p{XDigit}+");
+    boolean isCurrentBoot = hostAndBoot.equals(host + "_" + bootId);
+    return isSameHost && !isCurrentBoot && Files.exists(bootsFolder.resolve(hostAndBoot));
   }
 }

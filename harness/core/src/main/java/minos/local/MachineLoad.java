@@ -18,6 +18,7 @@ public record MachineLoad(double load, int processors) {
   /** The shell command that prints a node's load. */
   public static final String LOAD_COMMAND = "cat /proc/loadavg && nproc";
 
+  /** Captures the first number of /proc/loadavg, and the processor count in the last line. */
   private static final Pattern OUTPUT_PATTERN =
       Pattern.compile("(?s)(\\d+\\.\\d+) .*\\n(\\d+)\\s*");
 

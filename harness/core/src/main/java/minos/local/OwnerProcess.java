@@ -15,7 +15,10 @@ import java.util.Optional;
  * @param machine see {@link MachineIdentity#name}
  */
 public record OwnerProcess(long pid, long startTime, String machine) {
+  /** Field numbers in {@code /proc/PID/stat}, as in proc(5). */
   private static final int START_TIME_FIELD = 22;
+
+  private static final int FIRST_FIELD_AFTER_COMMAND = 3;
 
   /** Returns this process. */
   public static OwnerProcess self() {
@@ -23,7 +26,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
     return new OwnerProcess(pid, startTime(pid).orElse(0L), MachineIdentity.CURRENT.name());
   }
 
-  /** Parses a {@link #label()}; empty for anything else. */
+  /** Parses a {@link #label()}, which is {@code pid@startTime@machine}; empty for anything else. */
   public static Optional<OwnerProcess> parse(String label) {
     List<String> parts = List.of(label.split("@", 3));
     if (parts.size() != 3
@@ -43,7 +46,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
   /** Whether the process has certainly ended; always false for another machine. */
   public boolean hasExited() {
     return machine.equals(MachineIdentity.CURRENT.name())
-        ? startTime(pid).filter(start -> start == startTime).isEmpty()
+        ? !startTime(pid).equals(Optional.of(startTime))
         : MachineIdentity.CURRENT.hasRebootedSince(machine);
   }
 
@@ -52,7 +55,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
       String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
       // The second field, the command in parentheses, may itself hold spaces and parentheses.
       String[] afterCommand = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return Optional.of(Long.parseLong(afterCommand[START_TIME_FIELD - 3]));
+      return Optional.of(Long.parseLong(afterCommand[START_TIME_FIELD - FIRST_FIELD_AFTER_COMMAND]));
     } catch (IOException e) {
       return ProcessHandle.of(pid)
           .filter(ProcessHandle::isAlive)

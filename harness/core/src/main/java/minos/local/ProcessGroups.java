@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessGroups {
   /**
-   * These commands need the terminal to ask for credentials, and the watchdog could not kill them.
+   * These commands get no group of their own: they need the terminal to ask for credentials, and
+   * the watchdog could not kill them.
    */
   private static final Pattern SUDO_PATTERN = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
@@ -100,7 +101,8 @@ public final class ProcessGroups {
       return redirects.apply(program.builder()).start();
     }
     if (program.environment().containsKey("PATH")) {
-      commandLine.set(0, executable.get().toString()); // setsid would search that PATH
+      // Use the full path. Otherwise setsid would search the program's PATH instead of Minos's.
+      commandLine.set(0, executable.get().toString());
     }
     LocalProgram detached =
         new LocalProgram(commandLine, program.folder(), program.environment()).detached();

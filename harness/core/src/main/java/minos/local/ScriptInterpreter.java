@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * were missing.
  */
 public final class ScriptInterpreter {
-  /** Like the kernel, treats a carriage return as part of the interpreter's name. */
+  /** Matches {@code #!/bin/sh}. Like the kernel, it treats a carriage return as part of the interpreter's name. */
   private static final Pattern SHEBANG = Pattern.compile("#![ \\t]*([^ \\t\\n]+)");
 
   private static final int FIRST_LINE_BYTES = 256;

@@ -20,7 +20,7 @@ import org.slf4j.spi.SLF4JServiceProvider;
  */
 public final class LibraryLogProvider implements SLF4JServiceProvider {
   /**
-   * Errors of these libraries reach the user as exceptions, and the rest of their logging is noise.
+   * Prefixes of the loggers to silence. Errors of these libraries reach the user as exceptions, and the rest of their logging is noise.
    */
   private static final List<String> SILENCED =
       List.of("org.testcontainers", "com.github.dockerjava", "tc.");

@@ -43,7 +43,7 @@ public final class RunLog implements AutoCloseable {
 
   /** Writes a line about the run itself. */
   public void info(String line) {
-    write("INFO", "minos", line, null);
+    write("INFO", "minos", line, /* cause= */ null);
   }
 
   static boolean isAnyOpen() {
@@ -70,13 +70,15 @@ public final class RunLog implements AutoCloseable {
     }
     StringWriter text = new StringWriter();
     TIME.formatTo(WallClock.now(), text);
-    text.append(" " + level + " ".repeat(6 - level.length()) + loggerName + " " + message + "\n");
+    String paddedLevel = level + " ".repeat(6 - level.length());
+    text.append(" " + paddedLevel + loggerName + " " + message + "\n");
     if (cause != null) {
       cause.printStackTrace(new PrintWriter(text));
     }
     RunLog threadLog = THREAD_LOG.get();
-    (threadLog == null || !OPEN_LOGS.contains(threadLog) ? OPEN_LOGS : List.of(threadLog))
-        .forEach(log -> log.append(text.toString(), shouldFlush));
+    List<RunLog> logs =
+        threadLog != null && OPEN_LOGS.contains(threadLog) ? List.of(threadLog) : OPEN_LOGS;
+    logs.forEach(log -> log.append(text.toString(), shouldFlush));
   }
 
   private synchronized void append(String text, boolean shouldFlush) {

@@ -53,7 +53,7 @@ public record Finding(
     }
 
     public static Evidence of(Optional<Counterexample> counterexample) {
-      return new Evidence(Optional.empty(), OptionalLong.empty(), "", counterexample);
+      return new Evidence(Optional.empty(), OptionalLong.empty(), /* report= */ "", counterexample);
     }
   }
 
@@ -67,7 +67,7 @@ public record Finding(
         check,
         isViolation,
         Reasons.unwrap(sentences),
-        new Signature(name, List.of()),
+        new Signature(name, /* frames= */ List.of()),
         Evidence.of(Optional.empty()));
   }
 
@@ -100,8 +100,8 @@ public record Finding(
     return reasons.getFirst().toString();
   }
 
-  public Finding with(Signature other, Evidence newEvidence) {
-    return new Finding(check, isViolation, reasons, other, newEvidence);
+  public Finding with(Signature newSignature, Evidence newEvidence) {
+    return new Finding(check, isViolation, reasons, newSignature, newEvidence);
   }
 
   public Finding with(ErrorReport report) {
@@ -126,7 +126,8 @@ public record Finding(
     if (kind() == Kind.HANG) {
       return !signature.frames().isEmpty();
     }
-    return !signature.equals(of(check, isViolation, List.of()).signature);
+    Finding genericFinding = of(check, isViolation, /* sentences= */ List.of());
+    return !signature.equals(genericFinding.signature);
   }
 
   public Finding asViolation() {
@@ -134,15 +135,9 @@ public record Finding(
   }
 
   Finding mapStrings(UnaryOperator<String> mapper) {
-    return new Finding(
-            check,
-            isViolation,
-            reasons.stream().map(reason -> reason.mapStrings(mapper)).toList(),
-            signature,
-            evidence)
-        .with(
-            new ErrorReport(
-                new Signature(mapper.apply(signature.reason()), signature.frames()),
-                mapper.apply(evidence.report())));
+    List<Reason> newReasons = reasons.stream().map(reason -> reason.mapStrings(mapper)).toList();
+    Signature newSignature = new Signature(mapper.apply(signature.reason()), signature.frames());
+    return new Finding(check, isViolation, newReasons, signature, evidence)
+        .with(new ErrorReport(newSignature, mapper.apply(evidence.report())));
   }
 }

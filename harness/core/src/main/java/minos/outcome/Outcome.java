@@ -68,7 +68,8 @@ public record Outcome(
   public Optional<StoreFailure> storeFailure() {
     List<Optional<StoreFailure>> failures =
         findings.stream().map(it -> StoreFailure.forCheck(it.check())).toList();
-    return failures.contains(Optional.<StoreFailure>empty())
+    boolean hasOtherFinding = failures.stream().anyMatch(Optional::isEmpty);
+    return hasOtherFinding
         ? Optional.empty()
         : failures.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
   }
@@ -79,9 +80,9 @@ public record Outcome(
    */
   public List<Finding> distinctFindings() {
     Map<Signature, Finding> distinct = new LinkedHashMap<>();
+    boolean hasCrashes = !findingsOf(RunCheck.NODES).isEmpty();
     findings.stream()
-        .filter(
-            finding -> finding.check() != RunCheck.RECOVERY || findingsOf(RunCheck.NODES).isEmpty())
+        .filter(finding -> !(hasCrashes && finding.check() == RunCheck.RECOVERY))
         .sorted(Comparator.comparing(Finding::kind))
         .forEach(finding -> distinct.putIfAbsent(finding.signature(), finding));
     return List.copyOf(distinct.values());
@@ -112,9 +113,12 @@ public record Outcome(
             || findings.stream()
                 .anyMatch(finding -> StoreFailure.forCheck(finding.check()).isPresent());
     return doubts.stream()
-        .filter(doubt -> doubt.rank() != Doubt.Rank.CONSEQUENCE || !isExplained)
         .filter(doubt ->
-            doubt.rank() != Doubt.Rank.HINT || historyVerdict.validity() != Validity.INVALID)
+            switch (doubt.rank()) {
+              case CAUSE, INDEPENDENT -> true;
+              case CONSEQUENCE -> !isExplained;
+              case HINT -> historyVerdict.validity() != Validity.INVALID;
+            })
         .sorted(Comparator.comparing(Doubt::rank))
         .toList();
   }
@@ -154,7 +158,7 @@ public record Outcome(
     List<String> doubtReasons =
         verdict.validity() == Validity.UNKNOWN ? verdict.reasons() : List.of();
     return withChecks(check)
-        .withFindings(Symptoms.findings(check, verdict, List.of()))
+        .withFindings(Symptoms.findings(check, verdict, /* operations= */ List.of()))
         .withDoubts(Doubt.of(check, Doubt.Rank.INDEPENDENT, doubtReasons));
   }
 

@@ -16,6 +16,7 @@ public enum RunCheck {
   INVARIANTS(Finding.Kind.CONTRADICTION),
   LIVENESS(Finding.Kind.HANG),
   AVAILABILITY(Finding.Kind.UNAVAILABILITY),
+  /** Reads back the background writes that are not in the history. */
   BALLAST(Finding.Kind.CONTRADICTION),
   REPLICAS(Finding.Kind.CONTRADICTION),
   FAULTS,

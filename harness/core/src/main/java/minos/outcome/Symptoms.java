@@ -20,7 +20,7 @@ public final class Symptoms {
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";
 
-  /** Anomalies in which a read misses a write. The name depends on the key's previous value. */
+  /** Anomalies in which a read misses a write. The checker's name for one depends on the key's previous value. */
   private static final Set<String> STALE_READ_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
@@ -100,27 +100,28 @@ public final class Symptoms {
     if (!STALE_READ_RULES.contains(counterexample.certificate().rule())) {
       return Optional.of(counterexample.certificate().rule());
     }
-    Op wrongRead =
-        counterexample.refused().completion().orElse(counterexample.refused().invocation());
+    Operation wrongReadOperation = counterexample.refused();
+    Op wrongRead = wrongReadOperation.completion().orElse(wrongReadOperation.invocation());
 
     for (Operation operation : operations) {
       Op completion = operation.completion().orElse(operation.invocation());
       if (!Objects.equals(operation.key(), wrongRead.key())
           || completion.type() == Op.Type.FAIL
-          || completion.index() < counterexample.refused().invocation().index()) {
+          || completion.index() < wrongReadOperation.invocation().index()) {
         continue;
       }
-      if (!completion.f().equals(wrongRead.f())) {
+      boolean isPossibleWrite = !completion.f().equals(wrongRead.f());
+      if (isPossibleWrite) {
         return Optional.empty();
       }
-      if (completion.type() == Op.Type.OK
-          && operation.invocation().index() > wrongRead.index()
-          && !Objects.equals(completion.value(), wrongRead.value())) {
-        return counterexample.core().stream()
+      boolean isLaterRead =
+          completion.type() == Op.Type.OK && operation.invocation().index() > wrongRead.index();
+      if (isLaterRead && !Objects.equals(completion.value(), wrongRead.value())) {
+        boolean returnsMissedWrite =
+            counterexample.core().stream()
                 .flatMap(it -> it.completion().stream())
-                .anyMatch(it -> Objects.equals(it.value(), completion.value()))
-            ? Optional.of(STALE_READ)
-            : Optional.empty();
+                .anyMatch(it -> Objects.equals(it.value(), completion.value()));
+        return returnsMissedWrite ? Optional.of(STALE_READ) : Optional.empty();
       }
     }
     return Optional.of(LOST_WRITE);

@@ -30,12 +30,12 @@ record VerdictRenderer(Outcome outcome) {
   }
 
   Verdict renderRun() {
+    Comparator<Finding> storeFailuresLast =
+        Comparator.comparing(it -> StoreFailure.forCheck(it.check()).isPresent());
     List<Finding> findings =
         outcome.findings().stream()
             .filter(finding -> finding.check() != RunCheck.HISTORY)
-            .sorted(
-                Comparator.comparing((Finding it) -> StoreFailure.forCheck(it.check()).isPresent())
-                    .thenComparing(Finding::check))
+            .sorted(storeFailuresLast.thenComparing(Finding::check))
             .toList();
     List<Verdict> parts =
         Stream.of(RunCheck.values()).filter(this::hasSubVerdict).map(this::renderCheck).toList();
@@ -59,7 +59,7 @@ record VerdictRenderer(Outcome outcome) {
     List<Doubt> doubts = outcome.doubts().stream().filter(doubt -> doubt.check() == check).toList();
     Validity validity = Outcome.validity(findings, doubts);
     List<String> reasons = reasons(findings, doubts);
-    // In the public format, a nested verdict names a crash or a hang.
+    // The public format reports a crash or a hang as a nested verdict.
     List<Verdict> failure =
         findings.isEmpty()
             ? List.of()

@@ -109,7 +109,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   /**
    * The journal of a run whose process was killed.
    *
-   * @param unhealed label and family of each fault that may not be healed
+   * @param unhealed the family of each fault that might still be active, by the fault's label
    */
   public record UnfinishedRun(Path file, String runName, Map<String, Family> unhealed) {
     /** Describes the run in one line. */
@@ -131,7 +131,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
     /** Records that nothing is left to clean up, so that the next start ignores this run. */
     void recordCleanup(String description) throws FileAccessException {
       try (FileChannel journal = FileChannel.open(file, StandardOpenOption.APPEND)) {
-        // The last line may be incomplete.
+        // Start a new line, since the last one may be incomplete.
         journal.write(ByteBuffer.wrap(new byte[] {'\n'}));
         append(journal, JsonTrees.newObject().put(RUN_ENDED, description));
       } catch (IOException e) {
@@ -157,6 +157,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
         runName = line.path(RUN).asText();
         owner = OwnerProcess.parse(line.path(OWNER).asText());
       }
+      // A missing key reads as "", which matches no fault and no family.
       Fault.fromRecordedLabel(line.path(INJECTING).asText())
           .ifPresent(fault -> unhealed.put(fault.label(), fault.family()));
       unhealed.values().removeIf(family -> family.label().equals(line.path(HEALED).asText()));

@@ -149,10 +149,14 @@ final class FaultScriptJson {
     return SCRIPT_KEYS.contains(key) || RESULT_KEYS.contains(key) || key.equals(TRIGGER_KEY);
   }
 
-  /** Version 0.3.0 recorded a partition that cut no links with the value <code>{}</code>. */
+  /**
+   * Whether the value is <code>[]</code>, or the <code>{}</code> that version 0.3.0 recorded for a
+   * partition that cut no links.
+   */
   private static boolean hitNoNode(JsonNode node) {
     JsonNode value = node.path(VALUE);
-    return value.isEmpty() && (value.isArray() || (value.isObject() && node.has("evidence")));
+    boolean isRecordedObject = value.isObject() && node.has("evidence");
+    return value.isEmpty() && (value.isArray() || isRecordedObject);
   }
 
   private static FaultScript.Entry readEntry(JsonNode node) {

@@ -59,7 +59,7 @@ public final class FaultsJson {
 
   /** The keys in a script or scenario that have no effect. */
   public static List<String> ignoredKeys(Path file) throws FileAccessException {
-    return RunFolder.readJson(file, StoredJsonFormat.FAULTS, ": ", FaultsJson::ignoredKeys);
+    return RunFolder.readJson(file, StoredJsonFormat.FAULTS, /* separator= */ ": ", FaultsJson::ignoredKeys);
   }
 
   private static List<String> ignoredKeys(JsonNode root) {
@@ -85,7 +85,7 @@ public final class FaultsJson {
   }
 
   /**
-   * Whether a run recorded the faults. Recorded faults may overlap illegally, since a heal can
+   * Whether a run recorded the faults. Recorded faults may overlap in ways that a script must not, since a heal can
    * finish late.
    */
   private static boolean isRecorded(JsonNode faults) {
@@ -151,7 +151,7 @@ public final class FaultsJson {
 
   private static <T> T read(Path file, Function<JsonNode, T> reader) throws FileAccessException {
     return RunFolder.readJson(
-        file, StoredJsonFormat.FAULTS, ": ", root -> reader.apply(root.path(FAULTS)));
+        file, StoredJsonFormat.FAULTS, /* separator= */ ": ", root -> reader.apply(root.path(FAULTS)));
   }
 
   private static void fill(ObjectNode node, FaultRecord fault) {

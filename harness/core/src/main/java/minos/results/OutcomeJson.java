@@ -43,8 +43,8 @@ final class OutcomeJson {
   }
 
   /**
-   * Reads an outcome, keeping the first finding of each non-history check; empty if the cluster did
-   * not start.
+   * Reads the outcome of all checks except the history check, with at most one finding for each.
+   * Empty if the cluster did not start.
    */
   static Optional<Outcome> read(Verdict verdict, JsonNode root) {
     return verdict.parts().stream()
@@ -66,17 +66,14 @@ final class OutcomeJson {
         // Skip reasons that the run's verdict omitted as side effects of another problem.
         List<String> reportedReasons =
             part.reasons().stream().filter(run.reasons()::contains).toList();
-        outcome =
-            outcome.withDoubts(
-                Doubt.of(
-                    check,
-                    check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT,
-                    reportedReasons));
+        Doubt.Rank rank = check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT;
+        outcome = outcome.withDoubts(Doubt.of(check, rank, reportedReasons));
       } else {
         outcome = outcome.withChecks(check);
       }
     }
-    if (outcome.validity() != run.validity()) {
+    boolean partsExplainVerdict = outcome.validity() == run.validity();
+    if (!partsExplainVerdict) {
       return outcome.withCheckResult(
           RunCheck.RUN, new Verdict(run.validity(), run.checker(), run.reasons(), List.of()));
     }
@@ -86,10 +83,11 @@ final class OutcomeJson {
   }
 
   private static boolean isFinding(RunCheck check, Verdict part) {
+    // A failure to recover has a nested verdict; a mere doubt about the recovery has none.
+    boolean isCrashOrHang =
+        check == RunCheck.NODES || (check == RunCheck.RECOVERY && !part.parts().isEmpty());
     return part.validity() == Validity.INVALID
-        || (part.validity() == Validity.UNKNOWN
-            && (check == RunCheck.NODES
-                || (check == RunCheck.RECOVERY && !part.parts().isEmpty())));
+        || (part.validity() == Validity.UNKNOWN && isCrashOrHang);
   }
 
   /** Adds the stored signature and evidence; versions before 0.5.0 stored no signatures. */
@@ -104,7 +102,7 @@ final class OutcomeJson {
                 Optional.ofNullable(node.path("node").textValue()),
                 nanos,
                 node.path("report").asText(),
-                Optional.empty()));
+                /* counterexample= */ Optional.empty()));
       }
     }
     return finding;

@@ -35,16 +35,15 @@ public record RecordedRun(
         folder, info, RunFolder.readHistory(folder.historyFile()), faults(folder, info));
   }
 
-  /** The run's test, without ballast (background writes) if the run ended before it started. */
+  /** The run's test, without ballast (background writes) if the run ended before the ballast began. */
   public Test testWithoutUnusedBallast() {
     Test test = info.test();
     WorkloadSettings settings = test.clients().settings();
     long lastOpNanos =
         history.ops().stream().filter(op -> !op.isByNemesis()).mapToLong(Op::time).max().orElse(0);
-    boolean endedBeforeBallast =
-        test.deployment().nodes() > 1
-            && test.faults().script().filter(FaultScript::repeats).isEmpty()
-            && lastOpNanos < test.time().toNanos() / 2;
+    boolean scriptRepeats = test.faults().script().filter(FaultScript::repeats).isPresent();
+    boolean ballastStartsHalfway = test.deployment().nodes() > 1 && !scriptRepeats;
+    boolean endedBeforeBallast = ballastStartsHalfway && lastOpNanos < test.time().toNanos() / 2;
     Map<String, String> withoutBallast = new TreeMap<>(settings.values());
     withoutBallast.put(WorkloadSettings.BALLAST, "off");
     return endedBeforeBallast && settings.ballastBytes().isPresent()

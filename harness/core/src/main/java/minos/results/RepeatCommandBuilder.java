@@ -57,12 +57,12 @@ public final class RepeatCommandBuilder {
   public static boolean needsReplay(Test test) {
     boolean losesMessages =
         test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();
-    return test.clients().ops().isPresent()
-        || losesMessages
-        || test.faults()
+    boolean hasScenarioOrShrunkScript =
+        test.faults()
             .script()
             .filter(it -> it.isScenario() || it.source().equals(FaultScript.SHRUNK_SOURCE))
             .isPresent();
+    return test.clients().ops().isPresent() || losesMessages || hasScenarioOrShrunkScript;
   }
 
   /** Returns the command for a test that its options describe completely. */
@@ -73,7 +73,7 @@ public final class RepeatCommandBuilder {
   /** The minimal options that repeat a test, whatever its store's defaults are. */
   public static SequencedMap<String, String> neededOptions(
       Test test, boolean failFast, Limits limits) {
-    return options(test, failFast, limits, List.of());
+    return options(test, failFast, limits, /* alwaysIncluded= */ List.of());
   }
 
   /** Returns the command with these options. */

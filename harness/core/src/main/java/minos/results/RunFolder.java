@@ -56,7 +56,8 @@ public record RunFolder(Path path) {
    */
   public static RunFolder create(Path results, String testName, Instant started)
       throws FileAccessException {
-    Path testFolder = results.resolve(testName.replaceAll("[^A-Za-z0-9._-]|^\\.+", "-"));
+    String safeName = testName.replaceAll("[^A-Za-z0-9._-]|^\\.+", "-");
+    Path testFolder = results.resolve(safeName);
     try {
       Files.createDirectories(testFolder);
       Path path = createUniqueFolder(testFolder, started);
@@ -239,7 +240,7 @@ public record RunFolder(Path path) {
     if (!Files.isDirectory(results)) {
       return List.of();
     }
-    try (Stream<Path> folders = Files.walk(results, 2)) {
+    try (Stream<Path> folders = Files.walk(results, /* maxDepth= */ 2)) {
       return folders
           .filter(folder -> Files.exists(folder.resolve("run.json")))
           .filter(folder -> !Files.isSymbolicLink(folder))

@@ -46,7 +46,7 @@ public record RunInfo(
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
 
-  /** Allowed overshoot, since a run checks its deadline only between tasks. */
+  /** A load may exceed its planned duration by this much, since deadlines are checked between tasks. */
   private static final Duration LOAD_DURATION_TOLERANCE = Duration.ofMillis(100);
 
   public RunInfo withCluster(Map<String, String> description) {

@@ -1,5 +1,6 @@
 package minos.results;
 
+import minos.run.ClientPlan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
@@ -99,7 +100,7 @@ public record Scenario(
             Optional.ofNullable(root.path("finding").textValue())));
   }
 
-  /** Sets the rule if the test has power losses but no rule yet. */
+  /** Sets the rule for what a power loss discards, if the test has power losses but no rule yet. */
   private static Test withDefaultRule(Test test, PowerLossRule rule) {
     boolean losesPower =
         test.faults().script().stream()
@@ -113,9 +114,9 @@ public record Scenario(
   }
 
   /**
-   * Overrides the scenario's options with the given options. Ignores a given script, node count,
-   * workload or shorter time, since these would change the test. Suites and JUnit pass them by
-   * default. The result lists fault types, not the script.
+   * Overrides the scenario's options with the user's options. Ignores the user's script, node count,
+   * workload and shorter time: they would change the test, and suites and JUnit pass them by
+   * default. The result names the script's fault types; {@link #completeTest} adds the script.
    */
   public RunDescription mergeOptions(RunDescription userOptions) {
     boolean isShorter =
@@ -148,14 +149,15 @@ public record Scenario(
 
   /** Completes a test built from {@link #mergeOptions} with the settings that have no option. */
   public Test completeTest(Test fromOptions) {
-    Deployment deployment = fromOptions.deployment();
+    Deployment deployment =
+        fromOptions
+            .deployment()
+            .apart(test.deployment().latency())
+            .numberedFrom(test.deployment().firstNode());
+    ClientPlan clients = fromOptions.clients();
     return fromOptions
-        .with(
-            deployment
-                .apart(test.deployment().latency())
-                .numberedFrom(test.deployment().firstNode()))
-        .with(
-            test.clients().ops().map(fromOptions.clients()::withOps).orElse(fromOptions.clients()))
+        .with(deployment)
+        .with(test.clients().ops().map(clients::withOps).orElse(clients))
         .with(fromOptions.faults().withScript(test.faults().script()));
   }
 }

@@ -121,6 +121,7 @@ final class TestJson {
         });
   }
 
+  /** Turns {@code fault-interval} into {@code faultInterval}. */
   private static String fieldName(RunOption<?> option) {
     return Pattern.compile("-(.)")
         .matcher(option.name())
@@ -130,9 +131,10 @@ final class TestJson {
   static Test read(JsonNode fields) {
     // These fields are required: defaults would silently turn a damaged file into a different test.
     Stream.of("system", "workload", "in", "time").forEach(field -> requiredString(fields, field));
+    String noRole = "";
     RunDescription options =
         RunDescription.EMPTY
-            .with(NODES, Map.of("", fields.path("nodes").asInt()))
+            .with(NODES, Map.of(noRole, fields.path("nodes").asInt()))
             .with(FLAW, strings(fields.path("flaws")))
             .with(HOSTS, strings(fields.path("hosts")))
             .with(SET, stringFields(fields.path(SETTINGS)))
@@ -173,7 +175,9 @@ final class TestJson {
   private static PartSeeds partSeeds(JsonNode seeds) {
     PartSeeds all = PartSeeds.NONE;
     for (PartSeeds.Part part : PartSeeds.Part.values()) {
-      all = seeds.has(part.label()) ? all.with(part, seeds.path(part.label()).asLong()) : all;
+      if (seeds.has(part.label())) {
+        all = all.with(part, seeds.path(part.label()).asLong());
+      }
     }
     return all;
   }

@@ -33,7 +33,7 @@ public final class VerdictJson {
   private VerdictJson() {}
 
   public static String toJson(Verdict verdict, long checkNanos) {
-    return JsonTrees.prettyPrint(tree(verdict, Optional.empty(), checkNanos));
+    return JsonTrees.prettyPrint(tree(verdict, /* failure= */ Optional.empty(), checkNanos));
   }
 
   /** The verdict of a run, with what the run has tested. */
@@ -86,7 +86,7 @@ public final class VerdictJson {
    * The history that {@code minos check} has checked.
    *
    * @param model the objects' model
-   * @param modelSource the source of that choice: "asked", "operations" or "run"
+   * @param modelSource how the model was chosen: "asked" (by the user), or inferred from the "operations" or the "run"
    * @param omissions events missing because malformed lines were skipped
    * @param jepsen Jepsen's verdict, if stored next to the history
    */
@@ -127,12 +127,12 @@ public final class VerdictJson {
     return jepsenResults.validity().equals(label(validity));
   }
 
-  /** Replaces {@link #resultLine} for an unreadable history. */
+  /** The line to print instead of {@link #resultLine} for an unreadable history. */
   public static String unreadableLine(String file, String error) {
     return StoredJsonFormat.CHECK.newObject().put("file", file).put("error", error) + "\n";
   }
 
-  /** Replaces {@link #resultLine} if two checkers disagree. */
+  /** The line to print instead of {@link #resultLine} if two checkers disagree. */
   public static String disagreementLine(String file, SecondOpinion opinion) {
     ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", file);
     root.put("error", opinion.disagreementText());

@@ -11,6 +11,7 @@ import minos.fault.Situation;
  * The results of the checks outside the history.
  *
  * @param maintenance counts of snapshots, compactions and similar events
+ * @param calls the kinds of system calls that were seen, and those that faults hit
  * @param situations how often each situation occurred; no entry if never
  * @param verdicts the ballast and replica verdicts that did not pass
  */

@@ -15,11 +15,14 @@ public record BallastLimits(
     boolean supportsDeletes,
     Optional<String> reductionReason,
     boolean suspectsCorruption) {
+  private static final long KB = 1 << 10;
+  private static final long MB = 1 << 20;
+
   public static final BallastLimits OFF =
       new BallastLimits(OptionalInt.empty(), false, Optional.empty());
 
   /** The default of the setting {@link WorkloadSettings#BALLAST}. */
-  public static final MemorySize DEFAULT_VALUE_SIZE = new MemorySize(1 << 20);
+  public static final MemorySize DEFAULT_VALUE_SIZE = new MemorySize(MB);
 
   public BallastLimits(
       OptionalInt valueBytes, boolean supportsDeletes, Optional<String> reductionReason) {
@@ -32,9 +35,9 @@ public record BallastLimits(
 
   /** Formats {@code 16 bytes}, {@code 128 KB} or {@code 1 MB}, rounded down. */
   public static String formatSize(long bytes) {
-    if (bytes < 1 << 10) {
+    if (bytes < KB) {
       return bytes + " bytes";
     }
-    return bytes < 1 << 20 ? (bytes >> 10) + " KB" : (bytes >> 20) + " MB";
+    return bytes < MB ? (bytes / KB) + " KB" : (bytes / MB) + " MB";
   }
 }

@@ -49,7 +49,7 @@ public record ClientPlan(
     return new ClientPlan(workload, concurrency, rate, keyCount, ops, isolation, others);
   }
 
-  /** A copy with another workload. */
+  /** A copy with another workload, and without operations to replay. */
   public ClientPlan withWorkload(String other) {
     return new ClientPlan(
         other, concurrency, rate, keyCount, Optional.empty(), isolation, settings);
@@ -61,7 +61,7 @@ public record ClientPlan(
         workload, concurrency, rate, keyCount, Optional.of(script), isolation, settings);
   }
 
-  /** A copy that is slower by this factor. */
+  /** A copy that replays its operations more slowly by this factor; unchanged if it replays none. */
   public ClientPlan slowedBy(int factor) {
     return ops.map(script -> withOps(script.slowedBy(factor))).orElse(this);
   }

@@ -14,7 +14,7 @@ import minos.untested.NotTested;
  * @param total successful operations on all nodes
  * @param leaderChanges empty if no leader was ever known
  * @param background the results of checks outside the history
- * @param notTested the run's gaps, most important first
+ * @param notTested what the run did not test, most important first
  */
 public record Coverage(
     Map<String, Successes> nodes,
@@ -70,7 +70,7 @@ public record Coverage(
       names.forEach(name -> nodes.put(name, successes.getOrDefault(name, Successes.NONE)));
     }
     Successes total = successes.values().stream().reduce(Successes.NONE, Successes::plus);
-    return new Coverage(nodes, total, leaderChanges, readBack, background, List.of());
+    return new Coverage(nodes, total, leaderChanges, readBack, background, /* notTested= */ List.of());
   }
 
   public Coverage withNotTested(List<NotTested> entries) {

@@ -9,7 +9,7 @@ public interface DescribedStore {
   /** Whether the description has settings for this fault family, such as {@code files}. */
   boolean configuresFamily(Fault.Family family);
 
-  /** The ballast that a test requests, capped by the store description. */
+  /** The ballast (background writes) that a test requests, capped by the store description. */
   BallastLimits ballastLimits(Test test);
 
   /** The parts of the description that a test does not use. */

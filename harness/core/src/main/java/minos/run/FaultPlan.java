@@ -38,6 +38,8 @@ public record FaultPlan(
     FaultSelection selected = test.faults();
     List<NamedFaults> kinds = selected.scheduled(support);
     Seed seed = new Seed(test.seed(Part.FAULTS));
+    boolean selectsAvailable =
+        ExcludedFaults.withoutExclusions(selected.names()).equals(List.of(NamedFaults.AVAILABLE));
     return new FaultPlan(
         reportsLeader
             ? kinds
@@ -50,7 +52,7 @@ public record FaultPlan(
         selected.script(),
         seed.child("nemesis"),
         reportsLeader,
-        !ExcludedFaults.withoutExclusions(selected.names()).equals(List.of(NamedFaults.AVAILABLE)),
+        /* isUserSelected= */ !selectsAvailable,
         selected.unscheduled(support),
         new StoreMemory());
   }

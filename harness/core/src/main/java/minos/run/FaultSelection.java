@@ -30,14 +30,14 @@ public record FaultSelection(
 
   /** Creates a selection without a recovery limit. */
   public FaultSelection(List<String> names, Optional<FaultScript> script, FaultTiming timing) {
-    this(names, script, timing, Optional.empty(), false);
+    this(names, script, timing, /* recoveryLimit= */ Optional.empty(), false);
   }
 
   /** Builds the selection from options alone, without a script or system defaults. */
   public static FaultSelection from(RunDescription options) {
     return new FaultSelection(
         NamedFaults.names(options.get(RunOptions.FAULTS)),
-        Optional.empty(),
+        /* script= */ Optional.empty(),
         options.faultTiming(),
         options.find(RunOptions.RECOVERY),
         options.get(RunOptions.CHECK_NODES));

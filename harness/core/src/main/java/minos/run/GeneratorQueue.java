@@ -82,6 +82,7 @@ public final class GeneratorQueue {
     return List.copyOf(generators);
   }
 
+  /** Multiplies the current generator's rate; see {@link Generator#surge}. */
   public void surge(int factor) {
     if (!generators.isEmpty()) {
       generators.addFirst(generators.remove().surge(factor));
@@ -124,7 +125,7 @@ public final class GeneratorQueue {
   }
 
   private void dispatch() {
-    // Re-entered by a client that completes synchronously; the outer loop continues anyway.
+    // A client that completes synchronously calls this again; the outer call then continues.
     if (isDispatching) {
       return;
     }
@@ -137,7 +138,7 @@ public final class GeneratorQueue {
       isDispatching = false;
     }
     if (canStep()) {
-      wakeIn(0);
+      wakeIn(0); // continue in a new task
     }
   }
 
@@ -164,7 +165,8 @@ public final class GeneratorQueue {
       case Next.Wait(long until, Generator rest) -> {
         generators.addFirst(rest);
         onPause.accept(until - now);
-        wakeIn(Math.max(time instanceof RealTime ? TICK_NANOS : 1, until - now));
+        long sleepNanosMin = time instanceof RealTime ? TICK_NANOS : 1;
+        wakeIn(Math.max(sleepNanosMin, until - now));
       }
       case Next.Done done -> {}
     }

@@ -5,6 +5,10 @@ import java.util.Locale;
 /** An amount of memory, written as {@code 256m}, {@code 2g} or {@code 512k}. */
 public record MemorySize(long bytes) {
 
+  private static final long KB = 1 << 10;
+  private static final long MB = 1 << 20;
+  private static final long GB = 1 << 30;
+
   /**
    * Parses an amount such as {@code 256m}.
    *
@@ -19,18 +23,18 @@ public record MemorySize(long bytes) {
     long number = Long.parseLong(lower.substring(0, lower.length() - 1));
     return new MemorySize(
         switch (lower.charAt(lower.length() - 1)) {
-          case 'k' -> number << 10;
-          case 'm' -> number << 20;
-          default -> number << 30;
+          case 'k' -> number * KB;
+          case 'm' -> number * MB;
+          default -> number * GB;
         });
   }
 
   /** In the largest unit that gives a whole number: {@code 256m}. */
   public String label() {
-    long kilobytes = bytes >> 10;
-    if (kilobytes % (1 << 20) == 0) {
-      return (kilobytes >> 20) + "g";
+    long rounded = Math.floorDiv(bytes, KB) * KB;
+    if (rounded % GB == 0) {
+      return (rounded / GB) + "g";
     }
-    return kilobytes % (1 << 10) == 0 ? (kilobytes >> 10) + "m" : kilobytes + "k";
+    return rounded % MB == 0 ? (rounded / MB) + "m" : (rounded / KB) + "k";
   }
 }

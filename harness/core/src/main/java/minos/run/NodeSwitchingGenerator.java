@@ -26,12 +26,12 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
   @Override
   public Next next(Context context) {
     return switch (operations.next(context)) {
-      case Next.Invoke(Invocation invocation, Generator rest) ->
-          new Next.Invoke(
-              isRead(invocation) && seed.child("switch").below(reads) == 0
-                  ? routeTo(seed.child("node").pick(nodes), invocation)
-                  : invocation,
-              new NodeSwitchingGenerator(seed.next(), reads, nodes, rest));
+      case Next.Invoke(Invocation invocation, Generator rest) -> {
+        boolean switchesNode = isRead(invocation) && seed.child("switch").below(reads) == 0;
+        yield new Next.Invoke(
+            switchesNode ? routeTo(seed.child("node").pick(nodes), invocation) : invocation,
+            new NodeSwitchingGenerator(seed.next(), reads, nodes, rest));
+      }
       case Next.Wait(long until, Generator rest) ->
           new Next.Wait(until, new NodeSwitchingGenerator(seed, reads, nodes, rest));
       case Next.Done done -> done;
@@ -49,7 +49,7 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
 
   @Override
   public Generator last() {
-    return new AtEachNode(nodes, List.of(), operations.last());
+    return atEachNode(nodes, operations.last());
   }
 
   @Override
@@ -59,7 +59,7 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
 
   /** Repeats each read of a generator at every node. */
   public static Generator atEachNode(List<String> nodes, Generator reads) {
-    return new AtEachNode(nodes, List.of(), reads);
+    return new AtEachNode(nodes, /* pendingCopies= */ List.of(), reads);
   }
 
   /** A copy that the client may send to any node. */
@@ -102,7 +102,8 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
       return switch (reads.next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
           List<Invocation> copies = new ArrayList<>();
-          if (isRead(invocation) && !invocation.extra().containsKey(Client.CONTINUE_AT)) {
+          boolean hasFixedNode = invocation.extra().containsKey(Client.CONTINUE_AT);
+          if (isRead(invocation) && !hasFixedNode) {
             nodes.forEach(node -> copies.add(routeTo(node, invocation)));
           } else {
             copies.add(invocation);

@@ -51,8 +51,8 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
   }
 
   /**
-   * The keys that an operation reads or, if {@code read} is false, writes. A keyless operation uses
-   * {@link #NO_KEY}.
+   * The keys that a transaction's steps read or, if {@code read} is false, write. For any other
+   * operation, its key, or {@link #NO_KEY} if it has none.
    */
   public static List<Object> accessedKeys(Op op, boolean read) {
     if (!op.f().equals("txn") || op.value() instanceof Map) {
@@ -64,7 +64,7 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
         .toList();
   }
 
-  /** The steps of a transaction, such as {@code [append, 3, 1]}. */
+  /** The steps of a transaction, each with a function, a key and a value: {@code [append, 3, 1]}. */
   private static List<List<?>> steps(@Nullable Object value) {
     List<List<?>> steps = new ArrayList<>();
     if (value instanceof List<?> all) {

@@ -42,6 +42,9 @@ public record OptionType<T>(
   /** A comma outside of double quotes: {@code a="x,y",b=2} has two parts. */
   private static final Pattern COMMA = Pattern.compile(",(?=([^\"]*\"[^\"]*\")*[^\"]*$)");
 
+  /** The key of a node count that names no role. */
+  static final String NO_ROLE = "";
+
   static final OptionType<String> STRING = single(text -> text, text -> text);
   static final OptionType<Path> FILE = single(Path::of, Path::toString);
   static final OptionType<Integer> COUNT =
@@ -61,7 +64,7 @@ public record OptionType<T>(
   static final OptionType<Map<String, Integer>> NODE_COUNTS =
       single(
           OptionType::parseNodeCounts,
-          counts -> counts.containsKey("") ? String.valueOf(counts.get("")) : formatPairs(counts));
+          counts -> counts.containsKey(NO_ROLE) ? String.valueOf(counts.get(NO_ROLE)) : formatPairs(counts));
 
   static final OptionType<Boolean> FLAG =
       new OptionType<>(Form.FLAG, Boolean::valueOf, Object::toString, (first, last) -> last);
@@ -125,7 +128,7 @@ public record OptionType<T>(
 
   private static Map<String, Integer> parseNodeCounts(String text) {
     if (text.matches("[+-]?\\d{1,9}")) {
-      return Map.of("", Integer.valueOf(text));
+      return Map.of(NO_ROLE, Integer.valueOf(text));
     }
     Map<String, Integer> counts = new LinkedHashMap<>();
     for (String pair : text.split(",", -1)) {

@@ -74,8 +74,8 @@ public final class RunChecker {
   }
 
   private static Checker forReadGuarantee(Linearizability base, WorkloadSettings settings) {
-    Linearizability linear =
-        settings.text(WorkloadSettings.CHANGES_PER_KEY).isPresent() ? base.acceptingUnread() : base;
+    boolean retiresKeys = settings.text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
+    Linearizability linear = retiresKeys ? base.acceptingUnread() : base;
     return switch (settings.reads()) {
       case "stale" -> new StaleReads(linear, false);
       case "sequential" -> new StaleReads(linear, true);

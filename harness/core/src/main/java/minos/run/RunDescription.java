@@ -44,7 +44,9 @@ public final class RunDescription {
     RunDescription all = EMPTY;
     for (RunOption<?> option : RunOptions.all()) {
       String text = strings.get(option.name());
-      all = text == null ? all : all.withParsed(option, text);
+      if (text != null) {
+        all = all.withParsed(option, text);
+      }
     }
     return all.withImpliedSystem();
   }
@@ -54,6 +56,7 @@ public final class RunDescription {
    * description.
    */
   public RunDescription withImpliedSystem() {
+    // The program is shell-quoted if needed, so it may end with a quotation mark.
     boolean isDescription = get(RunOptions.PROGRAM).matches("(?i).*\\.ya?ml'?");
     return isDescription ? withDefault(RunOptions.SYSTEM, "exec") : this;
   }

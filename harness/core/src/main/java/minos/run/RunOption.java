@@ -30,10 +30,10 @@ public record RunOption<T>(
         name,
         type,
         placeholder,
-        "",
-        Optional.empty(),
-        test -> Optional.empty(),
-        value -> Optional.empty());
+        /* help= */ "",
+        /* defaultValue= */ Optional.empty(),
+        /* valueGetter= */ test -> Optional.empty(),
+        /* rangeCheck= */ value -> Optional.empty());
   }
 
   /** Sets the help text; {@code {default}} expands to the default value. */

@@ -59,7 +59,7 @@ public final class RunOptions {
   public static final RunOption<Map<String, Integer>> NODES =
       add(
           RunOption.of("nodes", OptionType.NODE_COUNTS, "N")
-              .byDefault(Map.of("", 5))
+              .byDefault(Map.of(OptionType.NO_ROLE, 5))
               .withGetter(test -> nodeCounts(test.deployment()))
               .help(
                   "Number of nodes (default: {default}, or 1 if the servers have no peers). With"
@@ -306,12 +306,12 @@ public final class RunOptions {
   }
 
   private static RunOption<Boolean> flag(String name) {
-    return RunOption.of(name, OptionType.FLAG, "").byDefault(false);
+    return RunOption.of(name, OptionType.FLAG, /* placeholder= */ "").byDefault(false);
   }
 
   private static Map<String, Integer> nodeCounts(Deployment deployment) {
     return deployment.roles().areNamed()
         ? deployment.roles().counts()
-        : Map.of("", deployment.nodes());
+        : Map.of(OptionType.NO_ROLE, deployment.nodes());
   }
 }

@@ -36,8 +36,8 @@ public record RunPlan(
    * The checks outside the history.
    *
    * @param clients number of clients that write ballast (background data)
-   * @param forbidsStaleReads whether any stale ballast read is a violation; if false, only
-   *     staleness that persists after healing is
+   * @param forbidsStaleReads whether every stale ballast read is a violation; if false, a read is a
+   *     violation only if it is still stale after healing
    * @param awaitsConvergence whether the final reads wait until the nodes agree
    */
   public record BackgroundPlan(
@@ -48,7 +48,7 @@ public record RunPlan(
       StateRequest stateRequest,
       Seed seed) {
     public static final BackgroundPlan NONE =
-        new BackgroundPlan(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
+        new BackgroundPlan(BallastLimits.OFF, /* clients= */ 0, false, false, StateRequest.NONE, new Seed(0));
   }
 
   /** A copy with the store's ballast limits and the state shared across its runs. */
@@ -142,8 +142,8 @@ public record RunPlan(
     return new BackgroundPlan(
         store.ballastLimits(test),
         system.hasCostlyClients() ? 1 : BALLAST_CLIENTS,
-        checker instanceof Linearizability,
-        checker instanceof StaleReads,
+        /* forbidsStaleReads= */ checker instanceof Linearizability,
+        /* awaitsConvergence= */ checker instanceof StaleReads,
         system.profile().stateRequest(),
         new Seed(test.seed(Part.OPERATIONS)).child("ballast"));
   }
@@ -163,12 +163,14 @@ public record RunPlan(
     Generator load = load(test, workload, options, seed.child("node"));
     Generator reads = finalReads(test, workload, options);
     double rate = test.clients().rate();
+    boolean hasFixedRate = rate > 0 && adaptiveLoad(test).isEmpty();
+    boolean readsAtEachNode = areRouted && test.clients().ops().isEmpty();
     return new Operations(
-        rate > 0 && adaptiveLoad(test).isEmpty()
+        hasFixedRate
             ? Generators.stagger(seed.child("rate"), Math.round(NANOS_PER_SECOND / rate), load)
             : load,
         test.clients().ops(),
-        areRouted && test.clients().ops().isEmpty()
+        readsAtEachNode
             ? NodeSwitchingGenerator.atEachNode(test.roles().clientNodes(), reads)
             : reads,
         failedRead -> NodeSwitchingGenerator.routeAnywhere(workload.nextAttempt(failedRead)));

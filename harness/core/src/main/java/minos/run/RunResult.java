@@ -29,7 +29,7 @@ public record RunResult(
   /**
    * Statistics of the client operations.
    *
-   * @param counts client operations by f
+   * @param counts client operations by f, the operation's function, such as {@code read}
    * @param errors the first error of each f, if any
    * @param latencies the latencies of successful operations by f, in nanoseconds
    */

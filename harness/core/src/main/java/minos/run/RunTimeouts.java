@@ -41,10 +41,10 @@ public record RunTimeouts(
   /**
    * The time limit of the final reads. Unless the user set it, it grows with the failover time.
    *
-   * @param takeover see {@link minos.cluster.Cluster#takeover()}
+   * @param takeover the failover time; see {@link minos.cluster.Cluster#takeover()}
    */
   public Duration recovery(Duration takeover) {
     Duration scaledLimit = takeover.multipliedBy(FAILOVER_MULTIPLE);
-    return requiresRecovery || scaledLimit.compareTo(recovery) < 0 ? recovery : scaledLimit;
+    return requiresRecovery ? recovery : Collections.max(List.of(recovery, scaledLimit));
   }
 }

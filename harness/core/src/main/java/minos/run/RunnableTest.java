@@ -36,7 +36,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
    */
   public SystemUnderTest.Setup setup(String run, boolean keep, boolean checksInvariants) {
     Set<Capability> needs =
-        test.faults().scheduled(faultSupport(Map.of())).stream()
+        test.faults().scheduled(faultSupport(/* missingCapabilities= */ Map.of())).stream()
             .flatMap(kind -> kind.faults().stream())
             .map(Fault::requiredCapability)
             .collect(Collectors.toCollection(TreeSet::new));
@@ -48,7 +48,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
         needs,
         checksInvariants,
         keep,
-        Optional.empty(),
+        /* logs= */ Optional.empty(),
         StartProgress.NONE,
         test.clients().settings().values());
   }

@@ -20,8 +20,8 @@ import minos.generate.Seed;
  */
 public final class StoreMemory {
   /**
-   * Added to a system call's hit count if the server then failed to restart, so later runs avoid
-   * that call.
+   * Added to a system call's hit count if the server failed to restart after a fault at that call.
+   * Faults prefer rarely hit calls, so later runs avoid this one.
    */
   private static final int FATAL_CALL_PENALTY = 30;
 
@@ -31,7 +31,7 @@ public final class StoreMemory {
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
 
-  /** The inputs that may affect a ballast probe. */
+  /** The inputs that may affect the probe for a store's limits on ballast (background writes). */
   public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
 
   /** Makes the nodes share their system call hit counts with other runs. */
@@ -68,15 +68,18 @@ public final class StoreMemory {
             .collect(Collectors.toSet()),
         hasFindings);
     if (!hasFindings) {
-      return; // If a restart failed, the exit was expected or a retry succeeded.
+      // Without a finding, any failed restart was expected, or a retry succeeded.
+      return;
     }
     for (FaultRecord fault : faults) {
-      // Clients cannot observe a fault that no server survives. It would end every later run, too.
-      if (fault.effective() && !fault.errors().isEmpty()) {
+      boolean hasErrors = !fault.errors().isEmpty();
+      // Clients cannot observe a fault that no server survives. Count it as tested anyway, or it
+      // would end every later run, too.
+      if (fault.effective() && hasErrors) {
         testedTypes.add(fault.fault().type());
       }
       FaultValue value = fault.value();
-      if (value != null && fault.proven() && !fault.errors().isEmpty()) {
+      if (value != null && fault.proven() && hasErrors) {
         value
             .callPoints()
             .forEach(point -> callHits.merge(point.kind(), FATAL_CALL_PENALTY, Integer::sum));

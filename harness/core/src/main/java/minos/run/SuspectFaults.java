@@ -49,7 +49,7 @@ final class SuspectFaults {
     return discardsUnsyncedData(type) ? "power loss" : type.label();
   }
 
-  /** Rounds are built from partitions, kills and pauses, so those are never left out. */
+  /** The dense schedule is built from partitions, kills and pauses, so those are never skipped. */
   private static boolean isSkippable(FaultType type) {
     return type.denseRole() == DenseUse.ALONE
         || type.denseRole() == DenseUse.DAMAGE

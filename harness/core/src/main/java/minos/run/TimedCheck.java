@@ -21,6 +21,7 @@ import minos.time.RealTime;
  * {@code minos check} all check through this class. The check can be cancelled.
  */
 public final class TimedCheck {
+  /** What the check's clock shows once it is cancelled: a time past every deadline. */
   private static final long CANCELLED_CLOCK_NANOS = Long.MAX_VALUE / 2;
 
   private final Limits limits;

@@ -78,7 +78,7 @@ public final class UnrecordedClient implements AutoCloseable {
         client = factory.cluster.open(process);
       }
       client.invoke(
-          NodeSwitchingGenerator.routeTo(node, request).op(factory.nextIndex++, 0, process),
+          NodeSwitchingGenerator.routeTo(node, request).op(factory.nextIndex++, /* nanos= */ 0, process),
           completion -> factory.time.after(0, () -> call.end(completion)));
     } catch (ClientContractViolationException e) {
       factory.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));
@@ -109,7 +109,7 @@ public final class UnrecordedClient implements AutoCloseable {
     }
 
     void giveUp(String why) {
-      end(new Completion(Op.Type.INFO, null, Map.of("error", why)));
+      end(new Completion(Op.Type.INFO, /* value= */ null, Map.of("error", why)));
     }
 
     void end(Completion completion) {

@@ -99,7 +99,7 @@ public record WorkloadSettings(Map<String, String> values) {
   public OptionalInt readsPerNode() {
     for (String name : List.of(READS_PER_NODE, USUAL_READS_PER_NODE)) {
       if (values.containsKey(name)) {
-        return OptionalInt.of(count(name, 1));
+        return OptionalInt.of(count(name, /* defaultValue= */ 1));
       }
     }
     return OptionalInt.empty();
@@ -112,7 +112,7 @@ public record WorkloadSettings(Map<String, String> values) {
    *     integer
    */
   public int pipeline() {
-    return count(PIPELINE, 1);
+    return count(PIPELINE, /* defaultValue= */ 1);
   }
 
   /**
@@ -121,7 +121,7 @@ public record WorkloadSettings(Map<String, String> values) {
    * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
    */
   public int surge() {
-    return count(SURGE, 1);
+    return count(SURGE, /* defaultValue= */ 1);
   }
 
   /**

@@ -35,6 +35,7 @@ final class DenseRound {
   /** The nodes that a move isolates. */
   private enum MoveTarget {
     LEADER,
+    /** The leader, which can still send but receives nothing. */
     DEAF_LEADER,
     FOLLOWERS,
     ANY,
@@ -42,6 +43,7 @@ final class DenseRound {
     NOBODY
   }
 
+  /** A target's weight is how often it is listed. */
   private static final List<MoveTarget> OTHER_TARGETS =
       List.of(
           MoveTarget.DEAF_LEADER,
@@ -66,14 +68,12 @@ final class DenseRound {
   private final StoreView view;
   private final RoundBuilder steps;
 
-  /** The healing steps for the latest move, and for faults that last the whole round. */
+  /** The steps that heal the latest move. */
   private final List<RoundStep> moveHeals = new ArrayList<>();
 
+  /** The steps that heal the faults that last until the round ends. */
   private final List<RoundStep> roundHeals = new ArrayList<>();
 
-  /**
-   * @param targets also supplies the store's events
-   */
   DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps, Seed seed) {
     this.faults = faults;
     this.targets = targets;
@@ -95,7 +95,8 @@ final class DenseRound {
             .orElseThrow();
     moveHeals.add(steps.inject(type, DenseTargets::leader));
     steps.awaitElection();
-    steps.add(new RoundStep.Pause(0.25, view.failoverNanos() * 11 / 10));
+    long minFaultAgeNanos = view.failoverNanos() * 11 / 10;
+    steps.add(new RoundStep.Pause(/* electionTimes= */ 0.25, minFaultAgeNanos));
     return finish();
   }
 
@@ -115,7 +116,7 @@ final class DenseRound {
         steps.inject(
             faults.draw(hasDenseRole(DenseUse.ALONE)).orElseThrow(), DenseTargets::onAnyTarget));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    steps.add(new RoundStep.RunLoad(2));
+    steps.add(new RoundStep.RunLoad(/* electionTimes= */ 2));
     return finish();
   }
 
@@ -127,8 +128,11 @@ final class DenseRound {
     for (int move = 0; move < moves; move++) {
       if (canPauseAndIsolate() && steps.percentChance(style.pauseIsolatePercent())) {
         pauseAndIsolateLeader();
-      } else if (!addMove(drawTarget())) {
-        break;
+      } else {
+        boolean canContinue = addMove(drawTarget());
+        if (!canContinue) {
+          break;
+        }
       }
     }
     return finish();
@@ -147,10 +151,10 @@ final class DenseRound {
   private void addBackground(Family family, int percent) {
     Predicate<FaultType> filter =
         hasDenseRole(DenseUse.BACKGROUND).and(type -> type.family() == family);
-    if (!faults.hasUntested(filter) && canIsolate() && !steps.percentChance(percent)) {
-      return;
+    boolean isRequired = faults.hasUntested(filter) || !canIsolate();
+    if (isRequired || steps.percentChance(percent)) {
+      faults.draw(filter).ifPresent(type -> roundHeals.add(injectBackground(type)));
     }
-    faults.draw(filter).ifPresent(type -> roundHeals.add(injectBackground(type)));
   }
 
   private RoundStep injectBackground(FaultType type) {
@@ -223,12 +227,13 @@ final class DenseRound {
     moveHeals.add(heal);
     steps.awaitElection();
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    steps.add(new RoundStep.RunLoad(0.1)); // let clients send reads to the old leader
+    // Let clients send reads to the old leader.
+    steps.add(new RoundStep.RunLoad(/* electionTimes= */ 0.1));
     steps.add(resume);
-    steps.add(new RoundStep.RunLoad(0.25));
+    steps.add(new RoundStep.RunLoad(/* electionTimes= */ 0.25));
   }
 
-  /** Returns whether the remaining nodes must elect a leader. */
+  /** Isolates the target, and returns whether the remaining nodes must elect a leader. */
   private boolean isolate(MoveTarget target) {
     Optional<FaultType> type = target == MoveTarget.NOBODY ? Optional.empty() : drawIsolationType();
     type.ifPresent(it ->
@@ -244,15 +249,15 @@ final class DenseRound {
                 })));
     if (target == MoveTarget.OTHER_ROLE) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
-      steps.pause(2); // no event shows when that role has noticed the fault
+      steps.pause(2); // no event shows when that role notices the fault
     }
     return type.isPresent() && (target == MoveTarget.LEADER || target == MoveTarget.DEAF_LEADER);
   }
 
   private Optional<FaultType> drawIsolationType() {
-    boolean isPartition =
-        !faults.hasUntested(hasDenseRole(DenseUse.SEPARATE).and(type -> !type.isNodePartition()))
-            && steps.percentChance(style.partitionPercent());
+    boolean hasUntestedNonPartition =
+        faults.hasUntested(hasDenseRole(DenseUse.SEPARATE).and(type -> !type.isNodePartition()));
+    boolean isPartition = !hasUntestedNonPartition && steps.percentChance(style.partitionPercent());
     return faults
         .draw(hasDenseRole(DenseUse.SEPARATE).and(type -> type.isNodePartition() == isPartition))
         .or(() -> faults.draw(hasDenseRole(DenseUse.SEPARATE)));

@@ -36,6 +36,7 @@ record DenseRounds(
   /** Long rounds take about 1/N of the run time. */
   private static final int LONG_ROUND_ONE_IN = 8;
 
+  /** A solo round has a single fault, which needs a healthy cluster. */
   private static final int SOLO_ROUND_ONE_IN = 6;
 
   /** With a slow store, only 1 in N rounds may use faults that take a timeout to detect. */
@@ -44,7 +45,7 @@ record DenseRounds(
   /** A fault kind still untested after this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
 
-  /** How many times a run tries the initial durability test (a power loss on all nodes). */
+  /** How many times a run tries its first durability test: a blackout, or power loss on all nodes. */
   private static final int BLACKOUTS_MAX = 2;
 
   /** After this time, untested faults that are required for a pass take priority. */
@@ -59,6 +60,8 @@ record DenseRounds(
   /**
    * Counts of the rounds so far.
    *
+   * @param successionFaults the faults in {@link SuccessionRound}s, and in the {@link OutageRound}s
+   *     that replace them for slow stores
    * @param blackouts the rounds that cut the power of all nodes
    */
   record Counts(int faults, int successionFaults, int longRounds, int blackouts) {
@@ -78,7 +81,8 @@ record DenseRounds(
   /**
    * How long followers are isolated. The time grows each round until catching up needs a snapshot.
    *
-   * @param roundStartNanos when its round began
+   * @param level the index in {@code DURATIONS}; it wraps around
+   * @param roundStartNanos when the round with this lag began
    */
   record FollowerLag(int level, long roundStartNanos) {
     private static final List<Duration> DURATIONS =
@@ -112,9 +116,9 @@ record DenseRounds(
         kinds.stream().flatMap(kind -> kind.faults().stream()).toList(),
         roles,
         seed,
-        Map.of(),
+        /* triesByType= */ Map.of(),
         new Counts(0, 0, 0, 0),
-        Optional.empty());
+        /* lag= */ Optional.empty());
   }
 
   private static List<FaultType> types(List<NamedFaults> kinds) {
@@ -165,8 +169,8 @@ record DenseRounds(
   }
 
   /**
-   * A restart may fail only once, for example because the peers have not yet noticed that the
-   * server was gone. Without a retry, later rounds would treat its node as down.
+   * A restart can fail temporarily, for example because the peers have not yet noticed that the
+   * server was gone. Without a retry, later rounds would treat the node as down.
    */
   private static List<RoundStep> retryFailedRestarts(StoreView view) {
     return view.activeFaults().stream()
@@ -207,10 +211,9 @@ record DenseRounds(
     boolean isWalkOverdue =
         nanos >= OVERDUE_NANOS
             && untested.stream().anyMatch(DenseRound.hasDenseRole(DenseUse.BACKGROUND));
+    boolean hasUrgentFaults = customUntested || !overdue.isEmpty() || isWalkOverdue;
     Optional<DrawnRound> targeted =
-        customUntested || !overdue.isEmpty() || isWalkOverdue
-            ? Optional.empty()
-            : drawTargetedRound(faults, targets, steps, nanos);
+        hasUrgentFaults ? Optional.empty() : drawTargetedRound(faults, targets, steps, nanos);
     if (targeted.isPresent()) {
       return targeted.get();
     }
@@ -250,8 +253,8 @@ record DenseRounds(
       // A slow store has few rounds per run, so later runs of a suite may skip the long round.
       return !view.isSlow() || !untestedTypes(view).isEmpty() || oneIn(4, "long");
     }
-    return untestedTypes(view).isEmpty()
-        && counts.longRounds() * view.failoverNanos() * LONG_ROUND_ONE_IN <= nanos;
+    long nanosInLongRounds = counts.longRounds() * view.failoverNanos();
+    return untestedTypes(view).isEmpty() && nanosInLongRounds * LONG_ROUND_ONE_IN <= nanos;
   }
 
   /** The types of required families in which nothing is tested yet. */
@@ -270,8 +273,9 @@ record DenseRounds(
    * Succession rounds (planned leader changes) are long, so their quota counts faults, not rounds.
    */
   private boolean isSuccessionDue(StoreView view) {
-    int percent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
-    return 100 * counts.successionFaults() < percent * counts.faults() && !oneIn(4, "succession");
+    int quotaPercent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
+    boolean isBelowQuota = 100 * counts.successionFaults() < quotaPercent * counts.faults();
+    return isBelowQuota && !oneIn(4, "succession");
   }
 
   private DrawnRound drawSuccession(
@@ -316,13 +320,14 @@ record DenseRounds(
   }
 
   /**
-   * A slow store's outages count toward the quota of successions. They are short, so they get half
-   * of its rounds.
+   * Once the required faults are tested, half of a slow store's rounds are outages, since outages
+   * are short. They count toward the quota of succession rounds.
    */
   private boolean isOutageDue(StoreView view) {
     return view.isSlow() && requiredTypes(untestedTypes(view)).isEmpty() && oneIn(2, "outage");
   }
 
+  /** Whether the next round injects faults at system calls. */
   private boolean isCallRoundDue(StoreView view) {
     if (selectedFaults.stream().allMatch(fault -> fault.type().denseRole() == DenseUse.AT_CALL)) {
       return true;
@@ -337,8 +342,9 @@ record DenseRounds(
     return onlyCallsUntested || oneIn(view.hasBallast() ? 2 : 8, "calls");
   }
 
-  private boolean oneIn(int draws, String name) {
-    return seed.child(name).below(draws) == 0;
+  /** True with a probability of 1/n. Each label gives an independent draw from this round's seed. */
+  private boolean oneIn(int n, String label) {
+    return seed.child(label).below(n) == 0;
   }
 
   private DenseRounds afterBlackout() {

@@ -28,7 +28,7 @@ record DenseStyle(
    */
   private static final DenseStyle LEADER_CHURN = new DenseStyle(90, 100, 0, 0, 0, 80, 9);
 
-  /** Tests that nodes keep their promises across restarts. */
+  /** Tests that nodes remember their votes and acknowledged writes across restarts. */
   private static final DenseStyle CRASHES = new DenseStyle(65, 55, 50, 15, 8, 60, 4);
 
   /** Nodes fall behind and catch up. */

@@ -26,7 +26,7 @@ import minos.generate.Seed;
 
 /**
  * Chooses a fault's nodes in a {@link DenseRound}, by their state when the fault begins. "Leader"
- * and "followers" refer to the main role.
+ * and "followers" refer to the store's main role, if its nodes have different roles.
  *
  * @param selectedFaults all faults that may be drawn
  */
@@ -74,11 +74,9 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
           ? inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.LEADER))
           : Fault.onNodes(type, List.of(leader()));
     }
+    int followersOnSide = seed.child("company").below(minoritySize());
     List<String> side =
-        Stream.concat(
-                Stream.of(leader()),
-                followers().stream().limit(seed.child("company").below(minoritySize())))
-            .toList();
+        Stream.concat(Stream.of(leader()), followers().stream().limit(followersOnSide)).toList();
     return partitionOff(type, NamedPartitionShape.LEADER, side);
   }
 
@@ -137,9 +135,11 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
 
   /** Whether the type is selected for the main role. */
   boolean hitsMainRole(FaultType type) {
-    return !roles.areNamed()
-        || drawMatching(type, fault -> fault.role().equals(Optional.of(roles.mainRole().name())))
-            .isPresent();
+    return !roles.areNamed() || drawMatching(type, this::namesMainRole).isPresent();
+  }
+
+  private boolean namesMainRole(Fault fault) {
+    return fault.role().equals(Optional.of(roles.mainRole().name()));
   }
 
   /** Any of the usual targets of the type. */
@@ -149,7 +149,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
 
   /** Any target outside the main role, falling back to the main role. */
   Fault onOtherRole(FaultType type) {
-    return drawMatching(type, fault -> !fault.role().equals(Optional.of(roles.mainRole().name())))
+    return drawMatching(type, fault -> !namesMainRole(fault))
         .orElseGet(() -> onAnyTarget(type));
   }
 
@@ -219,7 +219,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
    * router.
    */
   int otherRolesPercent() {
-    return 100
-        - 100 * roles.mainRole().nodes().size() / roles.nodes(NodeRole::isFaultTarget).size();
+    int mainRolePercent = 100 * nodes().size() / roles.nodes(NodeRole::isFaultTarget).size();
+    return 100 - mainRolePercent;
   }
 }

@@ -23,8 +23,8 @@ record ElectionTime(OptionalLong fixedNanos, List<Long> samples) {
   }
 
   /**
-   * The 33rd percentile, since other faults inflate many samples. Without samples, a third of the
-   * failover limit.
+   * Estimates the election time as the 33rd percentile of the samples, since other faults inflate
+   * many of them. Without samples, the estimate is a third of the failover limit.
    */
   long nanos(long failoverNanos) {
     long estimate =

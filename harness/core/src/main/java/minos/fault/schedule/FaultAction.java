@@ -53,8 +53,8 @@ public sealed interface FaultAction {
     public Invocation operation() {
       return new Invocation(
           family.healOperation(),
-          null,
-          null,
+          /* key= */ null,
+          /* value= */ null,
           faultNumber.isPresent() ? Map.of("fault", faultNumber.getAsLong()) : Map.of());
     }
   }

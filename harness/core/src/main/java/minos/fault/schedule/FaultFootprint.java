@@ -41,10 +41,11 @@ public record FaultFootprint(Set<String> resources) {
       return new FaultFootprint(Set.of(MEMBERS));
     }
     if (fault.type().denseRole() == DenseUse.AT_CALL) {
-      return of(nodes(fault), !fault.isArmed()).withResource(CALLS);
+      return of(nodes(fault), /* includesLinks= */ !fault.isArmed()).withResource(CALLS);
     }
     if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
-      return new FaultFootprint(Set.of(CUSTOM_FAULTS)); // so that a kill can interrupt a compaction
+      // The nodes are left out, so that a kill can interrupt a custom fault such as a compaction.
+      return new FaultFootprint(Set.of(CUSTOM_FAULTS));
     }
     return family.has(FamilyTrait.OF_PROCESSES) ? of(nodes(fault), true) : EVERYTHING;
   }
@@ -60,7 +61,7 @@ public record FaultFootprint(Set<String> resources) {
       return new FaultFootprint(Set.of(LINKS));
     }
     return family.has(FamilyTrait.OF_PROCESSES)
-        ? of(allNodes(faults), !family.has(FamilyTrait.TAKES_NODES_DOWN))
+        ? of(allNodes(faults), /* includesLinks= */ !family.has(FamilyTrait.TAKES_NODES_DOWN))
         : EVERYTHING;
   }
 

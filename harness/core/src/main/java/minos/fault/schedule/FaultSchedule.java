@@ -42,7 +42,7 @@ public interface FaultSchedule {
      * Begins an action now.
      *
      * @param awaited whether the next action waits for its completion
-     * @param deferrable whether it may wait until clients have observed earlier faults. False
+     * @param deferrable whether the action may be delayed until clients have observed earlier faults. False
      *     within a round, where timing matters
      * @param remaining the schedule after this action
      */
@@ -62,8 +62,8 @@ public interface FaultSchedule {
   /**
    * An action and its time.
    *
-   * @param awaited whether the next step waits for completion. If false, it waits only if it
-   *     affects the same nodes or links
+   * @param awaited whether the next step always waits for this action to complete. If false, the
+   *     next step waits only if both affect the same nodes or links
    */
   record Step(long nanos, FaultAction action, boolean awaited) {
     static Step inject(long nanos, Fault fault) {

@@ -32,8 +32,8 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   private static final String LEADER = "leader";
 
   /**
-   * A recorded fault may end this long after the load without extending the replay. Runs heal their
-   * last faults only after all operations finish.
+   * A recorded fault may end this long after the load without extending the replay. The reason: a run heals its
+   * last faults only after all operations have finished.
    */
   private static final Duration HEALING_GRACE = Duration.ofSeconds(10);
 
@@ -102,21 +102,26 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
         return Optional.of(copy);
       }
       FaultValue value = oldValue.renameNodes(nameMapper);
+      Fault relabeled = renameNodesInLabel(original, nameMapper);
+      return value.nodes().isEmpty()
+          ? Optional.empty()
+          : Optional.of(copy.with(new Fault.Resolved(relabeled, value)));
+    }
+
+    /** For example, turns {@code kill-n1+n2} into {@code kill-n2+n3}. */
+    private static Fault renameNodesInLabel(
+        Fault original, Function<String, Optional<String>> nameMapper) {
       List<String> targetNodes =
           original.target() instanceof ExplicitTargetNodes(List<String> nodes)
                   && original.role().isEmpty()
               ? nodes.stream().flatMap(node -> nameMapper.apply(node).stream()).sorted().toList()
               : List.of();
-      Fault relabeled =
-          targetNodes.isEmpty()
-              ? original
-              : Fault.fromRecordedLabel(
-                      original.type().label() + "-" + String.join("+", targetNodes))
-                  .filter(it -> it.type().equals(original.type()))
-                  .orElse(original);
-      return value.nodes().isEmpty()
-          ? Optional.empty()
-          : Optional.of(copy.with(new Fault.Resolved(relabeled, value)));
+      if (targetNodes.isEmpty()) {
+        return original;
+      }
+      return Fault.fromRecordedLabel(original.type().label() + "-" + String.join("+", targetNodes))
+          .filter(it -> it.type().equals(original.type()))
+          .orElse(original);
     }
 
     public Entry withTimes(long from, OptionalLong to) {
@@ -143,9 +148,10 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     public static Optional<Entry> of(FaultRecord fault) {
       FaultValue value = fault.value();
       Long healed = fault.healedNanos();
-      return fault.injectedNanos() == null || value == null || fault.hitNoNode()
-          ? Optional.empty()
-          : Optional.of(
+      if (fault.injectedNanos() == null || value == null || fault.hitNoNode()) {
+        return Optional.empty();
+      }
+      return Optional.of(
               new Entry(
                   new Fault.Resolved(fault.fault().unresolved(), value),
                   fault.requestedNanos(),

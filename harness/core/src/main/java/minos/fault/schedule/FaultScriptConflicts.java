@@ -61,16 +61,16 @@ final class FaultScriptConflicts {
         && next.fault().type().requiredState() != TargetChooser.RequiredState.ANY) {
       return Optional.of(nodes + " is down at that time");
     }
-    return active.fault().family() == next.fault().family()
-            && active.fault().family() != Family.MEMBERS
+    boolean isSameFamily = active.fault().family() == next.fault().family();
+    return isSameFamily && active.fault().family() != Family.MEMBERS
         ? Optional.of(nodes + " can have only one such fault at a time")
         : Optional.empty();
   }
 
   private static boolean isSamePacketFault(Fault active, Fault next) {
     return active.type().equals(next.type())
-        && active instanceof Fault.Resolved(Fault original, FaultValue amounts)
-        && next instanceof Fault.Resolved(Fault other, FaultValue others)
-        && Set.copyOf(amounts.amounts().values()).equals(Set.copyOf(others.amounts().values()));
+        && active instanceof Fault.Resolved(Fault activeFault, FaultValue activeValue)
+        && next instanceof Fault.Resolved(Fault nextFault, FaultValue nextValue)
+        && Set.copyOf(activeValue.amounts().values()).equals(Set.copyOf(nextValue.amounts().values()));
   }
 }

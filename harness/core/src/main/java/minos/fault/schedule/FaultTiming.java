@@ -20,10 +20,9 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
   /** Creates the schedule of a run. */
   public FaultSchedule schedule(List<NamedFaults> kinds, Roles roles, Duration time, Seed seed) {
     // A round of several faults takes about twice as long as one fault.
-    int faultSlots =
-        pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED
-            ? 2 * kinds.size()
-            : kinds.size();
+    boolean combinesFaults =
+        pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED;
+    int faultSlots = combinesFaults ? 2 * kinds.size() : kinds.size();
     Pace pace =
         interval
             .map(each -> Pace.ofInterval(each, time))

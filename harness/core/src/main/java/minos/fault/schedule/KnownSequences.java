@@ -15,7 +15,7 @@ import minos.generate.Seed;
  * runs the next sequence.
  *
  * @param sequences not empty
- * @param roundsNeeded the rounds needed to cover every selected fault that they contain
+ * @param roundsNeeded the rounds needed to inject every selected fault that occurs in a sequence
  */
 public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pace) {
   private static final String PARTITION = BuiltInFaultType.PARTITION.label();
@@ -46,9 +46,6 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
           majorityShift("wipe-restart-one"),
           majorityShift("kill-one"));
 
-  /**
-   * @param faults the fault names
-   */
   private record Sequence(List<String> faults, RoundSource source) {}
 
   private interface RoundSource {
@@ -67,7 +64,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
   private static Sequence majorityShift(String switchFault) {
     return new Sequence(
         List.of(PARTITION, switchFault),
-        new MajorityShift(Optional.empty(), fault(switchFault))::round);
+        new MajorityShift(/* background= */ Optional.empty(), fault(switchFault))::round);
   }
 
   private static Sequence majorityShift(String background, String switchFault) {

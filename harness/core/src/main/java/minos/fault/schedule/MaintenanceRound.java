@@ -52,6 +52,7 @@ final class MaintenanceRound {
     return faults.has(isCustomFault);
   }
 
+  /** Whether a kill or a system call fault can interrupt a custom fault. */
   boolean canInterrupt() {
     return hasCustomFault() && faults.has(isKill.or(isCallFault));
   }
@@ -70,7 +71,8 @@ final class MaintenanceRound {
     List<String> followers = targets.followers();
     boolean hitsLeader = followers.isEmpty() || steps.percentChance(EVEN_ODDS);
     String node = hitsLeader ? targets.leader() : followers.getFirst();
-    for (int left = isSingleServer ? SINGLE_NODE_FAULTS : FAULTS_PER_ROUND; left > 0; left--) {
+    int faultCount = isSingleServer ? SINGLE_NODE_FAULTS : FAULTS_PER_ROUND;
+    for (int i = 0; i < faultCount; i++) {
       // Mix in ordinary crashes. A power loss also discards overwrites; a kill keeps unsynced data.
       boolean usesKill = followers.isEmpty() && faults.has(isKill) && steps.percentChance(25);
       injectAndHeal(usesKill ? isKill : isCallFault, node);
@@ -84,7 +86,7 @@ final class MaintenanceRound {
   }
 
   private List<RoundStep> drawCallFaultsInOtherRoles() {
-    for (int left = FAULTS_PER_ROUND; left > 0; left--) {
+    for (int i = 0; i < FAULTS_PER_ROUND; i++) {
       RoundStep heal =
           steps.inject(faults.draw(isCallFault).orElseThrow(), DenseTargets::onOtherRole);
       steps.sleepUpTo(500);
@@ -125,7 +127,7 @@ final class MaintenanceRound {
             customFault,
             new RoundStep.Inject(
                 (view, electionNanos) -> Fault.onNodes(customFault, List.of(node)),
-                !isInterrupted));
+                /* awaited= */ !isInterrupted));
     if (!isInterrupted) {
       steps.add(customHeal);
       return;
@@ -135,7 +137,7 @@ final class MaintenanceRound {
     RoundStep restart =
         steps.inject(
             faults.draw(isAtCall ? isCallFault : isKill).orElseThrow(),
-            (view, type) -> Fault.onNodes(type, List.of(node)));
+            (chooser, type) -> Fault.onNodes(type, List.of(node)));
     steps.add(customHeal);
     steps.add(restart);
   }

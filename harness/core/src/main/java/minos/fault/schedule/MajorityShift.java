@@ -26,6 +26,8 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     int majority = nodes.size() / 2 + 1;
     int minority = nodes.size() - majority;
     List<String> sharedNodes = order.subList(minority, majority);
+    List<String> firstMinority = order.subList(majority, nodes.size());
+    List<String> secondMinority = order.subList(0, minority);
     Fault sharedFault = retarget(sharedNodes, switchFault);
     long startAt =
         background.isEmpty()
@@ -36,9 +38,9 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     long hitAt = switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
     List<Step> steps = new ArrayList<>();
     background.ifPresent(fault -> steps.add(Step.inject(0, retarget(sharedNodes, fault))));
-    steps.add(Step.inject(startAt, partitionOff(order.subList(majority, nodes.size()))));
+    steps.add(Step.inject(startAt, partitionOff(firstMinority)));
     steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
-    steps.add(Step.inject(switchAt, partitionOff(order.subList(0, minority))));
+    steps.add(Step.inject(switchAt, partitionOff(secondMinority)));
     steps.add(Step.inject(hitAt, sharedFault));
     steps.add(Step.heal(end, Fault.Family.PARTITION));
     // Readmitting a node needs a majority, so heal the partition first.
@@ -47,11 +49,12 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     long duration = seed.child("lasts").between(0, (end - switchAt) / 4);
     steps.add(Step.heal(isRemoved ? end : hitAt + duration, sharedFault.family()));
     background.ifPresent(fault -> steps.add(Step.heal(end, fault.family())));
-    steps.sort(Comparator.comparingLong(Step::nanos)); // stable: heals before isolating
+    // The sort is stable, so the first partition heals before the second one begins.
+    steps.sort(Comparator.comparingLong(Step::nanos));
     return new Round(steps, end + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
   }
 
-  /** Retargets a single-node fault at these nodes; others are unchanged. */
+  /** Retargets a single-node fault at these nodes; returns any other fault unchanged. */
   private static Fault retarget(List<String> nodes, Fault fault) {
     return fault.target() == AutomaticTargetNodes.ONE ? Fault.onNodes(fault.type(), nodes) : fault;
   }

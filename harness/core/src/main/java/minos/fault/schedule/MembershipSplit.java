@@ -37,8 +37,12 @@ final class MembershipSplit {
     int voterCount = nodes.size() / 2 + 1;
     int leaderSideSize = voterCount / 2 + 1;
     long delay = seed.child("delay").between(DELAY_MIN_MILLIS, DELAY_MAX_MILLIS);
+    List<String> newLeader = order.subList(0, 1);
+    List<String> leaderSide = order.subList(0, leaderSideSize);
+    List<String> secondSide = order.subList(leaderSideSize, nodes.size());
+    List<String> demoted = order.subList(voterCount, nodes.size());
     Map<String, Long> delays =
-        order.subList(leaderSideSize, nodes.size()).stream()
+        secondSide.stream()
             .collect(Collectors.toMap(Function.identity(), node -> delay));
 
     long transferAt = pace.durationMin() / 8;
@@ -54,14 +58,14 @@ final class MembershipSplit {
                     Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, order),
                     new FaultValue.Amounts(delays))),
             Step.inject(
-                transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, order.subList(0, 1))),
+                transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
             new Step(
                 changeAt,
                 new FaultAction.Inject(
                     Fault.onNodes(
-                        BuiltInFaultType.MEMBERS_DEMOTE, order.subList(voterCount, nodes.size()))),
+                        BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
                 false),
-            Step.inject(splitAt, MajorityShift.partitionOff(order.subList(0, leaderSideSize))),
+            Step.inject(splitAt, MajorityShift.partitionOff(leaderSide)),
             Step.heal(end, Fault.Family.PARTITION),
             Step.heal(end, Fault.Family.PACKETS),
             Step.heal(end, Fault.Family.MEMBERS));

@@ -25,9 +25,7 @@ record NodeMapping(Map<String, String> actualNames) {
    */
   NodeMapping withLeader(String scriptedLeader, String leader, List<FaultRecord> active) {
     String mappedLeader = resolve(scriptedLeader);
-    List<String> both = List.of(mappedLeader, leader);
-    if (mappedLeader.equals(leader)
-        || active.stream().anyMatch(fault -> fault.sides(both).size() > 1)) {
+    if (mappedLeader.equals(leader) || areSeparated(List.of(mappedLeader, leader), active)) {
       return this;
     }
     String leaderAlias =
@@ -39,5 +37,9 @@ record NodeMapping(Map<String, String> actualNames) {
     changed.put(scriptedLeader, leader);
     changed.put(leaderAlias, mappedLeader);
     return new NodeMapping(changed);
+  }
+
+  private static boolean areSeparated(List<String> nodes, List<FaultRecord> activeFaults) {
+    return activeFaults.stream().anyMatch(fault -> fault.sides(nodes).size() > 1);
   }
 }

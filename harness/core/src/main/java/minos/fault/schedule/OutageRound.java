@@ -13,10 +13,13 @@ import minos.fault.schedule.RoundStep.Purpose;
 /**
  * Draws a round in which one node leaves and returns, and a system call fault hits a node that has
  * to handle this. Unlike a {@link SuccessionRound}, it keeps a majority where it can: losing the
- * majority resets a store's election and replication state, which hides bugs in them.
+ * majority resets a store's election and replication state, which hides bugs in that state.
  */
 final class OutageRound {
-  /** Time allowed for arming a fault, since the schedule does not await it. */
+  /**
+   * The time allowed for arming a fault, which then fires at a later system call. The schedule does
+   * not wait for an armed fault to take effect.
+   */
   private static final long ARMING_NANOS = 10_000_000;
 
   /** Some correct servers exit if their disk hangs for much longer. */
@@ -54,9 +57,10 @@ final class OutageRound {
 
   List<RoundStep> draw() {
 
+    boolean canStallSecondNode = survivesTwoFaults() && canStall();
     if (steps.percentChance(survivesTwoFaults() ? 20 : 75)) {
       crashReturningLeader();
-    } else if (!survivesTwoFaults() || !canStall() || steps.percentChance(20)) {
+    } else if (!canStallSecondNode || steps.percentChance(20)) {
       crashVoter();
     } else if (faults.has(isKill) && steps.nextSeed().flip()) {
       killInStalledElection();
@@ -95,7 +99,8 @@ final class OutageRound {
   }
 
   /**
-   * Votes take milliseconds. A stalled voter can keep the election open until a kill lands in it.
+   * An election takes only milliseconds, so this stalls one voter to prolong it, and then kills
+   * another voter.
    */
   private void killInStalledElection() {
     RoundStep heal = isolate(targets.leader(), isolatesNodes);
@@ -120,8 +125,8 @@ final class OutageRound {
   }
 
   /**
-   * The other followers can commit without the leader's disk, so the returning one needs entries
-   * that the leader has not stored.
+   * Stalls the leader's disk while one follower is cut off. The other followers can commit without
+   * that disk, so the returning follower needs entries that the leader has not stored.
    */
   private void stallLeaderOfAbsentFollower() {
     long catchUpNanos = stallNanos() / 3;

@@ -35,16 +35,16 @@ public record Pace(
     long half = interval.toNanos() / 2;
     long min = half * 4 / 5;
     long max = half * 6 / 5;
-    return new Pace(half, time.toNanos() - min, min, max, min, max);
+    return new Pace(/* firstStart= */ half, /* lastStart= */ time.toNanos() - min, min, max, min, max);
   }
 
   /** The default pace, or a faster one if the run is too short for all selected faults. */
   public static Pace fitToRun(Duration time, int kindCount) {
     long needed = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
     double scale = Math.min(1.0, (double) time.toNanos() / needed);
+    long earliestStart = Math.min(FIRST_LEADER_NANOS, time.toNanos() / 4);
     return new Pace(
-        Math.max(
-            (long) (DEFAULT.firstStart * scale), Math.min(FIRST_LEADER_NANOS, time.toNanos() / 4)),
+        Math.max((long) (DEFAULT.firstStart * scale), earliestStart),
         time.toNanos() - (long) (DEFAULT.durationMin * scale),
         (long) (DEFAULT.durationMin * scale),
         (long) (DEFAULT.durationMax * scale),

@@ -56,14 +56,15 @@ final class RoundBuilder {
   }
 
   RoundStep inject(FaultType type, RoundStep.Inject step) {
+    // Right after a heal, wait for its event, which then becomes this fault's trigger.
     if (!steps.isEmpty() && steps.getLast() instanceof RoundStep.Perform heal) {
       await(healsFamily(heal, Family.KILL) ? Kind.RESTART : Kind.HEAL, Purpose.TRIGGER);
     }
     steps.add(step);
     injectedTypes.add(type);
+    long faultNumber = faultsBefore + (long) injectedTypes.size();
     return new RoundStep.Perform(
-        new FaultAction.Heal(
-            type.family(), OptionalLong.of(faultsBefore + (long) injectedTypes.size())),
+        new FaultAction.Heal(type.family(), OptionalLong.of(faultNumber)),
         true,
         false);
   }
@@ -78,7 +79,7 @@ final class RoundBuilder {
         new Fault.Resolved(
             Fault.onNodes(type, List.of(node)),
             new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point))));
-    return inject(type, new RoundStep.Inject((view, electionNanos) -> fault, !fault.isArmed()));
+    return inject(type, new RoundStep.Inject((view, electionNanos) -> fault, /* awaited= */ !fault.isArmed()));
   }
 
   /**
@@ -107,7 +108,7 @@ final class RoundBuilder {
   }
 
   void pause(double electionTimesMax) {
-    steps.add(new RoundStep.Pause(nextSeed().uniform() * electionTimesMax, 0));
+    steps.add(new RoundStep.Pause(nextSeed().uniform() * electionTimesMax, /* minFaultAgeNanos= */ 0));
   }
 
   void addLoadTime(double electionTimesMax) {
@@ -120,7 +121,10 @@ final class RoundBuilder {
     steps.add(new RoundStep.Sleep((long) (millis * 1e6)));
   }
 
-  /** Gives clients time to read back their writes once all faults are healed. */
+  /**
+   * Returns the round's steps. Appends waits, so that clients can read back their writes once all
+   * faults are healed.
+   */
   List<RoundStep> finish() {
     await(Kind.WRITE, Purpose.RECOVERY);
     addLoadTime(1);

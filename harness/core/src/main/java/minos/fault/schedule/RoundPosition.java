@@ -27,7 +27,7 @@ record RoundPosition(
     long totalWaitNanos,
     Optional<FaultTrigger> trigger) {
   static RoundPosition atStartOf(List<RoundStep> steps) {
-    return new RoundPosition(steps, OptionalLong.empty(), 0, false, 0, Optional.empty());
+    return new RoundPosition(steps, OptionalLong.empty(), /* lastActionNanos= */ 0, false, /* totalWaitNanos= */ 0, Optional.empty());
   }
 
   RoundPosition startStepAt(long nanos) {

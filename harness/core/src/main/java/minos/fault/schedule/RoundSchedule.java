@@ -17,7 +17,7 @@ record RoundSchedule(
 
   /** Creates a schedule with purely time-based rounds. */
   static FaultSchedule of(Rounds rounds) {
-    return of(rounds, ElectionTime.of(Optional.empty()), List.of());
+    return of(rounds, ElectionTime.of(/* fixed= */ Optional.empty()), /* firstSteps= */ List.of());
   }
 
   static FaultSchedule of(Rounds rounds, ElectionTime election, List<RoundStep> firstSteps) {
@@ -93,16 +93,15 @@ record RoundSchedule(
     // Writes count from the start of this step; other events count from the start of the last
     // action.
     long from = isWrite ? waits.startNanos() : position.lastActionNanos();
+    boolean needsNewlyInvokedWrite = isWrite && await.purpose() != RoundStep.Purpose.TRIGGER;
     boolean occurred =
-        (isWrite && await.purpose() != RoundStep.Purpose.TRIGGER)
-            ? view.hasWriteSince(from)
-            : view.hasSeen(await.event(), from);
+        needsNewlyInvokedWrite ? view.hasWriteSince(from) : view.hasSeen(await.event(), from);
     long deadline = waits.deadline(await);
     if (!occurred && nanos < deadline) {
       return new Next.Await(await.event(), deadline, this);
     }
     if (!occurred && await.purpose() == RoundStep.Purpose.MAJORITY && view.hasConnectedLeader()) {
-      // The leader may be stuck, and the rest of the round would replace it.
+      // The leader may be stuck. The next faults would replace it and hide that, so heal first.
       return withPosition(position.healingFirst()).next(nanos);
     }
     if (occurred && waits.isSlowRecovery(await, nanos)) {

@@ -23,7 +23,7 @@ sealed interface RoundStep {
   record Await(StoreEvent.Kind event, Purpose purpose) implements RoundStep {}
 
   /**
-   * Waits until the pending system call fault fires, or the election or catch-up is probably over.
+   * Waits until the armed fault fires at its system call, or until the election or catch-up is probably over.
    */
   record AwaitArmedFault() implements RoundStep {}
 

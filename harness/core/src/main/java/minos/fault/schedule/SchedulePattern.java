@@ -87,19 +87,13 @@ public enum SchedulePattern {
   }
 
   /**
-   * The selected faults that the pattern injects, if the run is long enough.
-   *
-   * @param nodes the cluster size
-   */
+   * The selected faults that the pattern injects, if the run is long enough. */
   public List<NamedFaults> coveredKinds(List<NamedFaults> kinds, int nodes) {
     return this == KNOWN_SEQUENCES ? KnownSequences.coveredKinds(kinds, nodes) : kinds;
   }
 
   /**
-   * Why this pattern cannot combine these faults, in one line; empty if it can.
-   *
-   * @param nodes the cluster size
-   */
+   * Why this pattern cannot combine these faults, in one line; empty if it can. */
   public Optional<String> findConflict(List<NamedFaults> kinds, int nodes) {
     if (this == KNOWN_SEQUENCES) {
       return KnownSequences.findConflict(kinds, nodes);
@@ -109,11 +103,11 @@ public enum SchedulePattern {
     }
     Map<Fault.Family, NamedFaults> families = new EnumMap<>(Fault.Family.class);
     for (NamedFaults kind : kinds) {
-      NamedFaults before = families.put(kind.family(), kind);
-      if (this == IN_ORDER && before != null) {
+      NamedFaults earlierInFamily = families.put(kind.family(), kind);
+      if (this == IN_ORDER && earlierInFamily != null) {
         return Optional.of(
             "%s and %s are healed together, so they cannot be active at the same time"
-                .formatted(before.name(), kind.name()));
+                .formatted(earlierInFamily.name(), kind.name()));
       }
     }
     return Optional.empty();
@@ -149,7 +143,7 @@ public enum SchedulePattern {
       case BURSTS -> TimedRounds.schedule((n, subSeed) -> burst(kinds, pace, subSeed), pace, seed);
       case STAGGERED ->
           TimedRounds.schedule(
-              (n, subSeed) -> staggeredRound(n, kinds, pace, subSeed), pace, seed, kinds.size());
+              (n, subSeed) -> staggeredRound(n, kinds, pace, subSeed), pace, seed, /* roundsNeeded= */ kinds.size());
       case KNOWN_SEQUENCES -> {
         KnownSequences known =
             KnownSequences.of(kinds, nodes.size(), pace, seed.child("sequences"));
@@ -274,7 +268,7 @@ public enum SchedulePattern {
               : switch (subSeed.child("when").below(4)) {
                 case 0 -> subSeed.child("begin").between(0, SIMULTANEOUS_NANOS);
                 case 1 -> subSeed.child("begin").between(0, duration);
-                default -> end;
+                default -> end; // when the previous fault ends
               };
       end = begin + subSeed.child("own").between(duration / 2, duration * 3 / 2);
       steps.add(Step.inject(begin, fault));

@@ -1,5 +1,6 @@
 package minos.fault.schedule;
 
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +16,7 @@ import minos.fault.FaultTrigger;
  * its event, and all later steps shift with it.
  *
  * @param stepsStarted how many steps have begun, across all repetitions
+ * @param shiftNanos how much later than scripted the next step is due
  */
 record ScriptSchedule(
     FaultScript script,
@@ -42,10 +44,11 @@ record ScriptSchedule(
         steps.add(new Step(entry.endNanos().getAsLong(), entry, healAction(entries, number)));
       }
     }
-    steps.sort(Comparator.comparingLong(Step::nanos)); // stable: injects before healing
+    // The sort is stable, so a fault of zero length is still injected before it is healed.
+    steps.sort(Comparator.comparingLong(Step::nanos));
 
     ScriptSchedule first =
-        new ScriptSchedule(script, steps, 0, 0, NodeMapping.IDENTITY, StoreView.EMPTY);
+        new ScriptSchedule(script, steps, /* stepsStarted= */ 0, /* shiftNanos= */ 0, NodeMapping.IDENTITY, StoreView.EMPTY);
     return script.repeats() ? new RecoveryWait(first, OptionalLong.empty()) : first;
   }
 
@@ -53,9 +56,10 @@ record ScriptSchedule(
   private static FaultAction healAction(List<FaultScript.Entry> entries, int number) {
     Fault.Family family = entries.get(number).fault().family();
     long end = entries.get(number).endNanos().orElseThrow();
+    IntPredicate hasStarted = i -> i < number || entries.get(i).startNanos() < end;
     boolean isLastInFamily =
         IntStream.range(0, entries.size())
-            .filter(other -> other < number || entries.get(other).startNanos() < end)
+            .filter(hasStarted)
             .mapToObj(entries::get)
             .noneMatch(other -> other.fault().family() == family && other.isActiveAt(end));
     return new FaultAction.Heal(
@@ -99,10 +103,9 @@ record ScriptSchedule(
     if (!occurred && nanos < deadline) {
       return new Next.Await(event, deadline, this);
     }
-    return begin(
-        step,
-        occurred ? Optional.of(new FaultTrigger(event, nanos - from)) : Optional.empty(),
-        nanos - step.nanos());
+    Optional<FaultTrigger> actualTrigger =
+        occurred ? Optional.of(new FaultTrigger(event, nanos - from)) : Optional.empty();
+    return begin(step, actualTrigger, /* shift= */ nanos - step.nanos());
   }
 
   private Next begin(Step step, Optional<FaultTrigger> trigger, long shift) {
@@ -122,20 +125,16 @@ record ScriptSchedule(
         step.entry()
             .renameNodes(name -> Optional.of(newMapping.resolve(name)))
             .orElse(step.entry());
-    return begin(
-        new FaultAction.Inject(
-            newMapping.equals(NodeMapping.IDENTITY) ? step.entry().fault() : entry.fault(),
-            trigger),
-        shift,
-        newMapping);
+    Fault fault = newMapping.equals(NodeMapping.IDENTITY) ? step.entry().fault() : entry.fault();
+    return begin(new FaultAction.Inject(fault, trigger), shift, newMapping);
   }
 
   private Next begin(FaultAction action, long shift, NodeMapping newMapping) {
     ScriptSchedule rest =
         new ScriptSchedule(script, steps, stepsStarted + 1, shift, newMapping, view);
     boolean endsRound = script.repeats() && rest.stepsStarted % steps.size() == 0;
-    return new Next.Begin(
-        action, endsRound, false, endsRound ? new RecoveryWait(rest, OptionalLong.empty()) : rest);
+    FaultSchedule remaining = endsRound ? new RecoveryWait(rest, OptionalLong.empty()) : rest;
+    return new Next.Begin(action, /* awaited= */ endsRound, false, remaining);
   }
 
   /**
@@ -171,7 +170,7 @@ record ScriptSchedule(
             StoreEvent.Kind.WRITE, deadline, new RecoveryWait(round, OptionalLong.of(from)));
       }
       return new ScriptSchedule(
-              round.script, round.steps, round.stepsStarted, nanos, round.mapping, round.view)
+              round.script, round.steps, round.stepsStarted, /* shiftNanos= */ nanos, round.mapping, round.view)
           .next(nanos);
     }
   }

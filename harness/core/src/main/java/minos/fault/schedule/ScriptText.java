@@ -81,7 +81,7 @@ public final class ScriptText {
     };
   }
 
-  /** Starts with the most isolated node. */
+  /** Describes the cut links, starting with the most isolated node, and a two-way cut only once. */
   private static String describeLinks(Grudge grudge, Optional<String> leader) {
     Map<Set<String>, Set<String>> byDropped = new LinkedHashMap<>();
     new TreeMap<>(grudge.drops())
@@ -96,7 +96,8 @@ public final class ScriptText {
     Set<Set<String>> described = new HashSet<>();
     byDropped.forEach((dropped, receivers) -> {
       boolean isMutual = dropped.equals(byDropped.get(receivers));
-      if (!isMutual || !described.contains(dropped)) {
+      boolean isReverseDescribed = isMutual && described.contains(dropped);
+      if (!isReverseDescribed) {
         parts.add(
             (isMutual ? "%s from %s" : "so that %s cannot hear %s")
                 .formatted(describeNodes(receivers, leader), describeNodes(dropped, leader)));

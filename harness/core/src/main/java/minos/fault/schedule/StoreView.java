@@ -19,7 +19,7 @@ import minos.fault.Situation;
  * @param leader the current or last leader; empty if none was ever reported
  * @param events the latest event of each kind
  * @param activeFaults the unhealed faults
- * @param failoverNanos see {@link minos.cluster.capability.LeaderSource#takeover()}
+ * @param failoverNanos the time that the store may need to replace its leader; see {@link minos.cluster.capability.LeaderSource#takeover()}
  */
 public record StoreView(
     Roles roles,
@@ -31,16 +31,19 @@ public record StoreView(
   /** The failover time at which a store counts as slow: only a few rounds fit in a run. */
   public static final long SLOW_FAILOVER_NANOS = 5_000_000_000L;
 
-  /** Longer than the usual timeout of a write, since all clients may hang. */
+  /**
+   * How long it may take until another write fails. It exceeds the usual timeout of a write, since
+   * all clients may hang.
+   */
   private static final long NEXT_FAILURE_NANOS = 5_000_000_000L;
 
   static final StoreView EMPTY =
       new StoreView(
           Roles.singleRole(List.of()),
-          Optional.empty(),
-          Map.of(),
-          List.of(),
-          0,
+          /* leader= */ Optional.empty(),
+          /* events= */ Map.of(),
+          /* activeFaults= */ List.of(),
+          /* failoverNanos= */ 0,
           TestCoverage.EMPTY);
 
   /**
@@ -62,7 +65,7 @@ public record StoreView(
   }
 
   /**
-   * Times use the schedule's clock.
+   * An event at a node. Times use the schedule's clock.
    *
    * @param beganNanos for writes, the latest invocation time; otherwise equals {@code nanos}
    */
@@ -80,13 +83,13 @@ public record StoreView(
   }
 
   /**
-   * Until when to wait for a write after all faults were healed at the given time. Each failed
-   * write postpones it. Otherwise the next fault could revive a store that is stuck for good, for
+   * The deadline for a successful write after all faults were healed at the given time. Each failed
+   * write postpones the deadline. Otherwise the next fault could revive a store that is stuck for good, for
    * example by forcing an election, and the run would pass.
    */
   long recoveryDeadline(long healedNanos) {
-    if (!events.containsKey(StoreEvent.Kind.WRITE)
-        || !activeFaults.stream().allMatch(FaultRecord::hitNoNode)) {
+    boolean hasEverWritten = events.containsKey(StoreEvent.Kind.WRITE);
+    if (!hasEverWritten || activeFaults.stream().anyMatch(fault -> !fault.hitNoNode())) {
       return healedNanos;
     }
     SeenEvent failure = events.get(StoreEvent.Kind.FAILED_WRITE);
@@ -122,6 +125,7 @@ public record StoreView(
     return nodes.size() < 3 ? isolatedCount < nodes.size() : 2 * isolatedCount < nodes.size();
   }
 
+  /** Whether background writes have begun, which make the store take snapshots. */
   boolean hasBallast() {
     return events.containsKey(StoreEvent.Kind.BALLAST);
   }

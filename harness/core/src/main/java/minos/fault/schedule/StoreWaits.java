@@ -53,7 +53,7 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
         view.failoverNanos() * 3 / 2);
   }
 
-  /** See {@link RoundStep.AwaitArmedFault}. */
+  /** Until when to wait for an armed fault, which fires at a later system call of its node. */
   long armedFaultDeadline() {
     boolean isArmed =
         view.activeFaults().stream()
@@ -69,8 +69,8 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   }
 
   /**
-   * After a slow recovery, a single server stays up for equally long. Otherwise it would mostly be
-   * down, with few writes to lose.
+   * Whether a single server was slow to recover. The schedule then leaves it up for equally long.
+   * Otherwise the server would mostly be down, with few writes to lose.
    */
   boolean isSlowRecovery(RoundStep.Await await, long nanos) {
     return await.purpose() == RoundStep.Purpose.RECOVERY

@@ -29,7 +29,7 @@ record SuccessionPlan(
     SNAPSHOT
   }
 
-  /** When nodes rejoin during the round. */
+  /** The moments in the round at which nodes rejoin. */
   enum RejoinPoint {
     /** The successor catches up. */
     CATCH_UP,
@@ -85,7 +85,8 @@ record SuccessionPlan(
     }
     boolean successorNeedsSnapshot = seed.child("successor").flip();
     boolean crashesInRecovery = seed.child("recovery").below(8) == 0;
-    if (seed.child("aims").flip()) {
+    boolean targetsRarestSituation = seed.child("aims").flip();
+    if (targetsRarestSituation) {
       switch (rarest(timesReached, hasBallast, seed)) {
         case LED_AFTER_DIFF -> successorNeedsSnapshot = false;
         case LED_AFTER_SNAPSHOT -> successorNeedsSnapshot = true;
@@ -95,10 +96,11 @@ record SuccessionPlan(
         case STRUCK_IN_RECOVERY -> crashesInRecovery = true;
       }
     }
+    boolean votersNeedSnapshot = seed.child("voters").below(4) == 0;
     return new SuccessionPlan(
         hasBallast && successorNeedsSnapshot ? Lag.SNAPSHOT : Lag.DIFF,
-        hasBallast && seed.child("voters").below(4) == 0 ? Lag.SNAPSHOT : Lag.DIFF,
-        seed.child("needed").flip(),
+        hasBallast && votersNeedSnapshot ? Lag.SNAPSHOT : Lag.DIFF,
+        /* votersLeaveFirst= */ seed.child("needed").flip(),
         extraFaults,
         crashesInRecovery);
   }

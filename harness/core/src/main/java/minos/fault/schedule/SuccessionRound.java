@@ -45,14 +45,14 @@ final class SuccessionRound {
   private static final int DAMAGE_PERCENT = 20;
 
   /**
-   * The chance of also hitting the node's next catch-up. Used for slow stores, since it saves an
-   * election.
+   * The chance that another system call fault hits the node in its next catch-up. Only slow stores
+   * get this, since it saves them an election.
    */
   private static final int REARM_PERCENT = 45;
 
   /**
-   * The chance of insisting on a partition. Restarts take most of a slow store's time, so they are
-   * saved for the extra faults.
+   * The chance that a slow store's nodes are isolated by a partition, and by no other fault. Restarts
+   * take most of such a store's time, so kills are reserved for the extra faults.
    */
   private static final int PREFER_PARTITION_PERCENT = 70;
 
@@ -79,12 +79,10 @@ final class SuccessionRound {
     // A paused node does not lag: missed messages wait in its sockets.
     this.causesLag = isolatesNodes.and(type -> type.family() != Family.PAUSE);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
-    this.damagesData =
-        type ->
-            (type == BuiltInFaultType.WIPE_RESTART
-                    || (hasSnapshots()
-                        && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type)))
-                && targets.hitsMainRole(type);
+    Predicate<FaultType> isWipe = type -> type == BuiltInFaultType.WIPE_RESTART;
+    Predicate<FaultType> damagesSnapshot =
+        type -> hasSnapshots() && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type);
+    this.damagesData = isWipe.or(damagesSnapshot).and(targets::hitsMainRole);
     this.isCallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
   }
 
@@ -103,7 +101,7 @@ final class SuccessionRound {
     List<String> lastVoter = voters().subList(0, 1);
     if (voters().size() > 1) {
       voterHeals.add(isolate(voters().subList(1, voters().size())));
-      buildUpLag(Lag.DIFF, 0);
+      buildUpLag(Lag.DIFF, /* snapshotLagNanos= */ 0);
     }
     RoundStep successorHeal = isolate(List.of(successor()));
     buildUpLag(plan.successorLag(), snapshotLagNanos);
@@ -114,7 +112,7 @@ final class SuccessionRound {
         List.of(successorHeal),
         successor(),
         plan.extraFaults().get(RejoinPoint.CATCH_UP),
-        !plan.votersLeaveFirst());
+        /* hasMajorityWithoutNode= */ !plan.votersLeaveFirst());
     if (plan.crashesInRecovery()) {
       crashInRecovery();
     }
@@ -131,14 +129,16 @@ final class SuccessionRound {
   void promoteFirstFollower() {
     RoundStep voterHeal = isolate(voters());
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    replaceLeader(List.of(voterHeal), Map.of());
+    replaceLeader(List.of(voterHeal), /* extraFaults= */ Map.of());
   }
 
   private void replaceLeader(List<RoundStep> voterHeals, Map<RejoinPoint, ExtraFault> extraFaults) {
+    // The leader leaves with enough up-to-date followers that the successor needs every voter.
     List<String> leaving =
         new ArrayList<>(followers.subList(1 + targets.minoritySize(), 2 * targets.minoritySize()));
     leaving.add(targets.leader());
-    // Right after a snapshot, the log that decides the election may be empty.
+    // Sometimes wait for a snapshot: right after one, the log that decides the election may be
+    // empty.
     if (hasSnapshots() && steps.nextSeed().flip()) {
       steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
     }
@@ -155,7 +155,10 @@ final class SuccessionRound {
     rejoin(List.of(leaderHeal), targets.leader(), extraFaults.get(RejoinPoint.LEADER_RETURN), true);
   }
 
-  /** A correct node may refuse to start, so inject nothing more until its file is restored. */
+  /**
+   * Damages the successor's data before the election. A correct node may then refuse to start, so
+   * no further fault is injected until its file is restored.
+   */
   private void electWithDamagedData(List<RoundStep> voterHeals) {
     RoundStep restore =
         steps.inject(
@@ -175,7 +178,8 @@ final class SuccessionRound {
     }
     steps.add(new RoundStep.Sleep(snapshotLagNanos));
     if (maintenance.hasCustomFault() && steps.nextSeed().flip()) {
-      maintenance.addCustomFault(targets.leader(), false); // a compaction may force a snapshot
+      // A custom fault such as a compaction may force a snapshot.
+      maintenance.addCustomFault(targets.leader(), false);
     }
   }
 
@@ -192,9 +196,8 @@ final class SuccessionRound {
       boolean hasMajorityWithoutNode) {
     if (extraFault == ExtraFault.AT_CALL && faults.has(isCallFault)) {
       RoundStep restart = rejoinWithCallFault(heals, node);
-      while (hasMajorityWithoutNode
-          && targets.view().isSlow()
-          && steps.percentChance(REARM_PERCENT)) {
+      boolean canRepeat = hasMajorityWithoutNode && targets.view().isSlow();
+      while (canRepeat && steps.percentChance(REARM_PERCENT)) {
         restart = rejoinWithCallFault(List.of(restart), node);
       }
       steps.add(restart);
@@ -206,7 +209,8 @@ final class SuccessionRound {
       steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes));
     } else if (extraFault == ExtraFault.ACTION && maintenance.hasCustomFault()) {
       steps.sleepUpTo(500);
-      maintenance.addCustomFault(node, maintenance.canInterrupt() && steps.nextSeed().flip());
+      boolean isInterrupted = maintenance.canInterrupt() && steps.nextSeed().flip();
+      maintenance.addCustomFault(node, isInterrupted);
     } else if (extraFault != null) {
       steps.sleepUpTo(1_000);
       RoundStep heal =

@@ -38,22 +38,24 @@ record TimedRounds(
   }
 
   static FaultSchedule schedule(RoundSource source, Pace pace, Seed seed) {
-    return schedule(source, pace, seed, 0);
+    return schedule(source, pace, seed, /* roundsNeeded= */ 0);
   }
 
   static FaultSchedule schedule(RoundSource source, Pace pace, Seed seed, int roundsNeeded) {
     return RoundSchedule.of(
-        new TimedRounds(source, pace, seed, roundsNeeded, 0, pace.firstStart()));
+        new TimedRounds(source, pace, seed, roundsNeeded, /* nextRound= */ 0, pace.firstStart()));
   }
 
   @Override
   public boolean hasPendingFaults(StoreView view, RoundPosition position) {
-    return nextRound < roundsNeeded || (nextRound == roundsNeeded && !position.steps().isEmpty());
+    boolean isInLastNeededRound = nextRound == roundsNeeded && !position.steps().isEmpty();
+    return nextRound < roundsNeeded || isInLastNeededRound;
   }
 
   @Override
   public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
-    if (startNanos + position.totalWaitNanos() > pace.lastStart() && nextRound >= roundsNeeded) {
+    boolean isTooLate = startNanos + position.totalWaitNanos() > pace.lastStart();
+    if (isTooLate && nextRound >= roundsNeeded) {
       return Optional.empty();
     }
     Round round = source.round(nextRound, seed);
@@ -61,7 +63,7 @@ record TimedRounds(
     for (Step step : round.steps()) {
       boolean isFirst = steps.isEmpty();
       steps.add(new RoundStep.WaitUntil(startNanos + step.nanos()));
-      steps.add(new RoundStep.Perform(step.action(), step.awaited(), isFirst));
+      steps.add(new RoundStep.Perform(step.action(), step.awaited(), /* deferrable= */ isFirst));
     }
     return Optional.of(
         new DrawnRound(

@@ -9,12 +9,12 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * Rounds that each have a pause and one fault. A cycle injects every selected fault once, in random
+ * Rounds that each have a quiet period and then one fault. A cycle injects every selected fault once, in random
  * order.
  *
  * @param cycle the faults left in the current cycle
- * @param isFirstCycle the first cycle always completes, shortening its pauses if needed
- * @param startNanos when the next fault begins; empty for a random pause
+ * @param isFirstCycle whether this is the first cycle, which always completes and shortens its quiet periods if needed
+ * @param startNanos when the next fault begins; empty for after a random quiet period
  */
 record TurnRounds(
     List<NamedFaults> kinds,
@@ -43,9 +43,11 @@ record TurnRounds(
    * one fault.
    */
   static FaultSchedule withPowerLossFirst(List<NamedFaults> kinds, Pace pace, Seed seed) {
+    Comparator<NamedFaults> powerLossFirst =
+        Comparator.comparing(kind -> !kind.faults().getFirst().type().losesPower());
     List<NamedFaults> cycle =
         seed.child("first round").shuffle(kinds).stream()
-            .sorted(Comparator.comparing(kind -> !kind.faults().getFirst().type().losesPower()))
+            .sorted(powerLossFirst)
             .toList();
     return RoundSchedule.of(
         new TurnRounds(

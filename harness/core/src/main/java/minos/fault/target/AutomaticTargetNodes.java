@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import minos.generate.Seed;
 
-/** Nodes chosen by count or leadership when the fault begins. */
+/**
+ * Nodes chosen by count or leadership when the fault begins. The numbers are the {@link #weight}s.
+ */
 public enum AutomaticTargetNodes implements TargetNodes {
   ONE(1, "one node"),
   MINORITY(1, "the largest minority"),
@@ -79,10 +81,10 @@ public enum AutomaticTargetNodes implements TargetNodes {
   @Override
   public Choice choose(List<String> nodes, List<String> primaries, Seed seed) {
     if (this == PRIMARIES && !primaries.isEmpty()) {
-      return new Choice(nodes.stream().filter(primaries::contains).toList(), List.of());
+      return new Choice(nodes.stream().filter(primaries::contains).toList(), /* notes= */ List.of());
     }
     if (this == LEADER && !primaries.isEmpty()) {
-      return new Choice(List.of(primaries.getFirst()), List.of());
+      return new Choice(List.of(primaries.getFirst()), /* notes= */ List.of());
     }
     int size = this == RANDOM ? 1 + seed.child("how many").below(nodes.size()) : size(nodes.size());
     List<String> candidates = new ArrayList<>(seed.shuffle(nodes));

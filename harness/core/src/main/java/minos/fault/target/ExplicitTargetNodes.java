@@ -13,6 +13,7 @@ import minos.generate.Seed;
  * @param nodes not empty, without duplicates
  */
 public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, PartitionShape {
+  /** Matches {@code n2} or {@code n1+n3}. */
   private static final Pattern LABEL_PATTERN =
       Pattern.compile("n(0|[1-9]\\d?)(\\+n(0|[1-9]\\d?))*");
 
@@ -42,7 +43,7 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
 
   @Override
   public boolean appliesToSize(int nodeCount) {
-    return nodes.stream().allMatch(node -> Integer.parseInt(node.substring(1)) <= nodeCount);
+    return nodes.stream().allMatch(node -> Integer.parseInt(node.substring("n".length())) <= nodeCount);
   }
 
   @Override
@@ -67,7 +68,7 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
 
   @Override
   public Choice choose(List<String> allNodes, List<String> primaries, Seed seed) {
-    return new Choice(allNodes.stream().filter(nodes::contains).toList(), List.of());
+    return new Choice(allNodes.stream().filter(nodes::contains).toList(), /* notes= */ List.of());
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import minos.cluster.Grudge;
 import minos.generate.Seed;
 
-/** The partition shapes that users select by name, such as {@code partition-ring}. */
+/** The partition shapes that users select by name, such as {@code partition-ring}. The numbers are the smallest cluster size and the {@link #weight}. */
 public enum NamedPartitionShape implements PartitionShape {
   ONE(2, 1, "isolates one node"),
   /** Separates a random minority from the rest; two halves if the number of nodes is even. */
@@ -92,10 +92,11 @@ public enum NamedPartitionShape implements PartitionShape {
             .limit(nodes.size())
             .toList();
     int half = nodes.size() / 2;
+    int majority = half + 1;
     return switch (this) {
       case ONE -> split(shuffled, 1);
       case HALVES -> split(shuffled, half);
-      case RING -> ring(shuffled, (nodes.size() / 2 + 1) / 2);
+      case RING -> ring(shuffled, /* radius= */ majority / 2);
       case BRIDGE ->
           PartitionShape.separateGroups(
               shuffled.subList(0, half), shuffled.subList(half + 1, nodes.size()));
@@ -105,15 +106,16 @@ public enum NamedPartitionShape implements PartitionShape {
         yield grudgeWhere(
             nodes, (node, other) -> droppingNodes.contains(node) && !droppingNodes.contains(other));
       }
-      case LEADER ->
-          split(
-              leaderFirst,
-              primaries.isEmpty() ? 1 : 1 + seed.child("company").below((nodes.size() - 1) / 2));
+      case LEADER -> {
+        int minority = (nodes.size() - 1) / 2;
+        int followersOnLeaderSide = primaries.isEmpty() ? 0 : seed.child("company").below(minority);
+        yield split(leaderFirst, 1 + followersOnLeaderSide);
+      }
       case ALL -> isolate(nodes, nodes);
-      case FOLLOWERS -> split(leaderFirst, half + 1);
+      case FOLLOWERS -> split(leaderFirst, majority);
       case MINORITY_THIRD -> split(shuffled, (nodes.size() - 1) / 3);
       case RING_BY_CHANCE -> randomMajorities(nodes, seed);
-      case NEIGHBOURS -> ring(shuffled, 1);
+      case NEIGHBOURS -> ring(shuffled, /* radius= */ 1);
       case PRIMARIES -> isolate(primaries.isEmpty() ? shuffled.subList(0, 1) : primaries, nodes);
     };
   }

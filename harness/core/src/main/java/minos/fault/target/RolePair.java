@@ -13,9 +13,10 @@ public record RolePair(String first, String second) implements FaultTarget {
 
   /** Parses {@code between@coordinator+storage}; empty if the text has another form. */
   public static Optional<RolePair> parse(String text) {
-    return Optional.of(LABEL.matcher(text))
-        .filter(Matcher::matches)
-        .map(match -> new RolePair(match.group(1), match.group(2)));
+    Matcher match = LABEL.matcher(text);
+    return match.matches()
+        ? Optional.of(new RolePair(match.group(1), match.group(2)))
+        : Optional.empty();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package minos.fault.target;
 
+import java.util.function.ToLongFunction;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,13 +34,12 @@ public final class RolePartitions {
   public static Grudge extendToCluster(Grudge roleGrudge, List<String> nodes, Roles roles) {
     List<String> others =
         partitionableNodes(roles).stream().filter(node -> !nodes.contains(node)).toList();
-    String bestConnected =
-        Collections.min(
-            nodes,
-            Comparator.comparingLong(node ->
-                nodes.stream()
-                    .filter(other -> roleGrudge.cuts(node, other) || roleGrudge.cuts(other, node))
-                    .count()));
+    ToLongFunction<String> cutLinkCount =
+        node ->
+            nodes.stream()
+                .filter(other -> roleGrudge.cuts(node, other) || roleGrudge.cuts(other, node))
+                .count();
+    String bestConnected = Collections.min(nodes, Comparator.comparingLong(cutLinkCount));
     Map<String, Set<String>> drops = new HashMap<>();
     others.forEach(
         node -> drops.put(node, roleGrudge.drops().getOrDefault(bestConnected, Set.of())));

@@ -38,9 +38,10 @@ public record TargetChooser(
       boolean isEligible =
           (required == RequiredState.ANY || required.allows(node.state()))
               && !excluded.contains(node.name());
-      if (!isEligible && chosen.nodes().contains(node.name())) {
+      boolean isChosen = chosen.nodes().contains(node.name());
+      if (isChosen && !isEligible) {
         ineligible.add(node.name());
-      } else if (isEligible && !chosen.nodes().contains(node.name())) {
+      } else if (!isChosen && isEligible) {
         alternatives.add(node.name());
       }
     }
@@ -97,15 +98,15 @@ public record TargetChooser(
       return shape.grudge(partitionable, leaders, seed);
     }
     if (role.isPresent() && !shape.canPartition(candidateNames().size())) {
-      return new ExplicitTargetNodes(
-              List.of(leaders.isEmpty() ? seed.pick(candidateNames()) : leaders.getFirst()))
-          .grudge(partitionable, leaders, seed);
+      // The role is too small to split, so cut one of its nodes off from the whole cluster.
+      String isolated = leaders.isEmpty() ? seed.pick(candidateNames()) : leaders.getFirst();
+      return new ExplicitTargetNodes(List.of(isolated)).grudge(partitionable, leaders, seed);
     }
     return RolePartitions.extendToCluster(
         shape.grudge(candidateNames(), leaders, seed), candidateNames(), roles);
   }
 
   private List<String> candidateNames() {
-    return roles.nodes(it -> role.map(it.name()::equals).orElse(it.isFaultTarget()));
+    return roles.nodes(it -> role.isPresent() ? it.name().equals(role.get()) : it.isFaultTarget());
   }
 }

@@ -47,11 +47,11 @@ public record ErrorReport(Signature signature, String text) {
     if (!kind.toLowerCase(Locale.ROOT).contains("data race")) {
       return new ErrorReport(Signature.of(kind, topFrames(stacks)), excerpt(text));
     }
-    // Either access may come first.
+    // The first two stacks are the racing accesses. Sort them, since either may come first.
     List<String> accesses =
         stacks.stream()
             .limit(2)
-            .flatMap(stack -> StackFrames.topFunctions(stack, 1).stream())
+            .flatMap(stack -> StackFrames.topFunctions(stack, /* count= */ 1).stream())
             .sorted()
             .distinct()
             .toList();
@@ -79,7 +79,7 @@ public record ErrorReport(Signature signature, String text) {
             .findFirst()
             .orElse(List.of());
     Optional<String> message = crash.map(it -> withoutVaryingDetails(it.reason()));
-    // If a signal killed the server, its last line is arbitrary.
+    // Fall back to the last message, unless a signal killed the server at an arbitrary line.
     if (message.isEmpty() && !status.contains("SIG")) {
       message = CrashReasonFinder.lastMessage(output);
     }
@@ -96,8 +96,8 @@ public record ErrorReport(Signature signature, String text) {
 
   /** Extracts the root cause, which Java prints last and Python first. */
   private static String rootCause(String report) {
-    return report.substring(Math.max(0, report.lastIndexOf("\nCaused by: ")))
-        .split("\nThe above exception", 2)[0];
+    String fromLastJavaCause = report.substring(Math.max(0, report.lastIndexOf("\nCaused by: ")));
+    return fromLastJavaCause.split("\nThe above exception", 2)[0];
   }
 
   /**
@@ -110,6 +110,7 @@ public record ErrorReport(Signature signature, String text) {
         .replaceFirst("^KeyError: .*", "KeyError: 'N'");
   }
 
+  /** The program's innermost functions in the first stack, or else in the second. */
   private static List<String> topFrames(List<String> stacks) {
     return stacks.stream()
         .limit(2)

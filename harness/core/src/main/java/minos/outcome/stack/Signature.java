@@ -12,6 +12,7 @@ import minos.text.Sha256;
  * @param frames function names
  */
 public record Signature(String reason, List<String> frames) {
+  /** Matches {@code /tmp/n2/} in {@code /tmp/n2/log}. */
   private static final Pattern FOLDERS = Pattern.compile("(?<![\\w.])\\.{0,2}/[\\w.@+/-]*/");
   private static final Pattern WORD = Pattern.compile("[\\w.+-]+");
 
@@ -19,14 +20,16 @@ public record Signature(String reason, List<String> frames) {
   private static final Pattern HEX_LETTER =
       Pattern.compile("(?<=[ =(])(?:[b-f](?= )|[a-f](?=[,;)]|$))");
 
+  /** A list of masked numbers, such as {@code N, N, N}. */
   private static final Pattern NUMBERS = Pattern.compile("N(?:\\W{1,3}N\\b){1,100}");
   private static final int REASON_LENGTH_MAX = 200;
 
   /** Turns {@code key k17 is missing in /tmp/n2/log} into {@code key N is missing in log}. */
   public static Signature of(String message, List<String> frames) {
     String withoutFolders = FOLDERS.matcher(message).replaceAll("");
+    String withoutHexLetters = HEX_LETTER.matcher(withoutFolders).replaceAll("N");
     String masked =
-        WORD.matcher(HEX_LETTER.matcher(withoutFolders).replaceAll("N"))
+        WORD.matcher(withoutHexLetters)
             .replaceAll(
                 word -> word.group().chars().anyMatch(Character::isDigit) ? "N" : word.group());
     String reason = NUMBERS.matcher(masked).replaceAll("N").replaceAll("\\s+", " ").strip();

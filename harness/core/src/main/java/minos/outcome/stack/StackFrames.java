@@ -12,7 +12,10 @@ final class StackFrames {
       Pattern.compile(
           "(?i)(^|[.:])_*(assert\\w*|panicf?|fatal\\w*|must|abort|die|check(State|Argument|NotNull)?)$");
 
-  /** Compilers number closures, so adding a closure renames the others. */
+  /**
+   * Generated parts of a function name, such as the 2 in {@code append.func2}. They are removed,
+   * since adding a closure renumbers the others.
+   */
   private static final Pattern COMPILER_SUFFIX =
       Pattern.compile(
           "(?<=\\$|\\.func|\\.gowrap)[\\d.]*\\d|::h\\p{XDigit}{16}|\\.(isra|part|constprop|cold)[.\\d]*");
@@ -80,14 +83,15 @@ final class StackFrames {
             .filter(found -> !found.isEmpty())
             .findFirst()
             .orElse(List.of());
-    return (trace.contains("(most recent call last)") ? all.reversed() : all)
-        .stream().distinct().limit(count).toList();
+    List<String> innermostFirst = trace.contains("(most recent call last)") ? all.reversed() : all;
+    return innermostFirst.stream().distinct().limit(count).toList();
   }
 
   /** Splits output at empty lines, which separate the stacks of threads in all these languages. */
   static List<String> splitStacks(String text) {
     if (text.startsWith("Traceback")) {
-      return List.of(text); // other threads may interleave empty lines
+      // Keep a Python traceback whole: other threads may print empty lines into it.
+      return List.of(text);
     }
     return Pattern.compile("\\n[ \\t]*\\n")
         .splitAsStream(text)

@@ -52,7 +52,7 @@ public final class ThreadDump {
             .distinct()
             .sorted()
             .toList();
-    List<Group> shown = blocked.isEmpty() ? groups(dumps, any -> true) : blocked;
+    List<Group> shown = blocked.isEmpty() ? groups(dumps, /* filter= */ stack -> true) : blocked;
     return new ErrorReport(
         new Signature(reason, frames),
         shown.stream().limit(STACKS_MAX).map(Group::text).collect(Collectors.joining("\n\n")));

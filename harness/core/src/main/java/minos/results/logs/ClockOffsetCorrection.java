@@ -13,6 +13,7 @@ import minos.history.History;
  */
 public final class ClockOffsetCorrection {
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final long NO_MATCH = Long.MAX_VALUE;
 
   /** The longest gap between clock measurements: nominally a second, but slow nodes answer late. */
   private static final long MEASUREMENT_GAP_MAX_NANOS = 2_000_000_000L;
@@ -48,8 +49,8 @@ public final class ClockOffsetCorrection {
   }
 
   /**
-   * Converts a node's clock reading to run time. After a backward jump a reading can occur twice;
-   * line order decides.
+   * Converts a node's clock reading to run time. After a backward jump, a reading can occur twice.
+   * The result is the earliest matching time that is not before the previous log line.
    *
    * @param nodeNanos the clock's reading, in nanoseconds since the run began
    * @param previousNanos the time of the previous line
@@ -57,15 +58,14 @@ public final class ClockOffsetCorrection {
   long toRunTime(String node, long nodeNanos, long previousNanos) {
     // No streams, since this runs for each line of a log.
     long lowerBound = previousNanos - TOLERANCE_NANOS;
-    long best =
-        nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : Long.MAX_VALUE;
+    long best = nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : NO_MATCH;
     for (Map.Entry<Long, Long> measured : offsetsOf(node).entrySet()) {
       long nanos = nodeNanos - measured.getValue();
-      if (nanos >= lowerBound
-          && Math.abs(nanos - measured.getKey()) <= MEASUREMENT_GAP_MAX_NANOS / 2) {
+      boolean isNearMeasurement = Math.abs(nanos - measured.getKey()) <= MEASUREMENT_GAP_MAX_NANOS / 2;
+      if (nanos >= lowerBound && isNearMeasurement) {
         best = Math.min(best, nanos);
       }
     }
-    return best == Long.MAX_VALUE ? Math.max(nodeNanos, previousNanos) : best;
+    return best == NO_MATCH ? Math.max(nodeNanos, previousNanos) : best;
   }
 }

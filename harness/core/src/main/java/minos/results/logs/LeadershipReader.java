@@ -73,6 +73,8 @@ public final class LeadershipReader {
 
   private static final Pattern TERM = Pattern.compile("(?i)\\bterm\\W{0,3}(\\d{1,15})\\b");
 
+  private static final long UNKNOWN_TERM = 0;
+
   private LeadershipReader() {}
 
   /**
@@ -82,7 +84,7 @@ public final class LeadershipReader {
   public static List<Traced> read(RunFolder folder, RunInfo info, History history)
       throws FileAccessException {
     NodeLogs logs = NodeLogs.of(folder, info, history);
-    List<Traced> events = logs.events(line -> EVENT.matcher(line).find(), event -> true);
+    List<Traced> events = logs.events(line -> EVENT.matcher(line).find(), /* eventFilter= */ event -> true);
     if (events.isEmpty()) {
       events = fromHistory(history);
     }
@@ -98,12 +100,12 @@ public final class LeadershipReader {
           && op.value() instanceof Collection<?> leaders) {
         for (Object node : previousLeaders) {
           if (!leaders.contains(node)) {
-            events.add(event(op.time(), String.valueOf(node), "stepped-down", 0));
+            events.add(event(op.time(), String.valueOf(node), "stepped-down", UNKNOWN_TERM));
           }
         }
         for (Object node : leaders) {
           if (!previousLeaders.contains(node)) {
-            events.add(event(op.time(), String.valueOf(node), "leads", 0));
+            events.add(event(op.time(), String.valueOf(node), "leads", UNKNOWN_TERM));
           }
         }
         previousLeaders = new TreeSet<>(leaders);
@@ -124,7 +126,7 @@ public final class LeadershipReader {
               line.nanos(),
               line.node(),
               BECAME_LEADER.matcher(line.text()).find() ? "leads" : "stepped-down",
-              term.find() ? Long.parseLong(term.group(1)) : 0));
+              term.find() ? Long.parseLong(term.group(1)) : UNKNOWN_TERM));
     }
     return events;
   }

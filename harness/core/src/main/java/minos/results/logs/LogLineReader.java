@@ -31,7 +31,10 @@ final class LogLineReader implements AutoCloseable {
   /** The next line without its terminator; null at the end of the file. */
   @Nullable String next() throws IOException {
     int length = lineEnd(start) - start;
-    while (start + length == end && fill()) {
+    while (start + length == end) { // no line break in the buffer yet
+      if (!fill()) {
+        break;
+      }
       length = lineEnd(start + length) - start;
     }
     if (start == end) {

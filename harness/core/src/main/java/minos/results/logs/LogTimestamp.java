@@ -28,6 +28,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
           "\\d{4}([-/])\\d\\d\\1\\d\\d[T"
               + " ]\\d\\d:\\d\\d:\\d\\d(?:[.,](\\d{1,9}))?(?:Z|\\+00:?00)?\\s*");
 
+  private static final int FRACTION_GROUP = 2;
   private static final int FIRST_COLON_INDEX = "2026-11-21T07".length();
   private static final int START_COLUMN_MAX = 60;
   private static final int MILLI_DIGITS = 3;
@@ -65,8 +66,9 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
 
   private static Optional<LogTimestamp> parse(String line, Matcher time, Instant runStart) {
     int at = time.start();
-    String fraction = time.group(2) == null ? "" : time.group(2);
+    String fraction = time.group(FRACTION_GROUP) == null ? "" : time.group(FRACTION_GROUP);
     try {
+      // The offsets are those of the numbers in 2026-11-21T07:00:02.
       Instant timestamp =
           LocalDateTime.of(
                   parseDigits(line, at, 4),

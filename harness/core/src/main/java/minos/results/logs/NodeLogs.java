@@ -26,9 +26,11 @@ import minos.results.RunInfo;
 
 /**
  * Reads the logs and events of a run's nodes. Times are relative to the run's start; without a
- * start time, nothing is returned. A line uses its own timestamp if the node's clock was accurate
- * or its arrival time is unknown. Otherwise it uses its arrival time. A line with neither gets the
- * previous line's time.
+ * start time, nothing is returned.
+ *
+ * <p>A line's arrival time is when Minos received it. A line gets its own timestamp if the node's
+ * clock was accurate or the arrival time is unknown, and otherwise its arrival time. A line with
+ * neither gets the previous line's time.
  *
  * @param correction corrects for clock faults
  */
@@ -71,7 +73,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
 
   /** All lines in a period, given in nanoseconds since the run began, ordered by time. */
   public List<Line> linesBetween(long from, long to) throws FileAccessException {
-    return lines(new Selection(text -> true, line -> line.nanos() >= from && line.nanos() <= to));
+    return lines(new Selection(/* prefilter= */ text -> true, line -> line.nanos() >= from && line.nanos() <= to));
   }
 
   /** The selected lines, ordered by time. */
@@ -96,7 +98,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
                 prefilter,
                 line -> {
                   receiver.accept(line);
-                  return false;
+                  return false; // keep no line in memory
                 }));
   }
 
@@ -208,15 +210,15 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
         OptionalLong micros = arrivals.microsAt(in.position());
         OptionalLong arrival =
             micros.isEmpty()
-                ? micros
+                ? OptionalLong.empty()
                 : OptionalLong.of(micros.getAsLong() * 1_000 - localStartNanos);
         String text = line;
         if (timestamp.isPresent() && isTimestampReliable(node, timestamp.get(), arrival)) {
           lastNanos = correction.toRunTime(node, timestamp.get().nanos(), lastNanos);
           text = isVerbatim ? line : timestamp.get().text();
-        } else {
-          // Lines that arrive together, such as a stack trace, inherit the first line's time.
-          lastNanos = arrival.equals(lastArrival) ? lastNanos : arrival.orElse(lastNanos);
+        } else if (!arrival.equals(lastArrival)) {
+          // Lines that arrive together, such as a stack trace, keep the first line's time.
+          lastNanos = arrival.orElse(lastNanos);
         }
         lastArrival = arrival;
         if (selection.prefilter().test(line)) {

@@ -84,6 +84,7 @@ final class RunCache {
     if (fields.size() != FIELD_COUNT) {
       throw new IllegalArgumentException(fields.size() + " fields");
     }
+    // The fields are in the order of RunSummary.fields().
     Iterator<String> values = fields.iterator();
     return new RunSummary(
         values.next(),

@@ -79,7 +79,7 @@ public final class RunIndex {
     try {
       for (Path testFolder : RunFolder.foldersIn(results)) {
         if (Files.exists(testFolder.resolve("run.json"))) {
-          add("", testFolder, candidates);
+          add(/* parent= */ "", testFolder, candidates);
         } else {
           addAll(testFolder, candidates);
         }
@@ -127,7 +127,7 @@ public final class RunIndex {
             RunFolder.hasTimestampName(other)
                 && other.getFileName().toString().compareTo(runName) < 0)
         .limit(maxCount)
-        .map(other -> RunSummaryReader.of(testFolder, other.getFileName().toString(), 0))
+        .map(other -> RunSummaryReader.of(testFolder, other.getFileName().toString(), /* modifiedMillis= */ 0))
         .flatMap(Optional::stream)
         .toList();
   }

@@ -18,6 +18,9 @@ public record RunPruner(Path results, Instant now) {
   /** A run without a verdict may still be active if it was written to within this time. */
   private static final Duration ACTIVE_WINDOW = Duration.ofMinutes(15);
 
+  private static final int UNKNOWN_RANK = 2;
+
+  /** The rank of each verdict; runs with the lowest rank are removed first. */
   private static final Map<String, Integer> REMOVAL_ORDER =
       Map.of(
           "valid",
@@ -25,7 +28,7 @@ public record RunPruner(Path results, Instant now) {
           RunSummary.UNFINISHED,
           1,
           "unknown",
-          2,
+          UNKNOWN_RANK,
           "invalid",
           3,
           RunSummary.UNREADABLE,
@@ -76,12 +79,13 @@ public record RunPruner(Path results, Instant now) {
 
   /** Runs that are too old come first: they are removed anyway. */
   private List<RunSummary> inRemovalOrder(List<RunSummary> candidates, Limits limits) {
+    Comparator<RunSummary> tooOldFirst = Comparator.comparing(run -> !isTooOld(run, limits));
     return candidates.stream()
         .filter(run -> RunFolder.hasTimestampName(results.resolve(run.path())))
         .filter(run -> !mayBeActive(run))
         .sorted(
-            Comparator.comparing((RunSummary run) -> !isTooOld(run, limits))
-                .thenComparing(run -> REMOVAL_ORDER.getOrDefault(run.outcome().verdict(), 2))
+            tooOldFirst
+                .thenComparing(run -> REMOVAL_ORDER.getOrDefault(run.outcome().verdict(), UNKNOWN_RANK))
                 .thenComparing(RunSummary::started))
         .toList();
   }
@@ -123,7 +127,7 @@ public record RunPruner(Path results, Instant now) {
       }
     }
     removals.stream()
-        .map(each -> results.resolve(each.run().path()).resolveSibling(""))
+        .map(each -> results.resolve(each.run().path()).resolveSibling("")) // the parent folder
         .distinct()
         .filter(testFolder -> !testFolder.equals(results))
         .forEach(RunPruner::removeIfEmpty);

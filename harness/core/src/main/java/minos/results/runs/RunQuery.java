@@ -28,14 +28,15 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
     }
   }
 
+  private static final int UNKNOWN_RANK = 1;
   private static final Map<String, Integer> VERDICT_RANK =
-      Map.of("invalid", 0, "unknown", 1, RunSummary.UNFINISHED, 2, "valid", 3);
+      Map.of("invalid", 0, "unknown", UNKNOWN_RANK, RunSummary.UNFINISHED, 2, "valid", 3);
 
   private static final List<Sort<?>> SORTS =
       List.of(
           new Sort<String>("started", RunSummary::started),
           new Sort<Integer>(
-              "verdict", run -> VERDICT_RANK.getOrDefault(run.outcome().verdict(), 1)),
+              "verdict", run -> VERDICT_RANK.getOrDefault(run.outcome().verdict(), UNKNOWN_RANK)),
           new Sort<String>("test", run -> run.setup().name()),
           new Sort<String>("in", run -> run.setup().world()),
           new Sort<Long>("seed", run -> run.setup().seed()),
@@ -80,14 +81,14 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
         Stream.of(text.strip().split("\\s+", -1)).filter(term -> !term.isEmpty()).toList();
     terms.forEach(RunQuery::requireKnownField);
     String effectiveOrder = order.isEmpty() ? "-started" : order;
-    String sortField =
-        effectiveOrder.startsWith("-") ? effectiveOrder.substring(1) : effectiveOrder;
+    boolean descending = effectiveOrder.startsWith("-");
+    String sortField = descending ? effectiveOrder.substring(1) : effectiveOrder;
     requireKnownSort(sortField);
-    return new RunQuery(terms, sortField, effectiveOrder.startsWith("-"));
+    return new RunQuery(terms, sortField, descending);
   }
 
   private static void requireKnownField(String term) {
-    Predicate<RunSummary> unused = predicate(term);
+    Predicate<RunSummary> unused = predicate(term); // throws if the field is unknown
   }
 
   private static void requireKnownSort(String sortField) {
