@@ -16,13 +16,10 @@ import minos.history.Op;
  * @param firstErrors the first error by operation name, if any
  */
 public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstErrors) {
-  /**
-   * The successes needed for a meaningful test. Applies only to histories of 100 or more
-   * operations.
-   */
+  /** The successes that a long history needs for a meaningful test. */
   private static final int MIN_SUCCESSES = 10;
 
-  private static final int ATTEMPTS_PER_SUCCESS = 10;
+  private static final int LONG_HISTORY_OPERATIONS = 100;
 
   /** Below this many attempts, zero successes may be a coincidence. */
   public static final int MIN_ATTEMPTS = 30;
@@ -35,7 +32,9 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
 
   /** Counts the operations of a recorded history. */
   public static SuccessRate of(Columns columns) {
-    long[][] outcomeCounts = new long[columns.fs()][Columns.OPEN + 1];
+    int functionCount = columns.fs();
+    int outcomeCount = Columns.OPEN + 1;
+    long[][] outcomeCounts = new long[functionCount][outcomeCount];
     for (int operation = 0; operation < columns.size(); operation++) {
       outcomeCounts[columns.f(operation)][columns.outcome(operation)]++;
     }
@@ -87,7 +86,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   public Optional<String> lowSuccessReason() {
     Counts total = total();
     boolean isSmallExample = total.fail() == total.invoked() && total.invoked() < MIN_SUCCESSES;
-    return isSmallExample ? Optional.empty() : lowSuccessReason(0, "");
+    return isSmallExample ? Optional.empty() : lowSuccessReason(/* ignoredSuccesses= */ 0, /* phase= */ "");
   }
 
   /**
@@ -108,7 +107,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
           "None of %s succeeded%s%s."
               .formatted(totalText, phase, errorSuffix(firstErrors.values().stream().findFirst())));
     }
-    return total.invoked() >= ATTEMPTS_PER_SUCCESS * MIN_SUCCESSES && ok < MIN_SUCCESSES
+    return total.invoked() >= LONG_HISTORY_OPERATIONS && ok < MIN_SUCCESSES
         ? Optional.of(
             "Only %d of %s succeeded%s: at least %d are needed for a meaningful test."
                 .formatted(ok, totalText, phase, MIN_SUCCESSES))

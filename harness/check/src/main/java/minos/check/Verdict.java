@@ -11,7 +11,7 @@ import minos.check.proof.ViolationExplainer;
  * The result of a check, with its reasons.
  *
  * @param checker the name of the checker
- * @param reasons full sentences; optional notes if valid, otherwise at least one. Combine them with
+ * @param reasons full sentences. A valid verdict may have none; any other has at least one. Combine them with
  *     {@link Reasons}, which keeps the operation references that reports show as times
  * @param parts sub-verdicts, such as one for each key; may be empty
  * @param counterexample this verdict's own counterexample; parts have their own

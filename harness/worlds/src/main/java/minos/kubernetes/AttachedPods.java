@@ -22,6 +22,9 @@ import minos.time.Polling;
 final class AttachedPods implements PodSource {
   private static final String CONTAINER_PREFIX = "minos-";
 
+  /** Matches the tools container of any run, such as {@code minos-123456789}. */
+  private static final String TOOLS_CONTAINER_REGEX = CONTAINER_PREFIX + "\\d{9}";
+
   /** An earlier run's tools container exits within this time, even if that run was killed. */
   private static final Duration EARLIER_RUN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -47,23 +50,8 @@ final class AttachedPods implements PodSource {
   static AttachedPods select(String namespace, String selector, int count, Set<Capability> faults)
       throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
-    String resolvedNamespace =
-        namespace.isEmpty()
-            ? cluster
-                .run(
-                    "",
-                    "create",
-                    "configmap",
-                    "minos",
-                    "--dry-run=client",
-                    "--output=jsonpath={.metadata.namespace}")
-                .strip()
-            : namespace;
-    AttachedPods pods =
-        new AttachedPods(
-            cluster.withNamespace(resolvedNamespace.isEmpty() ? "default" : resolvedNamespace),
-            selector,
-            faults);
+    String resolvedNamespace = namespace.isEmpty() ? contextNamespace(cluster) : namespace;
+    AttachedPods pods = new AttachedPods(cluster.withNamespace(resolvedNamespace), selector, faults);
     boolean deletesPods = faults.contains(Capability.POD_DELETION);
     KubernetesRights.forAttachedPods(deletesPods, pods.hasPacketFaults()).require(pods.kubectl);
     List<PodStatus> matchingPods = PodStatus.list(pods.kubectl, selector);
@@ -91,6 +79,13 @@ final class AttachedPods implements PodSource {
     return pods;
   }
 
+  /** Finds the context's namespace with a dry run, which prints where it would create an object. */
+  private static String contextNamespace(Kubectl cluster) throws FaultNotInjected {
+    String[] dryRun = {"create", "configmap", "minos", "--dry-run=client", "--output=jsonpath={.metadata.namespace}"};
+    String namespace = cluster.run(/* input= */ "", dryRun).strip();
+    return namespace.isEmpty() ? "default" : namespace;
+  }
+
   private boolean hasPacketFaults() {
     return !Collections.disjoint(faults, RemoteServers.PACKET_FAULTS);
   }
@@ -98,7 +93,7 @@ final class AttachedPods implements PodSource {
   private boolean hasNoOtherRun() throws FaultNotInjected {
     return PodStatus.list(kubectl, selector).stream()
         .flatMap(pod -> pod.runningContainers().stream())
-        .noneMatch(name -> name.matches(CONTAINER_PREFIX + "\\d{9}"));
+        .noneMatch(name -> name.matches(TOOLS_CONTAINER_REGEX));
   }
 
   @Override
@@ -135,8 +130,8 @@ final class AttachedPods implements PodSource {
       attachedUids.add(pod.uid());
     }
     // Packet faults must also match service IPs, since packets leave the pod addressed to them.
-    List<JsonNode> services = hasPacketFaults() ? kubectl.list("services", "") : List.of();
-    List<PodStatus> allPods = services.isEmpty() ? List.of() : PodStatus.list(kubectl, "");
+    List<JsonNode> services = hasPacketFaults() ? kubectl.list("services", Kubectl.NO_SELECTOR) : List.of();
+    List<PodStatus> allPods = services.isEmpty() ? List.of() : PodStatus.list(kubectl, Kubectl.NO_SELECTOR);
     return awaitRunning(
             selector,
             pods.stream().map(PodStatus::name).toList(),
@@ -148,6 +143,7 @@ final class AttachedPods implements PodSource {
         .toList();
   }
 
+  /** Sorted so that {@code etcd-2} comes before {@code etcd-10}. */
   private List<PodStatus> unattachedPods() throws FaultNotInjected {
     return PodStatus.list(kubectl, selector).stream()
         .filter(pod -> pod.isUp() && !attachedUids.contains(pod.uid()))
@@ -162,7 +158,7 @@ final class AttachedPods implements PodSource {
     return whyNotDeletable;
   }
 
-  /** Ephemeral containers cannot be removed; they exit with the watchdog. */
+  /** Does nothing: ephemeral containers cannot be removed. Each exits after the watchdog that heals its pod's faults. */
   @Override
   public void close() {}
 }

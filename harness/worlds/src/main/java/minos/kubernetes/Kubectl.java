@@ -20,6 +20,9 @@ import minos.local.LocalProgram;
  * @param namespace empty for the context's namespace
  */
 public record Kubectl(String context, String namespace) {
+  /** The empty label selector, which matches all objects. */
+  static final String NO_SELECTOR = "";
+
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(15);
 
   /** Why kubectl cannot be used, in one line; empty if the cluster answers. */
@@ -28,7 +31,7 @@ public record Kubectl(String context, String namespace) {
       return Optional.of("there is no kubectl on the PATH; install it");
     }
     try {
-      new Kubectl("", "").run("", "get", "--raw", "/version");
+      new Kubectl(/* context= */ "", /* namespace= */ "").run(/* input= */ "", "get", "--raw", "/version");
       return Optional.empty();
     } catch (FaultNotInjected e) {
       return Optional.of(e.getMessage() + "; choose a cluster with kubectl config use-context");
@@ -38,7 +41,7 @@ public record Kubectl(String context, String namespace) {
   public static Kubectl current() {
     CommandResult result =
         LocalProgram.of("kubectl", "config", "current-context").run(COMMAND_TIMEOUT);
-    return new Kubectl(result.succeeded() ? result.output().strip() : "", "");
+    return new Kubectl(result.succeeded() ? result.output().strip() : "", /* namespace= */ "");
   }
 
   public Kubectl withNamespace(String newNamespace) {
@@ -71,10 +74,11 @@ public record Kubectl(String context, String namespace) {
 
   /** The objects that {@code kubectl get} lists. */
   public List<JsonNode> list(String kind, String selector) throws FaultNotInjected {
-    String output = run("", "get", kind, "--selector=" + selector, "--output=json");
+    String output = run(/* input= */ "", "get", kind, "--selector=" + selector, "--output=json");
     try {
       // Warnings precede the JSON.
-      return JsonTrees.parse(output.substring(Math.max(0, output.indexOf("{\n"))))
+      int jsonStart = Math.max(0, output.indexOf("{\n"));
+      return JsonTrees.parse(output.substring(jsonStart))
           .path("items")
           .valueStream()
           .toList();

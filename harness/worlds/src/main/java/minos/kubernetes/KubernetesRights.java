@@ -76,10 +76,14 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
                 "apiGroups",
                 List.of(attributes(each.getKey()).getOrDefault("group", "")),
                 "resources",
-                List.of(each.getKey().replaceFirst("\\..*", "")),
+                List.of(withoutGroup(each.getKey())),
                 "verbs",
                 each.getValue()))
         .toList();
+  }
+
+  private static String withoutGroup(String resource) {
+    return resource.replaceFirst("\\..*", "");
   }
 
   static KubernetesRights forAttachedPods(boolean deletesPods, boolean listsServices) {
@@ -103,7 +107,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
   /**
    * Checks all permissions in one call.
    *
-   * @param kubectl without a namespace, the check covers all namespaces
+   * @param kubectl if it has no namespace, the check covers all namespaces
    * @throws FaultNotInjected naming the missing permissions, and the command that creates a
    *     sufficient role
    */
@@ -151,10 +155,13 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
         .putPOJO("spec", Map.of("resourceAttributes", attributes));
   }
 
+  /** Splits {@code pods/exec} into resource and subresource, and {@code jobs.batch} into resource and group. */
   private static Map<String, String> attributes(String resource) {
     String[] parts = resource.split("[./]", 2);
-    return parts.length == 1
-        ? Map.of("resource", resource)
-        : Map.of("resource", parts[0], resource.contains("/") ? "subresource" : "group", parts[1]);
+    if (parts.length == 1) {
+      return Map.of("resource", resource);
+    }
+    String suffixKey = resource.contains("/") ? "subresource" : "group";
+    return Map.of("resource", parts[0], suffixKey, parts[1]);
   }
 }

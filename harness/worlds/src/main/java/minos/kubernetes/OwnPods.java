@@ -21,9 +21,9 @@ record OwnPods(
   static OwnPods create(List<PodSpec> specs) throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
     KubernetesRights.OWN_PODS.require(cluster);
-    // With several defaults, the newest wins.
+    // If several storage classes are marked as the default, Kubernetes uses the newest.
     Optional<JsonNode> storageClass =
-        cluster.list("storageclasses", "").stream()
+        cluster.list("storageclasses", Kubectl.NO_SELECTOR).stream()
             .filter(it ->
                 it.at("/metadata/annotations")
                     .path("storageclass.kubernetes.io/is-default-class")
@@ -63,12 +63,12 @@ record OwnPods(
                         storageClass.isPresent()))
                 .toList());
     return awaitRunning(
-            "",
+            Kubectl.NO_SELECTOR,
             nodes,
             List.of(PodManifests.SERVER_CONTAINER, PodManifests.TOOLS_CONTAINER),
-            any -> true)
+            /* isCheckedContainer= */ any -> true)
         .stream()
-        .map(pod -> new ReadyPod(pod, PodManifests.TOOLS_CONTAINER, List.of()))
+        .map(pod -> new ReadyPod(pod, PodManifests.TOOLS_CONTAINER, /* serviceIps= */ List.of()))
         .toList();
   }
 

@@ -44,7 +44,8 @@ final class PodAccess implements RemoteAccess {
   public CommandResult runInServerEnv(Duration timeout, List<String> command) {
     CommandResult result =
         kubectl.program("exec", "--quiet", podName, "--").withArguments(command).run(timeout);
-    return result.exitCode() == 1 && result.output().contains("executable file not found")
+    boolean isCommandMissing = result.exitCode() == 1 && result.output().contains("executable file not found");
+    return isCommandMissing
         ? new CommandResult(CommandResult.NOT_FOUND, result.output())
         : result;
   }
@@ -54,6 +55,7 @@ final class PodAccess implements RemoteAccess {
     return true;
   }
 
+  /** A shell expression that resolves the file in the server container, via /proc/PID/root. */
   @Override
   public String scriptPath(Path file) {
     return "\"$(bash %1$s/node resolve /proc/$(<%1$s/supervisor)/root %2$s)\""

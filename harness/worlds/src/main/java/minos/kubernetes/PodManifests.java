@@ -25,13 +25,14 @@ final class PodManifests {
   private static final List<String> LOADER =
       List.of("/minos/bin/ld.so", "--library-path", "/minos/bin/lib");
 
+  /** Runs in the init container: copies the tools to the shared volume, and creates the run's folder. */
   private static final String PREPARE_SCRIPT =
       "cp -r %s /minos/bin && cp /usr/bin/setsid /minos/bin && mkdir -m 777 %s && mkfifo -m 666 %2$s/starts && chmod 777 /minos /data/*"
           .formatted(ServerClocks.TOOLS_FOLDER, RUN_FOLDER);
 
   /**
    * Keeps the container alive when the server exits; otherwise Kubernetes would decide when the
-   * server restarts.
+   * server restarts. Launches the server once for each line written to the FIFO {@code starts}.
    */
   private static final String SUPERVISOR_SCRIPT =
       """
@@ -40,7 +41,7 @@ final class PodManifests {
       """
           .formatted(RUN_FOLDER, String.join(" ", LOADER));
 
-  /** A script that exits when the lease's watchdog exits, or if none starts within five minutes. */
+  /** Waits for the exit of the watchdog, which heals the pod's faults if Minos dies. Gives up if no watchdog starts within five minutes. */
   private static final String AWAIT_GUARD_SCRIPT =
       "for _ in {1..300}; do [ -e %1$s.lock ] && break; sleep 1; done; sleep 1; flock %1$s.lock sleep 1"
           .formatted(RUN_FOLDER);
@@ -96,6 +97,10 @@ final class PodManifests {
                 List.of("sh", "-c", "mkdir -p " + folders + " && " + PREPARE_SCRIPT))
             .putPOJO(
                 "volumeMounts", List.of(sharedMount, Map.of("name", "data", "mountPath", "/data")));
+    Map<String, Object> dataVolume =
+        hasClaim
+            ? Map.of("name", "data", "persistentVolumeClaim", Map.of("claimName", spec.node()))
+            : Map.of("name", "data", "emptyDir", Map.of());
     ObjectNode pod =
         JsonTrees.newObject()
             .put("restartPolicy", "Never")
@@ -114,14 +119,7 @@ final class PodManifests {
             .putPOJO(
                 "volumes",
                 List.of(
-                    Map.of("name", "minos", "emptyDir", Map.of()),
-                    hasClaim
-                        ? Map.of(
-                            "name",
-                            "data",
-                            "persistentVolumeClaim",
-                            Map.of("claimName", spec.node()))
-                        : Map.of("name", "data", "emptyDir", Map.of())));
+                    Map.of("name", "minos", "emptyDir", Map.of()), dataVolume));
     return Kubectl.newManifest("v1", "Pod")
         .putPOJO("metadata", Map.of("name", spec.node()))
         .set("spec", pod);

@@ -60,11 +60,9 @@ public final class PodNode extends RemoteNode {
   synchronized void connectToPod(PodSource.ReadyPod pod) throws FaultNotInjected {
     uid = pod.status().uid();
     access.setPod(pod.status().name(), pod.toolsContainer());
-    connect(
-        new RemoteHost.Addresses(
-            Stream.concat(Stream.of(pod.status().address()), pod.serviceIps().stream()).toList(),
-            pod.status().address(),
-            OptionalInt.empty()));
+    String podIp = pod.status().address();
+    List<String> allIps = Stream.concat(Stream.of(podIp), pod.serviceIps().stream()).toList();
+    connect(new RemoteHost.Addresses(allIps, /* clientAddress= */ podIp, /* controlPort= */ OptionalInt.empty()));
     portForward.startPodForwarders();
   }
 
@@ -88,17 +86,18 @@ public final class PodNode extends RemoteNode {
     } else {
       stop();
     }
-    source.kubectl().run("", "delete", "pod", access.podName(), "--wait=false");
-    if (!Polling.untilWithBackoff(
-        DELETION_TIMEOUT,
-        () ->
-            PodStatus.list(source.kubectl(), "").stream()
-                .noneMatch(pod -> pod.uid().equals(uid)))) {
+    source.kubectl().run(/* input= */ "", "delete", "pod", access.podName(), "--wait=false");
+    if (!Polling.untilWithBackoff(DELETION_TIMEOUT, this::isPodGone)) {
       throw new FaultNotInjected(
           "pod " + podName() + " still exists after " + DELETION_TIMEOUT.toMinutes() + " minutes");
     }
     host().disconnect();
     portForward.closePorts();
+  }
+
+  private boolean isPodGone() throws FaultNotInjected {
+    return PodStatus.list(source.kubectl(), Kubectl.NO_SELECTOR).stream()
+        .noneMatch(pod -> pod.uid().equals(uid));
   }
 
   @Override

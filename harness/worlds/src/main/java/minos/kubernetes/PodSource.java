@@ -39,6 +39,8 @@ interface PodSource extends AutoCloseable {
   /**
    * Waits until the given containers are running in each pod. Returns the statuses in the order of
    * {@code pods}.
+   *
+   * @param isCheckedContainer selects, by name, the containers whose failure aborts the wait
    */
   default List<PodStatus> awaitRunning(
       String selector,
@@ -58,9 +60,8 @@ interface PodSource extends AutoCloseable {
             () -> {
               for (PodStatus pod : PodStatus.list(kubectl(), selector)) {
                 statuses.put(pod.name(), pod);
-                Optional<String> failure =
-                    pod.failure(isCheckedContainer).filter(any -> pods.contains(pod.name()));
-                if (failure.isPresent()) {
+                Optional<String> failure = pod.failure(isCheckedContainer);
+                if (failure.isPresent() && pods.contains(pod.name())) {
                   throw new FaultNotInjected(failure.get());
                 }
               }
@@ -68,10 +69,10 @@ interface PodSource extends AutoCloseable {
             });
     if (!areUp) {
       String pendingPod = pods.stream().filter(isPending).findFirst().orElseThrow();
+      PodStatus status = statuses.get(pendingPod);
+      String reason = status == null ? "pod " + pendingPod + " is gone" : status.pendingReason();
       throw new FaultNotInjected(
-          Optional.ofNullable(statuses.get(pendingPod))
-                  .map(PodStatus::pendingReason)
-                  .orElse("pod " + pendingPod + " is gone")
+          reason
               + ", after "
               + START_TIMEOUT.toMinutes()
               + " minutes");

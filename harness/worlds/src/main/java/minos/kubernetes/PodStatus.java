@@ -44,7 +44,7 @@ public record PodStatus(JsonNode json) {
    * Why deleting this pod would do lasting damage; empty if it would be recreated with its data.
    */
   Optional<String> whyNotDeletable() {
-    // The owner of a static pod is its node, which ignores the deletion.
+    // A Node does not count as a controller: it owns static pods, and ignores their deletion.
     boolean hasController =
         json.at("/metadata/ownerReferences")
             .valueStream()

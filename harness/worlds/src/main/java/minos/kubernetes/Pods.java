@@ -87,7 +87,7 @@ public final class Pods extends RemoteServers<PodNode> {
   public static Pods create(
       List<PodSpec> specs, Launcher launcher, Time time, StartProgress progress)
       throws ClusterFailed {
-    progress.at("creating pods", "");
+    progress.at("creating pods", /* progress= */ "");
     try {
       OwnPods source = OwnPods.create(specs);
       Pods pods =
@@ -117,7 +117,7 @@ public final class Pods extends RemoteServers<PodNode> {
 
   public static Pods attach(List<Selection> selections, Time time, StartProgress progress)
       throws ClusterFailed {
-    progress.at("adding a container to each pod", "");
+    progress.at("adding a container to each pod", /* progress= */ "");
     try {
       List<PodRequest> requests = new ArrayList<>();
       for (Selection each : selections) {
@@ -191,7 +191,7 @@ public final class Pods extends RemoteServers<PodNode> {
     return node(node).address(port);
   }
 
-  /** Also reports ports that are not forwarded yet. */
+  /** The ports on which the server does not listen, or else those that kubectl does not forward yet. */
   @Override
   public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
     List<String> closedPorts = super.silentPorts(internal, external);

@@ -24,7 +24,7 @@ final class PortForward implements AutoCloseable {
   private static final int FIRST_PORT_IN_POD = 65_200;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** A wrapper script that ends kubectl when Minos exits, even after kill -9. */
+  /** A wrapper script that kills kubectl when stdin closes. So kubectl ends when Minos exits, even after kill -9. */
   private static final String EXIT_WITH_MINOS_SCRIPT =
       "exec 3<&0; \"$@\" >/dev/null 2>&1 & child=$!; { cat <&3; kill $child; } >/dev/null 2>&1 &"
           + " wait $child";
@@ -51,7 +51,7 @@ final class PortForward implements AutoCloseable {
         InetAddress.getLoopbackAddress(), localPorts.get(ports.indexOf(port)));
   }
 
-  /** Starts the forwarders inside a new pod. */
+  /** Starts a forwarder for each port inside a new pod. It passes kubectl's connections on to the pod's IP address. */
   void startPodForwarders() throws FaultNotInjected {
     for (int i = 0; i < ports.size(); i++) {
       host.launch(
@@ -67,13 +67,15 @@ final class PortForward implements AutoCloseable {
   private void keepOpen() {
     while (!isClosed) {
       boolean isForwarding = kubectl.filter(InteractiveProcess::isAlive).isPresent();
-      if (!isForwarding
-          && host.isConnected()
-          && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port))) {
+      if (!isForwarding && isServerListening()) {
         open();
       }
       Polling.pause(POLL_INTERVAL);
     }
+  }
+
+  private boolean isServerListening() {
+    return host.isConnected() && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port));
   }
 
   private synchronized void open() {

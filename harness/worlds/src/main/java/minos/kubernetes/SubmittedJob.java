@@ -45,7 +45,7 @@ public final class SubmittedJob {
 
   private static final String END_MARKER = "minos: this shard has ended";
 
-  /** The script of a shard; its arguments are the working folder and the command. */
+  /** The script of a shard; its arguments are the working folder and the command. It waits for the upload (/tmp/sent), runs the command, and waits for the download of the results (/tmp/fetched). */
   private static final String SHARD_SCRIPT =
       """
       await() { for second in $(seq 600); do [ -e /tmp/$1 ] && return; sleep 1; done; exit 255; }
@@ -92,12 +92,8 @@ public final class SubmittedJob {
     try {
       KubernetesRights.forJob(request.runsClusters).require(cluster);
       TemporaryNamespace.removeLeftovers().forEach(lineSink);
-      FileArchives.pack(
-          Path.of("/"),
-          request.files.stream()
-              .map(file -> file.toAbsolutePath().normalize().toString().substring(1))
-              .toList(),
-          localFolder.resolve("files.tar"));
+      List<String> archivedFiles = request.files.stream().map(SubmittedJob::relativeToRoot).toList();
+      FileArchives.pack(Path.of("/"), archivedFiles, localFolder.resolve("files.tar"));
       try (TemporaryNamespace namespace = TemporaryNamespace.create(cluster)) {
         Thread onExit = new Thread(namespace::close);
         Runtime.getRuntime().addShutdownHook(onExit);
@@ -113,8 +109,13 @@ public final class SubmittedJob {
     }
   }
 
+  private static String relativeToRoot(Path file) {
+    return file.toAbsolutePath().normalize().toString().substring("/".length());
+  }
+
   private static List<Object> manifests(Request request, TemporaryNamespace namespace)
       throws FaultNotInjected, IOException {
+    // The dry run converts the YAML manifest to JSON.
     JsonNode job =
         JsonTrees.parse(
             namespace
@@ -134,6 +135,7 @@ public final class SubmittedJob {
         ((ObjectNode) pod.at("/containers/0"))
             .put("image", System.getenv().getOrDefault(IMAGE_VARIABLE, "minos"))
             .put("imagePullPolicy", "IfNotPresent");
+    // Wrap the command in SHARD_SCRIPT. Kubernetes expands a dollar sign unless it is doubled.
     container.set("args", container.get("command"));
     container.putPOJO(
         "command",
@@ -176,7 +178,7 @@ public final class SubmittedJob {
     Time time = new RealTime();
     long lastActiveNanos = time.nanos();
     while (!hasEnded()) {
-      List<PodStatus> pods = PodStatus.list(kubectl, "");
+      List<PodStatus> pods = PodStatus.list(kubectl, Kubectl.NO_SELECTOR);
       for (PodStatus pod : pods) {
         if (pod.hasPullError()) {
           throw new FaultNotInjected(pod.failure(any -> true).orElseThrow());
@@ -203,7 +205,7 @@ public final class SubmittedJob {
   }
 
   private boolean hasEnded() throws FaultNotInjected {
-    return kubectl.list("jobs", "").stream()
+    return kubectl.list("jobs", Kubectl.NO_SELECTOR).stream()
         .flatMap(job -> job.at("/status/conditions").valueStream())
         .anyMatch(it -> it.path("type").asText().matches("Complete|Failed"));
   }
@@ -224,14 +226,14 @@ public final class SubmittedJob {
       exec(
           pod,
           "tar -xf - --no-same-owner --no-overwrite-dir -C / && touch /tmp/sent",
-          Optional.of(localFolder.resolve("files.tar")),
-          Optional.empty());
+          /* input= */ Optional.of(localFolder.resolve("files.tar")),
+          /* output= */ Optional.empty());
       printOutput(pod, linePrefix);
       exec(
           pod,
           "tar -cf - -C /results/shard-" + index + " .",
-          Optional.empty(),
-          Optional.of(archive));
+          /* input= */ Optional.empty(),
+          /* output= */ Optional.of(archive));
       Path results = localFolder.resolve("shard-" + index);
       Folders.delete(results);
       FileArchives.unpack(archive, results);
@@ -248,18 +250,16 @@ public final class SubmittedJob {
    */
   private void printOutput(PodStatus pod, String linePrefix) throws FaultNotInjected {
     int printedLines = 0;
-    while (PodStatus.list(kubectl, "").stream()
-        .anyMatch(it -> it.uid().equals(pod.uid()) && it.isUp())) {
+    while (isStillUp(pod)) {
       try (InteractiveProcess log =
           new InteractiveProcess(kubectl.program("logs", "--follow", pod.name()))) {
         int readLines = 0;
-        for (Optional<String> line = log.await("", IDLE_TIMEOUT).markerLine();
-            line.isPresent();
-            line = log.await("", IDLE_TIMEOUT).markerLine()) {
+        for (Optional<String> line = nextLine(log); line.isPresent(); line = nextLine(log)) {
           if (line.get().equals(END_MARKER)) {
             return;
           }
-          if (++readLines > printedLines) {
+          readLines++;
+          if (readLines > printedLines) {
             printedLines = readLines;
             lineSink.accept(linePrefix + line.get());
           }
@@ -268,6 +268,16 @@ public final class SubmittedJob {
       Polling.pause(POLL_INTERVAL);
     }
     throw new FaultNotInjected("its pod has ended early");
+  }
+
+  private boolean isStillUp(PodStatus pod) throws FaultNotInjected {
+    return PodStatus.list(kubectl, Kubectl.NO_SELECTOR).stream()
+        .anyMatch(it -> it.uid().equals(pod.uid()) && it.isUp());
+  }
+
+  private static Optional<String> nextLine(InteractiveProcess log) {
+    // Every line has the empty prefix.
+    return log.await(/* prefix= */ "", IDLE_TIMEOUT).markerLine();
   }
 
   private void exec(PodStatus pod, String script, Optional<Path> input, Optional<Path> output)

@@ -47,12 +47,12 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
     return new TemporaryNamespace(cluster.withNamespace(name));
   }
 
-  /** The value for {@link #PARENT_VARIABLE} and {@link #ownerReferences}. */
+  /** This namespace as {@code name/uid}, for {@link #PARENT_VARIABLE} and {@link #ownerReferences}. */
   String reference() throws FaultNotInjected {
     return kubectl.namespace()
         + "/"
         + kubectl
-            .run("", "get", "namespace", kubectl.namespace(), "--output=jsonpath={.metadata.uid}")
+            .run(/* input= */ "", "get", "namespace", kubectl.namespace(), "--output=jsonpath={.metadata.uid}")
             .strip();
   }
 
@@ -78,10 +78,7 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
     try {
       for (JsonNode namespace : cluster.list("namespaces", MANAGED_BY + "=minos")) {
         JsonNode metadata = namespace.path("metadata");
-        if (!metadata.has("deletionTimestamp")
-            && OwnerProcess.parse(metadata.path("annotations").path(OWNER_ANNOTATION).asText())
-                .filter(OwnerProcess::hasExited)
-                .isPresent()) {
+        if (!metadata.has("deletionTimestamp") && hasOwnerExited(metadata)) {
           new TemporaryNamespace(cluster.withNamespace(metadata.path("name").asText())).close();
           messages.add("removed the namespace of a killed run: " + metadata.path("name").asText());
         }
@@ -92,11 +89,16 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
     return messages;
   }
 
+  private static boolean hasOwnerExited(JsonNode metadata) {
+    String owner = metadata.path("annotations").path(OWNER_ANNOTATION).asText();
+    return OwnerProcess.parse(owner).filter(OwnerProcess::hasExited).isPresent();
+  }
+
   @Override
   public void close() {
     try {
       kubectl.run(
-          "", "delete", "namespace", kubectl.namespace(), "--wait=false", "--ignore-not-found");
+          /* input= */ "", "delete", "namespace", kubectl.namespace(), "--wait=false", "--ignore-not-found");
     } catch (FaultNotInjected e) {
       LOG.warn("the namespace {} remains: {}", kubectl.namespace(), e.getMessage());
     }

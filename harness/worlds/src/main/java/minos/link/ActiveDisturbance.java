@@ -24,6 +24,10 @@ final class ActiveDisturbance {
 
   private static final int PROBES_PER_LINK = 1000;
 
+  // Results of drawDelays.
+  private static final List<Long> LOST = List.of();
+  private static final List<Long> UNDISTURBED = List.of(0L);
+
   private final Disturbance disturbance;
   private final List<String> nodes;
   private final DelayDistribution retransmitDelay;
@@ -68,28 +72,30 @@ final class ActiveDisturbance {
   List<Long> drawDelays(int source, int target, long nanos, RandomGenerator random) {
     long strength = disturbance.on(nodes.get(source), nodes.get(target));
     if (strength == 0) {
-      return List.of(0L);
+      return UNDISTURBED;
     }
     sentPackets[source][target]++;
     List<Long> delays =
         switch (disturbance.trouble()) {
-          case LOSS, HOLD -> drawWithPermille(strength, random) ? List.of() : List.of(0L);
-          case DELAY ->
+          case LOSS, HOLD -> drawWithPermille(strength, random) ? LOST : UNDISTURBED;
+          case DELAY -> // By strength milliseconds, give or take 20 %.
               List.of((long) (strength * NANOS_PER_MS * (0.8 + 0.4 * random.nextDouble())));
           case DUPLICATE ->
               drawWithPermille(strength, random)
                   ? List.of(0L, (long) (random.nextDouble() * NANOS_PER_MS))
-                  : List.of(0L);
-          case REORDER ->
+                  : UNDISTURBED;
+          case REORDER -> // A delay of 10 to 50 ms lets later packets overtake this one.
               drawWithPermille(strength, random)
                   ? List.of((long) ((10 + 40 * random.nextDouble()) * NANOS_PER_MS))
-                  : List.of(0L);
+                  : UNDISTURBED;
           case CORRUPT -> // The checksum fails, so the sender's TCP retransmits it.
               List.of(drawWithPermille(strength, random) ? retransmitDelay.draw(random) : 0L);
-          case HALF_OPEN -> isHalfOpen[source][target] ? List.of() : List.of(0L);
+          case HALF_OPEN -> isHalfOpen[source][target] ? LOST : UNDISTURBED;
           case RATE -> enqueue(source, target, nanos, strength);
         };
-    affectedPackets[source][target] += delays.equals(List.of(0L)) ? 0 : 1;
+    if (!delays.equals(UNDISTURBED)) {
+      affectedPackets[source][target]++;
+    }
     return delays;
   }
 
@@ -99,9 +105,8 @@ final class ActiveDisturbance {
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
         long strength = disturbance.on(nodes.get(source), nodes.get(target));
-        if (source != target
-            && strength > 0
-            && (!hasChosen || drawWithPermille(strength, random))) {
+        boolean isCandidate = source != target && strength > 0;
+        if (isCandidate && (!hasChosen || drawWithPermille(strength, random))) {
           isHalfOpen[source][target] = true;
           hasChosen = true;
         }
@@ -110,10 +115,10 @@ final class ActiveDisturbance {
   }
 
   private List<Long> enqueue(int source, int target, long nanos, long kbits) {
-    long departureNanos =
-        Math.max(nanos, busyUntilNanos[source][target]) + BITS_PER_PACKET * NANOS_PER_MS / kbits;
+    long transmitNanos = BITS_PER_PACKET * NANOS_PER_MS / kbits;
+    long departureNanos = Math.max(nanos, busyUntilNanos[source][target]) + transmitNanos;
     if (departureNanos - nanos > WAIT_MAX_NANOS) {
-      return List.of();
+      return LOST;
     }
     busyUntilNanos[source][target] = departureNanos;
     return List.of(departureNanos - nanos);

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.random.RandomGenerator;
 
 /**
- * A random delay: uniform in [max, tailMax] with probability {@code tail}, and otherwise in [min,
+ * A random delay: uniform in [max, tailMax] with probability {@code tailProbability}, and otherwise in [min,
  * max].
  */
 public record DelayDistribution(

@@ -40,12 +40,14 @@ public final class PartitionPacketFilter {
     this.isCut = new boolean[size][size];
     this.droppedPackets = new long[size][size];
     for (Map.Entry<String, Set<String>> drops : grudge.drops().entrySet()) {
+      String target = drops.getKey();
       for (String source : drops.getValue()) {
-        if (!isKnown(source) || !isKnown(drops.getKey()) || source.equals(drops.getKey())) {
+        boolean isLink = isKnown(source) && isKnown(target) && !source.equals(target);
+        if (!isLink) {
           throw new FaultNotInjected(
-              "unknown link from " + source + " to " + drops.getKey() + " among " + nodes);
+              "unknown link from " + source + " to " + target + " among " + nodes);
         }
-        isCut[matrixIndex(source)][matrixIndex(drops.getKey())] = true;
+        isCut[matrixIndex(source)][matrixIndex(target)] = true;
       }
     }
   }
@@ -68,8 +70,12 @@ public final class PartitionPacketFilter {
   }
 
   private boolean isInHealedPhase(long nanos) {
-    return grudge.manner() == Grudge.Manner.FLAP
-        && (nanos - startNanos) / Grudge.FLAP_NANOS % 2 == 1;
+    return grudge.manner() == Grudge.Manner.FLAP && flapPhase(nanos) % 2 == 1;
+  }
+
+  /** A flapping partition is in place in phase 0, healed in phase 1, and so on. */
+  private long flapPhase(long nanos) {
+    return (nanos - startNanos) / Grudge.FLAP_NANOS;
   }
 
   /** Counts a packet that did not get through. */
@@ -97,7 +103,7 @@ public final class PartitionPacketFilter {
     }
     if (grudge.manner() == Grudge.Manner.FLAP) {
       lines.add(
-          "healed and restored %d times".formatted((nanos - startNanos) / Grudge.FLAP_NANOS / 2));
+          "healed and restored %d times".formatted(flapPhase(nanos) / 2));
     }
     return lines;
   }
@@ -109,13 +115,15 @@ public final class PartitionPacketFilter {
     for (int source = 0; source < isCut.length; source++) {
       for (int target = 0; target < isCut.length; target++) {
         boolean passes = isOpen(source, target, nanos);
-        if (passes == grudge.cuts(name(source), name(target))) {
+        boolean shouldPass = !grudge.cuts(name(source), name(target));
+        boolean isBetweenNodes = source != target && source != nodes.size() && target != nodes.size();
+        if (passes != shouldPass) {
           throw new FaultNotInjected(
               linkName(source, target) + ": a probe " + (passes ? "passed" : "was dropped"));
         } else if (!passes) {
           lines.add(
               linkName(source, target) + ": probe " + (sendsResets() ? "rejected" : "dropped"));
-        } else if (source != target && source != nodes.size() && target != nodes.size()) {
+        } else if (isBetweenNodes) {
           openLinks++;
         }
       }

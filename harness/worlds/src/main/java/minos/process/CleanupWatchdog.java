@@ -18,7 +18,7 @@ final class CleanupWatchdog implements AutoCloseable {
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Waits for EOF, then kills the programs and removes their folder. Ignores terminal signals such
+   * Waits for EOF, then kills the programs whose marker variable names the folder ({@code $1}), and removes that folder. Ignores terminal signals such
    * as Ctrl-C.
    */
   private static final String SCRIPT =
@@ -57,7 +57,7 @@ final class CleanupWatchdog implements AutoCloseable {
     this.shell = started;
   }
 
-  /** Environment variables for the programs of the cluster. */
+  /** The environment variables by which the watchdog recognizes the programs of the cluster. */
   static Map<String, String> markerVariables(Path folder) {
     return Map.of(MARKER_VARIABLE, folder.toString());
   }

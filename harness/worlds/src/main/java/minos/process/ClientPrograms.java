@@ -51,7 +51,8 @@ public final class ClientPrograms implements AutoCloseable {
     for (Path file : Folders.children(folder)) {
       String name = file.getFileName().toString();
       if (name.endsWith("." + ProgramOutput.STDERR) && Files.size(file) > 0) {
-        output.copyTo(target, name.substring(0, name.lastIndexOf('.')));
+        String client = name.substring(0, name.lastIndexOf('.'));
+        output.copyTo(target, client);
       }
     }
   }

@@ -27,7 +27,7 @@ final class CoreDumps {
    * @return a future that completes at exit, with true if a dump was saved
    */
   static CompletableFuture<Boolean> collect(Process process, Path folder, Path target) {
-    // A dump would overwrite the user's own file named core.
+    // If the user has a file named core there, do not enable dumps: they would overwrite it.
     if (!hasPlainPattern() || Files.exists(folder.resolve("core"))) {
       return CompletableFuture.completedFuture(false);
     }

@@ -34,11 +34,10 @@ public final class OrphanProcessKiller {
         long pid = Long.parseLong(process.getFileName().toString());
         Optional<Long> ownerPid = ownerPid(process);
         if (ownerPid.isPresent() && ProcessHandle.of(ownerPid.get()).isEmpty()) {
-          ProcessHandle.of(pid)
-              .filter(ProcessHandle::destroyForcibly)
-              .ifPresent(handle ->
-                  messages.add(
-                      "killed program " + pid + ", left by Minos process " + ownerPid.get()));
+          boolean wasKilled = ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false);
+          if (wasKilled) {
+            messages.add("killed program " + pid + ", left by Minos process " + ownerPid.get());
+          }
         }
       }
     } catch (IOException e) {
@@ -53,10 +52,11 @@ public final class OrphanProcessKiller {
         return Optional.empty(); // In a container, the owner's PID refers to another process.
       }
       String environ = Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
+      String prefix = OWNER_VARIABLE + "=";
       return Stream.of(environ.split("\0", -1))
-          .filter(variable -> variable.startsWith(OWNER_VARIABLE + "="))
+          .filter(variable -> variable.startsWith(prefix))
           .findFirst()
-          .map(variable -> Long.parseLong(variable.substring(OWNER_VARIABLE.length() + 1)));
+          .map(variable -> Long.parseLong(variable.substring(prefix.length())));
     } catch (IOException | NumberFormatException e) {
       return Optional.empty(); // It belongs to another user, or has ended meanwhile.
     }

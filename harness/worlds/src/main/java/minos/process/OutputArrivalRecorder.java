@@ -48,21 +48,22 @@ final class OutputArrivalRecorder implements AutoCloseable {
     if (closed) {
       return;
     }
-    recorders
-        .entrySet()
-        .removeIf(each -> {
-          try {
-            long size = each.getKey().toFile().length();
-            each.getValue().recordSize(size, WallClock.now());
-            FileFollower follower = followers.get(each.getKey());
-            if (follower != null) {
-              follower.readUpTo(size);
-            }
-            return false;
-          } catch (IOException e) {
-            return true; // The disk is full; the run itself reports that.
-          }
-        });
+    recorders.entrySet().removeIf(each -> !tryPoll(each.getKey(), each.getValue()));
+  }
+
+  /** Returns false after an I/O error; the file is then no longer polled. */
+  private boolean tryPoll(Path file, LogArrivalTimes.Recorder recorder) {
+    try {
+      long size = file.toFile().length();
+      recorder.recordSize(size, WallClock.now());
+      FileFollower follower = followers.get(file);
+      if (follower != null) {
+        follower.readUpTo(size);
+      }
+      return true;
+    } catch (IOException e) {
+      return false; // The disk is full; the run itself reports that.
+    }
   }
 
   /** Polls once more, and writes all arrival times to the disk. */

@@ -45,8 +45,8 @@ final class ProcessDiagnostics {
 
   /** The last output of a program, with its exit code if it has ended. */
   String statusAndLastOutput(ProcessTree program) {
-    // Older output cannot explain an exit. But it may show why a server in a crash loop is not
-    // ready.
+    // After an exit, use only the output since this start. For a running program, include older
+    // output too: it may show why a server in a crash loop is not ready.
     String lastOutput =
         program.state().isGone()
             ? output.lastOutput(node, startOf(program))
@@ -67,22 +67,22 @@ final class ProcessDiagnostics {
               program.describeStatus(),
               OptionalLong.of(program.exitNanos()),
               output.readSince(node, startOf(program)),
-              ""));
+              /* coreStack= */ ""));
     }
   }
 
   /**
-   * The crashes so far. Only the first fatal signal has a core dump, so later crashes with the same
-   * exit status are omitted.
+   * The crashes so far. Only one core dump is kept. So once a crash has a stack from that dump, later crashes with the same exit status are omitted.
    *
    * @param diagnosis describes the first crash, including the node's protocol violations
    */
   List<ServerExit> exits(String diagnosis) {
     List<ServerExit> exits = new ArrayList<>();
     crashes.forEach((program, exit) -> {
-      if (exits.stream()
-          .noneMatch(earlier ->
-              !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()))) {
+      boolean repeatsDumpedCrash = exits.stream()
+          .anyMatch(earlier ->
+              !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()));
+      if (!repeatsDumpedCrash) {
         exits.add(
             program.hasCoreDump()
                 ? exit.withCoreStack(Gdb.crashStack(output.coreFile(node)))

@@ -74,7 +74,7 @@ final class ProcessNode implements ServerNode {
     beginStart().await();
   }
 
-  /** Holds the lock, or {@link #restartIfDied} could launch a second program meanwhile. */
+  /** Synchronized, so that {@link #restartIfDied} cannot launch a second program meanwhile. */
   @Override
   public synchronized Restart beginStart() throws FaultNotInjected {
     if (staysDown) {
@@ -120,7 +120,7 @@ final class ProcessNode implements ServerNode {
     return isReady() || state().isGone();
   }
 
-  /** Why the program is not ready, as far as is known. */
+  /** Why the program is not ready; {@code when} is a phrase like "5 s after the start". */
   synchronized String whyNotReady(String when) {
     String violationText = violations.describe().map(it -> "; it " + it).orElse("");
     if (current == null) {
@@ -323,7 +323,7 @@ final class ProcessNode implements ServerNode {
     }
   }
 
-  /** Records an unexpected exit, before the program is restarted. */
+  /** Records an unexpected exit, if any, unless Minos caused it by intercepting a system call. */
   private synchronized void recordCrash() {
     if (hasDiedUnexpectedly() && hasExitedOnEintr()) {
       LOG.warn("{} got EINTR in a call that waited for Minos, and {}", name, lastWords());
@@ -359,7 +359,7 @@ final class ProcessNode implements ServerNode {
     Optional<String> violation = violations.describe();
     boolean died = hasFailed();
     if (crashCount > 0) {
-      return violation.map(it -> name + " " + it); // the violation already contains the last output
+      return violation.map(it -> name + " " + it); // the violation includes the last output
     }
     return violation.isPresent() || died
         ? Optional.of(name + " " + violation.map(it -> it + "; it ").orElse("") + lastWords())

@@ -143,14 +143,17 @@ public final class ProcessTree {
     process.destroy();
     awaitExit("SIGTERM", STOP_TIMEOUT);
     descendants.forEach(ProcessHandle::destroy);
-    // An unreaped zombie still counts as alive, so check for an empty command instead.
-    if (!Polling.until(
-        STOP_TIMEOUT, () -> descendants.stream().allMatch(it -> it.info().command().isEmpty()))) {
+    if (!Polling.until(STOP_TIMEOUT, () -> descendants.stream().allMatch(ProcessTree::hasExited))) {
       descendants.forEach(ProcessHandle::destroyForcibly);
       throw new FaultNotInjected(
           "a child of process %d is still running %d s after SIGTERM"
               .formatted(process.pid(), STOP_TIMEOUT.toSeconds()));
     }
+  }
+
+  /** Checks for an empty command, since an unreaped zombie still counts as alive. */
+  private static boolean hasExited(ProcessHandle handle) {
+    return handle.info().command().isEmpty();
   }
 
   private void awaitExit(String signal, Duration timeout) throws FaultNotInjected {
@@ -210,8 +213,8 @@ public final class ProcessTree {
     long age = clock.nanos();
     if (age >= cacheExpiryNanos) {
       cachedPids = pids();
-      cacheExpiryNanos =
-          age + Math.min(age, PID_CACHE_NANOS); // expire sooner at first, when wrappers spawn
+      // The cache expires sooner while the process is young, since wrappers spawn children then.
+      cacheExpiryNanos = age + Math.min(age, PID_CACHE_NANOS);
     }
     return process.isAlive() ? cachedPids : List.of();
   }
@@ -231,7 +234,8 @@ public final class ProcessTree {
 
   private boolean isStopped() {
     String pid = String.valueOf(process.pid());
-    if (!Files.exists(proc.resolve("self/stat"))) {
+    boolean hasProcFs = Files.exists(proc.resolve("self/stat"));
+    if (!hasProcFs) {
       // Run ps only after a SIGSTOP; it is too slow for constant polling.
       return sentSigstop
           && LocalProgram.of("ps", "-o", "state=", "-p", pid)
@@ -242,7 +246,7 @@ public final class ProcessTree {
     }
     try {
       String line = Files.readString(proc.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
-      // The program's name comes first, in parentheses, and may contain anything.
+      // As in "42 (name) T ...", where T means stopped. The name may contain parentheses too.
       return line.startsWith(" T", line.lastIndexOf(')') + 1);
     } catch (IOException e) {
       return false;

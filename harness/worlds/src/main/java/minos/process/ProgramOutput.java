@@ -58,10 +58,10 @@ public record ProgramOutput(Path folder) {
 
   /** What a node has printed since a position: its standard output, and then its standard error. */
   String readSince(String node, Position from) {
-    return (Files.exists(file(node, STDOUT))
+    String stdout = Files.exists(file(node, STDOUT))
             ? readTail(node, STDOUT, from.stdoutBytes(), CRASH_REPORT_BYTES)
-            : "")
-        + readTail(node, STDERR, from.stderrBytes(), CRASH_REPORT_BYTES);
+            : "";
+    return stdout + readTail(node, STDERR, from.stderrBytes(), CRASH_REPORT_BYTES);
   }
 
   Path coreFile(String node) {
@@ -114,7 +114,7 @@ public record ProgramOutput(Path folder) {
     for (String stream : streams) {
       if (Files.exists(file(node, stream))) {
         Path nodeFolder = Files.createDirectories(target.resolve(node));
-        // A start that failed may have left its output there.
+        // Replace the copy that a failed start may have left.
         Files.copy(
             file(node, stream), nodeFolder.resolve(stream), StandardCopyOption.REPLACE_EXISTING);
         Path times = LogArrivalTimes.timesFile(file(node, stream));

@@ -20,8 +20,9 @@ public final class ProtocolViolations {
   }
 
   synchronized Optional<String> describe() {
-    return Optional.ofNullable(first)
-        .map(it ->
-            furtherCount == 0 ? it : "%s (and %,d more violations)".formatted(it, furtherCount));
+    if (first == null || furtherCount == 0) {
+      return Optional.ofNullable(first);
+    }
+    return Optional.of("%s (and %,d more violations)".formatted(first, furtherCount));
   }
 }

@@ -49,7 +49,7 @@ public interface RunningProgram {
       throw new FaultNotInjected(node + " has no data folder");
     }
 
-    /** The supervisor of the node's file system calls; empty if they are not watched. */
+    /** The supervisor, which intercepts the node's file system calls; empty if there is none. */
     default Optional<ProcessSupervisor> supervisor(String node) {
       return Optional.empty();
     }

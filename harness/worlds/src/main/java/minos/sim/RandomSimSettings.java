@@ -30,11 +30,12 @@ public final class RandomSimSettings {
             ExtraDelayRule.NONE,
             ExtraDelayRule.NEWEST_LAST,
             ExtraDelayRule.PRIORITIES);
+    double partitionRetryRate = pickOne(random, 0.0, 0.1, 1.0);
     Retransmission tcp =
         new Retransmission(
             retransmitRate,
             SimSettings.RELIABLE.retransmission().retransmitDelay(),
-            pickOne(random, 0.0, 0.1, 1.0));
+            partitionRetryRate);
     return new SimSettings(
         networkDelay, tcp, loss, resets, duplication, fsyncDelay, powerLoss, extraDelay);
   }
@@ -43,7 +44,7 @@ public final class RandomSimSettings {
   private static DelayDistribution networkDelay(RandomGenerator random) {
     long max = pickOne(random, 1L, 1L, 4L, 16L, 60L, 100L) * MILLISECOND;
     double tail = pickOne(random, 0.0, 0.02, 0.1);
-    return new DelayDistribution(200_000, max, tail, Math.max(max, 10 * MILLISECOND));
+    return new DelayDistribution(/* minNanos= */ 200_000, max, tail, Math.max(max, 10 * MILLISECOND));
   }
 
   /**
@@ -57,6 +58,7 @@ public final class RandomSimSettings {
     return new DelayDistribution(MILLISECOND, max, tail, Math.max(max, 50 * MILLISECOND));
   }
 
+  /** A choice that is listed twice is twice as likely. */
   @SafeVarargs
   private static <T> T pickOne(RandomGenerator random, T... choices) {
     return choices[random.nextInt(choices.length)];

@@ -31,8 +31,10 @@ public final class SimAlarm {
   /** Reschedules the alarm if needed; call this after each step of the program. */
   public void update() {
     long next = deadline.getAsLong();
-    // Nearly every message postpones a deadline; a new timer for each would slow the simulation.
-    if (next == Long.MAX_VALUE || (timer != null && next >= dueNanos)) {
+    // Keep a timer that fires too early: nearly every message postpones the deadline, and a new
+    // timer for each would slow the simulation.
+    boolean firesInTime = timer != null && dueNanos <= next;
+    if (next == Long.MAX_VALUE || firesInTime) {
       return;
     }
     if (timer != null) {

@@ -14,12 +14,10 @@ final class SimClock implements NodeClock {
 
   private final Time time;
   private double rate = 1;
+  /** Counts the calls of {@link #set}, so that an earlier strobe can tell that it must stop. */
   private long settingGeneration;
 
-  /**
-   * The monotonic reading at the last rate change; {@code changedAt} is the true time of that
-   * change.
-   */
+  /** The monotonic reading at the last rate change. */
   private long readingAtChange;
 
   private long changedAt;
@@ -78,6 +76,7 @@ final class SimClock implements NodeClock {
     rate = factor;
   }
 
+  /** Sets the wall clock this far ahead of the true time. */
   private void setWallOffset(long millis) {
     wallOffsetNanos = time.nanos() + millis * NANOS_PER_MILLI - monotonicNanos();
   }

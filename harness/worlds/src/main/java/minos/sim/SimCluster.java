@@ -100,25 +100,26 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
         new SimProcess.Identity(
             "client-" + process,
             PartitionPacketFilter.CLIENTS,
-            1,
+            /* incarnation= */ 1,
             new SimLogFiles(),
-            new SimMachine(shared.time(), new SimulatedDisk(FileRole::byName, point -> {})));
+            new SimMachine(shared.time(), new SimulatedDisk(FileRole::byName, crashPoint -> {})));
     SimProcess host =
         new SimProcess(
             identity,
             shared,
-            failure -> {
-              // A client is part of the harness: its exception is a bug in Minos, and must end the
-              // run.
-              throw failure instanceof RuntimeException unchecked
-                  ? unchecked
-                  : new IllegalStateException(failure);
-            },
-            () -> {});
+            SimCluster::rethrowClientFailure,
+            /* afterStep= */ () -> {});
     SimClient client = system.connect(host);
     host.setProgram(client);
     shared.network().register(host);
     return new OpenClient(client, host, shared.network());
+  }
+
+  /** A client is part of the harness: its exception is a bug in Minos, and must end the run. */
+  private static void rethrowClientFailure(Throwable failure) {
+    throw failure instanceof RuntimeException unchecked
+        ? unchecked
+        : new IllegalStateException(failure);
   }
 
   @Override
@@ -128,16 +129,16 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
 
   @Override
   public List<String> primaries() {
-    record Claim(String node, long term) {}
-    List<Claim> claims = new ArrayList<>();
+    record LeaderClaim(String node, long term) {}
+    List<LeaderClaim> claims = new ArrayList<>();
     for (SimNode<P> node : nodes) {
       node.runningProgram()
           .map(system::leads)
           .orElse(OptionalLong.empty())
-          .ifPresent(term -> claims.add(new Claim(node.name(), term)));
+          .ifPresent(term -> claims.add(new LeaderClaim(node.name(), term)));
     }
-    claims.sort(Comparator.comparingLong(Claim::term).reversed());
-    return claims.stream().map(Claim::node).toList();
+    claims.sort(Comparator.comparingLong(LeaderClaim::term).reversed());
+    return claims.stream().map(LeaderClaim::node).toList();
   }
 
   @Override

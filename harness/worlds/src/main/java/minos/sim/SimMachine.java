@@ -9,7 +9,9 @@ import minos.time.Time;
 /** The machine of one simulated node, which outlives its processes: clocks, CPU and disk. */
 final class SimMachine implements Resources {
   /** The CPU time to handle a message if the CPU is not limited. */
-  private static final long MESSAGE_NANOS = 100_000;
+  private static final long MESSAGE_MICROS = 100;
+
+  private static final long MESSAGE_NANOS = MESSAGE_MICROS * 1_000;
 
   private final Time time;
   private final SimClock clock;
@@ -50,7 +52,7 @@ final class SimMachine implements Resources {
     cpuShare = Math.min(1, share);
     return Evidence.of(
         isThrottled()
-            ? "each message takes %d us of CPU time".formatted((long) (100 / cpuShare))
+            ? "each message takes %d us of CPU time".formatted((long) (MESSAGE_MICROS / cpuShare))
             : "no CPU limit");
   }
 

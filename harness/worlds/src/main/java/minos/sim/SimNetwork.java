@@ -107,14 +107,8 @@ final class SimNetwork {
     boolean betweenNodes =
         from.nodeIndex() != PartitionPacketFilter.CLIENTS
             && nodeIndex != PartitionPacketFilter.CLIENTS;
-    Packet packet =
-        new Packet(
-            sentCount++,
-            from,
-            to,
-            target,
-            message,
-            betweenNodes && chance(settings.retransmission().partitionRetryRate()));
+    boolean survivesPartition = betweenNodes && chance(settings.retransmission().partitionRetryRate());
+    Packet packet = new Packet(sentCount++, from, to, target, message, survivesPartition);
     from.recordSend(to, packet.id);
     emitTrace(() -> new Traced.Sent(time.nanos(), packet.id, from.name(), to, message));
     if (betweenNodes && chance(settings.lossRate())) {
@@ -194,7 +188,7 @@ final class SimNetwork {
         // The reset comes from the receiver's kernel, and passes the partition.
         time.after(settings.networkDelay().draw(random), () -> packet.from.onDisconnect(packet.to));
       }
-    } else if (target != null && (packet.target == null || packet.target == target)) {
+    } else if (target != null && packet.mayBeReceivedBy(target)) {
       emitTrace(() -> new Traced.Received(time.nanos(), packet.id));
       target.receive(packet.from, packet.message);
     } else if (packet.target == null) {
@@ -254,6 +248,10 @@ final class SimNetwork {
       this.survivesPartition = survivesPartition;
     }
 
+    boolean mayBeReceivedBy(SimProcess process) {
+      return target == null || target == process;
+    }
+
     void scheduleArrival(long nanos) {
       if (target != null) {
         target.incrementInTransit();
@@ -263,6 +261,7 @@ final class SimNetwork {
 
     /** Resends the message with exponential backoff, as TCP does, unless the sender has ended. */
     void retry() {
+      // Waiting as long as the message's age doubles the wait with each retry.
       long pause =
           Math.max(
               settings.retransmission().retransmitDelay().draw(random), time.nanos() - sentNanos);

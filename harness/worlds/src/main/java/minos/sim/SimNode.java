@@ -189,16 +189,12 @@ final class SimNode<P extends SimProgram> implements Node {
     try {
       system.checkInvariants(program);
     } catch (AssertionError | RuntimeException e) {
-      String[] parts =
-          (e instanceof AssertionError ? String.valueOf(e.getMessage()) : "its check failed: " + e)
-              .split(": ", 2);
-      shared
-          .firstViolation()
-          .set(
-              new Sighting(
-                  parts.length == 2 ? parts[0] : "after a step of " + name,
-                  parts[parts.length - 1],
-                  shared.time().nanos()));
+      String message = e instanceof AssertionError ? String.valueOf(e.getMessage()) : "its check failed: " + e;
+      // The message is "invariant: details", or only the details.
+      String[] parts = message.split(": ", 2);
+      String invariant = parts.length == 2 ? parts[0] : "after a step of " + name;
+      String details = parts[parts.length - 1];
+      shared.firstViolation().set(new Sighting(invariant, details, shared.time().nanos()));
       logEvent("violated an invariant: " + e.getMessage());
     }
   }
@@ -269,8 +265,9 @@ final class SimNode<P extends SimProgram> implements Node {
     }
     logEvent("crashed: " + cause);
     if (!mayExit) {
-      firstCrashNanos =
-          crashes.isEmpty() ? OptionalLong.of(shared.time().nanos()) : firstCrashNanos;
+      if (crashes.isEmpty()) {
+        firstCrashNanos = OptionalLong.of(shared.time().nanos());
+      }
       crashes.add("%s crashed at %.1f s: %s".formatted(name, shared.time().nanos() / 1e9, cause));
       for (StackTraceElement frame : cause.getStackTrace()) {
         logEvent("  at " + frame);

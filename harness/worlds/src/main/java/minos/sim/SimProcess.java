@@ -27,6 +27,9 @@ final class SimProcess implements SimProgramEnvironment {
    */
   private static final int MAX_IN_TRANSIT = 100_000;
 
+  /** Each process's monotonic clock starts at a random reading below one hour. */
+  private static final long CLOCK_ORIGIN_MAX_NANOS = 3_600_000_000_000L;
+
   private final Identity identity;
   private final SimSharedState shared;
   private final RandomGenerator random;
@@ -68,7 +71,7 @@ final class SimProcess implements SimProgramEnvironment {
     this.shared = shared;
     this.onFailure = onFailure;
     this.random = new SplittableRandom(identity.seed(shared.seed()));
-    this.clockOrigin = random.nextLong(3_600_000_000_000L);
+    this.clockOrigin = random.nextLong(CLOCK_ORIGIN_MAX_NANOS);
   }
 
   /** Sets the program that receives the messages of this process. */
@@ -99,9 +102,13 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   private void runDeferred() {
-    while (state == Node.State.RUNNING && deferredSends.isEmpty() && !deferredTasks.isEmpty()) {
-      run(deferredTasks.remove());
+    while (state == Node.State.RUNNING && !isBlockedInFsync() && !deferredTasks.isEmpty()) {
+      runOrDefer(deferredTasks.remove());
     }
+  }
+
+  private boolean isBlockedInFsync() {
+    return !deferredSends.isEmpty();
   }
 
   void end() {
@@ -126,9 +133,9 @@ final class SimProcess implements SimProgramEnvironment {
     Runnable task =
         inTransit > MAX_IN_TRANSIT ? this::crashByFlood : () -> deliver(from.name(), message);
     if (identity.machine.isThrottled()) {
-      identity.machine.scheduleOnCpu(() -> run(task));
+      identity.machine.scheduleOnCpu(() -> runOrDefer(task));
     } else {
-      run(task);
+      runOrDefer(task);
     }
   }
 
@@ -144,7 +151,7 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   void onDisconnect(String peer) {
-    run(() -> program().disconnected(peer));
+    runOrDefer(() -> program().disconnected(peer));
   }
 
   /**
@@ -153,7 +160,7 @@ final class SimProcess implements SimProgramEnvironment {
    */
   void onUnreachable(String peer, long messageId) {
     if (Objects.equals(lastSentIds.get(peer), messageId)) {
-      run(() -> program().unreachable(peer));
+      runOrDefer(() -> program().unreachable(peer));
     }
   }
 
@@ -173,13 +180,13 @@ final class SimProcess implements SimProgramEnvironment {
     return program;
   }
 
-  private void run(Runnable task) {
+  private void runOrDefer(Runnable task) {
     switch (state) {
       case RUNNING -> {
-        if (deferredSends.isEmpty()) {
-          runStep(task);
-        } else {
+        if (isBlockedInFsync()) {
           deferredTasks.add(task);
+        } else {
+          runStep(task);
         }
       }
       case PAUSED -> deferredTasks.add(task);
@@ -280,10 +287,10 @@ final class SimProcess implements SimProgramEnvironment {
     if (crashCause != null) {
       return;
     }
-    if (deferredSends.isEmpty()) {
-      shared.network().send(this, to, message);
-    } else {
+    if (isBlockedInFsync()) {
       deferredSends.getLast().add(() -> shared.network().send(this, to, message));
+    } else {
+      shared.network().send(this, to, message);
     }
   }
 
@@ -328,6 +335,7 @@ final class SimProcess implements SimProgramEnvironment {
       return mix(mix(clusterSeed + name.hashCode()) + incarnation);
     }
 
+    /** The 64-bit finalizer of MurmurHash3. */
     private static long mix(long bits) {
       long once = (bits ^ (bits >>> 33)) * 0xff51afd7ed558ccdL;
       long twice = (once ^ (once >>> 33)) * 0xc4ceb9fe1a85ec53L;
@@ -335,7 +343,10 @@ final class SimProcess implements SimProgramEnvironment {
     }
   }
 
-  /** A timer. Cancellation works even after the timer has expired during a pause. */
+  /**
+   * A timer that can still be cancelled if it expires during a pause. It runs twice: at expiry it
+   * hands itself to the process, and as a step of the process it runs the task.
+   */
   private final class Alarm implements Time.Timer, Runnable {
     private final Runnable task;
     private boolean hasFired;
@@ -353,7 +364,7 @@ final class SimProcess implements SimProgramEnvironment {
         }
       } else if (!cancelled) {
         hasFired = true;
-        SimProcess.this.run(this);
+        runOrDefer(this);
       }
     }
 

@@ -32,8 +32,8 @@ final class SimRequestClient implements SimClient {
   @Override
   public void invoke(Op invocation, Consumer<Completion> callback) {
     List<String> nodes = host.nodes();
-    String node =
-        nodes.get(Client.position(invocation, nodes, host.random().nextInt(nodes.size())));
+    int fallbackIndex = host.random().nextInt(nodes.size());
+    String node = nodes.get(Client.position(invocation, nodes, fallbackIndex));
     pending =
         new Open(
             invocation,
@@ -73,6 +73,7 @@ final class SimRequestClient implements SimClient {
     call.timeout.cancel();
     Map<String, Object> extra = new TreeMap<>(completion.extra());
     extra.put("node", call.node);
+    // A read has no effect, so one with an unknown outcome can count as failed.
     boolean isIndeterminateRead =
         completion.type() == Op.Type.INFO && List.of("read", "get").contains(call.op.f());
     call.callback.accept(

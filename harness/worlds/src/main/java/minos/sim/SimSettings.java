@@ -36,13 +36,13 @@ public record SimSettings(
    */
   public static final SimSettings RELIABLE =
       new SimSettings(
-          new DelayDistribution(200_000, 1_000_000, 0.02, 10_000_000),
-          new Retransmission(0, new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000), 0),
-          0,
-          0,
-          0,
-          new DelayDistribution(1_000_000, 5_000_000, 0.02, 50_000_000),
-          0.5,
+          /* networkDelay= */ new DelayDistribution(200_000, 1_000_000, 0.02, 10_000_000),
+          new Retransmission(/* retransmitRate= */ 0, new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000), /* partitionRetryRate= */ 0),
+          /* lossRate= */ 0,
+          /* resetRate= */ 0,
+          /* duplicationRate= */ 0,
+          /* fsyncDelay= */ new DelayDistribution(1_000_000, 5_000_000, 0.02, 50_000_000),
+          /* powerLossRate= */ 0.5,
           ExtraDelayRule.NONE);
 
   /**
@@ -52,9 +52,9 @@ public record SimSettings(
   public static final SimSettings DEFAULT =
       new SimSettings(
           RELIABLE.networkDelay,
-          new Retransmission(0.001, RELIABLE.retransmission.retransmitDelay(), 0),
-          0.002,
-          0.002,
+          new Retransmission(/* retransmitRate= */ 0.001, RELIABLE.retransmission.retransmitDelay(), /* partitionRetryRate= */ 0),
+          /* lossRate= */ 0.002,
+          /* resetRate= */ 0.002,
           RELIABLE.duplicationRate,
           RELIABLE.fsyncDelay,
           RELIABLE.powerLossRate,

@@ -23,7 +23,7 @@ import minos.time.Time;
  * new SimulatedStore("my-store", setup -> MyServer::new)
  * }
  *
- * <p>By default it has registers, and gets all faults that need nothing from its code. Override
+ * <p>By default it runs the register workloads, with all faults that need no support from its code. Override
  * {@link #workloads} and {@link #tolerates} for more, and {@link #tellsWhoLeads} if it implements
  * {@link SimSystem#leads}.
  */
@@ -105,6 +105,7 @@ public class SimulatedStore implements SystemUnderTest {
     return workloads().stream().findFirst();
   }
 
+  /** Empty if the workload is supported; otherwise the list of the supported ones. */
   @Override
   public Optional<String> refuses(String workload) {
     return workloads().contains(workload)

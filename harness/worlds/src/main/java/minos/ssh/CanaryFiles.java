@@ -18,11 +18,13 @@ record CanaryFiles(RemoteHost host) {
   void startWriting() throws FaultNotInjected {
     host.runOrFail("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
     host.launch(List.of("bash", host.folder() + "/node", "write_unsynced"));
+    // The files are numbered. Wait until the first one has been written.
     host.runOrFail("until [ -e %s/2 ]; do sleep 0.02; done".formatted(folder()));
   }
 
   /** Requires that at least one file has lost its content, and removes the files. */
   void requireLoss() throws FaultNotInjected {
+    // Each file was written with the line "x"; grep -L lists those that lack it.
     boolean isLost = !host.runOrFail("grep -rLx x " + folder() + " 2>/dev/null; true").isEmpty();
     remove();
     if (!isLost) {

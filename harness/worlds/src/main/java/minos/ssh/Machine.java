@@ -23,7 +23,9 @@ final class Machine implements RemoteAccess, AutoCloseable {
   static final String HOME = "/var/lib/minos";
 
   private final SshConnection connection;
+  /** The address after the {@code =} in {@code --hosts}; empty if there is none. */
   private final String address;
+
   private final Map<Integer, Integer> forwardedPorts = new ConcurrentHashMap<>();
   private volatile MachineSurvey survey = new MachineSurvey(Map.of());
   private volatile String prelude = "";
@@ -62,8 +64,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
   }
 
   /**
-   * Whether the SSH client address that the machine sees is local to Minos; false behind a jump
-   * host or NAT.
+   * Whether the machine sees the SSH connection come from one of this computer's own addresses; false behind a jump host or NAT.
    */
   boolean isDirectlyReachable() throws FaultNotInjected {
     try {

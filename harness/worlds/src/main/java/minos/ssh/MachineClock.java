@@ -47,7 +47,7 @@ final class MachineClock implements NodeClock {
       case ClockSetting.Strobe(long millis, long period) -> {
         shift(millis);
         String observation = verifyOffset(millis);
-        strobe = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
+        strobe = Optional.of(new PeriodicShift(period, /* firstMillis= */ 0, /* secondMillis= */ millis, this::shift));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms".formatted(observation, period));
       }
@@ -63,17 +63,22 @@ final class MachineClock implements NodeClock {
   private void requireOffsetKept() throws FaultNotInjected {
     long expected = jumpMillis;
     jumpMillis = 0;
-    // A reboot resets the clock and removes this file.
-    if (expected == 0 || !host.run("test -e " + host.folder() + "/boot-time").succeeded()) {
+    if (expected == 0 || hasRebooted()) {
       return;
     }
     long offset = offsetMillis();
-    if (Math.abs(offset - expected) > Math.max(TOLERANCE_MILLIS, Math.abs(expected) / 2)) {
+    long toleranceMillis = Math.max(TOLERANCE_MILLIS, Math.abs(expected) / 2);
+    if (Math.abs(offset - expected) > toleranceMillis) {
       host.runControl("restore_clock");
       throw new FaultDisproven(
           "%s: another program changed the clock offset from %+d ms to %+d ms during the fault; stop what sets the time there, such as the guest tools of a virtual machine"
               .formatted(host.name(), expected, offset));
     }
+  }
+
+  /** A reboot resets the clock, and removes the file {@code boot-time}. */
+  private boolean hasRebooted() throws FaultNotInjected {
+    return !host.run("test -e " + host.folder() + "/boot-time").succeeded();
   }
 
   private void shift(long millis) throws FaultNotInjected {

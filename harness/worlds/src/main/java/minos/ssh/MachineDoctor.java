@@ -65,24 +65,16 @@ public final class MachineDoctor {
   private static Report examine(String host, Path socket, boolean shouldMark) {
     try (Machine machine = new Machine(host, socket)) {
       MachineSurvey survey = machine.logIn();
-      RemoteHost.Addresses unused = machine.addresses();
-      boolean isMarked =
-          survey.isMarked()
-              || (shouldMark
-                  && survey.unusableReason().isEmpty()
-                  && machine
-                      .asRoot("touch " + MachineSurvey.MARKER_FILE)
-                      .run(COMMAND_TIMEOUT)
-                      .succeeded());
+      RemoteHost.Addresses unused = machine.addresses(); // throws if there is no usable address
+      boolean isMarked = survey.isMarked();
+      if (!isMarked && shouldMark && survey.unusableReason().isEmpty()) {
+        isMarked = machine.asRoot("touch " + MachineSurvey.MARKER_FILE).run(COMMAND_TIMEOUT).succeeded();
+      }
       Map<String, Optional<String>> unavailableReasons = new LinkedHashMap<>();
-      unavailableReasons.put(
-          "partitions", Optional.ofNullable(survey.unavailableFaults().get(Capability.PARTITION)));
-      unavailableReasons.put(
-          "packet faults",
-          Optional.ofNullable(survey.unavailableFaults().get(Capability.PACKETS_LOSS)));
-      unavailableReasons.put(
-          "clock faults",
-          Optional.ofNullable(survey.unavailableFaults().get(Capability.CLOCK_WALL)));
+      Map<Capability, String> reasons = survey.unavailableFaults();
+      unavailableReasons.put("partitions", Optional.ofNullable(reasons.get(Capability.PARTITION)));
+      unavailableReasons.put("packet faults", Optional.ofNullable(reasons.get(Capability.PACKETS_LOSS)));
+      unavailableReasons.put("clock faults", Optional.ofNullable(reasons.get(Capability.CLOCK_WALL)));
       return new Report(
           host,
           survey.unusableReason(),

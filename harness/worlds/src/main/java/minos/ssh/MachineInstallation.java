@@ -35,11 +35,11 @@ public record MachineInstallation(
   private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
 
   /**
-   * A file in the installation folder. It lists the private files, which the host's watchdog
-   * removes.
+   * A file in the installation folder. It lists the private files, so that the host's watchdog (which cleans up even if Minos dies) can remove them.
    */
   private static final String PRIVATE_LIST = ".private-files";
 
+  /** Finds the files that neither group nor others may read. */
   private static final String FIND_PRIVATE =
       "find \"$PWD\" -type f ! -perm /044 ! -name '" + PRIVATE_LIST + "*'";
 
@@ -69,7 +69,8 @@ public record MachineInstallation(
           version.append(path).append(mode);
           if (attributes.isRegularFile()) {
             version.append(List.of(attributes.size(), attributes.lastModifiedTime()));
-            if (mode.matches("...-..-..")) {
+            boolean isReadableOnlyByOwner = mode.matches("...-..-.."); // such as rw-------
+            if (isReadableOnlyByOwner) {
               privateFiles.add(path);
             }
           }
@@ -95,6 +96,7 @@ public record MachineInstallation(
     return Path.of(host.folder()).resolveSibling("stores").toString();
   }
 
+  /** The file whose existence shows that exactly this installation is complete. */
   private String stampFile(Target target) {
     return remoteFolder(target.host)
         + "/.minos-"
@@ -117,7 +119,7 @@ public record MachineInstallation(
         targets.stream().filter(it -> isInstalled.get(targets.indexOf(it))).toList();
     List<Target> outdated = targets.stream().filter(it -> !upToDate.contains(it)).toList();
     if (!outdated.isEmpty()) {
-      progress.at("installing " + name, "");
+      progress.at("installing " + name, /* progress= */ "");
       pack(packer, archive);
       ParallelTasks.forEach(outdated, FaultNotInjected.class, it -> install(it, archive));
     }
@@ -170,8 +172,9 @@ public record MachineInstallation(
       // Invalidate all other installations, since this script may overwrite what they installed.
       host.runOrFail("rm -f " + storesFolder(host) + "/*/.minos-*");
     }
-    // Close the lease's lock (fd 9), so that daemons started by the script do not inherit it. Keep
-    // any private file that the script changed, since a later run could not restore it.
+    // Close fd 9, the lock of the HostLease, so that daemons started by the script do not inherit
+    // it. Then drop the private files that the script changed from the removal list, since a later
+    // run could not restore them.
     CommandResult result =
         host.run(
             INSTALL_TIMEOUT,

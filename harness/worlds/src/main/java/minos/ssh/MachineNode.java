@@ -88,7 +88,8 @@ public final class MachineNode extends RemoteNode {
   @Override
   public synchronized Optional<String> release() {
     try {
-      if (powerCycle.filter(PowerCycle::awaitLateShutdown).isPresent()) {
+      boolean isOff = powerCycle.map(PowerCycle::awaitLateShutdown).orElse(false);
+      if (isOff) {
         switchOn();
       }
       if (powerCycle.isPresent() && host().isConnected()) {

@@ -26,6 +26,12 @@ record MachineSurvey(Map<String, String> facts) {
   static final String MARKER_FILE = "/etc/minos-test-machine";
 
   private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(15);
+  // The fields of $SSH_CONNECTION, as in "10.0.0.9 51234 10.0.0.1 22".
+  private static final int CONNECTION_FIELDS = 4;
+  private static final int CLIENT_ADDRESS = 0;
+  private static final int SERVER_ADDRESS = 2;
+  private static final int SERVER_PORT = 3;
+
   private static final List<String> REQUIRED_PROGRAMS =
       List.of("flock", "setsid", "setpriv", "timeout", "tar", "gzip", "find", "base64", "chroot");
 
@@ -102,14 +108,18 @@ record MachineSurvey(Map<String, String> facts) {
    */
   RemoteHost.Addresses addresses(String address) throws FaultNotInjected {
     String[] fields = fact("connection").split(" ", -1);
-    if (fields.length != 4 || (address.isEmpty() && fields[2].contains(":"))) {
+    if (fields.length != CONNECTION_FIELDS || (address.isEmpty() && isIpv6(fields[SERVER_ADDRESS]))) {
       throw new FaultNotInjected(
           "Minos does not know its IPv4 address; give it as in --hosts db1=10.0.0.1");
     }
     return new RemoteHost.Addresses(
-        address.isEmpty() ? fields[2] : address,
-        fields[0],
-        OptionalInt.of(Integer.parseInt(fields[3])));
+        address.isEmpty() ? fields[SERVER_ADDRESS] : address,
+        fields[CLIENT_ADDRESS],
+        OptionalInt.of(Integer.parseInt(fields[SERVER_PORT])));
+  }
+
+  private static boolean isIpv6(String address) {
+    return address.contains(":");
   }
 
   /** Why no server can run on the machine; ignores the test marker. */
@@ -143,12 +153,16 @@ record MachineSurvey(Map<String, String> facts) {
       RemoteServers.PACKET_FAULTS.forEach(
           it -> unavailableFaults.putIfAbsent(it, "it has no perl"));
     }
-    if (has("container") || fact("kernel").equals(localBootId())) {
+    if (has("container") || sharesKernelWithMinos()) {
       unavailableFaults.put(
           Capability.CLOCK_WALL,
           "it is a container, or the machine that runs Minos, so its clock is not its own");
     }
     return unavailableFaults;
+  }
+
+  private boolean sharesKernelWithMinos() {
+    return fact("kernel").equals(localBootId());
   }
 
   private static String localBootId() {

@@ -50,8 +50,9 @@ public final class Machines extends RemoteServers<MachineNode> {
           .unavailableFaults()
           .forEach(
               (capability, why) -> markUnavailable(machine.destination() + ": " + why, capability));
-      if (!machine.isDirectlyReachable()
-          || !machine.addresses().clientAddress().equals(nodes.getFirst().host().clientAddress())) {
+      boolean canPartitionClients = machine.isDirectlyReachable()
+          && machine.addresses().clientAddress().equals(nodes.getFirst().host().clientAddress());
+      if (!canPartitionClients) {
         markUnavailable(
             "clients do not reach " + machine.destination() + " directly",
             Capability.PARTITION_CLIENT);
@@ -76,11 +77,13 @@ public final class Machines extends RemoteServers<MachineNode> {
   public static Machines connect(
       List<String> names, List<String> hosts, Time time, StartProgress progress)
       throws ClusterFailed {
-    progress.at("logging in", "");
+    progress.at("logging in", /* progress= */ "");
     Path localFolder = Folders.createTemporary("minos-ssh-");
     Map<String, Machine> machines = new LinkedHashMap<>();
-    names.forEach(name ->
-        machines.put(name, new Machine(hosts.get(machines.size()), localFolder.resolve(name))));
+    for (String name : names) {
+      String nextHost = hosts.get(machines.size());
+      machines.put(name, new Machine(nextHost, localFolder.resolve(name)));
+    }
     List<MachineNode> nodes = new ArrayList<>();
     try {
       List<Machine> machineList = List.copyOf(machines.values());
@@ -131,7 +134,7 @@ public final class Machines extends RemoteServers<MachineNode> {
           "it is not marked as a test machine; %s doctor --fix --hosts %s shows what Minos would change, and asks"
               .formatted(MinosCommandName.get(), String.join(",", hosts)));
     }
-    RemoteHost.Addresses unused = machine.addresses();
+    RemoteHost.Addresses unused = machine.addresses(); // throws if there is no usable address
   }
 
   /** Network faults match on addresses, so Minos and each node need distinct addresses. */
@@ -188,32 +191,31 @@ public final class Machines extends RemoteServers<MachineNode> {
   /**
    * Sets how a server is started: in its installation folder, as the SSH user.
    *
-   * @param refusesRoot whether the server runs as {@code nobody} if the SSH user is root
+   * @param refusesRoot whether the server refuses to run as root; if the SSH user is root, the server then runs as {@code nobody}
    */
   public void configure(String node, ServerLaunch launch, boolean refusesRoot)
       throws FaultNotInjected {
     String user = serverUser(node, refusesRoot);
     String[] uidAndGid = user.split(":", 2);
+    String uid = uidAndGid[0];
     node(node).host().runOrFail("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA_FOLDER, user));
     List<String> command =
         Stream.concat(
                 Stream.of(
                     "setpriv",
                     "--reuid",
-                    uidAndGid[0],
+                    uid,
                     "--regid",
                     uidAndGid[1],
                     "--init-groups",
                     "--"),
                 launch.command().stream())
             .toList();
+    String exportHome = "export HOME=$(getent passwd " + uid + " | cut -d: -f6)";
     node(node)
         .setLaunch(
             new ServerLaunch(
-                machine(node).prelude()
-                    + "; export HOME=$(getent passwd "
-                    + uidAndGid[0]
-                    + " | cut -d: -f6)",
+                machine(node).prelude() + "; " + exportHome,
                 command,
                 launch.environment(),
                 launch.files(),
@@ -259,8 +261,11 @@ public final class Machines extends RemoteServers<MachineNode> {
 
   @Override
   public Map<Capability, String> prepareClocks(List<String> names) {
+    if (lacks().containsKey(Capability.CLOCK_WALL)) {
+      return Map.of();
+    }
     try {
-      for (String name : lacks().containsKey(Capability.CLOCK_WALL) ? List.<String>of() : names) {
+      for (String name : names) {
         node(name).use(new MachineClock(node(name).host()));
       }
       return Map.of();

@@ -30,7 +30,7 @@ final class PowerCycle {
    */
   record Limits(Duration offTimeout, Duration lateOffTimeout, Duration bootTimeout, int attempts) {
     static final Limits DEFAULT =
-        new Limits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofSeconds(30), 10);
+        new Limits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofSeconds(30), /* attempts= */ 10);
   }
 
   PowerCycle(String node, PowerSwitch commands, BooleanSupplier isReachable, Limits limits) {
@@ -66,10 +66,9 @@ final class PowerCycle {
   }
 
   private boolean awaitDown(Duration timeout) {
-    isDown =
-        isDown
-            || (offResult.isPresent()
-                && Polling.untilWithBackoff(timeout, () -> !isReachable.getAsBoolean()));
+    if (!isDown && offResult.isPresent()) {
+      isDown = Polling.untilWithBackoff(timeout, () -> !isReachable.getAsBoolean());
+    }
     return isDown;
   }
 
@@ -87,13 +86,10 @@ final class PowerCycle {
         return;
       }
     }
-    throw new FaultNotInjected(
-        "%s has not returned%s; switch it on yourself"
-            .formatted(
-                node,
-                onResult
-                    .filter(result -> !result.succeeded())
-                    .map(result -> ", and the command 'on' " + result.failureMessage())
-                    .orElse("")));
+    String commandFailure = onResult
+        .filter(result -> !result.succeeded())
+        .map(result -> ", and the command 'on' " + result.failureMessage())
+        .orElse("");
+    throw new FaultNotInjected("%s has not returned%s; switch it on yourself".formatted(node, commandFailure));
   }
 }

@@ -14,7 +14,7 @@ import minos.local.Folders;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/** An SSH master connection, shared by all commands. It exits with Minos, when its stdin closes. */
+/** An SSH master connection, shared by all commands. It exits when its stdin closes, so it never outlives Minos. */
 final class SshConnection implements AutoCloseable {
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
   private static final String LOGIN_MARKER = "minos: connected";
@@ -77,9 +77,11 @@ final class SshConnection implements AutoCloseable {
    */
   static String quotePortably(List<String> argv) {
     String line = ShellText.quoteAll(argv);
-    if (line.length() <= WORD_LENGTH_MAX && !line.matches("(?s).*[\n\\\\!].*")) {
+    boolean hasUnportableCharacter = line.contains("\n") || line.contains("\\") || line.contains("!");
+    if (line.length() <= WORD_LENGTH_MAX && !hasUnportableCharacter) {
       return line;
     }
+    // Spaces split the base64 text into short words, which printf joins again.
     String encoded =
         Base64.getMimeEncoder(WORD_LENGTH_MAX, new byte[] {' '})
             .encodeToString(line.getBytes(StandardCharsets.UTF_8));

@@ -36,18 +36,24 @@ final class DiskPages {
     return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes, PAGE_BYTES));
   }
 
+  /** The index of the page that contains the byte at {@code offset}. */
+  private static int pageAt(long offset) {
+    return pageCount(offset + 1) - 1;
+  }
+
   /** Forgets the pages that overlap a byte range, so that they are never reverted. */
   void forget(long from, long to) {
-    int first = pageCount(from + 1) - 1;
+    int first = pageAt(from);
     knownPages.clear(first, pageCount(to));
     content.subMap(first, pageCount(to)).clear();
   }
 
   /** Marks the pages that lie entirely within a byte range as on-disk holes. */
   void addHole(long from, long to) {
-    int end = pageCount(to + 1) - 1;
-    if (pageCount(from) < end) {
-      knownPages.set(pageCount(from), end);
+    int firstWholePage = pageCount(from);
+    int end = pageAt(to);
+    if (firstWholePage < end) {
+      knownPages.set(firstWholePage, end);
     }
   }
 
@@ -79,7 +85,7 @@ final class DiskPages {
       }
       knownPages.set(0, pageCount(bytes));
     } catch (FileNotFoundException e) {
-      // A call in progress has renamed or removed the file.
+      // A system call of the server has just renamed or removed the file.
     }
     return remaining;
   }
@@ -87,7 +93,7 @@ final class DiskPages {
   /** Copies the unknown pages that overlap a range of bytes. */
   void copyRange(Path file, long from, long to) throws IOException {
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
-      for (int page = pageCount(from + 1) - 1;
+      for (int page = pageAt(from);
           page < pageCount(to) && content.size() < PAGES_MAX;
           page++) {
         if (!knownPages.get(page)) {
@@ -151,22 +157,22 @@ final class DiskPages {
   static long writtenBytes(Path file, RandomAccessFile source, long from, long to)
       throws IOException {
     BitSet candidates = pagesWithData(file, to);
-    candidates.clear(0, pageCount(from + 1) - 1);
+    candidates.clear(0, pageAt(from));
     byte[] currentPage = new byte[PAGE_BYTES];
     long written = 0;
     for (int page : candidates.stream().toArray()) {
       readPage(source, page, currentPage);
       long start = (long) page * PAGE_BYTES;
-      written +=
-          Math.max(
-              0, Math.min(to, start + StoredFiles.written(currentPage)) - Math.max(from, start));
+      long dataEnd = start + StoredFiles.written(currentPage);
+      written += Math.max(0, Math.min(to, dataEnd) - Math.max(from, start));
     }
     return written;
   }
 
   private static void readPage(RandomAccessFile file, int page, byte[] into) throws IOException {
     file.seek((long) page * PAGE_BYTES);
-    Arrays.fill(into, Math.max(0, file.read(into)), PAGE_BYTES, (byte) 0);
+    int bytesRead = Math.max(0, file.read(into));
+    Arrays.fill(into, bytesRead, PAGE_BYTES, (byte) 0);
   }
 
   /** The pages that are not holes; a mapped file may have gigabytes of holes. */
@@ -179,7 +185,7 @@ final class DiskPages {
     long dataStart = NativeFiles.lseek(descriptor, 0, SEEK_DATA);
     while (dataStart >= 0 && dataStart < bytes) {
       long holeStart = Math.max(dataStart + 1, NativeFiles.lseek(descriptor, dataStart, SEEK_HOLE));
-      pages.set(pageCount(dataStart + 1) - 1, pageCount(Math.min(holeStart, bytes)));
+      pages.set(pageAt(dataStart), pageCount(Math.min(holeStart, bytes)));
       dataStart = NativeFiles.lseek(descriptor, holeStart, SEEK_DATA);
     }
     int ignored = NativeFiles.close(descriptor);

@@ -18,7 +18,21 @@ import java.util.TreeMap;
  */
 record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   private static final int SYS_STATX = System.getProperty("os.arch").equals("aarch64") ? 291 : 332;
+  /** {@code STATX_TYPE | STATX_INO | STATX_SIZE | STATX_BLOCKS | STATX_BTIME}. */
   private static final int STATX_FIELD_MASK = 0xF01;
+
+  private static final int S_IFMT = 0xF000;
+  private static final int S_IFREG = 0x8000;
+
+  // The size of struct statx, and the offsets of its fields.
+  private static final int STATX_BYTES = 256;
+  private static final int STX_MODE = 28;
+  private static final int STX_INO = 32;
+  private static final int STX_SIZE = 40;
+  private static final int STX_BLOCKS = 48;
+  private static final int STX_BTIME_SEC = 80;
+  private static final int STX_BTIME_NSEC = 88;
+  private static final int STX_DEV = 136;
 
   /**
    * Identifies a file.
@@ -29,16 +43,16 @@ record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
 
   /** Empty if there is no file with this absolute name. */
   static Optional<FileStatus> of(Path file) {
-    byte[] result = new byte[256];
-    if (NativeFiles.syscall(SYS_STATX, 0, NativeFiles.toCString(file), 0, STATX_FIELD_MASK, result)
-        != 0) {
+    byte[] result = new byte[STATX_BYTES];
+    byte[] name = NativeFiles.toCString(file);
+    if (NativeFiles.syscall(SYS_STATX, /* base= */ 0, name, /* flags= */ 0, STATX_FIELD_MASK, result) != 0) {
       return Optional.empty();
     }
     ByteBuffer fields = ByteBuffer.wrap(result).order(ByteOrder.nativeOrder());
-    long birthNanos = fields.getLong(80) * 1_000_000_000 + fields.getInt(88);
-    Inode inode = new Inode(fields.getLong(136), fields.getLong(32), birthNanos);
-    boolean isRegular = (fields.getShort(28) & 0xF000) == 0x8000;
-    return Optional.of(new FileStatus(inode, fields.getLong(40), fields.getLong(48), isRegular));
+    long birthNanos = fields.getLong(STX_BTIME_SEC) * 1_000_000_000 + fields.getInt(STX_BTIME_NSEC);
+    Inode inode = new Inode(fields.getLong(STX_DEV), fields.getLong(STX_INO), birthNanos);
+    boolean isRegular = (fields.getShort(STX_MODE) & S_IFMT) == S_IFREG;
+    return Optional.of(new FileStatus(inode, fields.getLong(STX_SIZE), fields.getLong(STX_BLOCKS), isRegular));
   }
 
   static Optional<FileStatus> ofRegular(Path file) {

@@ -51,7 +51,8 @@ final class JournaledMetadata implements UnsyncedMetadata {
 
   @Override
   public void commitUntil(Instant time) throws IOException {
-    commitOldest((int) times.stream().takeWhile(time::isAfter).count());
+    int olderCount = (int) times.stream().takeWhile(time::isAfter).count();
+    commitOldest(olderCount);
   }
 
   @Override
@@ -69,8 +70,8 @@ final class JournaledMetadata implements UnsyncedMetadata {
   @Override
   public List<MetadataChange> undo(LossChoices choices) throws IOException {
     List<MetadataChange> undone = new ArrayList<>();
-    for (MetadataChange change :
-        uncommitted.reversed().subList(0, choices.chooseLostCount(uncommitted.size()))) {
+    int lostCount = choices.chooseLostCount(uncommitted.size());
+    for (MetadataChange change : uncommitted.reversed().subList(0, lostCount)) {
       if (!change.undo()) {
         break;
       }

@@ -29,9 +29,10 @@ final class LossChoices {
    * time.
    */
   int chooseLostCount(int uncommitted) {
-    return uncommitted == 0 || !drawIsLost()
-        ? 0
-        : random.map(it -> 1 + it.nextInt(uncommitted)).orElse(uncommitted);
+    if (uncommitted == 0 || !drawIsLost()) {
+      return 0;
+    }
+    return random.isPresent() ? 1 + random.get().nextInt(uncommitted) : uncommitted;
   }
 
   /** Chooses the size to which a file is truncated. Linux writes whole pages. */
@@ -41,7 +42,8 @@ final class LossChoices {
     }
     if (rule == PowerLossRule.POSIX) {
       long kept = random.get().nextLong(synced, size + 1);
-      isPosixOnly |= kept != synced && kept != size && kept % DiskPages.PAGE_BYTES != 0;
+      boolean isPossibleOnLinux = kept == synced || kept == size || kept % DiskPages.PAGE_BYTES == 0;
+      isPosixOnly |= !isPossibleOnLinux;
       return kept;
     }
     long page =

@@ -48,9 +48,8 @@ final class NameChanges {
     Map<Path, Optional<Path>> backups = new HashMap<>();
     for (Path name : Set.copyOf(names)) {
       try {
-        backups.put(
-            name,
-            Optional.of(Files.createLink(backupFolder.resolve(String.valueOf(linkCount++)), name)));
+        Path link = backupFolder.resolve(String.valueOf(linkCount++));
+        backups.put(name, Optional.of(Files.createLink(link, name)));
       } catch (NoSuchFileException e) {
         backups.put(name, Optional.empty());
       }
@@ -77,10 +76,12 @@ final class NameChanges {
           || paths().stream().anyMatch(NameChanges::isFolder)) {
         return false;
       }
-      for (Map.Entry<Path, Optional<Path>> name : backups.entrySet()) {
-        Files.deleteIfExists(name.getKey());
-        if (name.getValue().isPresent()) {
-          Files.createLink(name.getKey(), name.getValue().get());
+      for (Map.Entry<Path, Optional<Path>> entry : backups.entrySet()) {
+        Path name = entry.getKey();
+        Optional<Path> backup = entry.getValue();
+        Files.deleteIfExists(name);
+        if (backup.isPresent()) {
+          Files.createLink(name, backup.get());
         }
       }
       return true;
@@ -132,6 +133,13 @@ final class NameChanges {
   static MetadataChange folderRename(Path from, Path to) {
     return new FolderNameChange(
         Set.of(from, to),
-        () -> !exists(to) || (!exists(from) && to.toFile().renameTo(from.toFile())));
+        () -> undoRename(from, to));
+  }
+
+  private static boolean undoRename(Path from, Path to) {
+    if (!exists(to)) {
+      return true; // The rename never happened.
+    }
+    return !exists(from) && to.toFile().renameTo(from.toFile());
   }
 }

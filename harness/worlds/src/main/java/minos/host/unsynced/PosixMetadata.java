@@ -25,7 +25,8 @@ final class PosixMetadata implements UnsyncedMetadata {
 
   @Override
   public void add(MetadataChange change) throws IOException {
-    if (change.type() == MetadataChange.Type.FILE_NAME && change.folders().size() == 1) {
+    boolean canBeLost = change.type() == MetadataChange.Type.FILE_NAME && change.folders().size() == 1;
+    if (canBeLost) {
       changes.add(change);
       uncommittedCount++;
       if (changes.size() > CHANGES_MAX) {
@@ -36,10 +37,12 @@ final class PosixMetadata implements UnsyncedMetadata {
     commitJournal();
     change.releaseBackup();
     if (change.type() != MetadataChange.Type.SIZE) {
-      makeDurableIf(earlier ->
-          earlier.paths().stream()
-              .anyMatch(name -> change.paths().stream().anyMatch(name::startsWith)));
+      makeDurableIf(earlier -> affectsPathUnder(earlier, change.paths()));
     }
+  }
+
+  private static boolean affectsPathUnder(MetadataChange change, Set<Path> roots) {
+    return change.paths().stream().anyMatch(name -> roots.stream().anyMatch(name::startsWith));
   }
 
   @Override
@@ -58,8 +61,7 @@ final class PosixMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * Makes the matching changes durable, along with earlier changes in the same folders (possible
-   * dependencies).
+   * Makes the matching changes durable, along with earlier changes in the same folders, on which they may depend.
    */
   private void makeDurableIf(Predicate<MetadataChange> isDurable) throws IOException {
     Set<Path> folders = new HashSet<>();
@@ -96,7 +98,8 @@ final class PosixMetadata implements UnsyncedMetadata {
               && Collections.disjoint(pinnedPaths, change.paths());
       if (canUndo && choices.drawIsLost() && change.undo()) {
         undone.add(change);
-        if (undone.size() > uncommittedCount || !laterChangedFolders.isEmpty()) {
+        boolean isInJournalTail = undone.size() <= uncommittedCount && laterChangedFolders.isEmpty();
+        if (!isInJournalTail) {
           choices.markPosixOnly();
         }
       } else {

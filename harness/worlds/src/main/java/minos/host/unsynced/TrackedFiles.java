@@ -56,7 +56,7 @@ final class TrackedFiles {
     return Optional.ofNullable(byInode.get(status.inode()));
   }
 
-  /** A newly tracked file's content counts as durable. */
+  /** Starts tracking a file, unless it is tracked already. Its content so far counts as durable. */
   UnsyncedFile track(FileStatus status) {
     resolvePendingCreations();
     return byInode.computeIfAbsent(status.inode(), any -> UnsyncedFile.durable(status));

@@ -25,8 +25,7 @@ import minos.cluster.PowerLossRule;
  * Callers must report every sync, name change and size change just before it happens. Reporting
  * writes is optional. When in doubt, data counts as durable.
  *
- * <p>A <i>handle</i> is a path that stays valid after a rename or unlink, such as {@code
- * /proc/7/fd/3}.
+ * <p>A <i>handle</i> is a path that survives a rename or unlink, such as {@code /proc/7/fd/3}.
  */
 public final class UnsyncedData {
   private static final int COPIED_BYTES_MAX = 128 << 20;
@@ -73,10 +72,7 @@ public final class UnsyncedData {
     this.names = new NameChanges(backupFolder, files::remove);
   }
 
-  /**
-   * Marks the thread's previous system call as finished. Called when the thread makes its next
-   * call.
-   */
+  /** Marks the thread's previous system call as finished, when the thread makes its next one. */
   public void endPreviousCall(int thread) {
     UnsyncedFile file = syncWritesByThread.remove(thread);
     if (file != null) {
@@ -136,7 +132,7 @@ public final class UnsyncedData {
 
   private void trackMove(Path from, Path to) throws IOException {
     FileStatus.of(from).flatMap(files::find).ifPresent(UnsyncedFile::markRenamed);
-    // Outside the data folder, only syncs are seen.
+    // Outside the data folder, Minos sees a file's syncs but not its writes.
 
     if (!isInFolder(from)) {
       FileStatus.filesUnder(from).values().forEach(files::beforeMoveIn);
@@ -168,7 +164,8 @@ public final class UnsyncedData {
     updateFile(
         handle,
         (file, status) -> {
-          if (size >= 0 && (size != status.size() || size > file.sizeOnDisk())) {
+          boolean changesSize = size != status.size() || size > file.sizeOnDisk();
+          if (size >= 0 && changesSize) {
             Optional<MetadataChange> change = file.resize(name, handle, status, size);
             if (change.isPresent()) {
               metadata.add(change.get());
@@ -179,7 +176,7 @@ public final class UnsyncedData {
         });
   }
 
-  /** Reserves blocks, and makes the file at least this large. */
+  /** Records a call that reserves blocks and makes the file at least this large. */
   public void allocate(Path name, Path handle, long size) throws IOException {
     updateFile(
         handle,
@@ -202,14 +199,14 @@ public final class UnsyncedData {
         });
   }
 
-  /** Syncs a part of a mapped file. */
+  /** Records the sync of a part of a mapped file. */
   public void syncRange(Path handle, long from, long to) throws IOException {
     updateFile(
         handle,
         (file, status) -> {
           if (from < Math.min(to, status.size())) {
             syncRange(file, status, from, Math.min(to, status.size()));
-          } else if (file.needsJournalCommit(status, 0)) {
+          } else if (file.needsJournalCommit(status, /* end= */ 0)) {
             metadata.commitJournal();
           }
         });
@@ -235,7 +232,7 @@ public final class UnsyncedData {
   }
 
   /**
-   * Syncs a file or a folder.
+   * Records the sync of a file or a folder.
    *
    * @param isDataOnly whether it is an {@code fdatasync}, which leaves the file's times alone
    */
@@ -246,14 +243,15 @@ public final class UnsyncedData {
       metadata.syncFolder(name);
       return;
     }
-    if (!isDataOnly
-        || files
-            .find(status)
-            .map(file -> file.needsJournalCommit(status, status.size()))
-            .orElse(true)) {
+    if (!isDataOnly || dataSyncCommitsJournal(status)) {
       metadata.commitJournal();
     }
     files.sync(status);
+  }
+
+  private boolean dataSyncCommitsJournal(FileStatus status) {
+    Optional<UnsyncedFile> file = files.find(status);
+    return file.isEmpty() || file.get().needsJournalCommit(status, status.size());
   }
 
   /**
@@ -347,7 +345,8 @@ public final class UnsyncedData {
     Set<Path> damaged = new TreeSet<>();
     Set<Path> renamed = new TreeSet<>();
     for (MetadataChange change : metadata.undo(choices)) {
-      (change.type() == MetadataChange.Type.SIZE ? damaged : renamed).addAll(change.paths());
+      Set<Path> affected = change.type() == MetadataChange.Type.SIZE ? damaged : renamed;
+      affected.addAll(change.paths());
     }
     long bytes = 0;
     for (Map.Entry<Path, FileStatus> each : dataFiles().entrySet()) {

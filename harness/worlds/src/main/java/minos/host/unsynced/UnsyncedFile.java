@@ -24,6 +24,9 @@ final class UnsyncedFile {
 
   private static final int THREADS_MAX = 256;
 
+  /** The unit of {@link FileStatus#blocks}. */
+  private static final int BLOCK_BYTES = 512;
+
   /**
    * The latest synchronous write of each thread. Minos sees when a call starts, but not when it
    * returns.
@@ -73,7 +76,7 @@ final class UnsyncedFile {
     long unused = copyPages(file, COPY_BYTES_MAX);
   }
 
-  /** Copies extra pages before the first write, since later writes may go unseen. */
+  /** Copies the synced pages that a write will overwrite. Before the first write, copies the file's other synced pages too, since Minos may not see later writes. */
   void beforeWrite(Path file, long from, long bytes) throws IOException {
     if (isBeforeFirstWrite) {
       long unused = copyPages(file, COPY_BYTES_MAX);
@@ -105,7 +108,7 @@ final class UnsyncedFile {
     return Math.max(syncedBytes, explicitLength);
   }
 
-  /** XFS commits a new name with any sync of the file. */
+  /** Makes the file's next sync commit the journal, as XFS does after a rename. */
   void markRenamed() {
     hasNewMetadata = true;
   }
@@ -119,7 +122,7 @@ final class UnsyncedFile {
    * blocks, or a first write to preallocated blocks.
    */
   boolean needsJournalCommit(FileStatus status, long end) {
-    boolean hasHoles = 512 * status.blocks() < status.size();
+    boolean hasHoles = BLOCK_BYTES * status.blocks() < status.size();
     return hasNewMetadata
         || isPreallocated
         || hasHoles
@@ -136,7 +139,8 @@ final class UnsyncedFile {
     pages.addHole(syncedBytes, from);
     pages.forget(from, to);
     long endOfPage = (long) DiskPages.pageCount(to) * DiskPages.PAGE_BYTES;
-    syncedBytes = Math.max(syncedBytes, Math.max(to, Math.min(endOfPage, status.size())));
+    long syncedEnd = Math.max(to, Math.min(endOfPage, status.size()));
+    syncedBytes = Math.max(syncedBytes, syncedEnd);
     syncedBlocks = status.blocks();
     hasNewMetadata = false;
     sizeBeforeTruncation = OptionalLong.empty();
@@ -150,7 +154,9 @@ final class UnsyncedFile {
     long start = from;
     if (write.sharesPosition()) {
       for (Range other : synchronousWrites.values()) {
-        start = other.from() <= from ? Math.max(start, other.to()) : start;
+        if (other.from() <= from) {
+          start = Math.max(start, other.to());
+        }
       }
     }
     synchronousWrites.put(write.thread(), new Range(from, start + write.bytes()));
@@ -183,7 +189,8 @@ final class UnsyncedFile {
     isMapped = false;
     synchronousWrites.clear();
     syncedBytes = Math.min(syncedBytes, status.size());
-    pages.forget((long) DiskPages.pageCount(syncedBytes) * DiskPages.PAGE_BYTES, Long.MAX_VALUE);
+    long endOfSyncedPages = (long) DiskPages.pageCount(syncedBytes) * DiskPages.PAGE_BYTES;
+    pages.forget(endOfSyncedPages, Long.MAX_VALUE);
   }
 
   /**
@@ -196,16 +203,11 @@ final class UnsyncedFile {
       throws IOException {
     long oldSynced = Math.min(syncedBytes, status.size());
     long newSynced = Math.min(oldSynced, size);
-    Optional<MetadataChange> change =
-        oldSynced - newSynced > COPY_BYTES_MAX
-            ? Optional.empty()
-            : Optional.of(
-                new Resize(
-                    name,
-                    status.inode(),
-                    pages.readOnDisk(handle, newSynced, oldSynced),
-                    oldSynced,
-                    explicitLength));
+    Optional<MetadataChange> change = Optional.empty();
+    if (oldSynced - newSynced <= COPY_BYTES_MAX) {
+      byte[] truncatedBytes = pages.readOnDisk(handle, newSynced, oldSynced);
+      change = Optional.of(new Resize(name, status.inode(), truncatedBytes, oldSynced, explicitLength));
+    }
     syncedBytes = newSynced;
     explicitLength = size;
     hasNewMetadata = true;
@@ -247,8 +249,8 @@ final class UnsyncedFile {
 
     @Override
     public boolean undo() throws IOException {
-      if (!FileStatus.of(name).map(FileStatus::inode).equals(Optional.of(inode))
-          || !Files.isWritable(name)) {
+      boolean isSameFile = FileStatus.of(name).map(FileStatus::inode).equals(Optional.of(inode));
+      if (!isSameFile || !Files.isWritable(name)) {
         return false;
       }
       try (RandomAccessFile content = new RandomAccessFile(name.toFile(), "rw")) {
@@ -271,7 +273,9 @@ final class UnsyncedFile {
       long newSize = Math.clamp(explicitLength, keptBytes, size);
       long lostBytes = pages.restore(file, content, synced, choices::drawIsLost);
       if (keptBytes < size) {
-        lostBytes += size - newSize + DiskPages.writtenBytes(file, content, keptBytes, newSize);
+        long zeroedBytes = DiskPages.writtenBytes(file, content, keptBytes, newSize);
+        lostBytes += size - newSize + zeroedBytes;
+        // Truncating and then growing the file fills it with zeros from keptBytes on.
         content.setLength(keptBytes);
         content.setLength(newSize);
       }

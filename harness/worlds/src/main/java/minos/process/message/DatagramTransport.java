@@ -75,8 +75,10 @@ final class DatagramTransport implements MessageTransport {
           continue;
         }
         programAddress = from;
-        byte[] message = new byte[buffer.flip().remaining()];
-        buffer.get(message).clear();
+        buffer.flip();
+        byte[] message = new byte[buffer.remaining()];
+        buffer.get(message);
+        buffer.clear();
         listener.onMessage(message);
       }
     } catch (ClosedChannelException | ClosedSelectorException e) {

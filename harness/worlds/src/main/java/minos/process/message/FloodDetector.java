@@ -3,8 +3,7 @@ package minos.process.message;
 import java.util.function.LongSupplier;
 
 /**
- * Detects a program that sends messages in an endless loop. Even under load, a healthy store goes
- * quiet whenever all its clients are waiting. Not thread-safe.
+ * Detects a program that sends messages in an endless loop. Even under load, a healthy store goes quiet whenever all its clients are waiting; the caller then calls {@link #reset}. Not thread-safe.
  */
 final class FloodDetector {
   private static final long MAX_BURST_NANOS = 3_000_000_000L;

@@ -19,6 +19,7 @@ import minos.cluster.Mishap;
 public final class MessageDeliveryFaults {
   private static final long NANOS_PER_MICRO = 1_000;
 
+  /** By link and then by the message's sequence number on it: the extra delay of each copy. */
   private final Map<String, Map<Long, List<Long>>> delaysByLink = new HashMap<>();
   private final Map<String, Long> sentCounts = new HashMap<>();
 
@@ -77,14 +78,19 @@ public final class MessageDeliveryFaults {
      * @param newest the message with the highest sequence number that has arrived on this link
      */
     void recordArrival(long nanos, SentMessage newest) {
+      boolean isFirstCopy = delaysMicros.isEmpty();
       long delayNanos;
       if (newest.sequence > sequence) {
-        isOvertaken |= delaysMicros.isEmpty();
-        delayNanos = newest.sentNanos - sentNanos + nanos - newest.arrivedNanos;
+        isOvertaken |= isFirstCopy;
+        long sentEarlierNanos = newest.sentNanos - sentNanos;
+        long arrivedLaterNanos = nanos - newest.arrivedNanos;
+        delayNanos = sentEarlierNanos + arrivedLaterNanos;
       } else {
-        delayNanos = delaysMicros.isEmpty() ? 0 : nanos - arrivedNanos;
+        delayNanos = isFirstCopy ? 0 : nanos - arrivedNanos;
       }
-      arrivedNanos = delaysMicros.isEmpty() ? nanos : arrivedNanos;
+      if (isFirstCopy) {
+        arrivedNanos = nanos;
+      }
       delaysMicros.add(delayNanos / NANOS_PER_MICRO);
     }
 
@@ -112,16 +118,17 @@ public final class MessageDeliveryFaults {
         JsonNode event = JSON.readTree(line);
         String source = event.path("source").asText();
         String target = event.path("target").asText();
-        if (nodes.contains(source) && nodes.contains(target) && !source.equals(target)) {
+        boolean isBetweenNodes = nodes.contains(source) && nodes.contains(target) && !source.equals(target);
+        if (isBetweenNodes) {
           String link = link(source, target);
           long id = event.path("id").asLong();
           long nanos = event.path("time").asLong();
-          SentMessage message =
-              messages.computeIfAbsent(
-                  id,
-                  key ->
-                      new SentMessage(
-                          source, target, sentCounts.merge(link, 1L, Long::sum), nanos));
+          SentMessage message = messages.get(id);
+          if (message == null) {
+            long sequence = sentCounts.merge(link, 1L, Long::sum);
+            message = new SentMessage(source, target, sequence, nanos);
+            messages.put(id, message);
+          }
           switch (event.path("event").asText()) {
             case "lost" -> message.isLost = true;
             case "arrived" -> {

@@ -29,9 +29,11 @@ public final class MessageLog implements AutoCloseable {
   private static final ObjectWriter LINE_WRITER =
       JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
 
+  private static final Optional<Line> END_OF_LOG = Optional.empty();
+
   private final Path folder;
 
-  /** The lines that wait to be written; an empty element marks the end. */
+  /** The lines that wait to be written, and finally {@link #END_OF_LOG}. */
   private final BlockingQueue<Optional<Line>> pendingLines =
       new ArrayBlockingQueue<>(QUEUE_CAPACITY);
 
@@ -119,7 +121,7 @@ public final class MessageLog implements AutoCloseable {
     if (!writer.isAlive()) {
       return;
     }
-    put(Optional.empty());
+    put(END_OF_LOG);
     try {
       writer.join();
     } catch (InterruptedException e) {

@@ -23,8 +23,7 @@ import minos.time.Time;
 /**
  * The network between programs and their clients, with simulated latency and faults. What happens
  * to a link's n-th message depends on the seed, the link and n, but not on timing. Client messages
- * are never delayed, since that would only hide bugs. Only a partition that includes clients drops
- * them. Thread-safe; delivers on the run's event loop.
+ * are never delayed, since that would only hide bugs. They are dropped only by a partition that includes the clients. Thread-safe; delivers on the run's event loop.
  */
 public final class MessageNetwork implements Network {
   private static final long MICROSECOND = 1_000;
@@ -36,7 +35,7 @@ public final class MessageNetwork implements Network {
 
   /** The delay of a corrupted message that is retransmitted. */
   private static final DelayDistribution RETRANSMIT_DELAY =
-      new DelayDistribution(200 * MILLISECOND, 400 * MILLISECOND, 0, 400 * MILLISECOND);
+      new DelayDistribution(200 * MILLISECOND, 400 * MILLISECOND, /* tailProbability= */ 0, 400 * MILLISECOND);
 
   private final Time time;
   private final List<String> nodes;
@@ -98,11 +97,10 @@ public final class MessageNetwork implements Network {
   public synchronized void send(String source, String target, ObjectNode message) {
     long id = nextId++;
     log.logSend(id, time.nanos(), source, target, message);
-    int from = nodes.indexOf(source);
-    int to = nodes.indexOf(target);
-    if (from == PartitionPacketFilter.CLIENTS
-        || to == PartitionPacketFilter.CLIENTS
-        || from == to) {
+    int from = linkIndex(source);
+    int to = linkIndex(target);
+    boolean isBetweenNodes = from != PartitionPacketFilter.CLIENTS && to != PartitionPacketFilter.CLIENTS && from != to;
+    if (!isBetweenNodes) {
       boolean involvesService = services.contains(source) || services.contains(target);
       serviceMessageCount += involvesService ? 1 : 0;
       long latencyNanos = involvesService ? drawLatency(linkRandom(source, target)) : 0;
@@ -124,6 +122,11 @@ public final class MessageNetwork implements Network {
     }
   }
 
+  /** A node's index; for a client or service -1, which is {@link PartitionPacketFilter#CLIENTS}. */
+  private int linkIndex(String name) {
+    return nodes.indexOf(name);
+  }
+
   private long drawLatency(SplittableRandom linkRandom) {
     return latency.isPresent() ? latency.get().draw(linkRandom) : LAN_LATENCY.draw(linkRandom);
   }
@@ -135,8 +138,8 @@ public final class MessageNetwork implements Network {
 
   /** Delivers a message; a partition also drops messages that were already in transit. */
   private synchronized void deliver(long id, String source, String target, ObjectNode message) {
-    int from = nodes.indexOf(source);
-    int to = nodes.indexOf(target);
+    int from = linkIndex(source);
+    int to = linkIndex(target);
     Consumer<ObjectNode> receiver = receivers.get(target);
     boolean involvesService = services.contains(source) || services.contains(target);
     if (!involvesService && !links.isOpen(from, to)) {

@@ -80,16 +80,14 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     try {
       List<String> command = launcher.protocol().command(launcher.userCommand(), node, port);
       processTree =
-          ProcessTree.start(LocalProgram.of(command), launcher.outputFiles(), node, usesDatagrams);
+          ProcessTree.start(LocalProgram.of(command), launcher.outputFiles(), node, /* logsStdout= */ usesDatagrams);
     } catch (IOException e) {
       socket.ifPresent(DatagramTransport::close);
       throw e;
     }
-    transport =
-        socket
-            .<MessageTransport>map(it -> it)
-            .orElseGet(
-                () -> new LineTransport(node, processTree.stdout(), processTree.stdin(), this));
+    transport = socket.isPresent()
+        ? socket.get()
+        : new LineTransport(node, processTree.stdout(), processTree.stdin(), this);
     launcher.network().register(node, this::deliver);
     launcher.protocol().firstMessage(node).ifPresent(transport::send);
   }
@@ -125,7 +123,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
         launcher
             .time()
             .after(
-                0,
+                /* delayNanos= */ 0,
                 () -> {
                   capacity.release(costBytes);
                   handleMessage(object);
@@ -136,13 +134,9 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
       // Reported below, with the message.
     }
     capacity.release(costBytes);
-    onViolation(
-        "sent something that is not a JSON object%s: %s"
-            .formatted(
-                launcher.protocol().transport() == MessageProtocol.TransportKind.LINES
-                    ? " (write logs to standard error)"
-                    : "",
-                quoted(message)));
+    boolean usesStdout = launcher.protocol().transport() == MessageProtocol.TransportKind.LINES;
+    String hint = usesStdout ? " (write logs to standard error)" : "";
+    onViolation("sent something that is not a JSON object%s: %s".formatted(hint, quoted(message)));
   }
 
   private void deliver(ObjectNode message) {
@@ -192,7 +186,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     transport.close();
     ready.complete(false);
     hasEnded.set(true);
-    capacity.release(MAX_PENDING_BYTES); // Later messages are ignored.
+    capacity.release(MAX_PENDING_BYTES); // Wakes a reader that is blocked in onMessage.
   }
 
   static byte[] toJsonBytes(JsonNode message) {

@@ -27,6 +27,9 @@ import minos.process.relay.SocketTable.Endpoint;
 public final class ConnectionOwners {
   static final String NOT_A_NODE = "";
 
+  /** Stands in for a node name where only the processes matter. */
+  private static final String UNNAMED_NODE = "";
+
   private final Supplier<Map<String, List<Long>>> pidsByNode;
 
   /** The cached result of {@link #pidsByNode}, which has to search all processes of the machine. */
@@ -55,15 +58,23 @@ public final class ConnectionOwners {
    */
   Optional<String> findCaller(Socket accepted) throws IOException {
     Optional<String> inode = inodeOfCaller(accepted);
-    Optional<String> cachedOwner = inode.flatMap(it -> owner(it, cachedPids));
-    if (cachedOwner.isPresent() || inode.isEmpty() || inodeOfCaller(accepted).isEmpty()) {
+    if (inode.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> cachedOwner = owner(inode.get(), cachedPids);
+    if (cachedOwner.isPresent() || hasCallerClosed(accepted)) {
       return cachedOwner;
     }
     cachedPids = pidsByNode.get();
     Optional<String> refreshedOwner = owner(inode.get(), cachedPids);
-    return refreshedOwner.isPresent()
-        ? refreshedOwner
-        : inodeOfCaller(accepted).map(stillOpen -> NOT_A_NODE);
+    if (refreshedOwner.isPresent()) {
+      return refreshedOwner;
+    }
+    return hasCallerClosed(accepted) ? Optional.empty() : Optional.of(NOT_A_NODE);
+  }
+
+  private boolean hasCallerClosed(Socket accepted) throws IOException {
+    return inodeOfCaller(accepted).isEmpty();
   }
 
   private Optional<String> inodeOfCaller(Socket accepted) throws IOException {
@@ -103,6 +114,7 @@ public final class ConnectionOwners {
       String localOwner = owners.get(endpoint.inode());
       if (peer != null && localOwner != null) {
         String remoteOwner = String.valueOf(owners.get(peer.inode()));
+        // Lists each connection once, and skips those within one node.
         if (localOwner.compareTo(remoteOwner) < 0) {
           direct.add(
               "%s and %s (ports %d and %d)"
@@ -115,7 +127,7 @@ public final class ConnectionOwners {
 
   /** The ports at the other ends of these processes' connections. */
   public static Set<Integer> remotePorts(List<Long> pids) throws IOException {
-    Map<String, String> owners = owners(Map.of("", pids));
+    Map<String, String> owners = owners(Map.of(UNNAMED_NODE, pids));
     return SocketTable.readAll().stream()
         .filter(endpoint -> owners.containsKey(endpoint.inode()))
         .map(Endpoint::remotePort)
@@ -124,7 +136,7 @@ public final class ConnectionOwners {
 
   /** The ports on which a process listens. */
   public static ListeningPorts listeningPorts(long pid) throws IOException {
-    return new ConnectionOwners(() -> Map.of("", List.of(pid))).listeningPorts();
+    return new ConnectionOwners(() -> Map.of(UNNAMED_NODE, List.of(pid))).listeningPorts();
   }
 
   /** The ports on which the nodes listen. */
@@ -154,7 +166,7 @@ public final class ConnectionOwners {
 
   private static List<String> socketInodes(long pid) {
     if (!SocketTable.IPV4.exists()) {
-      return List.of(String.valueOf(pid));
+      return List.of(String.valueOf(pid)); // LsofSockets reports the pid in place of an inode.
     }
     List<String> inodes = new ArrayList<>();
     Path folder = Path.of("/proc", String.valueOf(pid), "fd");
@@ -162,7 +174,7 @@ public final class ConnectionOwners {
       for (Path file : files) {
         String target = readLink(file);
         if (target.startsWith("socket:[")) {
-          inodes.add(target.substring("socket:[".length(), target.length() - 1));
+          inodes.add(target.substring("socket:[".length(), target.length() - "]".length()));
         }
       }
     } catch (IOException e) {

@@ -16,7 +16,8 @@ import minos.process.relay.SocketTable.Endpoint;
  */
 final class LsofSockets {
   private static final Duration LSOF_TIMEOUT = Duration.ofSeconds(10);
-  private static final Pattern SOCKET_LINE = Pattern.compile("n(\\S+?):(\\d+)(?:->(\\S+):(\\d+))?");
+  /** Matches {@code n*:80} and {@code n127.0.0.1:5000->127.0.0.1:80}. */
+  private static final Pattern SOCKET_LINE = Pattern.compile("n(?<host>\\S+?):(?<port>\\d+)(?:->(?<remoteHost>\\S+):(?<remotePort>\\d+))?");
   private static final Pattern IPV4 = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)");
 
   private LsofSockets() {}
@@ -41,15 +42,16 @@ final class LsofSockets {
     for (String line : output.lines().toList()) {
       Matcher name = SOCKET_LINE.matcher(line);
       if (line.startsWith("p")) {
-        pid = line.substring(1);
+        pid = line.substring("p".length());
       } else if (name.matches()) {
-        String local = toProcNetFormat(name.group(1), name.group(2));
+        String local = toProcNetFormat(name.group("host"), name.group("port"));
+        boolean isListening = name.group("remoteHost") == null;
         endpoints.add(
-            name.group(3) == null
+            isListening
                 ? new Endpoint(local, toProcNetFormat("*", "0"), SocketTable.LISTEN, pid)
                 : new Endpoint(
                     local,
-                    toProcNetFormat(name.group(3), name.group(4)),
+                    toProcNetFormat(name.group("remoteHost"), name.group("remotePort")),
                     SocketTable.ESTABLISHED,
                     pid));
       }
@@ -57,6 +59,7 @@ final class LsofSockets {
     return endpoints;
   }
 
+  /** Hexadecimal with reversed address bytes: 127.0.0.1 and 80 become {@code 0100007F:0050}. */
   private static String toProcNetFormat(String host, String port) {
     Matcher bytes = IPV4.matcher(host.equals("[::1]") ? "0.0.0.1" : host);
     String reversed =

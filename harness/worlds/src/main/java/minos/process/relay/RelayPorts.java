@@ -47,7 +47,7 @@ final class RelayPorts implements AutoCloseable {
 
   private record Route(String source, InetSocketAddress target) {}
 
-  /** The relay's entry point for one server port; {@code {PORT.link}} in a store description. */
+  /** The relay's entry point for one server port. A store description calls it {@code {PORT.link}}. */
   private static final class Link {
     final ServerLocation server;
     final int port;
@@ -59,6 +59,7 @@ final class RelayPorts implements AutoCloseable {
       this.port = port;
     }
 
+    /** Listens if the server's port is open, and refuses connections otherwise. */
     synchronized void update() {
       boolean isClosed = SocketDiagnostics.isPortClosed(server, port);
       try {
@@ -94,7 +95,7 @@ final class RelayPorts implements AutoCloseable {
       link.entryPorts.add(
           new RelayPort(
               new InetSocketAddress(address, relayPort),
-              caller -> handler.connect(caller, Optional.empty(), server, port)));
+              caller -> handler.connect(caller, /* source= */ Optional.empty(), server, port)));
     }
   }
 

@@ -37,7 +37,8 @@ final class RelayedMessageLog implements AutoCloseable {
    * @return its id, or {@link #NOT_LOGGED}
    */
   long logSend(int source, int target, Optional<ObjectNode> message) {
-    if (closed || message.isEmpty() || source < 0 || target < 0 || nextId.get() >= MESSAGES_MAX) {
+    boolean isBetweenNodes = source >= 0 && target >= 0;
+    if (closed || message.isEmpty() || !isBetweenNodes || nextId.get() >= MESSAGES_MAX) {
       return NOT_LOGGED;
     }
     long id = nextId.getAndIncrement();

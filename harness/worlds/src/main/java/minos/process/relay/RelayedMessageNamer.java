@@ -18,15 +18,20 @@ final class RelayedMessageNamer {
   /** How far to search for the start of JSON, since many protocols send a length prefix. */
   private static final int MAX_PREFIX_BYTES = 8;
 
+  /** Captures the method and the path of {@code GET /path?query HTTP/1.1}. */
   private static final Pattern REQUEST =
       Pattern.compile("^([A-Z]{3,7}) (?:https?://[^/ ]+)?([^ ?]{1,60})\\S* HTTP/1\\.[01]\\r");
+  /** Captures the status of {@code HTTP/1.1 200 OK}. */
   private static final Pattern RESPONSE = Pattern.compile("^HTTP/1\\.[01] (\\d{3}[^\\r]{0,30})\\r");
+  /** Captures the command of {@code *2\r\n$3\r\nGET\r\n}. */
   private static final Pattern REDIS = Pattern.compile("^\\*\\d+\\r\\n\\$\\d+\\r\\n([\\w.-]+)\\r");
+  /** Captures the value of a JSON field such as {@code "type": "vote"}. */
   private static final Pattern TYPE =
       Pattern.compile(
           "\"(?:type|msg_?type|message_?type|kind|method|rpc|op|cmd|command|action)\"\\s*:\\s*"
               + "\"([^\"]{1,40})\"",
           Pattern.CASE_INSENSITIVE);
+  /** Captures the first word of plain text such as {@code +PONG}. */
   private static final Pattern WORD = Pattern.compile("^\\W{0,3}([A-Za-z_][\\w.:/-]{0,40})");
 
   private boolean isHttp;
@@ -38,13 +43,9 @@ final class RelayedMessageNamer {
    *     binary, or continue an earlier message
    */
   Optional<ObjectNode> describe(byte[] bytes, int count) {
-    int start = 0;
-    while (start < Math.min(count, MAX_PREFIX_BYTES) && bytes[start] != '{') {
-      start++;
-    }
-    start = start < count && bytes[start] == '{' ? start : 0;
+    int start = lengthOfPrefixBeforeJson(bytes, count);
     for (int i = start; i < Math.min(count, start + BINARY_CHECK_BYTES); i++) {
-      if (bytes[i] < ' ' && bytes[i] != '\n' && bytes[i] != '\r' && bytes[i] != '\t') {
+      if (isBinary(bytes[i])) {
         return Optional.empty();
       }
     }
@@ -57,6 +58,21 @@ final class RelayedMessageNamer {
                 .put("type", name)
                 .put("text", text)
                 .put("bytes", count));
+  }
+
+  /** Returns 0 if no JSON object starts near the beginning. */
+  private static int lengthOfPrefixBeforeJson(byte[] bytes, int count) {
+    for (int i = 0; i < count && i <= MAX_PREFIX_BYTES; i++) {
+      if (bytes[i] == '{') {
+        return i;
+      }
+    }
+    return 0;
+  }
+
+  /** Bytes outside ASCII count too, since they are negative. */
+  private static boolean isBinary(byte value) {
+    return value < ' ' && value != '\n' && value != '\r' && value != '\t';
   }
 
   private Optional<String> name(String text) {
@@ -79,7 +95,10 @@ final class RelayedMessageNamer {
       return Optional.of(kind);
     }
     Matcher redis = REDIS.matcher(text);
-    Matcher word = redis.find() ? redis : WORD.matcher(text);
-    return word == redis || word.find() ? Optional.of(word.group(1)) : Optional.empty();
+    if (redis.find()) {
+      return Optional.of(redis.group(1));
+    }
+    Matcher word = WORD.matcher(text);
+    return word.find() ? Optional.of(word.group(1)) : Optional.empty();
   }
 }

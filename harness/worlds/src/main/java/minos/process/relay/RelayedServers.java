@@ -113,7 +113,8 @@ public final class RelayedServers implements Servers {
     @Override
     public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
       ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
-      boolean wasWiped = !launched.add(node) && Folders.children(location.dataFolder()).isEmpty();
+      boolean isRestart = !launched.add(node);
+      boolean wasWiped = isRestart && Folders.children(location.dataFolder()).isEmpty();
       return new ServerProgram(
           location,
           supervisors.prepareLaunch(
@@ -185,8 +186,10 @@ public final class RelayedServers implements Servers {
       boolean areFree = true;
       for (ServerPort port : ports) {
         OptionalInt fixedPort = port.numberAt(nodeNumber, portNumbers);
-        areFree &=
-            !portNumbers.containsKey(port.base()) || FreePorts.reserve(fixedPort.orElseThrow());
+        boolean isDerived = portNumbers.containsKey(port.base());
+        if (isDerived) {
+          areFree &= FreePorts.reserve(fixedPort.orElseThrow());
+        }
         portNumbers.put(
             port.name(), fixedPort.isPresent() ? fixedPort.getAsInt() : FreePorts.allocate());
       }
@@ -256,9 +259,8 @@ public final class RelayedServers implements Servers {
   private void openLinks() throws IOException {
     for (ServerLocation location : locationsByNode.values()) {
       for (Map.Entry<String, Integer> link : location.relayPorts().entrySet()) {
-        relay
-            .ports()
-            .openLink(link.getValue(), location, location.ports().getOrDefault(link.getKey(), 0));
+        int serverPort = location.ports().getOrDefault(link.getKey(), 0);
+        relay.ports().openLink(link.getValue(), location, serverPort);
       }
     }
     if (usesRelayPorts) {
@@ -266,18 +268,19 @@ public final class RelayedServers implements Servers {
     }
   }
 
-  /** The relay port for a connection to another server; empty to not redirect it. */
+  /** The relay port to which a server's outgoing connection is redirected, if any. */
   private OptionalInt redirect(ServerLocation caller, InetSocketAddress target) {
     String address = target.getAddress().getHostAddress();
     boolean isLocalhost =
         address.equals(ServerLocation.LOCALHOST) && !caller.ports().containsValue(target.getPort());
     for (ServerLocation server : locationsByNode.values()) {
+      boolean isTarget =
+          (isLocalhost || server.address().equals(address))
+              && server.ports().containsValue(target.getPort());
       if (server.relayPorts().containsValue(target.getPort())) {
+        // The connection goes to the relay already.
         relay.ports().updateLinks(server.node());
-      } else if (!usesRelayPorts
-          && !server.equals(caller)
-          && (isLocalhost || server.address().equals(address))
-          && server.ports().containsValue(target.getPort())) {
+      } else if (isTarget && !usesRelayPorts && !server.equals(caller)) {
         return OptionalInt.of(relay.redirect(caller.node(), server, target));
       }
     }
@@ -324,12 +327,7 @@ public final class RelayedServers implements Servers {
   public Map<String, String> description() {
     String addresses =
         locationsByNode.values().stream()
-            .map(location ->
-                location.node()
-                    + "="
-                    + location.addressFor(location.ports().keySet())
-                    + " "
-                    + location.ports())
+            .map(it -> it.node() + "=" + it.addressFor(it.ports().keySet()) + " " + it.ports())
             .collect(Collectors.joining(", "));
     Map<String, String> description = new TreeMap<>();
     description.put("program", String.join(" ", setup.deployment().program()));

@@ -19,7 +19,7 @@ final class RelayedStream {
   /** The limit on bytes in transit. At the limit, the sender blocks. */
   private static final int CAPACITY_BYTES = 1 << 22;
 
-  /** How long to delay a reset while earlier data drains. The receiver may never read that data. */
+  /** How long a reset waits for earlier data to drain. Limited, since the receiver may never read that data. */
   private static final long DRAIN_SECONDS = 5;
 
   private final TcpRelay relay;
@@ -109,15 +109,16 @@ final class RelayedStream {
           return;
         }
         long delay = delivery instanceof TcpRelay.Delivery.Delayed(long nanos) ? nanos : 0;
-        dueNanos = Math.max(dueNanos + 1, time.nanos() + delay);
+        dueNanos = Math.max(dueNanos + 1, time.nanos() + delay); // never before an earlier chunk
         DelayedChunk chunk =
             new DelayedChunk(time, dueNanos, Arrays.copyOf(buffer, count), false, messageId);
         if (delivery instanceof TcpRelay.Delivery.Held(CountDownLatch release)) {
           release.await();
         }
         // Fast path: handing every chunk to the writer thread would double the relay's cost.
-        if (delay == 0 && capacity.availablePermits() == CAPACITY_BYTES) {
-          if (!deliver(chunk, delivery instanceof TcpRelay.Delivery.Held)) {
+        if (delay == 0 && hasNothingInTransit()) {
+          boolean hasCrossedLink = delivery instanceof TcpRelay.Delivery.Held;
+          if (!deliver(chunk, hasCrossedLink)) {
             inTransit.add(endOfStream(dueNanos, true));
             return;
           }
@@ -135,6 +136,10 @@ final class RelayedStream {
     }
   }
 
+  private boolean hasNothingInTransit() {
+    return capacity.availablePermits() == CAPACITY_BYTES;
+  }
+
   private DelayedChunk endOfStream(long dueNanos, boolean isReset) {
     relay.beforeForwarding(from.node, true);
     long next = Math.max(dueNanos + 1, time.nanos());
@@ -150,10 +155,12 @@ final class RelayedStream {
     }
   }
 
+  /** Delivers the chunks as they become due. Resets both ends, unless the stream ends with a FIN. */
   private void write() {
     try {
       for (DelayedChunk next = inTransit.take(); !next.isReset; next = inTransit.take()) {
-        if (next.bytes.length == 0) {
+        boolean isEndOfStream = next.bytes.length == 0;
+        if (isEndOfStream) {
           if (!from.hasSentReset && relay.awaitOpenLink(from.node, to.node)) {
             forwardFin();
             from.drained.countDown();
@@ -201,7 +208,8 @@ final class RelayedStream {
     try {
       to.socket.getOutputStream().write(bytes);
       // A FIN may mean closed or half-closed. Only the peer's reaction to this write tells which.
-      return !(to.hasSentFin && SocketDiagnostics.isDisconnected(to.socket));
+      boolean hasReceiverClosed = to.hasSentFin && SocketDiagnostics.isDisconnected(to.socket);
+      return !hasReceiverClosed;
     } catch (IOException e) {
       to.hasSentReset = String.valueOf(e.getMessage()).contains("reset");
       return false;

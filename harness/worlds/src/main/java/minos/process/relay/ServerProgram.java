@@ -54,6 +54,7 @@ final class ServerProgram implements RunningProgram {
         });
   }
 
+  /** Returns whether the wait is over: the server listens on its ports, or has exited. */
   private boolean pollPorts() {
     closedPorts = location.closedPorts();
     if (closedPorts.isEmpty()) {
@@ -102,8 +103,7 @@ final class ServerProgram implements RunningProgram {
   }
 
   /**
-   * The kernel still accepts connections for a paused server, so a pause is proven by checking that
-   * the paused processes own the port.
+   * Checks that no other process listens on the node's ports. A test connection would not prove a pause, since the kernel still accepts connections for a paused server.
    */
   @Override
   public void requireNotServing() throws FaultNotInjected {
@@ -112,8 +112,8 @@ final class ServerProgram implements RunningProgram {
       return;
     }
     // The descendants of a killed process may take a moment longer to end.
-    if (!Polling.until(
-        isGone ? PORT_CLOSE_TIMEOUT : Duration.ZERO, () -> foreignPorts().isEmpty())) {
+    Duration timeout = isGone ? PORT_CLOSE_TIMEOUT : Duration.ZERO;
+    if (!Polling.until(timeout, () -> foreignPorts().isEmpty())) {
       throw new FaultNotInjected(
           "%s: another process listens on port %s; 'command' must run the server itself, in the foreground"
               .formatted(location.node(), foreignPorts().getFirst()));
@@ -132,8 +132,8 @@ final class ServerProgram implements RunningProgram {
 
   @Override
   public boolean isKnownToServe() {
-    return location.ports().size() > location.optionalPorts().size()
-        && ConnectionOwners.isSupported();
+    boolean hasRequiredPort = location.ports().size() > location.optionalPorts().size();
+    return hasRequiredPort && ConnectionOwners.isSupported();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package minos.process.relay;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -30,7 +31,7 @@ import minos.local.LocalProgram;
 import minos.local.ScriptInterpreter;
 
 /**
- * The system call supervisors of a cluster's servers. They are created only if the run's faults
+ * The supervisors of a cluster's servers. Each intercepts one server's system calls, to inject disk faults and to redirect connections to the relay. They are created only if the run's faults
  * need them.
  */
 public final class ServerSupervisors implements AutoCloseable {
@@ -82,11 +83,12 @@ public final class ServerSupervisors implements AutoCloseable {
         servers.size() > 1
             && (!Collections.disjoint(setup.needs(), RELAY_FAULTS)
                 || setup.deployment().latency().isPresent());
-    // Relay ports need no redirects. But if files are watched anyway, intercept connects to refresh
-    // the ports in time.
+    // Servers that are configured with the relay's ports need no redirects. But if their file calls
+    // are intercepted anyway, intercept connect() too, to open or close a relay port just in time.
+    boolean wantsConnectCalls = usesRelayPorts ? watchesFiles : needsRelay;
     boolean shouldRedirect =
         supervision != Supervision.NONE
-            && (usesRelayPorts ? watchesFiles : needsRelay)
+            && wantsConnectCalls
             && SupervisorProbe.local().whyCannotRedirect().isEmpty();
     markUnavailableFaults(supervision, usesRelayPorts);
     if (!watchesFiles && !shouldRedirect) {
@@ -96,6 +98,7 @@ public final class ServerSupervisors implements AutoCloseable {
     for (ServerLocation server : servers) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();
+      Predicate<Path> isLog = file -> logs.stream().anyMatch(log -> log.matches(file));
       ProcessSupervisor.WatchOptions options =
           new ProcessSupervisor.WatchOptions(
               watchesFiles ? callsToWatch(setup) : WatchedCalls.NONE,
@@ -104,7 +107,7 @@ public final class ServerSupervisors implements AutoCloseable {
               shouldRedirect
                   ? Optional.of(target -> redirect.apply(server, target))
                   : Optional.empty(),
-              file -> logs.stream().anyMatch(log -> log.matches(file)),
+              isLog,
               kinds);
       byNode.put(
           server.node(),
@@ -145,6 +148,7 @@ public final class ServerSupervisors implements AutoCloseable {
     if (byNode.values().stream().anyMatch(ProcessSupervisor::hasRefusedAsynchronousIo)) {
       return Optional.of(Supervision.WITH_ASYNCHRONOUS_IO);
     }
+    // Unless Minos runs as root, a supervised program cannot gain privileges through set-uid.
     boolean hasWithheldPrivileges =
         !byNode.isEmpty() && !System.getProperty("user.name").equals("root");
     return hasWithheldPrivileges
@@ -155,6 +159,7 @@ public final class ServerSupervisors implements AutoCloseable {
 
   LocalProgram prepareLaunch(String node, LocalProgram program) throws IOException {
     ProcessSupervisor supervisor = byNode.get(node);
+    // A script whose interpreter is missing starts unsupervised, so that the error names the cause.
     return supervisor == null || ScriptInterpreter.describeMissing(program).isPresent()
         ? program
         : supervisor.prepareLaunch(program);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import minos.host.cluster.ServerLocation;
 
 /**
- * Looks up one TCP socket by its addresses in microseconds, as ss(8) does; see sock_diag(7).
+ * Looks up one TCP socket by its addresses, as ss(8) does; see sock_diag(7). That takes microseconds.
  * Reading a {@link SocketTable} per connection is too slow: servers that reconnect for each vote
  * would never finish an election.
  */
@@ -61,15 +61,14 @@ final class SocketDiagnostics {
     this.socket = libc.socket(AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG);
   }
 
+  /** Empty unless a lookup finds a test connection. */
   private static Optional<SocketDiagnostics> open() {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    try (ServerSocket server = new ServerSocket(/* port= */ 0, /* backlog= */ 1, InetAddress.getLoopbackAddress());
         Socket connection = new Socket(server.getInetAddress(), server.getLocalPort())) {
-      return Optional.of(new SocketDiagnostics(Native.load("c", CLibrary.class)))
-          .filter(it ->
-              it.inode(
-                      (InetSocketAddress) connection.getLocalSocketAddress(),
-                      (InetSocketAddress) connection.getRemoteSocketAddress())
-                  .isPresent());
+      SocketDiagnostics diagnostics = new SocketDiagnostics(Native.load("c", CLibrary.class));
+      InetSocketAddress local = (InetSocketAddress) connection.getLocalSocketAddress();
+      InetSocketAddress remote = (InetSocketAddress) connection.getRemoteSocketAddress();
+      return diagnostics.inode(local, remote).isPresent() ? Optional.of(diagnostics) : Optional.empty();
     } catch (IOException | LinkageError e) {
       return Optional.empty();
     }
@@ -96,20 +95,20 @@ final class SocketDiagnostics {
 
   /** Whether the connection is definitely closed. Java would report that only at the next write. */
   static boolean isDisconnected(Socket connection) {
-    return INSTANCE.isPresent()
-        && INSTANCE
-            .get()
-            .find(
-                (InetSocketAddress) connection.getLocalSocketAddress(),
-                (InetSocketAddress) connection.getRemoteSocketAddress())
-            .filter(reply -> reply.get(STATE_OFFSET) != TCP_LISTEN)
-            .isEmpty();
+    if (INSTANCE.isEmpty()) {
+      return false;
+    }
+    InetSocketAddress local = (InetSocketAddress) connection.getLocalSocketAddress();
+    InetSocketAddress remote = (InetSocketAddress) connection.getRemoteSocketAddress();
+    Optional<ByteBuffer> reply = INSTANCE.get().find(local, remote);
+    return reply.isEmpty() || reply.get().get(STATE_OFFSET) == TCP_LISTEN;
   }
 
   /** Finds the connected socket with these addresses, falling back to a listening socket. */
   private synchronized Optional<ByteBuffer> find(
       InetSocketAddress local, InetSocketAddress remote) {
     ByteBuffer request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());
+    // A struct nlmsghdr, followed by a struct inet_diag_req_v2.
     request.putInt(REQUEST_BYTES).putShort(SOCK_DIAG_BY_FAMILY).putShort(NLM_F_REQUEST).putLong(0);
     request.put(AF_INET).put(IPPROTO_TCP).putShort((short) 0).putInt(-1); // in any state
     request
@@ -120,14 +119,13 @@ final class SocketDiagnostics {
     request.put(Arrays.copyOf(remote.getAddress().getAddress(), ADDRESS_BYTES));
     request.putInt(0).putLong(-1); // on any device, without a cookie
     ByteBuffer reply = ByteBuffer.allocate(REPLY_BYTES).order(ByteOrder.nativeOrder());
+    int sentBytes = libc.send(socket, request.array(), new NativeLong(REQUEST_BYTES), /* flags= */ 0).intValue();
+    if (sentBytes != REQUEST_BYTES) {
+      return Optional.empty();
+    }
     // The reply is ready when send() returns.
-    boolean isFound =
-        libc.send(socket, request.array(), new NativeLong(REQUEST_BYTES), 0).intValue()
-                == REQUEST_BYTES
-            && libc.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT)
-                    .intValue()
-                > INODE_OFFSET
-            && reply.getShort(TYPE_OFFSET) == SOCK_DIAG_BY_FAMILY;
+    int receivedBytes = libc.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT).intValue();
+    boolean isFound = receivedBytes > INODE_OFFSET && reply.getShort(TYPE_OFFSET) == SOCK_DIAG_BY_FAMILY;
     return isFound ? Optional.of(reply) : Optional.empty();
   }
 }

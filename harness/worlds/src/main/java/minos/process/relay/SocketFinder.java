@@ -11,8 +11,7 @@ import java.util.function.Predicate;
 import minos.process.relay.SocketTable.Endpoint;
 
 /**
- * Finds sockets in the kernel's tables, which are slow to read. Lookups that queue up during a read
- * all share the next snapshot, and a miss causes no reread. Otherwise lookups for abandoned
+ * Finds sockets in the kernel's tables, which are slow to read. Lookups that queue up during a read all share the next snapshot, and a lookup that finds nothing does not read again. Otherwise lookups for abandoned
  * connections would pile up, and new connections would time out too.
  */
 final class SocketFinder {

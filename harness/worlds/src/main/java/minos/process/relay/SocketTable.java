@@ -32,7 +32,7 @@ enum SocketTable {
    */
   private static final int ADDRESS_TAIL_LENGTH = "0100007F:0050".length();
 
-  /** Most lines have this state; they are skipped unparsed. */
+  /** The state column of most lines. These lines are skipped without being parsed. */
   private static final String TIME_WAIT = " 06 ";
 
   static final String LISTEN = "0A";
@@ -44,7 +44,7 @@ enum SocketTable {
     this.file = ProcFolder.PATH.resolve(file);
   }
 
-  /** One end of a connection, as the kernel writes it. */
+  /** One end of a connection, in the kernel's format: 127.0.0.1:80 is {@code 0100007F:0050}. */
   record Endpoint(String local, String remote, String state, String inode) {
 
     int port() {
@@ -85,7 +85,7 @@ enum SocketTable {
   private List<Endpoint> readWhile(Predicate<String> condition) throws IOException {
     try (Stream<String> lines = exists() ? Files.lines(file) : Stream.of()) {
       return lines
-          .skip(1)
+          .skip(1) // the header
           .takeWhile(condition)
           .filter(line -> !line.contains(TIME_WAIT))
           .map(line -> BLANKS.split(line.strip()))
@@ -105,7 +105,7 @@ enum SocketTable {
    */
   static List<Endpoint> readListening() throws IOException {
     if (!IPV4.exists()) {
-      return IPV4.read().stream().filter(end -> end.state().equals(LISTEN)).toList();
+      return IPV4.read().stream().filter(endpoint -> endpoint.state().equals(LISTEN)).toList();
     }
     Predicate<String> isListening = line -> line.contains(" " + LISTEN + " ");
     return Stream.concat(IPV4.readWhile(isListening).stream(), IPV6.readWhile(isListening).stream())

@@ -6,7 +6,7 @@ package minos.process.relay;
  */
 public enum Supervision {
   FULL,
-  /** Servers may use io_uring and AIO, whose syncs no supervisor sees. */
+  /** Servers may use io_uring and AIO, whose syncs Minos cannot see. */
   WITH_ASYNCHRONOUS_IO,
   /**
    * No supervision. For servers that need setuid programs (snap-confine, sudo), which fail under

@@ -47,12 +47,12 @@ final class TcpRelay implements Network, AutoCloseable {
   private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * How long a successful bypass check stays valid. Faults are too frequent to check every time.
+   * How long {@link #requireNoBypass} trusts its last success; it is too slow to repeat for every fault.
    */
   private static final long BYPASS_CHECK_INTERVAL_NANOS = 5_000_000_000L;
 
   private static final DelayDistribution RETRANSMIT_DELAY =
-      new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000);
+      new DelayDistribution(200_000_000, 400_000_000, /* tailProbability= */ 0, 400_000_000);
 
   private final Time time;
   private final List<String> nodes;
@@ -112,6 +112,7 @@ final class TcpRelay implements Network, AutoCloseable {
   private boolean isRejected(int source, int target) {
     lock.lock();
     try {
+      // awaitOpenLink does not block if the partition sends resets.
       return links.sendsResets() && !awaitOpenLink(source, target);
     } finally {
       lock.unlock();
@@ -147,14 +148,16 @@ final class TcpRelay implements Network, AutoCloseable {
       Optional<String> callerNode = node.isPresent() ? node : socketOwners.findCaller(caller);
       int source = callerNode.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
       // During a fault, reject an unidentified caller, since the fault might apply to it.
-      boolean mayConnect = callerNode.isPresent() || !(isPartitioned || hasPacketFault);
-      if (!mayConnect || !awaitOpenLink(source, target) || !awaitOpenLink(target, source)) {
+      boolean mustReject = callerNode.isEmpty() && (isPartitioned || hasPacketFault);
+      if (mustReject || !awaitOpenLink(source, target) || !awaitOpenLink(target, source)) {
         throw new ConnectException("a fault resets it");
       }
       if (source != PartitionPacketFilter.CLIENTS && source != target) {
         peerConnectionCount.incrementAndGet();
       }
-      server = server == null ? connectToServer(location, address, port) : server;
+      if (server == null) {
+        server = connectToServer(location, address, port);
+      }
       openSockets.add(caller);
       openSockets.add(server);
       RelayedStream.Endpoint from = new RelayedStream.Endpoint(caller, source);
@@ -162,7 +165,7 @@ final class TcpRelay implements Network, AutoCloseable {
       RelayedStream.startBoth(this, time, from, to, log);
     } catch (IOException e) {
       ports.updateLinks(location.node());
-      RelayedStream.reset(caller); // It is too late to refuse it.
+      RelayedStream.reset(caller); // The connection is accepted, so it is too late to refuse it.
       if (server != null) {
         RelayedStream.reset(server);
       }
@@ -243,10 +246,8 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   Delivery drawDelivery(int source, int target, int bytes) {
-    if (source == PartitionPacketFilter.CLIENTS
-        || target == PartitionPacketFilter.CLIENTS
-        || source == target
-        || (!hasPacketFault && latency.isEmpty())) {
+    boolean isBetweenNodes = source != PartitionPacketFilter.CLIENTS && target != PartitionPacketFilter.CLIENTS && source != target;
+    if (!isBetweenNodes || (!hasPacketFault && latency.isEmpty())) {
       return new Delivery.Delayed(0);
     }
     lock.lock();
@@ -257,22 +258,25 @@ final class TcpRelay implements Network, AutoCloseable {
       long maxDelayNanos = 0;
       for (int offset = 0; offset < bytes; offset += PACKET_BYTES) {
         List<Long> copyDelays = links.drawDelays(source, target, random);
-        if (copyDelays.isEmpty() && packetFault.equals(Optional.of(Trouble.HALF_OPEN))) {
+        boolean isDropped = copyDelays.isEmpty();
+        if (isDropped && packetFaultIs(Trouble.HALF_OPEN)) {
           return new Delivery.Lost();
         }
-        if (copyDelays.isEmpty()
-            && packetFault.equals(Optional.of(Trouble.HOLD))
-            && links.isOpen(source, target)) {
+        if (isDropped && packetFaultIs(Trouble.HOLD) && links.isOpen(source, target)) {
           return new Delivery.Held(holdLatch);
         }
         long extraNanos =
-            copyDelays.isEmpty() ? RETRANSMIT_DELAY.draw(random) : copyDelays.getFirst();
+            isDropped ? RETRANSMIT_DELAY.draw(random) : copyDelays.getFirst();
         maxDelayNanos = Math.max(maxDelayNanos, extraNanos);
       }
       return new Delivery.Delayed(maxDelayNanos + latency.map(it -> it.draw(random)).orElse(0L));
     } finally {
       lock.unlock();
     }
+  }
+
+  private boolean packetFaultIs(Trouble type) {
+    return packetFault.equals(Optional.of(type));
   }
 
   /** Refuses a fault if some connections between nodes bypass the relay. */
@@ -328,8 +332,8 @@ final class TcpRelay implements Network, AutoCloseable {
           discardsData = grudge.manner() == Grudge.Manner.DISCARD;
           return links.drop(grudge);
         });
-    requireNoBypass(); // afterwards, since it takes 20 ms and a fault may be meant to follow an
-    // event
+    // Check only now: the check takes 20 ms, and the fault may have to follow an event closely.
+    requireNoBypass();
     return evidence;
   }
 
