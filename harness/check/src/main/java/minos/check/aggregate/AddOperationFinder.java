@@ -57,10 +57,11 @@ final class AddOperationFinder {
   void checkRead(int read, List<?> elements, CheckFindings findings) {
     Set<Object> seen = new HashSet<>();
     for (Object element : elements) {
+      boolean isDuplicate = !seen.add(element);
       Optional<Reason> problem =
-          seen.add(element)
-              ? whyImpossible(element, read).map(why -> Reason.of(", ", why))
-              : Optional.of(Reason.of(" twice"));
+          isDuplicate
+              ? Optional.of(Reason.of(" twice"))
+              : whyImpossible(element, read).map(why -> Reason.of(", ", why));
       if (problem.isPresent()) {
         findings.addStrictViolation(
             Reason.of("%s found %s%s.").formatted(history.describe(read), element, problem.get()),

@@ -28,7 +28,8 @@ record AggregateChecker(
     }
     List<Verdict> parts = new ArrayList<>();
     for (ObjectHistory history : ObjectHistory.byKey(columns)) {
-      Object key = columns.keyAt(parts.size());
+      int keyIndex = parts.size();
+Object key = columns.keyAt(keyIndex);
       parts.add(checkObject(key == null ? name : name + " key " + key, history));
     }
     return parts.size() == 1 ? parts.getFirst() : Verdict.of(name, parts);

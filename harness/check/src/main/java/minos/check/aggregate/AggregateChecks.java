@@ -27,7 +27,7 @@ public final class AggregateChecks {
   private static final String LINEARIZABLE = "linearizable";
   private static final String NEGATIVE_BALANCES = "negative-balances";
 
-  /** Stands for a numeric option, such as the 100 in {@code bank:100}. */
+  /** The placeholder for a numeric option, such as the 100 in {@code bank:100}. */
   private static final String TOTAL_OPTION = "TOTAL";
 
   private static final List<Entry> CHECKS =
@@ -223,13 +223,14 @@ public final class AggregateChecks {
   /** Whether all options are known and none occurs twice. */
   private static boolean areValidOptions(List<String> options, List<String> known) {
     List<String> kinds = options.stream().map(AggregateChecks::optionName).toList();
-    return known.containsAll(kinds)
-        && Set.copyOf(kinds).size() == kinds.size()
-        && !options.contains(TOTAL_OPTION);
+    boolean hasDuplicates = Set.copyOf(kinds).size() < kinds.size();
+    boolean hasLiteralPlaceholder = options.contains(TOTAL_OPTION);
+    return known.containsAll(kinds) && !hasDuplicates && !hasLiteralPlaceholder;
   }
 
   private static String optionName(String option) {
-    return option.matches("-?[0-9]{1,18}") ? TOTAL_OPTION : option;
+    boolean isInteger = option.matches("-?[0-9]{1,18}");
+return isInteger ? TOTAL_OPTION : option;
   }
 
   private static Entry withoutOptions(

@@ -46,19 +46,16 @@ final class BankCheck {
     history.validateEach("bank", List.of("transfer", "read"), operation -> {});
     List<Integer> reads = history.okByCompletion("read");
     Optional<Integer> first =
-        reads.stream()
-            .filter(read ->
-                !balances(read).isEmpty()
-                    && balances(read).values().stream().allMatch(Number.class::isInstance))
-            .findFirst();
+        reads.stream().filter(this::hasNumericBalances).findFirst();
     if (reads.isEmpty()) {
       findings.addDoubt("Not checked: no read of the balances completed.");
     }
     for (int read : reads) {
-      if (checkBalances(read)) {
+      boolean areBalancesValid = checkBalances(read);
+      if (areBalancesValid) {
         total.ifPresentOrElse(
             expected -> checkTotal(read, BigDecimal.valueOf(expected)),
-            () -> first.ifPresent(firstRead -> checkTotal(read, firstRead)));
+            () -> first.ifPresent(firstRead -> checkSameTotal(read, firstRead)));
       }
       if (balances(read).containsKey("nil")) {
         reportViolation(read, "an account has the id nil");
@@ -68,14 +65,21 @@ final class BankCheck {
     return findings;
   }
 
+  private boolean hasNumericBalances(int read) {
+    return !balances(read).isEmpty()
+        && balances(read).values().stream().allMatch(Number.class::isInstance);
+  }
+
+  /** Reports the read's first invalid balance. Returns whether all are valid. */
   private boolean checkBalances(int read) {
     for (Map.Entry<?, ?> balance : balances(read).entrySet()) {
       if (balance.getValue() instanceof String text && text.matches("-?[0-9.]+")) {
         // A numeric string is a client bug, not a store bug.
         throw history.badInput(read, "a balance must be a number, not the text " + text);
       }
-      if (!(balance.getValue() instanceof Number number)
-          || (!allowsNegative && number.doubleValue() < 0)) {
+      boolean isForbiddenNegative =
+          !allowsNegative && balance.getValue() instanceof Number number && number.doubleValue() < 0;
+      if (!(balance.getValue() instanceof Number) || isForbiddenNegative) {
         reportViolation(
             read, "account %s holds %s".formatted(balance.getKey(), balance.getValue()));
         return false;
@@ -92,7 +96,7 @@ final class BankCheck {
     }
   }
 
-  private void checkTotal(int read, int firstRead) {
+  private void checkSameTotal(int read, int firstRead) {
     if (sum(read).compareTo(sum(firstRead)) != 0) {
       findings.addViolation(
           Reason.of("%s found a total of %s, but %s found %s.")

@@ -56,11 +56,12 @@ final class BroadcastCheck {
   private void checkDelivery() {
     additions.acknowledgedAdds().forEach(this::recordProof);
     List<FinalReads.FinalValue> finalValues = FinalReads.of(history);
-    boolean allowsDuplicates = !finalValues.isEmpty() && !history.hasOperation(FinalReads.READ_ALL);
+    // Minos records its final read as read-all; Maelstrom uses plain reads.
+    boolean isFromMaelstrom = !finalValues.isEmpty() && !history.hasOperation(FinalReads.READ_ALL);
     for (int read : reads) {
       List<?> list = history.resultList(read).orElseThrow();
       additions.checkRead(
-          read, allowsDuplicates ? list.stream().distinct().toList() : list, findings);
+          read, isFromMaelstrom ? list.stream().distinct().toList() : list, findings);
       list.forEach(element -> recordProof(element, read));
     }
     if (finalValues.isEmpty()) {
@@ -68,7 +69,7 @@ final class BroadcastCheck {
     } else if (provenBy.isEmpty()) {
       findings.addDoubt("Not checked: no message was acknowledged or read.");
     } else {
-      finalValues.forEach(this::checkDelivery);
+      finalValues.forEach(this::checkFinalValue);
     }
   }
 
@@ -76,14 +77,14 @@ final class BroadcastCheck {
     provenBy.merge(element, operation, history::firstCompleted);
   }
 
-  private void checkDelivery(FinalReads.FinalValue finalValue) {
+  private void checkFinalValue(FinalReads.FinalValue finalValue) {
     int read = finalValue.read();
     boolean readsOneNode = history.f(read).equals("read");
-    if (!((readsOneNode && finalValue.value() == null ? List.of() : finalValue.value())
-        instanceof List<?> list)) {
+    Object value = readsOneNode && finalValue.value() == null ? List.of() : finalValue.value();
+    if (!(value instanceof List<?> list)) {
       throw history.badInput(read, finalValue.node() + " has no list, but " + finalValue.value());
     }
-    if (!readsOneNode) {
+    if (!readsOneNode) { // checkDelivery has already checked the plain reads.
       additions.checkRead(read, list, findings);
     }
     Set<Object> elementsRead = new HashSet<>(list);

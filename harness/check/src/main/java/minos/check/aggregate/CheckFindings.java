@@ -30,6 +30,7 @@ public final class CheckFindings {
   private final List<Reason> violations = new ArrayList<>();
   private final List<Reason> doubts = new ArrayList<>();
   private final List<Reason> notes = new ArrayList<>();
+  /** The first problem that would have been a violation in strict mode. */
   private Optional<Reason> firstTolerated = Optional.empty();
   private int toleratedCount;
 
@@ -80,7 +81,7 @@ public final class CheckFindings {
               .toList();
       Certificate certificate = new Certificate.Told(anomaly, operations, sentence, false);
       counterexamples.put(
-          anomaly, new Counterexample(history.operation(offender), List.of(), certificate));
+          anomaly, new Counterexample(history.operation(offender), /* possible= */ List.of(), certificate));
     }
     violations.add(sentence);
   }
@@ -125,7 +126,7 @@ public final class CheckFindings {
     List<Verdict> otherAnomalies =
         counterexamples.values().stream()
             .skip(1)
-            .map(it -> new Verdict(Validity.INVALID, name, List.of(), List.of(), Optional.of(it)))
+            .map(it -> new Verdict(Validity.INVALID, name, /* reasons= */ List.of(), /* parts= */ List.of(), Optional.of(it)))
             .toList();
     return new Verdict(
         validity(),
@@ -152,7 +153,7 @@ public final class CheckFindings {
       String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {
     FilteredDependencyGraph graph =
         new FilteredDependencyGraph(order.build(), DependencyGraph.WR, false);
-    for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).findCycles(1)) {
+    for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).findCycles(/* maxCycles= */ 1)) {
       List<Integer> cycle = found.transactions();
       addViolation(
           Reason.of(format).formatted(Reason.join(", ", cycle.stream().map(describe).toList())),

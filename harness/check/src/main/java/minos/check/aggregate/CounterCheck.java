@@ -28,6 +28,7 @@ final class CounterCheck {
   /** Sum of additions that have begun and did not fail. */
   private Sum attemptedSum = new Sum(0, 0);
 
+  /** For each pending read, the acknowledged sum when it was invoked. */
   private final Map<Integer, Sum> sumAtInvocation = new HashMap<>();
   private int checkedReads;
 
@@ -83,6 +84,8 @@ final class CounterCheck {
   private void checkRead(int read, Sum atStart) {
     long value = counterValue(history, read, history.result(read));
     checkedReads++;
+    // The minimum has only the certain increments, but all possible decrements; the maximum has
+    // the reverse.
     long lowerBound = Math.addExact(atStart.positive(), attemptedSum.negative());
     long upperBound = Math.addExact(atStart.negative(), attemptedSum.positive());
     if (value < lowerBound || value > upperBound) {

@@ -89,8 +89,8 @@ final class EventualCounterCheck {
     }
     for (FinalReads.FinalValue finalValue : finalValues) {
       long value = CounterCheck.counterValue(history, finalValue.read(), finalValue.value());
-      Optional<Boolean> isPossible =
-          unknownSums.contains(Math.subtractExact(value, acknowledgedSum));
+      long unacknowledgedPart = Math.subtractExact(value, acknowledgedSum);
+      Optional<Boolean> isPossible = unknownSums.contains(unacknowledgedPart);
       if (isPossible.isEmpty()) {
         findings.addDoubt("Not checked: too many large additions have an unknown outcome.");
       } else if (!isPossible.get()) {

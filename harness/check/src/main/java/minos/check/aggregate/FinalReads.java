@@ -20,7 +20,7 @@ public final class FinalReads {
   public static final String FINAL_FIELD = "final?";
 
   /**
-   * Unmarked reads after a pause this long count as final. Maelstrom pauses 10 s for the nodes to
+   * If no read has {@link #FINAL_FIELD}, the reads after a pause this long count as final. Maelstrom pauses 10 s for the nodes to
    * converge.
    */
   private static final long MIN_PAUSE_NANOS = 9_000_000_000L;
@@ -75,7 +75,8 @@ public final class FinalReads {
     Columns columns = history.columns();
     for (int read = columns.size() - 1; read > 0 && history.f(read).equals("read"); read--) {
       int invocation = history.invokedAt(read);
-      if (columns.time(invocation) - columns.time(invocation - 1) >= MIN_PAUSE_NANOS) {
+      long pauseNanos = columns.time(invocation) - columns.time(invocation - 1);
+if (pauseNanos >= MIN_PAUSE_NANOS) {
         return IntStream.range(read, columns.size()).toArray();
       }
     }

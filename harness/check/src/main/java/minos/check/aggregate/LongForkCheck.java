@@ -66,7 +66,8 @@ final class LongForkCheck {
 
   private void collectWrite(int operation) {
     List<Step> steps = parseSteps(operation, history.argument(operation));
-    if (steps.size() != 1 || steps.getFirst().isRead()) {
+    boolean isSingleWrite = steps.size() == 1 && !steps.getFirst().isRead();
+    if (!isSingleWrite) {
       return;
     }
     Step write = steps.getFirst();
@@ -81,7 +82,8 @@ final class LongForkCheck {
 
   private void collectRead(int operation) {
     List<Step> steps = parseSteps(operation, history.result(operation));
-    if (steps.isEmpty() || !steps.stream().allMatch(Step::isRead)) {
+    boolean isReadOnly = !steps.isEmpty() && steps.stream().allMatch(Step::isRead);
+    if (!isReadOnly) {
       return;
     }
     Set<Object> keys = steps.stream().map(Step::key).collect(Collectors.toSet());
@@ -126,7 +128,8 @@ final class LongForkCheck {
         throw history.badInput(
             operation, "a txn has [\"r\", key, found] and [\"w\", key, value], not " + rawStep);
       }
-      steps.add(new Step(String.valueOf(step.get(0)).startsWith("r"), step.get(1), step.get(2)));
+      boolean isRead = String.valueOf(step.get(0)).startsWith("r");
+steps.add(new Step(isRead, /* key= */ step.get(1), /* value= */ step.get(2)));
     }
     return steps;
   }
@@ -140,11 +143,11 @@ final class LongForkCheck {
           "Not checked: some reads have %d keys and some %d, but all must have the same number."
               .formatted(sizes.getFirst(), sizes.getLast()));
     } else {
-      readsByKeys.values().forEach(this::checkReads);
+      readsByKeys.values().forEach(this::checkReadsOfSameKeys);
     }
   }
 
-  private void checkReads(List<Read> reads) {
+  private void checkReadsOfSameKeys(List<Read> reads) {
     checkOneValuePerKey(reads);
     List<Read> sorted = new ArrayList<>(reads);
     sorted.sort(Comparator.comparingInt(read -> read.seenKeys().size()));
@@ -169,7 +172,7 @@ final class LongForkCheck {
   }
 
   /**
-   * Adds a doubt if reads returned two different values for a key, since their order is unknown.
+   * Adds a doubt if reads returned two different values for a key, since the order of those values is unknown.
    */
   private void checkOneValuePerKey(List<Read> reads) {
     Map<Object, Read> first = new HashMap<>();

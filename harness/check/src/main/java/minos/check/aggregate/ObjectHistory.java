@@ -62,7 +62,7 @@ public record ObjectHistory(Columns columns, int[] events) {
     Map<Object, Integer> writes = new HashMap<>();
     operationsNamed("write")
         .forEach(write ->
-            writes.merge(element(write), write, (one, other) -> isFailed(one) ? other : one));
+            writes.merge(element(write), write, (earlier, later) -> isFailed(earlier) ? later : earlier));
     return writes;
   }
 
@@ -76,6 +76,7 @@ public record ObjectHistory(Columns columns, int[] events) {
         .toList();
   }
 
+  /** The operation's name, which Jepsen calls {@code :f}. */
   public String f(int operation) {
     return columns.fAt(columns.f(operation));
   }
@@ -113,6 +114,7 @@ public record ObjectHistory(Columns columns, int[] events) {
     return atEnd != null ? atEnd : columns.furtherFields(invokedAt(operation)).get(name);
   }
 
+  /** The position of the operation's invocation in the history. */
   public int invokedAt(int operation) {
     return columns.invoked(operation);
   }
@@ -132,7 +134,7 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   /** Formats an operation, such as {@code process 3's read (ops 12-17)}. */
   public Reason describe(int operation) {
-    return Reason.ofOperation(operation(operation), f(operation), "");
+    return Reason.ofOperation(operation(operation), f(operation), /* remark= */ "");
   }
 
   /**

@@ -28,8 +28,8 @@ final class QueueChecks {
   private final Map<Object, Boolean> allEnqueuesFailed = new HashMap<>();
 
   /**
-   * How many more dequeues of each element the {@code queue} check allows, counting failed
-   * enqueues.
+   * How many more dequeues of each element Jepsen's {@code queue} check allows. It counts failed
+   * enqueues, too.
    */
   private final Map<Object, Integer> allowedDequeues = new HashMap<>();
 
@@ -92,8 +92,8 @@ final class QueueChecks {
       if (history.f(operation).equals("enqueue")) {
         if (!isCompletion) {
           allowedDequeues.merge(history.element(operation), 1, Integer::sum);
-          queuedCounts.merge(
-              history.element(operation), history.isFailed(operation) ? 0 : 1, Integer::sum);
+          int enqueued = history.isFailed(operation) ? 0 : 1;
+          queuedCounts.merge(history.element(operation), enqueued, Integer::sum);
         }
       } else if (isCompletion && history.isOk(operation)) {
         dequeuedElements(operation).forEach(element -> checkDequeue(element, operation));
@@ -120,17 +120,21 @@ final class QueueChecks {
 
   private void checkDequeue(@Nullable Object element, int operation) {
     boolean wasQueued = tryDecrement(queuedCounts, element);
-    boolean allowed =
-        isTotalQueue
-            ? allEnqueuesFailed.containsKey(element)
-            : history.f(operation).equals("drain") || tryDecrement(allowedDequeues, element);
+    boolean isAllowedByJepsen;
+    if (isTotalQueue) {
+      isAllowedByJepsen = allEnqueuesFailed.containsKey(element); // Any attempt counts.
+    } else if (history.f(operation).equals("drain")) {
+      isAllowedByJepsen = true;
+    } else {
+      isAllowedByJepsen = tryDecrement(allowedDequeues, element);
+    }
     if (wasQueued) {
       return;
     }
     Reason sentence =
         Reason.of("%s returned %s, %s.")
             .formatted(history.describe(operation), element, whyImpossible(element));
-    if (allowed) {
+    if (isAllowedByJepsen) {
       findings.addStrictViolation(sentence, operation);
     } else {
       findings.addViolation(sentence, operation);
@@ -184,7 +188,8 @@ final class QueueChecks {
     }
     List<Object> lost = new ArrayList<>();
     for (Object element : lastEnqueue.keySet()) {
-      lost.addAll(Collections.nCopies(Math.max(0, balance.getOrDefault(element, 0)), element));
+      int lostCopies = Math.max(0, balance.getOrDefault(element, 0));
+      lost.addAll(Collections.nCopies(lostCopies, element));
     }
     if (crashedDrain) {
       findings.addDoubt("A drain has an unknown outcome, so it is unknown which elements it took.");
@@ -227,9 +232,11 @@ final class QueueChecks {
 
   /** Whether the operation may have found the queue empty. */
   private boolean maySeeEmpty(int operation) {
-    return (history.isFailed(operation) && !provenLossOnly)
-        || (history.isOk(operation)
-            && (history.f(operation).equals("drain") || history.result(operation) == null));
+    if (history.isOk(operation)) {
+      return history.f(operation).equals("drain") || history.result(operation) == null;
+    }
+    // A failure may mean an empty queue, but does not prove it.
+    return history.isFailed(operation) && !provenLossOnly;
   }
 
   /**

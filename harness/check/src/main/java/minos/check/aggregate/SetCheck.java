@@ -51,7 +51,8 @@ final class SetCheck {
     Set<Object> finalElements = new HashSet<>(history.resultList(last).get());
     reportLost(last, finalElements);
     boolean hasUnexpected = reportUnexpected(last, finalElements);
-    for (int read : hasUnexpected ? reads.subList(0, reads.size() - 1) : reads) {
+    List<Integer> unreportedReads = hasUnexpected ? reads.subList(0, reads.size() - 1) : reads;
+    for (int read : unreportedReads) {
       additions.checkRead(read, history.resultList(read).orElse(List.of()), findings);
     }
   }
@@ -81,6 +82,7 @@ final class SetCheck {
         first);
   }
 
+  /** Reports the elements that nobody tried to add. Returns whether there are any. */
   private boolean reportUnexpected(int read, Set<Object> finalElements) {
     List<Object> unexpected =
         finalElements.stream().filter(element -> !additions.wasAttempted(element)).toList();

@@ -15,9 +15,9 @@ import minos.history.Events;
 
 /**
  * Jepsen's {@code set-full} checker: checks that added elements appear in later reads. An element
- * is <em>known</em> once its add succeeds or a read returns it. The last-invoked read that overlaps
- * or follows the add classifies the element. It is <em>stable</em> if present, <em>lost</em> if
- * absent but already known, and otherwise undecided.
+ * is <em>known</em> once its add succeeds or a read returns it. Among the reads that overlap
+ * or follow the add, the one invoked last classifies the element: it is <em>stable</em> if that read has it, <em>lost</em> if
+ * the read lacks it although it was already known, and otherwise undecided.
  *
  * <p>The verdict is invalid if an element is lost, and unknown if none is stable. A stable element
  * is <em>stale</em> if a read missed it after it became known. Only a linearizable set forbids
@@ -38,7 +38,9 @@ final class SetFullCheck {
   /** The invocations of the successful reads, in the same order. */
   private final int[] readInvocations;
 
-  /** The reads by completion; omits a read if another read was both invoked and completed later. */
+  /**
+ * The reads by the position of their completion. Omits a read if another read was both invoked and completed later.
+ */
   private final TreeMap<Integer, Integer> readsByCompletion = new TreeMap<>();
 
   private final List<ElementTrace> lost = new ArrayList<>();
@@ -115,7 +117,9 @@ final class SetFullCheck {
   }
 
   private static void markKnown(ElementTrace trace, int operation) {
-    trace.provenBy = trace.provenBy == NEVER ? operation : trace.provenBy;
+    if (trace.provenBy == NEVER) {
+      trace.provenBy = operation;
+    }
   }
 
   private void markFound(Object element, int read) {
@@ -123,8 +127,9 @@ final class SetFullCheck {
     if (trace != null) {
       markKnown(trace, read);
       trace.lastFoundAt = Math.max(trace.lastFoundAt, history.invokedAt(read));
-      trace.confirmingReads +=
-          history.completedAt(trace.provenBy) < history.invokedAt(read) ? 1 : 0;
+      if (history.completedAt(trace.provenBy) < history.invokedAt(read)) {
+        trace.confirmingReads++;
+      }
     }
   }
 
@@ -138,6 +143,7 @@ final class SetFullCheck {
     }
   }
 
+  /** The last-invoked read among those that completed after the element's add began. */
   private Optional<Integer> lastRead(ElementTrace trace) {
     return Optional.ofNullable(readsByCompletion.higherEntry(trace.addInvokedAt))
         .map(Map.Entry::getValue);
@@ -149,20 +155,24 @@ final class SetFullCheck {
     }
     int lastReadAt = lastRead(trace).map(history::invokedAt).orElse(NEVER);
     int knownAt = history.completedAt(trace.provenBy);
-    if (lastReadAt != NEVER && trace.lastFoundAt == lastReadAt) {
+    boolean isInLastRead = lastReadAt != NEVER && trace.lastFoundAt == lastReadAt;
+    if (isInLastRead) {
       anyStable = true;
       if (trace.confirmingReads < countReadsAfter(knownAt)) {
         stale.add(trace);
       }
+    } else if (knownAt < lastReadAt) {
+      lost.add(trace);
     } else {
-      (knownAt < lastReadAt ? lost : undecided).add(trace);
+      undecided.add(trace);
     }
   }
 
-  /** Number of reads that began after an event. */
-  private int countReadsAfter(int event) {
-    int before = -Arrays.binarySearch(readInvocations, event) - 1;
-    return readInvocations.length - before;
+  /** Number of reads that began after a completion. */
+  private int countReadsAfter(int completion) {
+    // A completion is never among the invocations, so the search returns -insertionPoint - 1.
+    int readsBefore = -Arrays.binarySearch(readInvocations, completion) - 1;
+    return readInvocations.length - readsBefore;
   }
 
   private void reportFindings(boolean linearizable) {
@@ -190,7 +200,7 @@ final class SetFullCheck {
   }
 
   /**
-   * Notes a final read that still lacks an element; the verdict uses only the last invoked read.
+   * Adds a note if one of the {@link FinalReads} still lacks a stale element. The verdict misses this, since it uses only the last invoked read.
    */
   private void noteFinalReads() {
     List<FinalReads.FinalValue> finalValues =

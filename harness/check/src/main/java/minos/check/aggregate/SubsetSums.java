@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The sums of all subsets of some numbers. */
+/**
+ * The sums of all subsets of some numbers. A sum is stored as its distance from the minimum sum.
+ * That distance is a sum of absolute values: it grows by including a positive number, or by omitting a negative one.
+ */
 final class SubsetSums {
   /** The largest number that goes into the bit set. */
   private static final long SMALL_MAX = 1 << 22;
 
-  /** Each large number may double the number of sums. */
+  /** Limits the sums of larger numbers, since each such number may double their count. */
   private static final int LARGE_SUMS_MAX = 1 << 16;
 
   /** Bit n is set if the absolute values of some small numbers sum up to n. */
@@ -25,7 +28,6 @@ final class SubsetSums {
   void add(long number) {
     minSum = Math.addExact(minSum, Math.min(0, number));
     maxSum = Math.addExact(maxSum, Math.max(0, number));
-    // Omitting a negative number raises the minimum sum by its absolute value.
     long magnitude = Math.absExact(number);
     if (magnitude <= SMALL_MAX) {
       smallSums = smallSums.or(smallSums.shiftLeft((int) magnitude));
@@ -53,10 +55,12 @@ final class SubsetSums {
     boolean isFound =
         sum == 0
             || sum == maxSum
-            || largeSums.stream()
-                .mapToLong(largeSum -> offset - largeSum)
-                .anyMatch(rest ->
-                    rest >= 0 && rest < smallSums.bitLength() && smallSums.testBit((int) rest));
-    return isFound || isComplete ? Optional.of(isFound) : Optional.empty();
+            || largeSums.stream().anyMatch(largeSum -> isSmallSum(offset - largeSum));
+    boolean isDecided = isFound || isComplete;
+    return isDecided ? Optional.of(isFound) : Optional.empty();
+  }
+
+  private boolean isSmallSum(long sum) {
+    return sum >= 0 && sum < smallSums.bitLength() && smallSums.testBit((int) sum);
   }
 }

@@ -27,7 +27,7 @@ final class TransfersCheck {
   private TransfersCheck(ObjectHistory history) {
     this.history = history;
     this.bank = new BankCheck(history, true, false);
-    this.findings = bank.check(Optional.of(0L), (read, first) -> {});
+    this.findings = bank.check(/* total= */ Optional.of(0L), /* accountCheck= */ (read, first) -> {});
   }
 
   /**
@@ -43,6 +43,7 @@ final class TransfersCheck {
             .collect(
                 Collectors.groupingBy(
                     it -> check.field(it, "to"), TreeMap::new, Collectors.toList()));
+    // Keep only the accounts that never send.
     transfers.forEach(it -> depositsByAccount.remove(check.field(it, "from")));
     List<Integer> finalReads =
         history.okByCompletion("read").stream()
@@ -53,7 +54,8 @@ final class TransfersCheck {
           "Not checked for lost transfers: no read completed well after the last one.");
     } else {
       for (Map.Entry<Long, List<Integer>> entry : depositsByAccount.entrySet()) {
-        if (!check.checkFinalBalance(entry.getKey(), entry.getValue(), finalReads)) {
+        boolean isValid = check.checkFinalBalance(entry.getKey(), entry.getValue(), finalReads);
+        if (!isValid) {
           break;
         }
       }
@@ -79,10 +81,13 @@ final class TransfersCheck {
     for (int event : history.events()) {
       int operation = Events.operationOf(event);
       boolean isCompletion = Events.isCompletion(event);
-      if (!history.isOk(operation) || isCompletion == history.f(operation).equals("read")) {
+      boolean isRead = history.f(operation).equals("read");
+      // A read is checked at its invocation; a transfer counts from its completion.
+      boolean isRelevant = isRead ? !isCompletion : isCompletion;
+      if (!history.isOk(operation) || !isRelevant) {
         continue;
       }
-      if (isCompletion) {
+      if (!isRead) {
         long account = field(operation, "to");
         if (receiveOnly.contains(account)) {
           acknowledged.merge(account, field(operation, "amount"), Long::sum);
@@ -111,7 +116,9 @@ final class TransfersCheck {
     }
   }
 
-  /** Uses the highest balance among the final reads, since some servers may lag. */
+  /**
+ * Checks a receive-only account, and returns whether its balance is valid. Uses the highest balance among the final reads, since some servers may lag.
+ */
   private boolean checkFinalBalance(
       long account, List<Integer> transfers, List<Integer> finalReads) {
     int read =

@@ -19,7 +19,11 @@ final class UniqueIdsCheck {
     int duplicates = 0;
     for (int operation : history.operations().filter(history::isOk).toArray()) {
       Integer firstUse = firstById.putIfAbsent(history.result(operation), operation);
-      if (firstUse != null && ++duplicates <= SHOWN_MAX) {
+      if (firstUse == null) {
+        continue;
+      }
+      duplicates++;
+      if (duplicates <= SHOWN_MAX) {
         findings.addViolation(
             Reason.of("%s returned %s, like %s.")
                 .formatted(

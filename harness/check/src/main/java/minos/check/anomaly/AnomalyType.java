@@ -81,7 +81,10 @@ public record AnomalyType(Kind kind, Order order) {
    * G1c-realtime}.
    */
   public String name() {
-    return switch (kind == Kind.CAUSALITY_VIOLATION ? Order.NONE : order) {
+    if (kind == Kind.CAUSALITY_VIOLATION) {
+      return kind.label; // Causality implies process order.
+    }
+    return switch (order) {
       case NONE -> kind.label;
       case SESSION -> kind.label + "-process";
       case REALTIME -> kind.label + "-realtime";

@@ -40,9 +40,10 @@ public record Isolation(Level level, Order order) {
      */
     public boolean isAtLeast(Level other) {
       boolean allowsLostUpdates = isOfVisibility() || this == PREFIX;
-      return compareTo(other) >= 0
-          && !(this == REPEATABLE_READ && other == SNAPSHOT_ISOLATION)
-          && !(allowsLostUpdates && other == CURSOR_STABILITY);
+      boolean isIncomparable =
+          (this == REPEATABLE_READ && other == SNAPSHOT_ISOLATION)
+              || (allowsLostUpdates && other == CURSOR_STABILITY);
+      return compareTo(other) >= 0 && !isIncomparable;
     }
 
     /** Whether the level constrains only which transactions are visible to each transaction. */
@@ -112,7 +113,10 @@ public record Isolation(Level level, Order order) {
           case REPEATABLE_READ -> "also no write skew or other cycles of reads by key (G2-item)";
           case SERIALIZABLE -> "as if transactions ran one after another";
         };
-    return switch (level == Level.CAUSAL ? Order.NONE : order) {
+    if (level == Level.CAUSAL) {
+      return levelSummary; // It already mentions session order.
+    }
+    return switch (order) {
       case NONE -> levelSummary;
       case SESSION ->
           level.label + ", and the transactions of each process commit in session order";

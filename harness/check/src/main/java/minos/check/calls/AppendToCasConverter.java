@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * example, if a read returns "ab", append("b") becomes cas("a", "ab"). An unobserved append becomes
  * a write of a value that is never read.
  *
- * <p>Each part must be appended only once. Each observed string must split uniquely into written
- * and appended parts.
+ * <p>A <em>part</em> is the argument of a write or append. Each part must be appended only once, and each observed string must split into parts in only one way.
  */
 final class AppendToCasConverter {
+  /** The key of the empty string in {@link #stringIds}. Lower keys stand for fresh strings. */
   private static final long EMPTY_KEY = -1;
   private static final int NO_ID = -1;
 
@@ -87,6 +87,7 @@ final class AppendToCasConverter {
     return columns.argument(calls.op()[call]);
   }
 
+  /** Collects the parts; false if the calls cannot be converted. */
   private boolean collectDistinctParts() {
     Set<String> written = new HashSet<>();
     boolean isConvertible = tryAddWrite(model.initial().orElse(null), written);
@@ -153,9 +154,12 @@ final class AppendToCasConverter {
     }
     List<Integer> inOrder = new ArrayList<>();
     for (int value : values) {
-      if (value == Values.NIL ? mayBeNil : mayBeEmpty && "".equals(asString(value))) {
+      String text = asString(value);
+      boolean isPossibleNil = mayBeNil && value == Values.NIL;
+      boolean isPossibleEmpty = mayBeEmpty && "".equals(text);
+      if (isPossibleNil || isPossibleEmpty) {
         observedIds.put(value, emptyId);
-      } else if (asString(value) != null && !"".equals(asString(value))) {
+      } else if (text != null && !text.isEmpty()) {
         inOrder.add(value);
       }
     }
@@ -195,8 +199,11 @@ final class AppendToCasConverter {
         findParts(text, end);
       }
       previousString = text;
-      if (splitCounts[text.length()] != 1) {
-        return splitCounts[text.length()] == 0; // no calls can produce this string
+      if (splitCounts[text.length()] == 0) {
+        return true; // No calls can produce this string, so the checker will reject its read.
+      }
+      if (splitCounts[text.length()] > 1) {
+        return false;
       }
       Deque<Integer> ends = new ArrayDeque<>();
       for (int end = text.length(); prefixIds[end] == NO_ID; end = partStarts[end]) {
@@ -206,9 +213,11 @@ final class AppendToCasConverter {
         String part = text.substring(partStarts[end], end);
         int partId = partIds.getOrDefault(part, 0);
         int prefixId = prefixIds[partStarts[end]];
-        Integer other = appended.contains(part) ? prefixByPart.putIfAbsent(partId, prefixId) : null;
-        if (other != null && other != prefixId) {
-          return false;
+        if (appended.contains(part)) {
+          Integer knownPrefixId = prefixByPart.putIfAbsent(partId, prefixId);
+          if (knownPrefixId != null && knownPrefixId != prefixId) {
+            return false;
+          }
         }
         prefixIds[end] = concatenatedId(prefixId, partId);
       }
@@ -223,7 +232,9 @@ final class AppendToCasConverter {
         int begin = end - length;
         if (begin >= 0 && splitCounts[begin] > 0) {
           String part = text.substring(begin, end);
-          if (begin == 0 ? partIds.containsKey(part) : appended.contains(part)) {
+          // Only the first part of a string may come from a write.
+          boolean isPart = begin == 0 ? partIds.containsKey(part) : appended.contains(part);
+          if (isPart) {
             splitCounts[end] = (byte) Math.min(2, splitCounts[end] + splitCounts[begin]);
             partStarts[end] = begin;
           }
@@ -273,6 +284,7 @@ final class AppendToCasConverter {
       }
     }
     int initial = writtenId(model.initial().orElse(null));
+    // The string ids have no counterparts in the columns, so nil is a placeholder.
     int[] names = new int[stringIds.size()];
     Arrays.fill(names, Values.NIL);
     return new RegisterCalls(

@@ -49,6 +49,7 @@ public record Calls(
     return op.length;
   }
 
+  /** Whether the call's outcome is unknown. */
   public boolean isCrashed(int call) {
     return returned[call] == NEVER;
   }
@@ -85,7 +86,7 @@ public record Calls(
     int[] remaining =
         Arrays.stream(events)
             .filter(event -> kept.get(callOf(event)))
-            .map(event -> 2 * newNumbers[callOf(event)] + (event & 1))
+            .map(event -> eventOf(newNumbers[callOf(event)], isReturn(event)))
             .toArray();
     return new Calls(
         columns,
@@ -107,7 +108,7 @@ public record Calls(
     return withEvents(event -> rank(event) <= returned[call]);
   }
 
-  /** A copy truncated before the given event of the columns. */
+  /** A copy with only the events before the given position in the whole history. */
   public Calls upToEvent(int end) {
     return withEvents(event -> positionInColumns(event) < end);
   }
@@ -139,6 +140,10 @@ public record Calls(
 
   public boolean isReturnAt(int rank) {
     return isReturn(events[rank]);
+  }
+
+  static int eventOf(int call, boolean isReturn) {
+    return 2 * call + (isReturn ? 1 : 0);
   }
 
   public static int callOf(int event) {

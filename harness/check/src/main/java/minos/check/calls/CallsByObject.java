@@ -16,8 +16,10 @@ import minos.model.Model;
 import minos.model.OneValue;
 import minos.model.OneValue.Deed;
 
-/** Extracts the calls on each object from the columns. Thread-safe for different objects. */
+/** Extracts the {@link Calls} on each object from a history. Thread-safe for different objects. */
 public final class CallsByObject {
+  private static final int DROPPED = -1;
+
   private final Model<?> model;
   private final Columns columns;
   private final Columns.ByKey byKey;
@@ -104,7 +106,7 @@ public final class CallsByObject {
   public SearchInput searchInput(int key) {
     Kinds kinds = new Kinds();
     Calls calls = kinds.assignKinds(calls(key, kinds::isIgnorable));
-    return new SearchInput(calls, StateTransitions.of(model, kinds.kinds));
+    return new SearchInput(calls, StateTransitions.of(model, kinds.callByKind));
   }
 
   /**
@@ -116,7 +118,7 @@ public final class CallsByObject {
   public <S> CallsAfterPrefix<S> callsAfterPrefix(Model<S> typedModel, int key, List<S> starts) {
     Kinds kinds = new Kinds();
     Calls calls = kinds.assignKinds(calls(key, kinds::isIgnorable));
-    return StateTransitions.afterPrefix(typedModel, kinds.kinds, calls, starts);
+    return StateTransitions.afterPrefix(typedModel, kinds.callByKind, calls, starts);
   }
 
   /** Converts an operation to a model call. */
@@ -154,7 +156,7 @@ public final class CallsByObject {
   private Calls calls(int key, IntPredicate isIgnorable) {
     int from = byKey.starts()[key];
     int to = byKey.starts()[key + 1];
-    int[] op = new int[(to - from + 1)];
+    int[] op = new int[to - from + 1];
     int[] events = new int[to - from];
     int size = 0;
     int ranks = 0;
@@ -163,17 +165,17 @@ public final class CallsByObject {
       int operation = Events.operationOf(event);
       if (Events.isInvocation(event)) {
         boolean dropped = columns.isFailed(operation) || isIgnorable.test(operation);
-        callOf[operation] = dropped ? -1 : size;
+        callOf[operation] = dropped ? DROPPED : size;
         if (!dropped) {
-          events[ranks++] = 2 * size;
+          events[ranks++] = Calls.eventOf(size, false);
           op[size++] = operation;
         }
-      } else if (callOf[operation] >= 0 && columns.isOk(operation)) {
-        events[ranks++] = 2 * callOf[operation] + 1;
+      } else if (callOf[operation] != DROPPED && columns.isOk(operation)) {
+        events[ranks++] = Calls.eventOf(callOf[operation], true);
       }
     }
     return Calls.ranked(
-        columns, Arrays.copyOf(op, size), new int[0], 0, Arrays.copyOf(events, ranks));
+        columns, Arrays.copyOf(op, size), /* kind= */ new int[0], /* kindCount= */ 0, Arrays.copyOf(events, ranks));
   }
 
   /** Calls with kinds, and the state transitions of the model for these kinds. */
@@ -191,20 +193,22 @@ public final class CallsByObject {
     private final DenseNumbering values = new DenseNumbering();
     private final DenseNumbering valuesByProcess = new DenseNumbering();
     private final DenseNumbering kindIds = new DenseNumbering();
-    private final List<Call> kinds = new ArrayList<>();
+    private final List<Call> callByKind = new ArrayList<>();
     private final List<Boolean> isIgnorable = new ArrayList<>();
 
     /** Whether a call can be left out because it only reads and its result is unknown. */
     boolean isIgnorable(int op) {
       int kind = kindOf(op);
-      if (kind == kinds.size()) {
+      boolean isNewKind = kind == callByKind.size();
+      if (isNewKind) {
         Call call = call(model, columns, op);
         isIgnorable.add(onlyReads(model, call, columns, op) && !call.known());
-        kinds.add(call);
+        callByKind.add(call);
       }
       return isIgnorable.get(kind);
     }
 
+    /** Numbers the distinct tuples of argument, result, process (if needed), name and outcome. */
     private int kindOf(int op) {
       boolean isOk = columns.isOk(op);
       long result = isOk ? columns.result(op) : 0;
@@ -213,13 +217,14 @@ public final class CallsByObject {
         long process = RecordedProcess.of(columns.operation(op).invocation());
         value = valuesByProcess.intern(process << 32 | value);
       }
-      return kindIds.intern((long) value << 32 | 2L * columns.f(op) | (isOk ? 1 : 0));
+      long nameAndOutcome = 2L * columns.f(op) + (isOk ? 1 : 0);
+      return kindIds.intern((long) value << 32 | nameAndOutcome);
     }
 
     Calls assignKinds(Calls calls) {
       int[] kind = new int[calls.size()];
       Arrays.setAll(kind, call -> kindOf(calls.op()[call]));
-      return calls.withKinds(kind, kinds.size());
+      return calls.withKinds(kind, callByKind.size());
     }
   }
 }

@@ -11,13 +11,13 @@ import minos.history.RecordFields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a state as a hash key and estimates its size. Java hashes a map or set by summing, so bank
+ * Wraps a state as a hash key and estimates its size. {@link #byContent} computes a hash of its own, since Java hashes a map or set by summing: bank
  * states such as {@code {a=1, b=9}} and {@code {a=2, b=8}} would collide.
  */
 final class HashedState {
   /**
-   * Whether a record uses the generated {@code hashCode}, which is final. Custom equality may
-   * ignore some components.
+   * Whether a record uses the generated {@code hashCode}, which is final. Only such a record is hashed by its components, since a custom {@code equals} may
+   * ignore some of them.
    */
   private static final ClassValue<Boolean> HAS_DEFAULT_HASH =
       new ClassValue<>() {
@@ -43,7 +43,7 @@ final class HashedState {
 
   /** Wraps a state, using its own {@code hashCode}. */
   static HashedState of(Object state) {
-    return new HashedState(state, 0);
+    return new HashedState(state, /* depth= */ 0);
   }
 
   static HashedState byContent(Object state) {
@@ -89,6 +89,7 @@ final class HashedState {
     return sum;
   }
 
+  /** A rough size in list elements: eight characters count as one, and a map entry as four. */
   private static int elementsOf(Object part) {
     if (part instanceof Number) {
       return 0;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the state transitions of a model, by state and kind of call, so that each is computed
- * once.
+ * once. Calls are of one <em>kind</em> if the model cannot tell them apart.
  */
 final class MemoizedTransitions<S> implements StateTransitions {
   /** Estimated memory for one entry, on a 64-bit machine. */
@@ -64,7 +64,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private final int initial;
   private long bytes;
 
-  /** The number shared by all strings that no call observes. */
+  /** The state number shared by all strings that no call observes; ILLEGAL until there is one. */
   private int unobservedState = ILLEGAL;
 
   private boolean hasMergedStates;
@@ -190,7 +190,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
         };
   }
 
-  /** Meant for models in which only reads with a result depend on the state. */
+  /** In counters, grow-only sets and lists, only such a call depends on the state. */
   private boolean isReadWithResult(int kind) {
     return onlyReads[kind] && kinds.get(kind).result() != null;
   }
@@ -247,7 +247,9 @@ final class MemoizedTransitions<S> implements StateTransitions {
     if (unobservedState == ILLEGAL) {
       unobservedState = internExact(state);
     }
-    hasMergedStates |= !state(unobservedState).equals(state);
+    if (!state(unobservedState).equals(state)) {
+      hasMergedStates = true;
+    }
     return unobservedState;
   }
 

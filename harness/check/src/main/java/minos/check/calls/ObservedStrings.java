@@ -26,11 +26,14 @@ final class ObservedStrings {
    */
   ObservedStrings(Model<?> model, List<Call> kinds) {
     boolean appends = false;
-    for (Call call : model instanceof OneValue ? kinds : List.<Call>of()) {
-      Optional<Access> access = model.access(call);
-      appends |= access.isEmpty();
-      if (access.orElse(Access.NONE).found() instanceof String text) {
-        observed.add(text);
+    if (model instanceof OneValue) {
+      for (Call call : kinds) {
+        Optional<Access> access = model.access(call);
+        if (access.isEmpty()) { // Only an append is neither a read, a write nor a cas.
+          appends = true;
+        } else if (access.get().found() instanceof String text) {
+          observed.add(text);
+        }
       }
     }
     hasAppends = appends;

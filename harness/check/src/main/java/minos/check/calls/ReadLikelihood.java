@@ -8,11 +8,11 @@ import minos.model.Call;
 
 /**
  * Learns which calls of a user's model tend to leave the state unchanged. It groups calls by their
- * function and a boolean result, since a transfer that returns {@code false} usually acts as a
+ * name and, if it is a boolean, by their result, since a transfer that returns {@code false} usually acts as a
  * read.
  */
 final class ReadLikelihood {
-  /** A group counts as updates if {@code changing steps >= this * (unchanged steps + 1)}. */
+  /** One step that leaves the state unchanged outweighs this many steps that change it. */
   private static final int CHANGES_PER_READ = 8;
 
   private final int[] groupOfKind;

@@ -1,5 +1,6 @@
 package minos.check.calls;
 
+import java.util.Objects;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import minos.model.OneValue.Deed;
  * @param written the value that each call writes, or {@link RegisterTransitions#ANY}
  * @param columnValueIds each value's id in the columns; {@link Values#NONE} if absent
  * @param initial the initial value
+ * @param initialName the initial value as messages show it
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record RegisterCalls(
@@ -52,7 +54,8 @@ public record RegisterCalls(
         case WRITE -> written[call] = numbers.intern(argument);
         case DELETE -> written[call] = numbers.intern(Values.NIL);
         case SWAP -> {
-          if (values.first(argument) == Values.NONE) {
+          boolean isPair = values.first(argument) != Values.NONE;
+          if (!isPair) {
             return Optional.empty();
           }
           expected[call] = numbers.intern(values.first(argument));
@@ -85,10 +88,10 @@ public record RegisterCalls(
   }
 
   String valueName(int value) {
-    return value == initial
-        ? initialName
-        : String.valueOf(
-            Optional.ofNullable(calls.columns().values().get(columnValueIds[value])).orElse("nil"));
+    if (value == initial) {
+      return initialName;
+    }
+    return Objects.toString(calls.columns().values().get(columnValueIds[value]), "nil");
   }
 
   /** The same calls in the form that searches need. */

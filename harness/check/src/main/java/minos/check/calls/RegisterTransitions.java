@@ -30,6 +30,7 @@ public record RegisterTransitions(
   public CallsByObject.SearchInput searchInput(Calls calls) {
     DenseNumbering kinds = new DenseNumbering();
     int[] kind = new int[calls.size()];
+    // Pack both values into one key; adding 1 keeps ANY from being negative.
     Arrays.setAll(kind, call -> kinds.intern((expected[call] + 1L) << 32 | (written[call] + 1)));
     int[] expectedByKind = new int[kinds.size()];
     int[] writtenByKind = new int[kinds.size()];
@@ -97,8 +98,7 @@ public record RegisterTransitions(
   }
 
   /**
-   * For each value, the last event rank at which a call may read it; -1 if never. A crashed cas(a,
-   * b) needs a for as long as b is needed.
+   * For each value, the last event rank at which a call may read it; -1 if never. A crashed {@code cas(x, y)} may take effect at any time, so {@code x} is needed for as long as {@code y} is.
    */
   public int[] lastNeededRanks(Calls calls) {
     int[] last = new int[valueCount()];

@@ -35,7 +35,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
 
   /**
    * Whether this kind is a blind write: legal in every state, and always producing the same state.
-   * Independent of other calls.
+   * The answer does not depend on other calls.
    */
   boolean overwrites(int kind);
 
@@ -96,7 +96,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
         return values.afterPrefix(calls);
       }
     }
-    // Future calls may observe any string.
+    // Future calls may observe any string, so pass no calls: then no strings are merged.
     ObservedStrings anyText = new ObservedStrings(model, List.of());
     MemoizedTransitions<S> transitions = new MemoizedTransitions<>(model, kinds, anyText);
     List<Integer> numbers = starts.stream().map(transitions::intern).toList();

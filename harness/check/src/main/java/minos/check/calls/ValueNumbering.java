@@ -54,6 +54,7 @@ final class ValueNumbering<S> {
         });
   }
 
+  /** The value that some call can read in this state; a new number if no call can. */
   private int numberOfStart(S start) {
     for (int kind = 0; kind < expected.length; kind++) {
       if (expected[kind] != RegisterTransitions.ANY
@@ -72,17 +73,22 @@ final class ValueNumbering<S> {
   boolean valuesDetermineStates() {
     Map<Integer, S> stateByValue = new HashMap<>();
     for (int start = 0; start < startStates.size(); start++) {
-      if (stateByValue.putIfAbsent(startNumbers.get(start), startStates.get(start)) != null) {
+      S sameValue = stateByValue.putIfAbsent(startNumbers.get(start), startStates.get(start));
+      if (sameValue != null) {
         return false;
       }
     }
     for (int kind = 0; kind < written.length; kind++) {
-      for (S start : written[kind] == RegisterTransitions.ANY ? List.<S>of() : startStates) {
+      if (written[kind] == RegisterTransitions.ANY) {
+        continue;
+      }
+      for (S start : startStates) {
         Optional<S> after = model.step(start, kinds.get(kind));
-        if (after.isPresent()
-            && !stateByValue
-                .computeIfAbsent(written[kind], key -> after.get())
-                .equals(after.get())) {
+        if (after.isEmpty()) {
+          continue;
+        }
+        S known = stateByValue.putIfAbsent(written[kind], after.get());
+        if (known != null && !known.equals(after.get())) {
           return false;
         }
       }
@@ -114,9 +120,9 @@ final class ValueNumbering<S> {
             expected[kind] == RegisterTransitions.ANY
                 ? startStates.getFirst()
                 : states.get(expected[kind]);
-        if (written[kind] != RegisterTransitions.ANY
-            && before != null
-            && !states.containsKey(written[kind])) {
+        boolean writesNewValue =
+            written[kind] != RegisterTransitions.ANY && !states.containsKey(written[kind]);
+        if (before != null && writesNewValue) {
           states.put(written[kind], model.step(before, kinds.get(kind)).orElseThrow());
           changed = true;
         }

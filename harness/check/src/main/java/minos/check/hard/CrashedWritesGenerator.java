@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
 public final class CrashedWritesGenerator {
   private static final int FIRST_CRASHED_PROCESS = 100;
   private static final int WRITES = 10;
-  private static final long SAME = 7;
+  private static final long SHARED_VALUE = 7;
+  private static final long FIRST_UNIQUE_VALUE = 1000;
   private static final long BASE_VALUE = 5000;
+  private static final long FINAL_VALUE = 2 * BASE_VALUE;
 
   private final List<Op> ops = new ArrayList<>();
 
   private CrashedWritesGenerator() {}
 
-  /** The values of the writes, and how often they are read. */
+  /** The values of the crashed writes, and how often they are read. */
   public enum Kind {
     /** All values are different, and none is read. */
     UNIQUE,
@@ -43,26 +45,30 @@ public final class CrashedWritesGenerator {
   }
 
   private History generate(int crashedWrites, Kind kind, boolean isValid) {
-    boolean same = kind == Kind.SAME || kind == Kind.SAME_OBSERVED;
     for (int i = 0; i < crashedWrites; i++) {
-      addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INVOKE, "write", same ? SAME : 1000L + i);
+      addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INVOKE, "write", crashedValue(kind, i));
     }
     for (int i = 0; kind == Kind.OBSERVED && i < crashedWrites; i++) {
-      read(0, 1000L + i);
+      read(/* process= */ 0, crashedValue(kind, i));
     }
     for (int i = 0; i < WRITES; i++) {
-      write(0, BASE_VALUE + i);
-      read(1, BASE_VALUE + i);
+      write(/* process= */ 0, BASE_VALUE + i);
+      read(/* process= */ 1, BASE_VALUE + i);
       if (kind == Kind.SAME_OBSERVED && i < crashedWrites / 2) {
-        read(1, SAME);
+        read(/* process= */ 1, SHARED_VALUE);
       }
     }
-    write(0, 2 * BASE_VALUE);
-    read(1, isValid ? 2 * BASE_VALUE : BASE_VALUE + WRITES - 1);
+    write(/* process= */ 0, FINAL_VALUE);
+    long staleValue = BASE_VALUE + WRITES - 1;
+    read(/* process= */ 1, isValid ? FINAL_VALUE : staleValue);
     for (int i = 0; i < crashedWrites; i++) {
-      addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INFO, "write", same ? SAME : 1000L + i);
+      addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INFO, "write", crashedValue(kind, i));
     }
     return new History(ops);
+  }
+
+  private static long crashedValue(Kind kind, int index) {
+    return kind == Kind.SAME || kind == Kind.SAME_OBSERVED ? SHARED_VALUE : FIRST_UNIQUE_VALUE + index;
   }
 
   private void write(int process, long value) {
@@ -76,6 +82,7 @@ public final class CrashedWritesGenerator {
   }
 
   private void addOp(int process, Op.Type type, String f, @Nullable Object value) {
-    ops.add(new Op(ops.size(), ops.size() * 1000L, process, type, f, 0L, value, Map.of()));
+    long timeNanos = ops.size() * 1000L;
+    ops.add(new Op(ops.size(), timeNanos, process, type, f, /* key= */ 0L, value, /* extra= */ Map.of()));
   }
 }

@@ -77,9 +77,8 @@ public final class HardHistoryGenerator {
 
   /** Streams the history's events to the sink without storing them. */
   public static void record(HistoryShape shape, Consumer<Op> sink) {
-    new HardHistoryGenerator(
-            shape, sink, shape.isFalsified() ? firstFalsifiable(shape) : Long.MAX_VALUE)
-        .run();
+    long firstFalsifiable = shape.isFalsified() ? firstFalsifiable(shape) : Long.MAX_VALUE;
+    new HardHistoryGenerator(shape, sink, firstFalsifiable).run();
   }
 
   /**
@@ -89,7 +88,7 @@ public final class HardHistoryGenerator {
   private static long firstFalsifiable(HistoryShape shape) {
     for (int part = PARTS - 1; part >= 0; part--) {
       long from = (long) shape.operations() * part / PARTS;
-      HardHistoryGenerator trial = new HardHistoryGenerator(shape, op -> {}, from);
+      HardHistoryGenerator trial = new HardHistoryGenerator(shape, /* sink= */ op -> {}, from);
       trial.run();
       if (trial.hasFalsified) {
         return from;
@@ -115,7 +114,7 @@ public final class HardHistoryGenerator {
   private void run() {
     for (int worker = 0; worker < shape.processes(); worker++) {
       processByWorker[worker] = worker;
-      schedule(exponential(MEAN_ONE_WAY_MILLIS), Stage.BEGIN, idle(worker), 0);
+      scheduleBegin(exponential(MEAN_ONE_WAY_MILLIS), worker);
     }
     for (ScheduledStep step = pendingSteps.poll(); step != null; step = pendingSteps.poll()) {
       switch (step.stage()) {
@@ -126,8 +125,10 @@ public final class HardHistoryGenerator {
     }
   }
 
-  private static OpenOperation idle(int worker) {
-    return new OpenOperation(worker, worker, false, 0);
+  /** Only the worker matters here, since {@link #begin} chooses the operation and its object. */
+  private void scheduleBegin(double time, int worker) {
+    OpenOperation placeholder = new OpenOperation(worker, /* process= */ worker, false, /* invokedAt= */ 0);
+    schedule(time, Stage.BEGIN, placeholder, /* object= */ 0);
   }
 
   private void begin(ScheduledStep step) {
@@ -150,7 +151,8 @@ public final class HardHistoryGenerator {
       schedule(step.time() + effectDelay + returnDelay, Stage.END, operation, object);
       return;
     }
-    if (random.nextBoolean()) {
+    boolean takesEffect = random.nextBoolean();
+    if (takesEffect) {
       double lateDelay =
           effectDelay * LATE_EFFECT_FACTORS[random.nextInt(LATE_EFFECT_FACTORS.length)];
       schedule(step.time() + lateDelay, Stage.APPLY, operation, object);
@@ -162,6 +164,7 @@ public final class HardHistoryGenerator {
     OpenOperation operation = step.operation();
     SimulatedObject object = objects.get(step.object());
     if (operation.crashes) {
+      // As in Jepsen, the worker continues under a new process number.
       processByWorker[operation.worker] += shape.processes();
       record(step.time(), operation, step.object(), Op.Type.INFO, operation.argument);
     } else {
@@ -172,7 +175,7 @@ public final class HardHistoryGenerator {
       Op.Type type = operation.failed ? Op.Type.FAIL : Op.Type.OK;
       record(step.time(), operation, step.object(), type, operation.result);
     }
-    schedule(step.time() + exponential(MEAN_THINK_MILLIS), Stage.BEGIN, idle(operation.worker), 0);
+    scheduleBegin(step.time() + exponential(MEAN_THINK_MILLIS), operation.worker);
   }
 
   private void record(
@@ -180,7 +183,7 @@ public final class HardHistoryGenerator {
     lastTime = Math.max(lastTime + 1, (long) (time * NANOS_PER_MILLI));
     Long key = (long) object;
     sink.accept(
-        new Op(eventCount++, lastTime, operation.process, type, operation.f, key, value, Map.of()));
+        new Op(eventCount++, lastTime, operation.process, type, operation.f, key, value, /* extra= */ Map.of()));
   }
 
   private void schedule(double time, Stage stage, OpenOperation operation, int object) {

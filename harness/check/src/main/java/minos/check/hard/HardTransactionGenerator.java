@@ -42,6 +42,7 @@ public final class HardTransactionGenerator {
   /** Which reads use the snapshot taken at the invocation. */
   private enum SnapshotReads {
     NONE,
+    /** The reads of keys that the transaction does not write. */
     OF_OTHER_KEYS,
     ALL
   }
@@ -116,6 +117,7 @@ public final class HardTransactionGenerator {
     List<List<?>> invokedSteps = new ArrayList<>();
     Map<String, List<Object>> snapshot = new HashMap<>();
     for (int step = 1 + random.nextInt(STEPS_MAX); step > 0; step--) {
+      // Move on to the next group of keys once this group has had its share of writes.
       long firstKey = writeCount / (WRITES_PER_KEY * ACTIVE_KEYS) * ACTIVE_KEYS;
       String key = "k" + (firstKey + random.nextInt(ACTIVE_KEYS));
       if (random.nextBoolean()) {
@@ -126,10 +128,10 @@ public final class HardTransactionGenerator {
       }
     }
     if (snapshotReads == SnapshotReads.ALL) {
-      invokedSteps.sort(Comparator.comparing(step -> !step.getFirst().equals("r")));
+      invokedSteps.sort(Comparator.comparing(step -> !isRead(step))); // reads first
     } else {
       invokedSteps.stream()
-          .filter(step -> !step.getFirst().equals("r"))
+          .filter(step -> !isRead(step))
           .forEach(step -> snapshot.remove(step.get(1)));
     }
     worker.invokedSteps = invokedSteps;
@@ -143,7 +145,7 @@ public final class HardTransactionGenerator {
     for (List<?> step : worker.invokedSteps) {
       String key = (String) step.get(1);
       List<Object> current = localView.computeIfAbsent(key, this::storedValue);
-      if (step.getFirst().equals("r")) {
+      if (isRead(step)) {
         steps.add(Arrays.asList("r", key, read(current)));
       } else {
         localView.put(key, afterWrite(current, step.getLast()));
@@ -152,6 +154,10 @@ public final class HardTransactionGenerator {
       }
     }
     worker.steps = steps;
+  }
+
+  private static boolean isRead(List<?> step) {
+    return step.getFirst().equals("r");
   }
 
   private List<Object> storedValue(String key) {
@@ -184,6 +190,7 @@ public final class HardTransactionGenerator {
 
   private void addEvent(Worker worker, Op.Type type, List<List<?>> steps) {
     history.addOrThrow(
-        new Op(eventCount, eventCount++, worker.process, type, "txn", null, steps, Map.of()));
+        new Op(eventCount, /* time= */ eventCount, worker.process, type, "txn", /* key= */ null, steps, /* extra= */ Map.of()));
+    eventCount++;
   }
 }

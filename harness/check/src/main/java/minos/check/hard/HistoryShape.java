@@ -18,7 +18,7 @@ import minos.model.Stack;
  * @param keyCount number of objects
  * @param crashRate share of operations with an unknown outcome, from 0 to 1
  * @param distinctValues how many different values are written; 0 if each is written only once
- * @param isFalsified whether one result is falsified, as late as possible
+ * @param isFalsified whether one result is deliberately wrong, as late as possible
  */
 public record HistoryShape(
     Kind kind,
@@ -79,7 +79,7 @@ public record HistoryShape(
 
   /** The shape of a valid history with one object, unique values and no unknown outcomes. */
   public static HistoryShape of(Kind kind, int operations, int processes) {
-    return new HistoryShape(kind, operations, processes, 1, 0, 0, false, 1);
+    return new HistoryShape(kind, operations, processes, /* keyCount= */ 1, /* crashRate= */ 0, /* distinctValues= */ 0, false, /* seed= */ 1);
   }
 
   public HistoryShape withKeyCount(int number) {

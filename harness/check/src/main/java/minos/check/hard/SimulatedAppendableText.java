@@ -19,7 +19,7 @@ final class SimulatedAppendableText extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    int choice = random.nextInt(10);
+    int choice = random.nextInt(10); // 0-4: get; 5-8: append; 9: put or append
     op.stateAtInvocation = acknowledged.size();
     if (choice < 5) {
       op.f = "get";
@@ -62,7 +62,8 @@ final class SimulatedAppendableText extends SimulatedObject {
     if (op.stateAtInvocation == 0) {
       return false;
     }
-    op.result = text.replace(acknowledged.get((int) op.stateAtInvocation - 1), "");
+    String missedAppend = acknowledged.get((int) op.stateAtInvocation - 1);
+    op.result = text.replace(missedAppend, "");
     return true;
   }
 }

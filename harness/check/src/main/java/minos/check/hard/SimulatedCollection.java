@@ -21,7 +21,8 @@ final class SimulatedCollection extends SimulatedObject {
   @Override
   void begin(OpenOperation op) {
     op.stateAtInvocation = acknowledged.size();
-    boolean isRead = random.nextInt(Math.max(READS, shape.operations() / shape.keyCount())) < READS;
+    int operationsPerObject = shape.operations() / shape.keyCount();
+    boolean isRead = random.nextInt(Math.max(READS, operationsPerObject)) < READS;
     if (isRead) {
       op.f = "read";
     } else {
@@ -50,10 +51,11 @@ final class SimulatedCollection extends SimulatedObject {
   /** Makes a read miss an element that was added before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
-    if (op.argument != null || op.stateAtInvocation == 0 || !(op.result instanceof List<?> all)) {
+    int addsBefore = (int) op.stateAtInvocation;
+    if (!op.f.equals("read") || addsBefore == 0 || !(op.result instanceof List<?> all)) {
       return false;
     }
-    Object missed = acknowledged.get((int) op.stateAtInvocation - 1);
+    Object missed = acknowledged.get(addsBefore - 1);
     op.result = all.stream().filter(element -> !element.equals(missed)).toList();
     return true;
   }

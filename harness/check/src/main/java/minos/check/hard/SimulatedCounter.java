@@ -21,7 +21,7 @@ final class SimulatedCounter extends SimulatedObject {
 
   @Override
   void apply(OpenOperation op) {
-    if (op.argument != null) {
+    if (op.f.equals("add")) {
       count++;
       op.result = op.argument;
     } else {
@@ -31,7 +31,7 @@ final class SimulatedCounter extends SimulatedObject {
 
   @Override
   void end(OpenOperation op, long event) {
-    if (op.argument != null) {
+    if (op.f.equals("add")) {
       acknowledgedAdds++;
     }
   }
@@ -39,10 +39,11 @@ final class SimulatedCounter extends SimulatedObject {
   /** Makes a read miss one addition that completed before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
-    if (op.argument != null || op.stateAtInvocation == 0) {
+    long addsBefore = op.stateAtInvocation;
+    if (op.f.equals("add") || addsBefore == 0) {
       return false;
     }
-    op.result = op.stateAtInvocation - 1;
+    op.result = addsBefore - 1;
     return true;
   }
 }

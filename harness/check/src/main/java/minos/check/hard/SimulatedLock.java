@@ -34,9 +34,11 @@ final class SimulatedLock extends SimulatedObject {
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
       op.f = "release";
       op.stateAtInvocation = token;
-      op.argument = releasesPassToken && maxKnownToken == token ? token : null;
+      boolean isTokenKnown = maxKnownToken == token;
+      op.argument = releasesPassToken && isTokenKnown ? token : null;
     } else {
-      op.f = isHolder || (holder != NO_HOLDER && random.nextBoolean()) ? "read" : "acquire";
+      boolean reads = isHolder || (holder != NO_HOLDER && random.nextBoolean());
+      op.f = reads ? "read" : "acquire";
       op.stateAtInvocation = maxAcquiredToken;
     }
   }
@@ -53,10 +55,13 @@ final class SimulatedLock extends SimulatedObject {
           op.result = ++token;
         }
       }
-      default -> {
-        op.failed = holder == NO_HOLDER || op.stateAtInvocation != token;
-        holder = op.failed ? holder : NO_HOLDER;
-        isAbandoned &= op.failed;
+      default -> { // release
+        boolean hasChangedHands = op.stateAtInvocation != token;
+        op.failed = holder == NO_HOLDER || hasChangedHands;
+        if (!op.failed) {
+          holder = NO_HOLDER;
+          isAbandoned = false;
+        }
       }
     }
   }
@@ -64,8 +69,9 @@ final class SimulatedLock extends SimulatedObject {
   @Override
   void end(OpenOperation op, long event) {
     if (op.result instanceof Long resultToken) {
-      maxAcquiredToken =
-          op.f.equals("acquire") ? Math.max(maxAcquiredToken, resultToken) : maxAcquiredToken;
+      if (op.f.equals("acquire")) {
+        maxAcquiredToken = Math.max(maxAcquiredToken, resultToken);
+      }
       maxKnownToken = Math.max(maxKnownToken, resultToken);
     }
   }
@@ -73,10 +79,11 @@ final class SimulatedLock extends SimulatedObject {
   /** Makes an acquire repeat the token of an earlier, completed acquire. */
   @Override
   boolean falsify(OpenOperation op) {
-    if (!op.f.equals("acquire") || op.failed || op.stateAtInvocation == 0) {
+    long earlierToken = op.stateAtInvocation;
+    if (!op.f.equals("acquire") || op.failed || earlierToken == 0) {
       return false;
     }
-    op.result = op.stateAtInvocation;
+    op.result = earlierToken;
     return true;
   }
 }

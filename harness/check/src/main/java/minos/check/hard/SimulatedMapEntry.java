@@ -61,7 +61,8 @@ final class SimulatedMapEntry extends SimulatedObject {
   @Override
   boolean falsify(OpenOperation op) {
     Map.Entry<Object, Long> oldest = completedPuts.peekFirst();
-    if (!op.f.equals("get") || oldest == null || oldest.getValue() >= op.stateAtInvocation) {
+    long overwriteInvokedAt = op.stateAtInvocation;
+    if (!op.f.equals("get") || oldest == null || oldest.getValue() >= overwriteInvokedAt) {
       return false;
     }
     op.result = oldest.getKey();

@@ -21,7 +21,7 @@ abstract class SimulatedObject {
     return shape.distinctValues() == 0 ? ++lastValue : random.nextInt(shape.distinctValues());
   }
 
-  /** Chooses the next operation. */
+  /** Chooses the operation's name and argument. */
   abstract void begin(OpenOperation op);
 
   /** Performs the operation, and sets its result. */

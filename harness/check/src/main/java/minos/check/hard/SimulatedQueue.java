@@ -57,7 +57,8 @@ final class SimulatedQueue extends SimulatedObject {
       pendingRemovals++;
     } else {
       op.f = isStack ? "push" : "enqueue";
-      op.argument = hasPriorities ? nextValue() * PRIORITY_MULTIPLIER % PRIORITIES : nextValue();
+      long value = nextValue();
+      op.argument = hasPriorities ? (value * PRIORITY_MULTIPLIER) % PRIORITIES : value;
     }
   }
 
@@ -94,7 +95,7 @@ final class SimulatedQueue extends SimulatedObject {
   }
 
   /**
-   * Makes a removal return a value that is provably out of order. That is impossible in a short
+   * Makes a removal return a value that is provably out of order. No such proof exists in a short
    * queue, or in a non-FIFO queue after a crash. The removal then returns a duplicate instead.
    */
   @Override
@@ -104,15 +105,18 @@ final class SimulatedQueue extends SimulatedObject {
       return false;
     }
     boolean isFifo = !isStack && !hasPriorities;
-    if ((anyCrashed && !isFifo) || content.size() <= 2 * shape.processes()) {
+    boolean isShort = content.size() <= 2 * shape.processes();
+    if (isShort || (anyCrashed && !isFifo)) {
       boolean canDuplicate = shape.distinctValues() == 0 && lastRemoved != null;
-      op.result = canDuplicate ? lastRemoved : op.result;
+      if (canDuplicate) {
+        op.result = lastRemoved;
+      }
       return canDuplicate;
     }
     Item later = isFifo ? muchLaterItem(removed) : lastItem(op);
     if (later != null) {
       op.result = later.value;
-      later.value = removed.value;
+      later.value = removed.value; // Swap the values, so that each is still removed only once.
     }
     return later != null;
   }
@@ -130,7 +134,9 @@ final class SimulatedQueue extends SimulatedObject {
   private @Nullable Item lastItem(OpenOperation removal) {
     Map.Entry<Long, Item> last = content.lastEntry();
     Item other = content.lowerEntry(last.getKey()).getValue();
-    return last.getValue().returned < other.invoked && other.returned < removal.invokedAt
+    boolean wasAddedFirst = last.getValue().returned < other.invoked;
+    boolean wereBothPresent = other.returned < removal.invokedAt;
+    return wasAddedFirst && wereBothPresent
         ? last.getValue()
         : null;
   }

@@ -19,6 +19,7 @@ final class SimulatedRegister extends SimulatedObject {
 
   private final SequencedMap<Object, Long> lastWrittenAt = new LinkedHashMap<>();
 
+  /** For each value, the number of its writes that have not returned. */
   private final Map<Object, Integer> openWrites = new HashMap<>();
   private @Nullable Object content;
   private @Nullable Object lastRead;
@@ -32,7 +33,7 @@ final class SimulatedRegister extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    int choice = random.nextInt(10);
+    int choice = random.nextInt(10); // 0-4: read; 5-7: write; 8-9: cas
     Object old = random.nextInt(10) < 6 ? content : lastRead;
     op.stateAtInvocation = lastWriteInvocation;
     if (choice < 5) {
@@ -87,10 +88,11 @@ final class SimulatedRegister extends SimulatedObject {
       return false;
     }
     for (Map.Entry<Object, Long> write : lastWrittenAt.entrySet()) {
-      if (!openWrites.containsKey(write.getKey())
-          && write.getValue() < op.stateAtInvocation
-          && !write.getKey().equals(op.result)) {
-        op.result = write.getKey();
+      Object value = write.getKey();
+      boolean wasOverwritten = write.getValue() < op.stateAtInvocation;
+      boolean mayBeWrittenAgain = openWrites.containsKey(value);
+      if (wasOverwritten && !mayBeWrittenAgain && !value.equals(op.result)) {
+        op.result = value;
         return true;
       }
     }

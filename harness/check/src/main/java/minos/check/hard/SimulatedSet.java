@@ -63,8 +63,11 @@ final class SimulatedSet extends SimulatedObject {
     Element element = element(op);
     boolean isPresent = element.isPresent;
     boolean adds = op.f.equals("add");
-    boolean result = adds != isPresent;
-    element.isPresent = adds || (isPresent && !op.f.equals("remove"));
+    // An add or remove returns whether it changed the set.
+    boolean result = adds ? !isPresent : isPresent;
+    if (!op.f.equals("contains")) {
+      element.isPresent = adds;
+    }
     op.result = List.of(Objects.requireNonNull(op.argument), result);
   }
 
@@ -79,9 +82,9 @@ final class SimulatedSet extends SimulatedObject {
   @Override
   boolean falsify(OpenOperation op) {
     Element element = element(op);
-    if (!op.f.equals("contains")
-        || op.stateAtInvocation <= 0
-        || op.stateAtInvocation != element.updates) {
+    long updatesAtInvocation = op.stateAtInvocation;
+    boolean isStateCertain = updatesAtInvocation > 0 && updatesAtInvocation == element.updates;
+    if (!op.f.equals("contains") || !isStateCertain) {
       return false;
     }
     op.result = List.of(Objects.requireNonNull(op.argument), !element.isPresent);

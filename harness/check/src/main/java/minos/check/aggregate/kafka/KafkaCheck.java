@@ -65,9 +65,8 @@ public final class KafkaCheck {
     this.findings = new CheckFindings(history);
     steps = new KafkaSteps(history);
     hasConsumerGroups = history.hasOperation(SUBSCRIBE);
-    deliveryGraph =
-        new DependencyGraph.Builder(
-            history.hasOperation(KafkaSteps.TXN) ? history.columns().size() : 0);
+    int transactionCount = history.hasOperation(KafkaSteps.TXN) ? history.columns().size() : 0;
+    deliveryGraph = new DependencyGraph.Builder(transactionCount);
   }
 
   public static CheckFindings of(ObjectHistory history) {
@@ -118,8 +117,9 @@ public final class KafkaCheck {
     String f = history.f(operation);
     Map<String, KafkaSteps.Message> sent =
         lastSent.computeIfAbsent(process, none -> new HashMap<>());
+    boolean ignoresEarlierPolls = f.equals(KafkaSteps.POLL_ALL) || hasConsumerGroups;
     Map<String, KafkaSteps.Message> polled =
-        f.equals(KafkaSteps.POLL_ALL) || hasConsumerGroups
+        ignoresEarlierPolls
             ? new HashMap<>()
             : lastPolled.computeIfAbsent(process, none -> new HashMap<>());
     if (steps.rewinds(operation)) {
@@ -140,7 +140,8 @@ public final class KafkaCheck {
           checkLogStart(message);
         }
       } else if (message.offset().isPresent()) {
-        checkSendOrder(sent.put(message.log(), message), message);
+        KafkaSteps.Message previous = sent.put(message.log(), message);
+        checkSendOrder(previous, message);
       }
     }
   }
@@ -183,7 +184,7 @@ public final class KafkaCheck {
           Reason.of(describePoll(message), ", which it had sent itself and not yet committed."),
           poll);
     } else if (history.f(poll).equals(KafkaSteps.TXN)) {
-      deliveryGraph.addEdge(send.get(), poll, DependencyGraph.WR, 0);
+      deliveryGraph.addEdge(send.get(), poll, DependencyGraph.WR, /* key= */ 0);
     }
   }
 
@@ -245,9 +246,12 @@ public final class KafkaCheck {
   /** Checks that a poll returned no message whose send began after the poll had completed. */
   private void checkSentBeforePolled(int poll) {
     for (KafkaSteps.Message message : steps.messagesOf(poll)) {
+      if (message.isSend()) {
+        continue;
+      }
       log(message)
           .sender(message.payload())
-          .filter(send -> !message.isSend() && history.invokedAt(send) > history.completedAt(poll))
+          .filter(send -> history.invokedAt(send) > history.completedAt(poll))
           .ifPresent(send ->
               findings.addViolation(
                   Reason.of("%s before %s began.")

@@ -35,7 +35,7 @@ final class KafkaLog {
       sends.merge(
           message.payload(),
           message.operation(),
-          (one, other) -> history.isFailed(one) ? other : one);
+          (earlier, retry) -> history.isFailed(earlier) ? retry : earlier);
     } else {
       polledPayloads.add(message.payload());
       maxPolledOffset = Math.max(maxPolledOffset, message.knownOffset());

@@ -28,7 +28,8 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
       unpolledCount += unpolled.size();
       if (finalRead.isPresent()) {
         checkReceived(unpolled, finalRead.getAsInt());
-        // The final polls wait only for the messages of successful operations.
+        // The final polls wait only for the messages of successful operations. So any other
+        // message counts as lost only if a later one was polled.
         reportSkipped(
             unpolled.stream()
                 .filter(it -> !history.isOk(it.operation()) && log.isBeforeLastPolled(it))
@@ -64,7 +65,8 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
             .orElse(0);
     return history
         .operations()
-        .filter(op -> history.isOk(op) && (isPollAll(op) || (steps.rewinds(op) && op < lastPoll)))
+        .filter(history::isOk)
+.filter(op -> isPollAll(op) || (steps.rewinds(op) && op < lastPoll))
         .max();
   }
 
@@ -115,15 +117,14 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
         .flatMap(List::stream)
         .filter(it -> isKnownBefore(it, finalRead))
         .forEach(it -> polledIds.add(it.id()));
-    for (int commit :
-        history
-            .operations()
-            .filter(it -> history.isUnknown(it) && history.f(it).equals(KafkaSteps.COMMIT))
-            .toArray()) {
+    int[] indeterminateCommits =
+        history.operationsNamed(KafkaSteps.COMMIT).filter(history::isUnknown).toArray();
+    for (int commit : indeterminateCommits) {
       List<Message> sent = steps.messagesOf(commit);
       Optional<Message> polled =
           sent.stream().filter(it -> polledIds.contains(it.id())).findFirst();
       Optional<Message> lost = sent.stream().filter(it -> !finalIds.contains(it.id())).findFirst();
+      // If the lost message was polled earlier, checkRetained covers it.
       if (polled.isPresent() && lost.isPresent() && !polledIds.contains(lost.get().id())) {
         findings.addViolation(
             Reason.of("%s is torn: clients received %s of log %s, but never %s of log %s.")

@@ -58,10 +58,11 @@ record KafkaSteps(ObjectHistory history) {
     String f = history.f(operation);
     if (f.equals(SEND)) {
       OptionalLong offset =
-          isOk ? offset(operation, history.result(operation)) : OptionalLong.empty();
+          isOk ? parseOffset(operation, history.result(operation)) : OptionalLong.empty();
       messages.add(sentMessage(operation, history.argument(operation), offset));
     } else if (f.equals(COMMIT) || f.equals(ABORT)) {
-      addTransaction(operation, isOk && f.equals(COMMIT), messages);
+      boolean hasOffsets = isOk && f.equals(COMMIT);
+addTransaction(operation, hasOffsets, messages);
     } else if (isOk && (f.equals(POLL) || f.equals(POLL_ALL))) {
       addPolled(operation, history.result(operation), messages);
     }
@@ -78,13 +79,13 @@ record KafkaSteps(ObjectHistory history) {
       throw history.badInput(operation, COMMIT + " returns an offset for each message");
     }
     for (int i = 0; i < sends.size(); i++) {
-      OptionalLong offset = hasOffsets ? offset(operation, offsets.get(i)) : OptionalLong.empty();
+      OptionalLong offset = hasOffsets ? parseOffset(operation, offsets.get(i)) : OptionalLong.empty();
       messages.add(sentMessage(operation, sends.get(i), offset));
     }
   }
 
   /**
-   * The messages of a failed or timed-out operation whose offsets are known. Jepsen format only.
+   * The messages that a failed or timed-out operation sent or polled, as far as their offsets are known. Jepsen format only.
    */
   List<Message> messagesBeforeError(int operation) {
     if (history.isOk(operation) || !isJepsenFormat(operation)) {
@@ -117,17 +118,20 @@ record KafkaSteps(ObjectHistory history) {
   private void addStep(
       int operation, @Nullable Object step, boolean fromCompletion, List<Message> messages) {
     List<?> parts = step instanceof List<?> list ? list : List.of();
-    if (parts.size() == 3 && SEND.equals(parts.getFirst())) {
+    boolean isSend = parts.size() == 3 && SEND.equals(parts.getFirst());
+    boolean isPoll = (parts.size() == 1 || parts.size() == 2) && POLL.equals(parts.getFirst());
+    if (isSend) {
+      // The last part is [offset, message], or only the message.
       List<?> offsetAndMessage =
           parts.getLast() instanceof List<?> pair && pair.size() == 2
               ? pair
               : Arrays.asList(null, parts.getLast());
       OptionalLong offset =
           fromCompletion && offsetAndMessage.getFirst() != null
-              ? offset(operation, offsetAndMessage.getFirst())
+              ? parseOffset(operation, offsetAndMessage.getFirst())
               : OptionalLong.empty();
       messages.add(sentMessage(operation, parts.get(1), offset, offsetAndMessage.getLast()));
-    } else if (parts.isEmpty() || parts.size() > 2 || !POLL.equals(parts.getFirst())) {
+    } else if (!isPoll) {
       throw history.badInput(
           operation, "a step is [send, log, message] or [poll, messages], not " + step);
     } else if (fromCompletion && parts.size() == 2 && parts.getLast() != null) {
@@ -152,7 +156,9 @@ record KafkaSteps(ObjectHistory history) {
       throw history.badInput(operation, "a poll returns a map of logs, not " + polled);
     }
     byLog.forEach((log, pairs) -> {
-      for (Object pair : pairs instanceof List<?> list ? list : List.of(String.valueOf(pairs))) {
+      // Anything but a list becomes one malformed pair, which the loop rejects.
+      List<?> pairList = pairs instanceof List<?> list ? list : List.of(String.valueOf(pairs));
+      for (Object pair : pairList) {
         if (!(pair instanceof List<?> entry) || entry.size() != 2) {
           throw history.badInput(
               operation, "a poll returns pairs of offset and message, not " + pair);
@@ -162,13 +168,13 @@ record KafkaSteps(ObjectHistory history) {
                 operation,
                 false,
                 String.valueOf(log),
-                offset(operation, entry.getFirst()),
+                parseOffset(operation, entry.getFirst()),
                 String.valueOf(entry.getLast())));
       }
     });
   }
 
-  private OptionalLong offset(int operation, @Nullable Object offset) {
+  private OptionalLong parseOffset(int operation, @Nullable Object offset) {
     if (offset instanceof Long number) {
       return OptionalLong.of(number);
     }

@@ -65,7 +65,10 @@ final class ChangeLog {
   /** Adds all changes of an acknowledged transaction. */
   void addTransaction(int transaction, long revision, Map<String, @Nullable Object> changes) {
     changes.forEach((key, value) -> add(new Change(transaction, revision, key, value)));
-    Integer other = changes.isEmpty() ? null : txnByRevision.putIfAbsent(revision, transaction);
+    if (changes.isEmpty()) {
+      return;
+    }
+    Integer other = txnByRevision.putIfAbsent(revision, transaction);
     if (other != null) {
       reportConflict(
           Reason.of("%s and %s have both made revision %d.")
@@ -80,30 +83,22 @@ final class ChangeLog {
     if (value != null && !checkWriter(change, value)) {
       return;
     }
-    if (value == null
-        && !isWrite(history.f(change.observer()))
-        && !txnByRevision.containsKey(change.revision())
-        && !mayBeDeleted(change.key(), change.observer())) {
+    if (value == null && !hasPossibleDeleter(change)) {
       reportConflict(
           Reason.of(change.describe(history), ", which nobody made."), change.observer());
       return;
     }
     Map<String, Change> sameRevision =
         byRevision.computeIfAbsent(change.revision(), any -> new TreeMap<>());
-    Optional<Change> conflict =
-        Optional.ofNullable(value == null ? null : byValue.get(value))
-            .filter(it -> it.revision() != change.revision() || !it.key().equals(change.key()))
-            .or(() ->
-                sameRevision.values().stream()
-                    .filter(it -> conflicts(it, change, sameRevision))
-                    .findFirst());
+    Optional<Change> conflict = findConflict(change, sameRevision);
     if (conflict.isPresent()) {
       reportConflict(
           Reason.of("%s, but %s.")
               .formatted(change.describe(history), conflict.get().describe(history)),
           change.observer(),
           conflict.get().observer());
-    } else if (sameRevision.putIfAbsent(change.key(), change) == null) {
+    } else if (!sameRevision.containsKey(change.key())) {
+      sameRevision.put(change.key(), change);
       byKey.computeIfAbsent(change.key(), any -> new TreeMap<>()).put(change.revision(), change);
       if (value != null) {
         byValue.put(value, change);
@@ -114,6 +109,26 @@ final class ChangeLog {
     }
   }
 
+  private boolean hasPossibleDeleter(Change deletion) {
+    return isWrite(history.f(deletion.observer()))
+        || txnByRevision.containsKey(deletion.revision())
+        || mayBeDeleted(deletion.key(), deletion.observer());
+  }
+
+  /** Finds the same value at another key or revision, or else a conflict within the revision. */
+  private Optional<Change> findConflict(Change change, Map<String, Change> sameRevision) {
+    Object value = change.value();
+    Change sameValue = value == null ? null : byValue.get(value);
+    if (sameValue != null
+        && (sameValue.revision() != change.revision() || !sameValue.key().equals(change.key()))) {
+      return Optional.of(sameValue);
+    }
+    return sameRevision.values().stream()
+        .filter(known -> conflicts(known, change, sameRevision))
+        .findFirst();
+  }
+
+  /** Returns whether some operation can have written the value; if not, reports that. */
   private boolean checkWriter(Change change, Object value) {
     Integer writer = writerByValue.get(value);
     if (writer == null) {
@@ -142,13 +157,13 @@ final class ChangeLog {
    */
   private boolean conflicts(Change known, Change change, Map<String, Change> sameRevision) {
     if (txnByRevision.containsKey(known.revision()) && !sameRevision.containsKey(change.key())) {
-      return true;
+      return true; // The acknowledged transaction of this revision did not change that key.
     }
-    return known.key().equals(change.key())
-        ? !Objects.equals(known.value(), change.value())
-        : writer(known).isPresent()
-            && writer(change).isPresent()
-            && !writer(known).equals(writer(change));
+    if (known.key().equals(change.key())) {
+      return !Objects.equals(known.value(), change.value());
+    }
+    boolean areWritersKnown = writer(known).isPresent() && writer(change).isPresent();
+    return areWritersKnown && !writer(known).equals(writer(change));
   }
 
   /** The operation that has made a change; empty for a deletion of unknown outcome. */

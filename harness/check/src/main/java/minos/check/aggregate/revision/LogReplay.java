@@ -34,6 +34,7 @@ final class LogReplay {
   private final NavigableMap<Long, Long> watchedRanges = new TreeMap<>();
 
   private final NavigableMap<Long, List<Integer>> readsByRevision = new TreeMap<>();
+  /** The store's contents at the revision being replayed; null while they are unknown. */
   private @Nullable Map<String, EtcdStore.Entry> entries;
   private int uncheckedCount;
 
@@ -46,10 +47,8 @@ final class LogReplay {
         watches.stream().sorted(Comparator.comparingLong(WatchResult::baseRevision)).toList()) {
       Map.Entry<Long, Long> last = watchedRanges.lastEntry();
       boolean extendsLast = last != null && watch.baseRevision() <= last.getValue();
-      watchedRanges.merge(
-          extendsLast ? watchedRanges.lastKey() : watch.baseRevision() + 1,
-          watch.revisionAfter(watch.changes().size()),
-          Math::max);
+      long firstRevision = extendsLast ? watchedRanges.lastKey() : watch.baseRevision() + 1;
+      watchedRanges.merge(firstRevision, watch.lastRevision(), Math::max);
     }
   }
 
@@ -64,12 +63,12 @@ final class LogReplay {
     revisions.addAll(readsByRevision.keySet());
     long previous = 0;
     for (long revision : revisions) {
-      long gapEnd =
-          log.changesAt(revision).isEmpty() || log.transactionAt(revision).isEmpty()
-              ? revision
-              : revision - 1;
+      boolean areAllChangesKnown =
+          !log.changesAt(revision).isEmpty() && log.transactionAt(revision).isPresent();
+      long gapEnd = areAllChangesKnown ? revision - 1 : revision;
       Map.Entry<Long, Long> watchedRange = watchedRanges.floorEntry(previous + 1);
-      if (gapEnd > previous && (watchedRange == null || watchedRange.getValue() < gapEnd)) {
+      boolean isGapWatched = watchedRange != null && watchedRange.getValue() >= gapEnd;
+      if (gapEnd > previous && !isGapWatched) {
         entries = null;
       }
       log.transactionAt(revision).ifPresent(txn -> checkResult(txn, revision - 1));
@@ -94,24 +93,26 @@ final class LogReplay {
     Map<String, EtcdStore.Entry> after = new TreeMap<>(before);
     for (Change change : log.changesAt(revision)) {
       Object value = change.value();
-      after.compute(
-          change.key(),
-          (key, old) ->
-              value == null
-                  ? null
-                  : new EtcdStore.Entry(value, revision, old == null ? 1 : old.version() + 1, 0));
+      if (value == null) {
+        after.remove(change.key());
+      } else {
+        EtcdStore.Entry old = after.get(change.key());
+        long version = old == null ? 1 : old.version() + 1;
+        after.put(change.key(), new EtcdStore.Entry(value, revision, version, /* lease= */ 0));
+      }
     }
     entries = after;
     if (log.transactionAt(revision).isPresent()) {
       return;
     }
-    EtcdStore.State state = new EtcdStore.State(revision - 1, before, Set.of());
+    EtcdStore.State state = new EtcdStore.State(revision - 1, before, /* leases= */ Set.of());
     for (Change change : log.changesAt(revision)) {
       Integer writer = log.writer(change).orElse(null);
+      boolean deletesAbsentKey = change.value() == null && !before.containsKey(change.key());
       boolean matchesModel =
           (writer != null && history.f(writer).equals("txn"))
               ? produces(writer, state, after)
-              : change.value() != null || before.containsKey(change.key());
+              : !deletesAbsentKey;
       if (!matchesModel) {
         violations.add(
             Violations.Rule.RESULTS,
@@ -134,7 +135,7 @@ final class LogReplay {
       entries = EtcdStore.allEntries(call).orElse(null);
       return;
     }
-    EtcdStore.State state = new EtcdStore.State(revision, entries, Set.of());
+    EtcdStore.State state = new EtcdStore.State(revision, entries, /* leases= */ Set.of());
     if (!MODEL.resultMatches(state, call)) {
       violations.add(
           Violations.Rule.RESULTS,

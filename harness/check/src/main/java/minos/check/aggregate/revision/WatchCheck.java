@@ -118,7 +118,7 @@ public final class WatchCheck {
             revisionByOp.putIfAbsent(writer, revision);
           });
     }
-    int highestOperation = -1;
+    int highestOperation = -1; // The completed operation with the highest revision so far.
     for (int event : history.events()) {
       int operation = Events.operationOf(event);
       Long revision = revisionByOp.get(operation);
@@ -154,7 +154,7 @@ public final class WatchCheck {
     if (txnsAndRanges.isEmpty() || violations.isViolated(Violations.Rule.ONE_HISTORY)) {
       return;
     }
-    // Ignore the watches if any missed a change, or correct results would look wrong.
+    // If a watch missed a change, ignore all watches. Otherwise correct results would look wrong.
     boolean isAnyMissed =
         violations.isViolated(Violations.Rule.NONE_MISSED)
             || violations.isViolated(Violations.Rule.NO_DELETION_MISSED);
@@ -163,7 +163,8 @@ public final class WatchCheck {
       Call call = call(operation);
       EtcdCalls.observedKeys(call).forEach(observed -> checkNotStale(operation, observed));
       EtcdStore.allEntries(call).ifPresent(all -> checkAbsentKeys(operation, all.keySet()));
-      if (EtcdCalls.knownChanges(call).isEmpty()) {
+      boolean isReadOnly = EtcdCalls.knownChanges(call).isEmpty();
+      if (isReadOnly) {
         replay.addRead(operation, EtcdCalls.readRevision(call).orElseThrow());
       }
     }
@@ -216,8 +217,8 @@ public final class WatchCheck {
 
   /** Checks that a final watch received all transactions acknowledged before the watch began. */
   private void checkFinalWatch(WatchResult finalWatch) {
-    long reached = finalWatch.revisionAfter(finalWatch.changes().size());
-    log.revisions().tailSet(reached, false).stream()
+    long reached = finalWatch.lastRevision();
+    log.revisions().tailSet(reached, /* inclusive= */ false).stream()
         .flatMap(revision -> log.transactionAt(revision).stream())
         .filter(txn -> history.completedAt(txn) < history.invokedAt(finalWatch.operation()))
         .findFirst()

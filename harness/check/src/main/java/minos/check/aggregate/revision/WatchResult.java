@@ -15,6 +15,8 @@ import minos.check.proof.Reason;
  * watch that continues a stream also has {@code "start"}, the stream's first {@code "after"}
  * revision.
  *
+ * @param streamStart the field {@code "start"}; {@code Long.MIN_VALUE} if it is absent
+ * @param baseRevision the field {@code "after"}
  * @param changes the changes in order of arrival
  */
 record WatchResult(
@@ -55,9 +57,10 @@ record WatchResult(
         changes.add(new Change(operation, revision, key, entry.get(1)));
       }
     }
+    long streamStart = fields.get("start") instanceof Long start ? start : Long.MIN_VALUE;
     return new WatchResult(
         operation,
-        fields.get("start") instanceof Long start ? start : Long.MIN_VALUE,
+        streamStart,
         after,
         changes,
         notifications);
@@ -66,6 +69,11 @@ record WatchResult(
   private static boolean hasEntryShape(List<?> entry) {
     boolean isDeletionWithoutKey = entry.size() == 2 && entry.getLast() == null;
     return !entry.isEmpty() && entry.size() <= 3 && !isDeletionWithoutKey;
+  }
+
+  /** The revision that the watch had reached after all its changes. */
+  long lastRevision() {
+    return revisionAfter(changes.size());
   }
 
   /** The revision that the watch had reached after its first {@code count} changes. */
@@ -93,9 +101,9 @@ record WatchResult(
             operation);
         return;
       }
-      if (change.revision() <= baseRevision
-          || change.revision() < reachedRevision
-          || !keysInRevision.add(change.key())) {
+      boolean goesBack = change.revision() <= baseRevision || change.revision() < reachedRevision;
+      boolean isDuplicate = !keysInRevision.add(change.key());
+      if (goesBack || isDuplicate) {
         violations.add(
             Violations.Rule.ONCE_IN_ORDER,
             Reason.of("%s after revision %d: duplicate or out of order.")
@@ -103,7 +111,9 @@ record WatchResult(
             operation);
         return;
       }
-      boolean endsRevision = i + 1 == changes.size() || revisionAfter(i + 2) != change.revision();
+      boolean endsRevision =
+          i + 1 == changes.size() || changes.get(i + 1).revision() != change.revision();
+      // Look for a skipped revision, or else for a skipped key of the revision that ends here.
       log.firstChange(reachedRevision, change.revision() - 1)
           .or(() ->
               log.changesAt(change.revision()).stream()
@@ -120,10 +130,10 @@ record WatchResult(
                   operation,
                   missed.observer()));
     }
-    notifications.forEach(notification -> check(notification, history, log, violations));
+    notifications.forEach(notification -> checkProgress(notification, history, log, violations));
   }
 
-  private void check(
+  private void checkProgress(
       Progress notification, ObjectHistory history, ChangeLog log, Violations violations) {
     long reachedRevision = revisionAfter(notification.position());
     Reason description =

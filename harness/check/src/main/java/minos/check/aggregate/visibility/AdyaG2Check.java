@@ -22,10 +22,11 @@ public final class AdyaG2Check {
    */
   public static CheckFindings of(ObjectHistory history, boolean inRealTime) {
     history.validateEach("adya-g2", List.of("insert", "read"), operation -> {});
-    if (history
+    boolean lacksKeys = history
         .operations()
-        .anyMatch(insert -> history.columns().keyAt(history.columns().key(insert)) == null)) {
-      // One operation without a key keeps the whole history from being split by keys.
+        .anyMatch(insert -> history.columns().keyAt(history.columns().key(insert)) == null);
+    if (lacksKeys) {
+      // One malformed operation keeps the whole history from being split by keys. Report it.
       int malformed =
           history
               .operations()

@@ -20,15 +20,19 @@ public final class CausalRegisterCheck {
 
   private static final String READ_INIT = "read-init";
 
+  private static final long INITIAL_VALUE = 0;
+  private static final int NONE = -1;
+
   private final ObjectHistory history;
   private final CheckFindings findings;
 
   /**
    * The register's possible values: the last acknowledged value, and later writes that timed out.
    */
-  private final Set<Object> possibleValues = new LinkedHashSet<>(List.of(0L));
+  private final Set<Object> possibleValues = new LinkedHashSet<>(List.of(INITIAL_VALUE));
 
-  private int previousOp = -1;
+  /** The last successful operation. */
+private int previousOp = NONE;
 
   private CausalRegisterCheck(ObjectHistory history) {
     this.history = history;
@@ -42,7 +46,7 @@ public final class CausalRegisterCheck {
   }
 
   private void checkOperation(int operation) {
-    if (previousOp >= 0 && history.completedAt(previousOp) > history.invokedAt(operation)) {
+    if (previousOp != NONE && history.completedAt(previousOp) > history.invokedAt(operation)) {
       throw history.badInput(
           operation,
           "causal needs one operation at a time on each key; for others use --consistency"
@@ -61,7 +65,7 @@ public final class CausalRegisterCheck {
     if (isWrite) {
       possibleValues.clear();
       possibleValues.add(history.element(operation));
-    } else if (isNilRead && !possibleValues.contains(0L)) {
+    } else if (isNilRead && !possibleValues.contains(INITIAL_VALUE)) {
       findings.addNote(
           Reason.of("%s found nil after a write; Jepsen takes that for a read without a result.")
               .formatted(history.describe(operation)));
@@ -71,22 +75,20 @@ public final class CausalRegisterCheck {
               .formatted(
                   history.describe(operation),
                   value == null ? "nil" : value,
-                  possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
-          operation,
-          previousOp < 0 ? operation : previousOp);
+                  possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))), operation, previousOp == NONE ? operation : previousOp);
     }
     previousOp = operation;
   }
 
   private void checkLink(int operation) {
     Object link = history.extraField(operation, LINK);
-    Object position = previousOp < 0 ? null : history.extraField(previousOp, POSITION);
-    if (!"init".equals(link) && !Objects.equals(link, position)) {
+    Object position = previousOp == NONE ? null : history.extraField(previousOp, POSITION);
+    boolean startsChain = "init".equals(link);
+    if (!startsChain && !Objects.equals(link, position)) {
       findings.addViolation(
           Reason.of("%s follows position %s, but the last one seen is %s.")
               .formatted(history.describe(operation), link, position),
-          operation,
-          previousOp < 0 ? operation : previousOp);
+          operation, previousOp == NONE ? operation : previousOp);
     }
   }
 }

@@ -40,12 +40,17 @@ public final class CausalReverseCheck {
                       write == null ? "which nobody wrote" : "whose write failed"),
               read);
         }
-        lastSeenWrite = write == null ? lastSeenWrite : Math.max(lastSeenWrite, write);
+        if (write != null) {
+          lastSeenWrite = Math.max(lastSeenWrite, write);
+        }
+      }
+      if (lastSeenWrite < 0) {
+        continue;
       }
       int laterWrite = lastSeenWrite;
       acknowledged.stream()
           .takeWhile(write ->
-              laterWrite >= 0 && history.completedAt(write) < history.invokedAt(laterWrite))
+              history.completedAt(write) < history.invokedAt(laterWrite))
           .filter(write -> !elementsRead.contains(history.element(write)))
           .findFirst()
           .ifPresent(missed ->

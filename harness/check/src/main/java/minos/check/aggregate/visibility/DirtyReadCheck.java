@@ -31,11 +31,12 @@ public final class DirtyReadCheck {
   public static CheckFindings of(ObjectHistory history, boolean strict) {
     history.validateEach("dirty-read", OPERATIONS, operation -> {});
     CheckFindings findings = new CheckFindings(history, strict);
-    if (history
+    boolean isRowWorkload = history
         .operations()
         .allMatch(op ->
             history.f(op).equals("write")
-                || (history.f(op).equals("read") && history.argument(op) == null))) {
+                || (history.f(op).equals("read") && history.argument(op) == null));
+    if (isRowWorkload) {
       checkRows(history, findings);
     } else {
       checkElements(history, findings);

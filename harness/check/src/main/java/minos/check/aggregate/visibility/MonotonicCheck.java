@@ -28,6 +28,8 @@ public final class MonotonicCheck {
   /** The name of a row's value field. */
   public static final String VALUE_FIELD = "val";
 
+  private static final String TIMESTAMP_FIELD = "sts";
+
   /** The value of a counter that does not exist yet; less than its first value. */
   private static final long ABSENT = -1;
 
@@ -55,15 +57,16 @@ public final class MonotonicCheck {
   private void checkCounters() {
     DependencyGraph.Builder graph = new DependencyGraph.Builder(history.columns().size());
     Map<Object, TreeMap<Long, List<Integer>>> byKey = new LinkedHashMap<>();
+    // Real time: a chain of auxiliary nodes leads from each completion to all later invocations.
     int realTimeNode = graph.addAuxiliaryNode();
     for (int event : history.events()) {
       int operation = Events.operationOf(event);
       if (history.isOk(operation) && Events.isInvocation(event)) {
-        graph.addEdge(realTimeNode, operation, DependencyGraph.WR, 0);
+        addOrder(graph, realTimeNode, operation);
       } else if (history.isOk(operation)) {
         int next = graph.addAuxiliaryNode();
-        graph.addEdge(realTimeNode, next, DependencyGraph.WR, 0);
-        graph.addEdge(operation, next, DependencyGraph.WR, 0);
+        addOrder(graph, realTimeNode, next);
+        addOrder(graph, operation, next);
         realTimeNode = next;
         counters(operation)
             .forEach((key, value) ->
@@ -73,13 +76,14 @@ public final class MonotonicCheck {
                     .add(operation));
       }
     }
+    // Values: an operation that saw a lower value of a counter precedes those with higher values.
     for (TreeMap<Long, List<Integer>> byValue : byKey.values()) {
       int lowerValuesNode = graph.addAuxiliaryNode();
       for (List<Integer> operations : byValue.values()) {
         int next = graph.addAuxiliaryNode();
         for (int operation : operations) {
-          graph.addEdge(lowerValuesNode, operation, DependencyGraph.WR, 0);
-          graph.addEdge(operation, next, DependencyGraph.WR, 0);
+          addOrder(graph, lowerValuesNode, operation);
+          addOrder(graph, operation, next);
         }
         lowerValuesNode = next;
       }
@@ -88,6 +92,10 @@ public final class MonotonicCheck {
         "A counter decreased. In this cycle, each operation saw a lower value than the next, or"
             + " completed before the next began: %s.",
         graph, op -> Reason.of(history.describe(op), " with ", counters(op)));
+  }
+
+  private static void addOrder(DependencyGraph.Builder graph, int earlier, int later) {
+    graph.addEdge(earlier, later, DependencyGraph.WR, /* key= */ 0);
   }
 
   private Map<Object, Long> counters(int operation) {
@@ -114,8 +122,10 @@ public final class MonotonicCheck {
     for (int at = 1; at < rows.size(); at++) {
       Object before = rows.get(at - 1);
       Object row = rows.get(at);
-      if (numberField(read, before, VALUE_FIELD).compareTo(numberField(read, row, VALUE_FIELD)) >= 0
-          || numberField(read, before, "sts").compareTo(numberField(read, row, "sts")) > 0) {
+      boolean isInOrder =
+          compareRows(read, before, row, VALUE_FIELD) < 0
+              && compareRows(read, before, row, TIMESTAMP_FIELD) <= 0;
+      if (!isInOrder) {
         findings.addViolation(
             Reason.of("%s found %s after %s, but values must rise with their timestamps.")
                 .formatted(history.describe(read), row, before),
@@ -126,17 +136,26 @@ public final class MonotonicCheck {
         rows.stream().map(row -> numberField(read, row, VALUE_FIELD)).collect(Collectors.toSet());
     for (int add : history.operationsNamed("add").toArray()) {
       boolean mustBeRead = history.isOk(add) && history.completedAt(add) < history.invokedAt(read);
-      if (!mustBeRead && !history.isFailed(add)) {
+      boolean mustBeAbsent = history.isFailed(add);
+      if (!mustBeRead && !mustBeAbsent) {
         continue;
       }
       Object row = history.result(add);
-      if (row != null && valuesRead.contains(numberField(add, row, VALUE_FIELD)) != mustBeRead) {
+      if (row == null) {
+        continue;
+      }
+      boolean wasRead = valuesRead.contains(numberField(add, row, VALUE_FIELD));
+      if (wasRead != mustBeRead) {
         String format =
             mustBeRead ? "%s lacks the row of %s." : "%s found the row of %s, which had failed.";
         findings.addViolation(
             Reason.of(format).formatted(history.describe(read), history.describe(add)), read, add);
       }
     }
+  }
+
+  private int compareRows(int read, @Nullable Object left, @Nullable Object right, String field) {
+    return numberField(read, left, field).compareTo(numberField(read, right, field));
   }
 
   private BigDecimal numberField(int operation, @Nullable Object row, String field) {

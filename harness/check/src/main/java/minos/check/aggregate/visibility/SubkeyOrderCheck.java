@@ -25,7 +25,8 @@ public final class SubkeyOrderCheck {
               .orElseThrow(() ->
                   history.badInput(
                       read, "a read returns [key, subkeys], not " + history.result(read)));
-      if (subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull)) {
+      boolean hasMissAfterHit = subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull);
+      if (hasMissAfterHit) {
         findings.addViolation(
             Reason.of(
                     "%s found %s: it missed a subkey that was written before one that it had"

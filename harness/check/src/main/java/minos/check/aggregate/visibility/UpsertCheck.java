@@ -43,13 +43,16 @@ public final class UpsertCheck {
       boolean mayExist =
           firstInvocation.isPresent() && firstInvocation.getAsInt() < history.completedAt(read);
       List<?> ids = history.resultList(read).orElse(List.of());
-      id = id == null && !ids.isEmpty() ? ids.getFirst() : id;
+      if (id == null && !ids.isEmpty()) {
+        id = ids.getFirst();
+      }
+      boolean mustExist = firstUpsert >= 0 && history.completedAt(firstUpsert) < history.invokedAt(read);
+      boolean missesRecord = ids.isEmpty() && mustExist;
+      boolean findsWrongRecord = ids.size() == 1 && !(mayExist && ids.contains(id));
       Reason readText = Reason.of("%s found the records %s").formatted(history.describe(read), ids);
       if (ids.size() > 1) {
         findings.addViolation(Reason.of(readText, ", but only one may exist."), read);
-      } else if (ids.isEmpty()
-          ? firstUpsert >= 0 && history.completedAt(firstUpsert) < history.invokedAt(read)
-          : !mayExist || !ids.contains(id)) {
+      } else if (missesRecord || findsWrongRecord) {
         findings.addStrictViolation(
             Reason.of(readText, ", but ", mayExist ? "the id is " + id : "none was created", "."),
             read);

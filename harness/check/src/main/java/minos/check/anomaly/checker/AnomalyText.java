@@ -1,5 +1,6 @@
 package minos.check.anomaly.checker;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,14 +29,15 @@ record AnomalyText(Transactions transactions) {
         IntStream.range(0, size)
             .mapToObj(at -> {
               String fromName = "T" + (at + 1);
-              String other = "T" + ((at + 1) % size + 1);
-              int next = links.get((at + 1) % size).transaction();
+              int nextAt = (at + 1) % size;
+              String toName = "T" + (nextAt + 1);
+              int next = links.get(nextAt).transaction();
               return Reason.of("%s%s < %s, because %s")
                   .formatted(
                       at == size - 1 ? "but " : "",
                       fromName,
-                      other,
-                      explainLink(links.get(at), next, fromName, other));
+                      toName,
+                      explainLink(links.get(at), next, fromName, toName));
             })
             .toList();
     List<Reason> names =
@@ -53,8 +55,9 @@ record AnomalyText(Transactions transactions) {
     String key = String.valueOf(transactions.key(conflict.key()));
     Reason writer = transactions.describe(conflict.writer());
     Reason other = transactions.describe(conflict.otherWriter());
+    boolean isWriteWriteConflict = conflict.reader() < 0;
     Reason description =
-        conflict.reader() < 0
+        isWriteWriteConflict
             ? Reason.of(
                     "%s and %s both wrote %s, so one of them must have committed before the other"
                         + " began, but the reads rule out both orders")
@@ -89,21 +92,23 @@ record AnomalyText(Transactions transactions) {
   private Reason explainLink(Cycle.Link link, int next, String fromName, String toName) {
     if (link.kinds() == DependencyGraph.VISIBILITY) {
       StepColumns steps = transactions.steps();
+      int read = link.key(); // This kind of link stores a step in place of a key.
       return Reason.of(
               "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key")
           .formatted(
-              transactions.describe(steps.transaction(link.key())),
+              transactions.describe(steps.transaction(read)),
               fromName,
-              transactions.key(steps.key(link.key())),
-              format(transactions.values().get(steps.value(link.key()))),
+              transactions.key(steps.key(read)),
+              format(transactions.values().get(steps.value(read))),
               toName);
     }
     return Reason.of(explainDependency(link, next, fromName, toName));
   }
 
   private String explainDependency(Cycle.Link link, int next, String fromName, String toName) {
-    if ((link.kinds() & (DependencyGraph.WW | DependencyGraph.WR | DependencyGraph.RW)) == 0) {
-      return (link.kinds() & DependencyGraph.REALTIME) != 0
+    boolean byTime = hasKind(link, DependencyGraph.REALTIME);
+    if (!hasKind(link, DependencyGraph.DATA)) {
+      return byTime
           ? "%s had completed before %s began".formatted(fromName, toName)
           : "%s was before %s in process %d"
               .formatted(fromName, toName, transactions.get(next).process());
@@ -111,26 +116,30 @@ record AnomalyText(Transactions transactions) {
     TransactionKeyEffect first = transactions.effect(link.transaction(), link.key());
     TransactionKeyEffect second = transactions.effect(next, link.key());
     String key = String.valueOf(transactions.key(link.key()));
-    if ((link.kinds() & DependencyGraph.WW) == 0 && (link.kinds() & DependencyGraph.WR) != 0) {
+    if (hasKind(link, DependencyGraph.WR) && !hasKind(link, DependencyGraph.WW)) {
       return explainWr(link, next, fromName, toName);
     }
-    return (link.kinds() & DependencyGraph.RW) != 0
+    return hasKind(link, DependencyGraph.RW)
         ? explainRw(key, first, second, fromName, toName)
         : explainWw(
-            key, first, second, fromName, toName, (link.kinds() & DependencyGraph.REALTIME) != 0);
+            key, first, second, fromName, toName, byTime);
+  }
+
+  private static boolean hasKind(Cycle.Link link, int anyOfKinds) {
+    return (link.kinds() & anyOfKinds) != 0;
   }
 
   private String explainWr(Cycle.Link link, int reader, String fromName, String toName) {
     String key = String.valueOf(transactions.key(link.key()));
     for (MicroOp step : transactions.get(reader).steps()) {
-      boolean isRead = step.isRead() && step.key() == link.key();
+      if (!step.isRead() || step.key() != link.key()) {
+        continue;
+      }
       List<?> valuesRead =
           transactions.hasListValues() ? step.list() : Collections.singletonList(step.value());
-      for (Object value : isRead ? valuesRead.reversed() : List.of()) {
-        if (transactions
-            .findWrite(link.key(), value)
-            .filter(write -> write.transaction() == link.transaction())
-            .isPresent()) {
+      for (Object value : valuesRead.reversed()) {
+        Optional<Transactions.Write> write = transactions.findWrite(link.key(), value);
+        if (write.isPresent() && write.get().transaction() == link.transaction()) {
           return transactions.hasListValues()
               ? "%s read %s as %s, with %s, which %s appended"
                   .formatted(toName, key, valuesRead, value, fromName)

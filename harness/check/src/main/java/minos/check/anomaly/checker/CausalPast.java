@@ -8,8 +8,8 @@ import minos.check.anomaly.transaction.Transactions;
 /**
  * Finds the writes that causally precede each read.
  *
- * <p>A transaction sees a prefix of each process's transactions, so one number per process
- * describes its past. To avoid storing vector clocks, this class makes one pass per process. A pass
+ * <p>A transaction sees a prefix of each process's transactions, so a vector clock would describe
+ * its past. To avoid storing vector clocks, this class computes one component at a time, in one pass per process. A pass
  * runs from the process's first write to the last read of any key it wrote.
  */
 final class CausalPast {
@@ -21,9 +21,10 @@ final class CausalPast {
   private final int[] order;
   private final int[] previousInProcess;
 
-  /** Each transaction's index in {@link #order}, and the index of each key's last reader. */
+  /** Each transaction's index in {@link #order}. */
   private final int[] positions;
 
+  /** For each key, the position of its last reader. */
   private final int[] lastReadPositions;
 
   /**
@@ -37,10 +38,10 @@ final class CausalPast {
    */
   private final int[] lastSeenByVersion;
 
-  /** The write steps of the current process, sorted by key and then by step. */
+  /** The writes of the current process, each packed as (key, step), in ascending order. */
   private long[] writes = {};
 
-  /** For each key, its range in {@link #writes}. */
+  /** For each key, its range in {@link #writes}. The end is 0 if the process never wrote the key. */
   private final int[] writeStarts;
 
   private final int[] writeEnds;
@@ -65,7 +66,8 @@ final class CausalPast {
     this.previousInProcess = previousInProcess;
     steps = transactions.steps();
     lastSeen = new int[transactions.size()];
-    lastSeenByVersion = new int[readSources.firstVersion(transactions.keyCount())];
+    int versionCount = readSources.firstVersion(transactions.keyCount());
+    lastSeenByVersion = new int[versionCount];
     writeStarts = new int[transactions.keyCount()];
     writeEnds = new int[transactions.keyCount()];
     Arrays.fill(lastSeen, NO_TRANSACTION);
@@ -75,7 +77,7 @@ final class CausalPast {
     for (int position = 0; position < order.length; position++) {
       positions[order[position]] = position;
       for (int step = steps.firstStep(order[position]);
-          step < steps.firstStep(order[position] + 1);
+          step < steps.endOfSteps(order[position]);
           step++) {
         if (readSources.source(step) != ReadSources.NONE) {
           lastReadPositions[steps.key(step)] = position;
@@ -114,7 +116,7 @@ final class CausalPast {
 
   private void clearLastSeen(int transaction) {
     lastSeen[transaction] = NO_TRANSACTION;
-    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       if (isObservedAppend(step)) {
         lastSeenByVersion[readSources.version(step)] = NO_TRANSACTION;
       }
@@ -130,14 +132,16 @@ final class CausalPast {
   private void indexWrites(int lastTxn) {
     writes =
         IntStream.iterate(lastTxn, txn -> txn >= 0, txn -> previousInProcess[txn])
-            .flatMap(txn -> IntStream.range(steps.firstStep(txn), steps.firstStep(txn + 1)))
+            .flatMap(txn -> IntStream.range(steps.firstStep(txn), steps.endOfSteps(txn)))
             .filter(step -> !steps.isRead(step))
             .mapToLong(step -> pack(steps.key(step), step))
             .sorted()
             .toArray();
     for (int at = 0; at < writes.length; at++) {
       int key = keyOf(writes[at]);
-      writeStarts[key] = writeEnds[key] == 0 ? at : writeStarts[key];
+      if (writeEnds[key] == 0) {
+        writeStarts[key] = at;
+      }
       writeEnds[key] = at + 1;
     }
   }
@@ -159,12 +163,13 @@ final class CausalPast {
         previousInProcess[transaction] < 0
             ? NO_TRANSACTION
             : lastSeen[previousInProcess[transaction]];
-    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       lastSeenTxn = Math.max(lastSeenTxn, seenBySource(step));
     }
     return lastSeenTxn;
   }
 
+  /** The latest transaction of the current process that the author of the value read sees. */
   private int seenBySource(int read) {
     int source = readSources.source(read);
     if (source < 0) {
@@ -176,25 +181,22 @@ final class CausalPast {
   }
 
   private void visit(int transaction, int lastSeenTxn, Visitor visitor) {
-    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       int key = steps.key(step);
-      if (readSources.source(step) != ReadSources.NONE
-          && writeEnds[key] > 0
-          && lastSeenTxn > seenBySource(step)) {
-        long firstUnseen = pack(key, steps.firstStep(lastSeenTxn + 1));
+      boolean readsWrittenKey = readSources.source(step) != ReadSources.NONE && writeEnds[key] > 0;
+      if (readsWrittenKey && lastSeenTxn > seenBySource(step)) {
+        long firstUnseen = pack(key, steps.endOfSteps(lastSeenTxn));
         int found = Arrays.binarySearch(writes, writeStarts[key], writeEnds[key], firstUnseen);
-        int at = (found < 0 ? -found - 1 : found) - 1;
-        if (at >= writeStarts[key] && steps.transaction(stepOf(writes[at])) > seenBySource(step)) {
-          visitor.visit(step, stepOf(writes[at]));
+        int firstUnseenAt = found < 0 ? -found - 1 : found;
+        int lastSeenAt = firstUnseenAt - 1;
+        if (lastSeenAt >= writeStarts[key] && steps.transaction(stepOf(writes[lastSeenAt])) > seenBySource(step)) {
+          visitor.visit(step, stepOf(writes[lastSeenAt]));
         }
       } else if (isObservedAppend(step)) {
         int version = readSources.version(step);
-        lastSeenByVersion[version] =
-            Math.max(
-                lastSeen[transaction],
-                version == readSources.firstVersion(key)
-                    ? NO_TRANSACTION
-                    : lastSeenByVersion[version - 1]);
+        boolean isFirstAppend = version == readSources.firstVersion(key);
+        int seenByPreviousVersion = isFirstAppend ? NO_TRANSACTION : lastSeenByVersion[version - 1];
+        lastSeenByVersion[version] = Math.max(lastSeen[transaction], seenByPreviousVersion);
       }
     }
   }

@@ -37,7 +37,7 @@ public final class IsolationChecker implements Checker {
   private final InitialValues initialValues;
 
   public IsolationChecker(Isolation isolation) {
-    this(isolation, null, NilReads.ABSENT);
+    this(isolation, /* initial= */ null, NilReads.ABSENT);
   }
 
   /**
@@ -86,7 +86,7 @@ public final class IsolationChecker implements Checker {
       String name, Columns columns, IntStream operations, BooleanSupplier isTimedOut) {
     try {
       return checkDatabase(
-          name, TransactionParser.parse(columns, operations, initialValues, "txn"), isTimedOut);
+          name, TransactionParser.parse(columns, operations, initialValues, /* noun= */ "txn"), isTimedOut);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
@@ -119,7 +119,7 @@ public final class IsolationChecker implements Checker {
           Validity.INVALID,
           name,
           Reasons.of(reasons),
-          List.of(),
+          /* parts= */ List.of(),
           Optional.of(counterexample(worst)));
     }
 
@@ -135,10 +135,14 @@ public final class IsolationChecker implements Checker {
               .toList();
       String weakest =
           violated.stream()
-              .filter(model -> violated.stream().filter(model::isAtLeast).allMatch(model::equals))
+              .filter(model -> violated.stream().noneMatch(other -> isStronger(model, other)))
               .map(Isolation::name)
               .collect(Collectors.joining(", "));
       return "The history violates " + weakest + " and all stronger models.";
+    }
+
+    private static boolean isStronger(Isolation model, Isolation other) {
+      return model.isAtLeast(other) && !model.equals(other);
     }
 
     private Counterexample counterexample(FoundAnomaly found) {
@@ -146,7 +150,7 @@ public final class IsolationChecker implements Checker {
           found.transactions().stream().sorted().map(transactions::operation).toList();
       return new Counterexample(
           transactions.operation(found.offender()),
-          List.of(),
+          /* possible= */ List.of(),
           new Certificate.Told(found.type().name(), core, evidence(found), true));
     }
   }

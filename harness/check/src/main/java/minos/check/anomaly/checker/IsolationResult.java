@@ -18,7 +18,7 @@ public sealed interface IsolationResult {
         : UniqueValueHistoryChecker.of(transactions, level, isTimedOut);
   }
 
-  /** Every transaction passes the commit test in some order. */
+  /** There is a commit order in which every transaction satisfies the level. */
   record Valid() implements IsolationResult {}
 
   /**

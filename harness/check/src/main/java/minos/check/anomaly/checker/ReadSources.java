@@ -16,7 +16,9 @@ final class ReadSources {
   /** The source of a read of the initial value or an empty list. */
   static final int INITIAL = -1;
 
-  /** No source. Only a transaction's first external read of each key has a source. */
+  /**
+ * No source. Only a transaction's first external read of each key has a source. A read is external if it shows what other transactions wrote.
+ */
   static final int NONE = -2;
 
   /** The version of an append that nobody read. */
@@ -38,7 +40,7 @@ final class ReadSources {
   /** The transactions that committed, or whose writes were read. */
   private final BitSet tookEffect = new BitSet();
 
-  /** For each value, the step that wrote it to the current key. */
+  /** For each value, the step that wrote it to the current key. Stale for other values. */
   private final int[] writeByValue;
 
   private boolean isWellFormed = true;
@@ -75,9 +77,10 @@ final class ReadSources {
       }
     }
     int next = keyStarts[key];
-    for (int element :
-        longest == Values.NIL ? new int[0] : transactions.values().elements(longest)) {
+    int[] elements = longest == Values.NIL ? new int[0] : transactions.values().elements(longest);
+    for (int element : elements) {
       int append = resolveWrite(key, element);
+      // Each element must have been appended, and may occur only once.
       isWellFormed &= append != NONE && versions[append] == UNREAD;
       if (isWellFormed) {
         versions[append] = next;
@@ -88,14 +91,13 @@ final class ReadSources {
   }
 
   /**
-   * Returns the step that wrote an observed value, and marks its transaction as committed; {@link
+   * Returns the step that wrote an observed value, and records that its transaction took effect; {@link
    * #NONE} if no step wrote the value or the writer aborted.
    */
   private int resolveWrite(int key, int value) {
     int step = writeByValue[value];
-    if (steps.value(step) != value
-        || !steps.writes(step, key)
-        || transactions.isAborted(steps.transaction(step))) {
+    boolean wasWritten = steps.value(step) == value && steps.writes(step, key);
+    if (!wasWritten || transactions.isAborted(steps.transaction(step))) {
       return NONE;
     }
     tookEffect.set(steps.transaction(step));
@@ -122,16 +124,18 @@ final class ReadSources {
         lastWrite = step;
       } else if (transactions.hasListValues()) {
         versions[step] = keyStarts[key] + lengths[value] - ownWriteCount;
-        isWellFormed =
-            versions[step] >= keyStarts[key]
-                && (ownWriteCount == 0 || versions[lastWrite] == versions[step] + ownWriteCount - 1)
-                && (firstRead == NONE || versions[firstRead] == versions[step]);
+        boolean isLongEnough = versions[step] >= keyStarts[key];
+        boolean endsWithOwnAppends =
+            ownWriteCount == 0 || versions[lastWrite] == versions[step] + ownWriteCount - 1;
+        boolean agreesWithFirstRead = firstRead == NONE || versions[firstRead] == versions[step];
+        isWellFormed = isLongEnough && endsWithOwnAppends && agreesWithFirstRead;
         if (isWellFormed && firstRead == NONE) {
           firstRead = step;
           sources[step] = versions[step] == keyStarts[key] ? INITIAL : appender(versions[step] - 1);
         }
       } else if (ownWriteCount > 0 || firstRead != NONE) {
-        isWellFormed = value == steps.value(ownWriteCount > 0 ? lastWrite : firstRead);
+        int expected = steps.value(ownWriteCount > 0 ? lastWrite : firstRead);
+        isWellFormed = value == expected;
       } else {
         firstRead = step;
         int write = value == initial ? INITIAL : resolveWrite(key, value);
@@ -162,8 +166,7 @@ final class ReadSources {
   }
 
   /**
-   * An index into the observed appends. An append maps to itself, and a read to the first append
-   * that it missed.
+   * An index into the observed appends. For an append, this is its own index. For a read, it is the index just after the last append of other transactions that it saw.
    */
   int version(int step) {
     return versions[step];

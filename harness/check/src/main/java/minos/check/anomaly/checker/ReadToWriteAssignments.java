@@ -21,14 +21,16 @@ import org.jspecify.annotations.Nullable;
  * write gets a unique number, and each read gets the number of one write.
  */
 final class ReadToWriteAssignments {
+  private static final int NOT_CHOSEN = -1;
+
   private final Transactions transactions;
   private final RepeatedValueNumbering numbering;
   private final List<Slot> slots = new ArrayList<>();
   private final List<RepeatedRead> repeatedReads = new ArrayList<>();
 
   /**
-   * Whether no valid assignment exists. The order of appends is then ignored, so that the checker
-   * gets an assignment and reports its anomaly.
+   * Whether no valid assignment exists. This class then ignores the order of appends, so that it
+   * can still produce one assignment, in which the checker finds the anomaly.
    */
   private boolean isImpossible;
 
@@ -42,7 +44,7 @@ final class ReadToWriteAssignments {
     /** Whether a write is compatible with the previous choices. */
     private final Predicate<@Nullable Object> isCompatible;
 
-    private int chosenIndex = -1;
+    private int chosenIndex = NOT_CHOSEN;
 
     private Slot(
         List<@Nullable Object> candidates,
@@ -59,20 +61,25 @@ final class ReadToWriteAssignments {
 
     /** Chooses the next possible write for a read; returns false if there is none. */
     boolean advance() {
-      reset(chosenIndex);
+      releaseChosenWrite();
       for (chosenIndex++; chosenIndex < candidates.size(); chosenIndex++) {
-        if (isCompatible.test(chosenWrite()) && assignedWrites.add(chosenWrite())) {
+        if (isCompatible.test(chosenWrite()) && !assignedWrites.contains(chosenWrite())) {
+          assignedWrites.add(chosenWrite());
           return true;
         }
       }
       return false;
     }
 
-    void reset(int to) {
+    void reset() {
+      releaseChosenWrite();
+      chosenIndex = NOT_CHOSEN;
+    }
+
+    private void releaseChosenWrite() {
       if (chosenIndex >= 0 && chosenIndex < candidates.size()) {
         assignedWrites.remove(candidates.get(chosenIndex));
       }
-      chosenIndex = to;
     }
   }
 
@@ -92,18 +99,19 @@ final class ReadToWriteAssignments {
     this.transactions = transactions;
     numbering = new RepeatedValueNumbering(transactions, isolation);
     if (transactions.hasListValues()) {
-      matchLists(isolation.level() == Isolation.Level.READ_UNCOMMITTED);
+      matchLists(/* allowsDirtyReads= */ isolation.level() == Isolation.Level.READ_UNCOMMITTED);
     } else {
       transactions.all().forEach(it -> matchRegisters(it, isolation));
     }
-    if (!assignFrom(0)) {
+    boolean hasAssignment = assignFrom(0);
+    if (!hasAssignment) {
       isImpossible = true;
       assignFrom(0);
     }
   }
 
   private Slot addSlot(List<@Nullable Object> candidates) {
-    return addSlot(new Slot(candidates, new HashSet<>(), write -> true));
+    return addSlot(new Slot(candidates, /* assignedWrites= */ new HashSet<>(), /* isCompatible= */ write -> true));
   }
 
   private Slot addSlot(Slot slot) {
@@ -121,8 +129,9 @@ final class ReadToWriteAssignments {
         continue;
       }
       boolean followsOwnWrite = steps.subList(0, at).stream().anyMatch(it -> it.writes(step.key()));
+      boolean repeatsEarlierRead = readsOneVersion && !followsOwnWrite && slotByStep.containsKey(step);
       Slot slot =
-          readsOneVersion && !followsOwnWrite && slotByStep.containsKey(step)
+          repeatsEarlierRead
               ? slotByStep.get(step)
               : addSlot(numbering.candidateWrites(transaction, at));
       slotByStep.putIfAbsent(step, slot);
@@ -147,7 +156,7 @@ final class ReadToWriteAssignments {
       for (MicroOp step : transaction.steps()) {
         if (step.isRead()) {
           longest.merge(
-              step.key(), step.list(), (it, other) -> other.size() > it.size() ? other : it);
+              step.key(), step.list(), (known, next) -> next.size() > known.size() ? next : known);
         }
       }
     }
@@ -162,16 +171,17 @@ final class ReadToWriteAssignments {
         List<?> longestList = longest.getOrDefault(step.key(), List.of());
         boolean isPrefix =
             !allowsDirtyReads && step.list().equals(longestList.subList(0, step.list().size()));
+        // All prefixes share the slots of the longest list, so that they agree on the writes.
         ListRead read = new ListRead(step.key(), isPrefix ? longestList : step.list(), isPrefix);
         Map<Integer, Slot> readSlots =
-            new HashMap<>(slotsByRead.computeIfAbsent(read, it -> slots(it, allowsDirtyReads)));
+            new HashMap<>(slotsByRead.computeIfAbsent(read, it -> addListSlots(it, allowsDirtyReads)));
         readSlots.keySet().removeIf(position -> position >= step.list().size());
         repeatedReads.add(new RepeatedRead(transaction.number(), at, readSlots));
       }
     }
   }
 
-  private Map<Integer, Slot> slots(ListRead read, boolean allowsDirtyReads) {
+  private Map<Integer, Slot> addListSlots(ListRead read, boolean allowsDirtyReads) {
     Map<Integer, Slot> slotByPosition = new HashMap<>();
     Map<Object, Set<@Nullable Object>> assignedWrites = new HashMap<>();
     Map<Object, Integer> countsSoFar = new HashMap<>();
@@ -183,7 +193,8 @@ final class ReadToWriteAssignments {
       List<@Nullable Object> candidates = numbering.candidateWrites(read.key(), element);
       long occurrences = read.list().stream().filter(element::equals).count();
       int earlierOccurrences = countsSoFar.merge(element, 1, Integer::sum) - 1;
-      if (occurrences > candidates.size() || !(read.isPrefix() || allowsDirtyReads)) {
+      boolean contradictsLongestRead = !read.isPrefix() && !allowsDirtyReads;
+      if (occurrences > candidates.size() || contradictsLongestRead) {
         // This read is anomalous no matter which write it saw, so pick any.
         int anyIndex = Math.min(earlierOccurrences, candidates.size() - 1);
         slotByPosition.put(position, addSlot(candidates.subList(anyIndex, anyIndex + 1)));
@@ -191,15 +202,13 @@ final class ReadToWriteAssignments {
       }
       int slotPosition = position;
       Predicate<@Nullable Object> isCompatible =
-          write ->
-              !read.isPrefix()
-                  || isImpossible
-                  || numbering.mayFollow(
-                      read.key(),
-                      slotPosition == 0
-                          ? null
-                          : chosenWrite(read, slotByPosition, slotPosition - 1),
-                      write);
+          write -> {
+            if (!read.isPrefix() || isImpossible) {
+              return true;
+            }
+            Object previous = slotPosition == 0 ? null : chosenWrite(read, slotByPosition, slotPosition - 1);
+            return numbering.mayFollow(read.key(), previous, write);
+          };
       Set<@Nullable Object> assigned =
           assignedWrites.computeIfAbsent(element, none -> new HashSet<>());
       slotByPosition.put(position, addSlot(new Slot(candidates, assigned, isCompatible)));
@@ -222,14 +231,14 @@ final class ReadToWriteAssignments {
       if (slots.get(at).advance()) {
         at++;
       } else {
-        slots.get(at).reset(-1);
+        slots.get(at).reset();
         at--;
       }
     }
     return at >= 0;
   }
 
-  /** Advances to the next assignment; returns false if there is none. */
+  /** Advances to the next assignment of all slots; returns false if there is none. */
   boolean advance() {
     return !isImpossible && assignFrom(slots.size() - 1);
   }

@@ -49,14 +49,16 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
     if (!(fullResult instanceof IsolationResult.Undecided)) {
       return fullResult;
     }
+    // Undecided so far. A single ambiguous read may still be wrong under all its assignments.
     int work = 0;
     Iterator<Transactions> singleReadVariants = assignments.withOneAmbiguousRead().iterator();
     while (singleReadVariants.hasNext()
         && work < SINGLE_READ_WORK_MAX
         && !isTimedOut.getAsBoolean()) {
       Transactions variant = singleReadVariants.next();
-      if (tryAssignments(new ReadToWriteAssignments(variant, isolation), variant.size())
-          instanceof IsolationResult.Violated violated) {
+      IsolationResult variantResult =
+          tryAssignments(new ReadToWriteAssignments(variant, isolation), variant.size());
+      if (variantResult instanceof IsolationResult.Violated violated) {
         return violated;
       }
       work += variant.size();
@@ -69,6 +71,7 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
     IsolationResult first =
         UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
     IsolationResult latest = first;
+    // The history is invalid only if every assignment shows a violation.
     for (int tries = 1; latest instanceof IsolationResult.Violated; tries++) {
       if (!assignments.advance()) {
         return withAmbiguityNote(first);

@@ -101,8 +101,8 @@ final class RepeatedValueNumbering {
   }
 
   /**
-   * The writes that a register read may have seen, most likely first. If none fits, returns one
-   * anyway. The initial value has no number.
+   * The writes that a register read may have seen, most likely first. If none fits, returns an arbitrary
+   * one, so that the checker reports the anomaly. The initial value is returned as it is, without a number.
    */
   List<@Nullable Object> candidateWrites(RecordedTransaction reader, int at) {
     MicroOp read = reader.steps().get(at);
@@ -118,14 +118,14 @@ final class RepeatedValueNumbering {
             .filter(step -> step.writes(read.key()))
             .<@Nullable Object>map(MicroOp::value)
             .toList();
+    // Cursor stability restricts only the reads of a key that the transaction writes afterward.
     boolean isCursorRead =
         isolation.level() == Level.CURSOR_STABILITY
             && ownWrites.isEmpty()
             && reader.steps().stream().anyMatch(step -> step.writes(read.key()));
     if (isolation.level().readsAnyVersion() && !isCursorRead) {
       for (Object ownValue : ownWrites) {
-        if (ownValue instanceof NumberedValue numbered
-            && Objects.equals(numbered.value(), read.value())) {
+        if (isNumberedWriteOf(ownValue, read)) {
           return singletonList(ownValue);
         }
       }
@@ -133,10 +133,9 @@ final class RepeatedValueNumbering {
         return singletonList(read.value());
       }
     } else if (!ownWrites.isEmpty()) {
-      boolean isLast =
-          ownWrites.getLast() instanceof NumberedValue numbered
-              && Objects.equals(numbered.value(), read.value());
-      return singletonList(isLast ? ownWrites.getLast() : fallback);
+      // This level requires that a transaction reads its own last write.
+      Object lastOwnWrite = ownWrites.getLast();
+      return singletonList(isNumberedWriteOf(lastOwnWrite, read) ? lastOwnWrite : fallback);
     }
     List<@Nullable Object> candidates = new ArrayList<>();
     writes.stream()
@@ -147,6 +146,11 @@ final class RepeatedValueNumbering {
       candidates.add(read.value());
     }
     return candidates.isEmpty() ? singletonList(fallback) : candidates;
+  }
+
+  private static boolean isNumberedWriteOf(@Nullable Object written, MicroOp read) {
+    return written instanceof NumberedValue numberedValue
+        && Objects.equals(numberedValue.value(), read.value());
   }
 
   private boolean mayBeVisibleTo(RecordedTransaction writer, RecordedTransaction reader) {
@@ -161,7 +165,8 @@ final class RepeatedValueNumbering {
    */
   private static int age(RecordedTransaction writer, RecordedTransaction reader) {
     int age = reader.completedAt() - writer.invokedAt();
-    return age >= 0 ? age : Integer.MAX_VALUE / 2 - age;
+    int afterAllAges = Integer.MAX_VALUE / 2;
+    return age >= 0 ? age : afterAllAges + Math.abs(age);
   }
 
   Reason ambiguityReason(int key, @Nullable Object value) {

@@ -59,12 +59,13 @@ final class UniqueValueHistoryChecker {
     if (isStrictlySerializable(transactions, isolation)) {
       return new IsolationResult.Valid();
     }
-    Optional<IsolationResult> byVisibility =
-        isolation.level().isOfVisibility()
-            ? VisibilityCheck.of(transactions, isolation, isTimedOut)
-            : Optional.empty();
-    return byVisibility.orElseGet(
-        () -> new UniqueValueHistoryChecker(transactions, isolation, isTimedOut).check());
+    if (isolation.level().isOfVisibility()) {
+      Optional<IsolationResult> result = VisibilityCheck.of(transactions, isolation, isTimedOut);
+      if (result.isPresent()) {
+        return result.get();
+      }
+    }
+    return new UniqueValueHistoryChecker(transactions, isolation, isTimedOut).check();
   }
 
   /**
@@ -97,6 +98,7 @@ final class UniqueValueHistoryChecker {
       anomalies.sort(Comparator.comparing(it -> it.type().kind()));
       return new IsolationResult.Violated(anomalies);
     }
+    // A cycle without an anomaly means that the cycle search ran out of time.
     if (isCyclic || isTimedOut.getAsBoolean()) {
       return new IsolationResult.Undecided(TIMEOUT_REASON);
     }
@@ -129,16 +131,16 @@ final class UniqueValueHistoryChecker {
       }
       Function<Level, FilteredDependencyGraph> view =
           level -> FilteredDependencyGraph.of(graph, new Isolation(level, order));
-      Level rwLevel =
-          levelSpecificKind().isPresent() ? isolation.level() : Level.SNAPSHOT_ISOLATION;
+      boolean hasOwnRwAnomaly = levelSpecificKind().isPresent();
+      Level rwLevel = hasOwnRwAnomaly ? isolation.level() : Level.SNAPSHOT_ISOLATION;
       List<CycleSearch> searches =
           List.of(
               new CycleSearch(view.apply(Level.READ_UNCOMMITTED), DependencyGraph.WW),
               new CycleSearch(view.apply(Level.READ_COMMITTED), DependencyGraph.WR),
               new CycleSearch(view.apply(rwLevel), DependencyGraph.RW),
               new CycleSearch(view.apply(Level.SERIALIZABLE), DependencyGraph.RW));
-      for (CycleSearch search :
-          levelSpecificKind().isPresent() ? searches.subList(0, 3) : searches) {
+      List<CycleSearch> withoutSerializable = searches.subList(0, searches.size() - 1);
+      for (CycleSearch search : hasOwnRwAnomaly ? withoutSerializable : searches) {
         if (isTimedOut.getAsBoolean()) {
           return anomalies;
         }
@@ -179,16 +181,17 @@ final class UniqueValueHistoryChecker {
   }
 
   private AnomalyType classify(Cycle cycle) {
-    return levelSpecificKind()
-        .filter(kind -> cycle.links().stream().anyMatch(Cycle.Link::isRw))
-        .map(kind -> new AnomalyType(kind, cycle.anomalyType().order()))
-        .orElseGet(cycle::anomalyType);
+    Optional<AnomalyType.Kind> kind = levelSpecificKind();
+    if (kind.isPresent() && cycle.links().stream().anyMatch(Cycle.Link::isRw)) {
+      return new AnomalyType(kind.get(), cycle.anomalyType().order());
+    }
+    return cycle.anomalyType();
   }
 
   /** The small subgraph of the nodes that are in any cycle. */
   private DependencyGraph cyclicSubgraph() {
     DependencyGraph graph = dependencies.graph();
-    int kinds = DependencyGraph.DATA | FilteredDependencyGraph.kinds(isolation.order());
+    int kinds = DependencyGraph.DATA | FilteredDependencyGraph.kindsOfOrder(isolation.order());
     BitSet nodes = new BitSet(graph.nodeCount());
     StronglyConnectedComponents.of(new FilteredDependencyGraph(graph, kinds, false))
         .cyclicComponents()
@@ -216,7 +219,7 @@ final class UniqueValueHistoryChecker {
             ? dependencies
             : DependencyFinder.of(transactions, level);
     return CommitOrder.search(
-        transactions, level, levelDependencies, Integer.MAX_VALUE, isTimedOut);
+        transactions, level, levelDependencies, /* maxBacktracks= */ Integer.MAX_VALUE, isTimedOut);
   }
 
   private boolean passesCommitTest(int[] events) {

@@ -49,7 +49,10 @@ final class VisibilityCheck {
   /** A read that misses a visible write under every version order. */
   private int staleRead = NONE;
 
+  /** The write that {@link #staleRead} misses. */
   private int missedWrite;
+
+  /** Whether visibility edges were added since the last search for a cycle. */
   private boolean hasNewEdges;
 
   private VisibilityCheck(Transactions transactions, Isolation isolation, ReadSources readSources) {
@@ -78,7 +81,7 @@ final class VisibilityCheck {
       return Optional.empty();
     }
     VisibilityCheck check = new VisibilityCheck(transactions, isolation, readSources);
-    return check.readCommittedOrder().map(order -> check.check(order, isTimedOut));
+    return check.readCommittedOrder().map(order -> check.applyRules(order, isTimedOut));
   }
 
   /** An order of commits that satisfies read committed. */
@@ -116,13 +119,14 @@ final class VisibilityCheck {
             : lastOfProcess.put(transactions.process(transaction), transaction);
     if (before != null) {
       previousInProcess[transaction] = before;
-      graph.addEdge(before, transaction, DependencyGraph.PROCESS, 0);
+      graph.addEdge(before, transaction, DependencyGraph.PROCESS, /* key= */ 0);
     }
-    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       int key = steps.key(step);
       if (readSources.source(step) >= 0) {
         graph.addEdge(readSources.source(step), transaction, DependencyGraph.WR, key);
       } else if (transactions.hasListValues() && !steps.isRead(step)) {
+        // An append follows the previous one. If nobody read it, it follows the last one read.
         int version = Math.min(readSources.version(step), readSources.firstVersion(key + 1));
         if (version > readSources.firstVersion(key)) {
           graph.addEdge(readSources.appender(version - 1), transaction, DependencyGraph.WW, key);
@@ -134,7 +138,7 @@ final class VisibilityCheck {
   /**
    * Applies the visibility rules from weakest to strongest, and reports the first violated rule.
    */
-  private IsolationResult check(int[] order, BooleanSupplier isTimedOut) {
+  private IsolationResult applyRules(int[] order, BooleanSupplier isTimedOut) {
     markSourcesVisible(order);
     Optional<FoundAnomaly> found =
         findViolation(
@@ -176,7 +180,7 @@ final class VisibilityCheck {
     Arrays.fill(seenBy, NONE);
     for (int reader : order) {
       int first = steps.firstStep(reader);
-      int end = steps.firstStep(reader + 1);
+      int end = steps.endOfSteps(reader);
       int keyCount = 0;
       for (int step = first; step < end; step++) {
         if (readSources.source(step) != ReadSources.NONE) {
@@ -186,9 +190,12 @@ final class VisibilityCheck {
       }
       // The read-committed check already covers single-key readers.
       for (int step = first; step < end && keyCount > 1; step++) {
-        if (readSources.source(step) >= 0 && !transactions.hasListValues()) {
+        if (readSources.source(step) < 0) {
+          continue;
+        }
+        if (!transactions.hasListValues()) {
           markWritesVisible(readSources.source(step), reader, readByKey, seenBy);
-        } else if (readSources.source(step) >= 0) {
+        } else {
           for (int version = readSources.firstVersion(steps.key(step));
               version < readSources.version(step);
               version++) {
@@ -199,12 +206,18 @@ final class VisibilityCheck {
     }
   }
 
+  /**
+   * Marks the writer's writes as visible to the reader's reads of the same keys.
+   *
+   * @param readByKey the latest read of each key, which may belong to an earlier reader
+   * @param seenBy for each writer, the last reader for which this was done
+   */
   private void markWritesVisible(int writer, int reader, int[] readByKey, int[] seenBy) {
     if (seenBy[writer] == reader) {
       return;
     }
     seenBy[writer] = reader;
-    for (int step = steps.firstStep(writer); step < steps.firstStep(writer + 1); step++) {
+    for (int step = steps.firstStep(writer); step < steps.endOfSteps(writer); step++) {
       int read = steps.isRead(step) ? NONE : readByKey[steps.key(step)];
       if (read != NONE && steps.transaction(read) == reader) {
         markVisible(read, step);
@@ -218,7 +231,7 @@ final class VisibilityCheck {
     int[] lastWrite = new int[steps.size()];
     for (int transaction : order) {
       long process = (long) transactions.process(transaction) << 32;
-      int end = steps.firstStep(transaction + 1);
+      int end = steps.endOfSteps(transaction);
       for (int step = steps.firstStep(transaction); step < end; step++) {
         int pairId =
             readSources.source(step) == ReadSources.NONE
@@ -247,6 +260,7 @@ final class VisibilityCheck {
       staleRead = read;
       missedWrite = write;
     } else if (!isMissed && !transactions.hasListValues() && steps.transaction(write) != source) {
+      // The read returned another value, so the visible write must be the older one.
       graph.addEdge(steps.transaction(write), source, DependencyGraph.VISIBILITY, read);
       hasNewEdges = true;
     }
@@ -273,11 +287,12 @@ final class VisibilityCheck {
               text.explainMissedWrite(staleRead, writer, howSeen)));
     }
     List<Cycle> cycles =
-        hasNewEdges ? new CycleSearch(view(), DependencyGraph.RW).findCycles(1) : List.of();
+        hasNewEdges ? new CycleSearch(view(), DependencyGraph.RW).findCycles(/* maxCycles= */ 1) : List.of();
     hasNewEdges = false;
     return cycles.stream()
         .findFirst()
         .map(cycle -> {
+          // The rw links are visibility edges, whose key field holds the step of the read.
           List<Integer> readers =
               cycle.links().stream()
                   .filter(Cycle.Link::isRw)
@@ -303,21 +318,27 @@ final class VisibilityCheck {
       int next = queue.remove();
       IntStream.concat(
               IntStream.of(previousInProcess[next]),
-              IntStream.range(steps.firstStep(next), steps.firstStep(next + 1))
+              IntStream.range(steps.firstStep(next), steps.endOfSteps(next))
                   .flatMap(this::sources))
-          .filter(source -> source >= 0 && seenBy.putIfAbsent(source, next) == null)
-          .forEach(queue::add);
+          .forEach(source -> {
+            if (source >= 0 && !seenBy.containsKey(source)) {
+              seenBy.put(source, next);
+              queue.add(source);
+            }
+          });
     }
     List<Integer> chain =
         Stream.iterate(writer, txn -> txn != reader, txn -> seenBy.getOrDefault(txn, reader))
             .toList();
     // Shorten each run of transactions from one process to its first and last.
     return IntStream.range(0, chain.size())
-        .filter(at ->
-            at == 0
-                || previousInProcess[chain.get(at)] != chain.get(at - 1)
-                || previousInProcess[at + 1 < chain.size() ? chain.get(at + 1) : reader]
-                    != chain.get(at))
+        .filter(at -> {
+          int txn = chain.get(at);
+          int successor = at + 1 < chain.size() ? chain.get(at + 1) : reader;
+          boolean startsRun = at == 0 || previousInProcess[txn] != chain.get(at - 1);
+          boolean endsRun = previousInProcess[successor] != txn;
+          return startsRun || endsRun;
+        })
         .mapToObj(chain::get)
         .toList();
   }

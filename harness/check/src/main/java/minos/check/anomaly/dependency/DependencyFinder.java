@@ -159,11 +159,10 @@ public abstract class DependencyFinder {
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.contradictsItself()) {
+          boolean violatesCursor = isCursorStability && access.updatesTwoVersions();
           anomalies.add(
               FoundAnomaly.of(
-                  isCursorStability && access.updatesTwoVersions()
-                      ? AnomalyType.Kind.G_CURSOR
-                      : AnomalyType.Kind.INTERNAL,
+                  violatesCursor ? AnomalyType.Kind.G_CURSOR : AnomalyType.Kind.INTERNAL,
                   Reason.of(
                       describe(transaction.number()),
                       " ",
@@ -220,7 +219,7 @@ public abstract class DependencyFinder {
       if (!transaction.isAborted()) {
         Integer before = lastByProcess.put(transaction.process(), transaction.number());
         if (before != null) {
-          graph.addEdge(before, transaction.number(), DependencyGraph.PROCESS, 0);
+          graph.addEdge(before, transaction.number(), DependencyGraph.PROCESS, /* key= */ 0);
         }
       }
     }
@@ -235,14 +234,14 @@ public abstract class DependencyFinder {
       while (next < completed.length
           && transactions.get(completed[next]).completedAt() < transaction.invokedAt()) {
         int auxiliaryNode = graph.addAuxiliaryNode();
-        graph.addEdge(completed[next++], auxiliaryNode, DependencyGraph.REALTIME, 0);
+        graph.addEdge(completed[next++], auxiliaryNode, DependencyGraph.REALTIME, /* key= */ 0);
         if (chainTail >= 0) {
-          graph.addEdge(chainTail, auxiliaryNode, 0, 0);
+          graph.addEdgeFromAuxiliary(chainTail, auxiliaryNode);
         }
         chainTail = auxiliaryNode;
       }
       if (chainTail >= 0 && !transaction.isAborted()) {
-        graph.addEdge(chainTail, transaction.number(), 0, 0);
+        graph.addEdgeFromAuxiliary(chainTail, transaction.number());
       }
     }
   }

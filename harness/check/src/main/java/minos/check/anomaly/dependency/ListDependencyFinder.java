@@ -26,7 +26,9 @@ import minos.check.proof.Reason;
  */
 final class ListDependencyFinder extends DependencyFinder {
 
-  /** A ww edge that holds only if there are no dirty reads. */
+  /**
+   * A ww edge that holds only if there are no dirty reads. The WR flag hides it from read uncommitted.
+   */
   private static final int WW_IN_DOUBT = DependencyGraph.WW | DependencyGraph.WR;
 
   private final ListReadCheck readCheck = new ListReadCheck(this);
@@ -53,7 +55,7 @@ final class ListDependencyFinder extends DependencyFinder {
     transactions.all().stream()
         .filter(RecordedTransaction::isCommitted)
         .forEach(transaction -> collectReads(transaction, accessesByKey));
-    accessesByKey.forEach((keyId, key) -> markWritersObserved(keyId, ListRead.longest(key.reads)));
+    accessesByKey.forEach((keyId, keyAccesses) -> markWritersObserved(keyId, ListRead.longest(keyAccesses.reads)));
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.writes() && tookEffect(transaction)) {
@@ -101,13 +103,17 @@ final class ListDependencyFinder extends DependencyFinder {
     keyAccesses.reads.stream()
         .filter(read -> !read.isPrefixOf(longest))
         .forEach(decisiveReads::add);
-    if (decisiveReads.stream().anyMatch(read -> readCheck.reportIfImpossible(keyId, read))) {
-      return;
+    for (ListRead read : decisiveReads) {
+      if (readCheck.reportIfImpossible(keyId, read)) {
+        return;
+      }
     }
+    // First pass: only the appends of acknowledged transactions.
     List<ListRead> committed =
         decisiveReads.stream().map(read -> onlyCommitted(keyId, read)).toList();
     Set<Integer> appenders = new HashSet<>(keyAccesses.appenders);
-    boolean allCommitted = !appenders.removeIf(appender -> !transactions.isCommitted(appender));
+    appenders.removeIf(appender -> !transactions.isCommitted(appender));
+    boolean allCommitted = appenders.size() == keyAccesses.appenders.size();
     for (int at = 0; at < decisiveReads.size(); at++) {
       allCommitted &= decisiveReads.get(at).list().size() == committed.get(at).list().size();
     }
@@ -117,7 +123,9 @@ final class ListDependencyFinder extends DependencyFinder {
     Optional<AppendOrder> appends =
         AppendOrder.of(this, keyId, ListRead.longest(committed), appenders, DependencyGraph.WW);
     if (!allCommitted && appends.isPresent()) {
-      if (readCheck.reportAbortedRead(keyId, decisiveReads)
+      // Second pass: all appends.
+      boolean hasAbortedRead = readCheck.reportAbortedRead(keyId, decisiveReads);
+      if (hasAbortedRead
           || !readCheck.checkPrefixes(keyId, decisiveReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
         return;
       }
@@ -157,7 +165,7 @@ final class ListDependencyFinder extends DependencyFinder {
             DependencyGraph.RW,
             order.key);
       } else {
-        order.edgesToUnread.addEdges(externalRead.transaction(), 0, DependencyGraph.RW, order.key);
+        order.edgesToUnread.addEdges(externalRead.transaction(), /* from= */ 0, DependencyGraph.RW, order.key);
       }
     }
     if (order.unreadAppenders.length > 1) {
@@ -195,7 +203,7 @@ final class ListDependencyFinder extends DependencyFinder {
   private record AppendOrder(
       int key, Write[] writes, int[] unreadAppenders, RangeEdgeBuilder edgesToUnread) {
     /**
-     * Derives a key's append order from its longest read. Returns empty on a torn write: a
+     * Derives a key's append order from its longest read, and adds ww edges of the given kinds. Returns empty on a torn write: a
      * transaction's appends are skipped or reordered.
      */
     static Optional<AppendOrder> of(
@@ -227,10 +235,11 @@ final class ListDependencyFinder extends DependencyFinder {
       RangeEdgeBuilder rangeEdges = new RangeEdgeBuilder(finder.graph, later);
       if (writes.length > 0) {
         int last = writes[writes.length - 1].transaction();
+        // The remaining appends of partly observed transactions follow the last observed one.
         nextAppendByWriter
             .keySet()
             .forEach(writer -> finder.graph.addEdge(last, writer, kinds, key));
-        rangeEdges.addEdges(last, 0, kinds, key);
+        rangeEdges.addEdges(last, /* from= */ 0, kinds, key);
       }
       return Optional.of(new AppendOrder(key, writes, later, rangeEdges));
     }

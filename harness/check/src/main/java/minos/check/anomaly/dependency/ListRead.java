@@ -16,6 +16,6 @@ record ListRead(int transaction, List<?> list, int ownAppends) {
   static ListRead longest(List<ListRead> reads) {
     return reads.stream()
         .reduce((a, b) -> b.list().size() > a.list().size() ? b : a)
-        .orElse(new ListRead(ListReadCheck.NO_TRANSACTION, List.of(), 0));
+        .orElse(new ListRead(ListReadCheck.NO_TRANSACTION, List.of(), /* ownAppends= */ 0));
   }
 }

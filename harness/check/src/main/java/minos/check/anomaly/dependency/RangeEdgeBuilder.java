@@ -29,21 +29,24 @@ final class RangeEdgeBuilder {
     System.arraycopy(targets, 0, tree, size, size);
     for (int at = size - 1; at >= 1; at--) {
       tree[at] = graph.addAuxiliaryNode();
-      graph.addEdge(tree[at], tree[2 * at], 0, 0);
-      graph.addEdge(tree[at], tree[2 * at + 1], 0, 0);
+      graph.addEdgeFromAuxiliary(tree[at], tree[2 * at]);
+      graph.addEdgeFromAuxiliary(tree[at], tree[2 * at + 1]);
     }
   }
 
   /** Adds edges from the source to {@code targets[from..]}, skipping the source itself. */
   void addEdges(int source, int from, int kinds, int key) {
     int self = Arrays.binarySearch(targets, from, targets.length, source);
-    addEdges(source, from, self < 0 ? targets.length : self, kinds, key);
-    if (self >= 0) {
-      addEdges(source, self + 1, targets.length, kinds, key);
+    if (self < 0) {
+      addEdgesToRange(source, from, targets.length, kinds, key);
+    } else {
+      addEdgesToRange(source, from, self, kinds, key);
+      addEdgesToRange(source, self + 1, targets.length, kinds, key);
     }
   }
 
-  private void addEdges(int source, int from, int to, int kinds, int key) {
+  /** Climbs from the leaves, and links each node at the range's ends whose sibling is outside. */
+  private void addEdgesToRange(int source, int from, int to, int kinds, int key) {
     int low = from + targets.length;
     int high = to + targets.length;
     while (low < high) {

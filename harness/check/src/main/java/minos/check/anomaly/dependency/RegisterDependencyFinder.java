@@ -133,12 +133,12 @@ final class RegisterDependencyFinder extends DependencyFinder {
     int[] writers = sortedDistinct(versions.byWriter.keySet());
     RangeEdgeBuilder edgesToWriters = new RangeEdgeBuilder(graph, writers);
     versions.initial.readers.forEach(
-        reader -> edgesToWriters.addEdges(reader, 0, DependencyGraph.RW, keyId));
+        reader -> edgesToWriters.addEdges(reader, /* from= */ 0, DependencyGraph.RW, keyId));
     for (Version version : versions.byWriter.values()) {
       RangeEdgeBuilder edgesToUpdaters =
           new RangeEdgeBuilder(graph, sortedDistinct(version.updaters));
       version.readers.forEach(
-          reader -> edgesToUpdaters.addEdges(reader, 0, DependencyGraph.RW, keyId));
+          reader -> edgesToUpdaters.addEdges(reader, /* from= */ 0, DependencyGraph.RW, keyId));
     }
     if (order == Order.REALTIME) {
       orderByRealTime(keyId, versions, writers, edgesToWriters);
@@ -179,6 +179,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
 
   /** Index of the first writer that began after a completion. */
   private static int firstInvokedAfter(int[] invocations, int completed) {
+    // A completion is never among the invocations, so the search returns -insertionPoint - 1.
     return -Arrays.binarySearch(invocations, completed) - 1;
   }
 
@@ -187,6 +188,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
    * wrote.
    */
   private void orderByProcess(int keyId, KeyVersions versions) {
+    // The version that each transaction wrote or else read, identified by its writer.
     Map<Integer, Integer> versionByTransaction = new TreeMap<>();
     versions.byWriter.forEach((writer, version) -> {
       versionByTransaction.put(writer, writer);
@@ -198,14 +200,15 @@ final class RegisterDependencyFinder extends DependencyFinder {
     Map<Integer, Integer> auxiliaryNodes = new HashMap<>();
     versionByTransaction.forEach((transaction, writer) -> {
       Integer before = lastByProcess.put(transactions.get(transaction).process(), writer);
-      if (before == null || !transaction.equals(writer) || before.equals(writer)) {
+      boolean onlyReads = !transaction.equals(writer);
+      if (before == null || onlyReads || before.equals(writer)) {
         return;
       }
       Version version = Objects.requireNonNull(versions.byWriter.get(before));
       if (!version.readers.isEmpty() && !version.readers.contains(writer)) {
         int auxiliaryNode =
             auxiliaryNodes.computeIfAbsent(before, none -> addNodeAfterReaders(keyId, version));
-        graph.addEdge(auxiliaryNode, writer, 0, 0);
+        graph.addEdgeFromAuxiliary(auxiliaryNode, writer);
       }
     });
   }

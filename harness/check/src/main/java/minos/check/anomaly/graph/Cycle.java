@@ -55,17 +55,17 @@ public record Cycle(List<Link> links) {
           List<Link> rest = new ArrayList<>(links.subList(0, from));
           rest.addAll(links.subList(to, links.size()));
           Cycle outer = new Cycle(rest);
-          return (inner.hasNoAdjacentRw() || !outer.hasNoAdjacentRw() ? inner : outer)
-              .simpleSubcycle();
+          Cycle preferred = inner.hasAdjacentRw() && !outer.hasAdjacentRw() ? outer : inner;
+          return preferred.simpleSubcycle();
         }
       }
     }
     return this;
   }
 
-  private boolean hasNoAdjacentRw() {
+  private boolean hasAdjacentRw() {
     return IntStream.range(0, links.size())
-        .noneMatch(at -> links.get(at).isRw() && links.get((at + 1) % links.size()).isRw());
+        .anyMatch(at -> links.get(at).isRw() && links.get((at + 1) % links.size()).isRw());
   }
 
   public AnomalyType anomalyType() {
@@ -88,6 +88,6 @@ public record Cycle(List<Link> links) {
     if (rwCount == 1) {
       return AnomalyType.Kind.G_SINGLE;
     }
-    return hasNoAdjacentRw() ? AnomalyType.Kind.G_NONADJACENT : AnomalyType.Kind.G2_ITEM;
+    return hasAdjacentRw() ? AnomalyType.Kind.G2_ITEM : AnomalyType.Kind.G_NONADJACENT;
   }
 }

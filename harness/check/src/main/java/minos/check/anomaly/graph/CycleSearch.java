@@ -8,13 +8,14 @@ import java.util.Optional;
 /**
  * Finds a shortest cycle in each strongly connected component. The cycle must contain an edge of a
  * given kind, so a BFS starts from each such edge. At the step limit, the best cycle so far is
- * returned. Each component's first BFS always completes.
+ * returned. Each component's first BFS always completes. A <em>state</em> is a vertex of the {@link FilteredDependencyGraph}.
  */
 public final class CycleSearch {
   /** The step limit across all components; about 0.1 s of work. */
   private static final long STEPS_MAX = 10_000_000;
 
   private static final int NO_PARENT = -1;
+  private static final int MIN_CYCLE_LENGTH = 2;
 
   private final FilteredDependencyGraph view;
   private final DependencyGraph graph;
@@ -65,20 +66,23 @@ public final class CycleSearch {
       if (!isTransaction(state)) {
         continue;
       }
-      int end = graph.firstEdge(view.node(state) + 1);
+      int end = graph.endOfEdges(view.node(state));
       for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
         int next = view.targetState(state, edge);
+        boolean hasRequiredKind = (graph.kinds(edge) & requiredKind) != 0;
         if (next == FilteredDependencyGraph.NONE
-            || (graph.kinds(edge) & requiredKind) == 0
+            || !hasRequiredKind
             || !components.inSameComponent(state, next)) {
           continue;
         }
         int limit = best.map(cycle -> cycle.links().size()).orElse(Integer.MAX_VALUE);
-        if (limit <= 2 || (best.isPresent() && steps > STEPS_MAX)) {
+        if (limit <= MIN_CYCLE_LENGTH || (best.isPresent() && steps > STEPS_MAX)) {
           return best;
         }
         Optional<Cycle> found = shortestThrough(state, edge, next, limit);
-        best = found.isPresent() ? found : best;
+        if (found.isPresent()) {
+          best = found;
+        }
       }
     }
     return best;
@@ -118,7 +122,7 @@ public final class CycleSearch {
   }
 
   private void expand(int state) {
-    int end = graph.firstEdge(view.node(state) + 1);
+    int end = graph.endOfEdges(view.node(state));
     for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
       steps++;
       int next = view.targetState(state, edge);

@@ -34,8 +34,9 @@ public final class DependencyGraph {
   /** The first transaction completed before the second began. */
   public static final int REALTIME = 16;
 
-  private static final int KIND_MASK = 31;
+  // An edge's label has its kinds in the low bits, and its key in the others.
   private static final int KEY_SHIFT = 5;
+  private static final int KIND_MASK = (1 << KEY_SHIFT) - 1;
 
   private final int transactionCount;
   private final int nodeCount;
@@ -53,6 +54,7 @@ public final class DependencyGraph {
     edgeStarts = new int[nodeCount + 1];
     targets = new int[builder.edgeCount];
     labels = new int[builder.edgeCount];
+    // Counting sort of the edges by source.
     for (int edge = 0; edge < builder.edgeCount; edge++) {
       edgeStarts[builder.sources[edge] + 1]++;
     }
@@ -101,9 +103,18 @@ public final class DependencyGraph {
     return node < transactionCount;
   }
 
-  /** The index of the node's first edge; its edges end at {@code firstEdge(node + 1)}. */
+  int edgeCount() {
+    return targets.length;
+  }
+
+  /** The index of the node's first edge. */
   public int firstEdge(int node) {
     return edgeStarts[node];
+  }
+
+  /** The index just after the node's last edge. */
+  public int endOfEdges(int node) {
+    return edgeStarts[node + 1];
   }
 
   int target(int edge) {
@@ -137,6 +148,11 @@ public final class DependencyGraph {
       return nodeCount++;
     }
 
+    /** Adds an edge that begins at an auxiliary node; such an edge has neither kinds nor a key. */
+    public void addEdgeFromAuxiliary(int auxiliaryNode, int target) {
+      addEdge(auxiliaryNode, target, /* kinds= */ 0, /* key= */ 0);
+    }
+
     /** Adds an edge, unless it leads from a node to itself. */
     public void addEdge(int source, int target, int kinds, int key) {
       if (source == target) {
@@ -154,7 +170,7 @@ public final class DependencyGraph {
     }
 
     public DependencyGraph build() {
-      return new DependencyGraph(this, new int[0]);
+      return new DependencyGraph(this, /* originalNodes= */ new int[0]);
     }
   }
 }

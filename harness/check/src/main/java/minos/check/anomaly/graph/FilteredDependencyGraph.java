@@ -4,7 +4,7 @@ import minos.check.anomaly.Isolation;
 
 /**
  * A view of a dependency graph with only some edge kinds. Its vertices are called states. With
- * snapshots, each node splits into a start state and a commit state, and rw edges point to commits.
+ * snapshots, node n splits into the start state 2n and the commit state 2n + 1. An rw edge leads from a start to a commit, so no path has two rw edges in a row.
  *
  * @param kinds the visible kinds; an edge of several kinds is visible only if all of them are
  * @param hasSnapshots whether cycles with adjacent {@link DependencyGraph#RW} edges are excluded
@@ -26,7 +26,7 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
 
   /** Selects the edges whose cycles violate an isolation level. */
   public static FilteredDependencyGraph of(DependencyGraph graph, Isolation isolation) {
-    int orderKinds = kinds(isolation.order());
+    int orderKinds = kindsOfOrder(isolation.order());
     return switch (isolation.level()) {
       case READ_UNCOMMITTED ->
           new FilteredDependencyGraph(graph, DependencyGraph.WW | orderKinds, false);
@@ -43,7 +43,7 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     };
   }
 
-  public static int kinds(Isolation.Order order) {
+  public static int kindsOfOrder(Isolation.Order order) {
     return switch (order) {
       case NONE -> 0;
       case SESSION -> DependencyGraph.PROCESS;
@@ -77,21 +77,29 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   public int targetState(int state, int edge) {
     int edgeKinds = graph.kinds(edge);
     boolean isHidden = edgeKinds == DependencyGraph.REALTIME && (kinds & REALTIME_WRITES_ONLY) != 0;
-    if (isHidden || (edgeKinds & ~kinds) != 0) {
+    boolean hasHiddenKind = (edgeKinds & ~kinds) != 0;
+    if (isHidden || hasHiddenKind) {
       return NONE;
     }
     int target = graph.target(edge);
     if (!hasSnapshots) {
       return target;
     }
-    int afterRw = state & 1;
-    if (edgeKinds == 0) {
-      return 2 * target + afterRw;
+    boolean isFromCommit = isCommitState(state);
+    if (edgeKinds == 0) { // An auxiliary node passes its kind of state on.
+      return isFromCommit ? commitState(target) : startState(target);
     }
     boolean isRw = (edgeKinds & DependencyGraph.RW) != 0;
     boolean leadsToCommit =
         isRw || (allowsWriteConflicts() && (edgeKinds & DependencyGraph.WW) != 0);
-    return isRw && afterRw == 1 ? NONE : 2 * target + (leadsToCommit ? 1 : 0);
+    if (isRw && isFromCommit) {
+      return NONE;
+    }
+    return leadsToCommit ? commitState(target) : startState(target);
+  }
+
+  private static boolean isCommitState(int state) {
+    return (state & 1) == 1;
   }
 
   /** The state at which a transaction begins and takes its snapshot. */
@@ -106,12 +114,12 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
 
   /** Maps a transaction's start state to its commit state; {@link #NONE} for other states. */
   public int commitOfSnapshot(int state) {
-    return hasSnapshots && (state & 1) == 0 && graph.isTransaction(node(state)) ? state + 1 : NONE;
+    return hasSnapshots && !isCommitState(state) && graph.isTransaction(node(state)) ? state + 1 : NONE;
   }
 
   /** Maps a transaction's commit state to its start state; {@link #NONE} for other states. */
   int snapshotOfCommit(int state) {
-    return hasSnapshots && (state & 1) == 1 && graph.isTransaction(node(state)) ? state - 1 : NONE;
+    return hasSnapshots && isCommitState(state) && graph.isTransaction(node(state)) ? state - 1 : NONE;
   }
 
   /**
@@ -122,9 +130,9 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     if (!hasSnapshots) {
       return targetState(source, edge) == state ? source : NONE;
     }
-    if (targetState(2 * source + 1, edge) == state) {
-      return 2 * source + 1;
+    if (targetState(commitState(source), edge) == state) {
+      return commitState(source);
     }
-    return targetState(2 * source, edge) == state ? 2 * source : NONE;
+    return targetState(startState(source), edge) == state ? startState(source) : NONE;
   }
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import minos.history.Indices;
 
 /**
- * Sorts the nodes of a {@link FilteredDependencyGraph} topologically. Transactions are taken in
+ * Sorts the vertices (states) of a {@link FilteredDependencyGraph} topologically. Transactions are taken in
  * priority order, each placed right after its predecessors.
  */
 public final class InitialTopologicalOrder {
@@ -38,11 +38,11 @@ public final class InitialTopologicalOrder {
     this.view = view;
     this.priorities = priorities;
     graph = view.graph();
-    int size = graph.firstEdge(graph.nodeCount());
+    int size = graph.edgeCount();
     incomingEdges = Indices.grouped(size, graph.nodeCount(), graph::target);
     sources = new int[size];
     for (int node = 0; node < graph.nodeCount(); node++) {
-      Arrays.fill(sources, graph.firstEdge(node), graph.firstEdge(node + 1), node);
+      Arrays.fill(sources, graph.firstEdge(node), graph.endOfEdges(node), node);
     }
     states = new int[view.stateCount()];
     seen = new boolean[view.stateCount()];
@@ -66,10 +66,12 @@ public final class InitialTopologicalOrder {
       int state = path[depth - 1];
       int node = view.node(state);
       int at = nextEdge[state]++;
-      if (at < incomingEdges.start(node + 1)) {
-        enter(view.sourceState(state, incomingEdges.member(at), sources[incomingEdges.member(at)]));
-      } else if (at == incomingEdges.start(node + 1)) {
-        // The snapshot comes last, so that it is as recent as possible.
+      int endOfEdges = incomingEdges.start(node + 1);
+      if (at < endOfEdges) {
+        int edge = incomingEdges.member(at);
+        enter(view.sourceState(state, edge, sources[edge]));
+      } else if (at == endOfEdges) {
+        // A commit's own snapshot is its last predecessor, so that it is as recent as possible.
         enter(view.snapshotOfCommit(state));
       } else {
         depth--;

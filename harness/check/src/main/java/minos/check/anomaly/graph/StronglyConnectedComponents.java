@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Finds the strongly connected components of a graph in linear time (Tarjan 1972). The graph has a
- * cycle if and only if some component has several states.
+ * cycle if and only if some component has several states. A <em>state</em> is a vertex of the {@link FilteredDependencyGraph}.
  */
 public final class StronglyConnectedComponents {
   private static final int UNSEEN = -1;
@@ -65,7 +65,7 @@ public final class StronglyConnectedComponents {
     enter(root);
     while (pathSize > 0) {
       int state = path[pathSize - 1];
-      if (nextEdge[state] == graph.firstEdge(view.node(state) + 1)) {
+      if (nextEdge[state] == graph.endOfEdges(view.node(state))) {
         pathSize--;
         leave(state);
         continue;
@@ -101,7 +101,7 @@ public final class StronglyConnectedComponents {
     int from = stackSize;
     do {
       from--;
-      lowLink[stack[from]] = Integer.MAX_VALUE;
+      lowLink[stack[from]] = Integer.MAX_VALUE; // Replaces Tarjan's "is on the stack" test.
     } while (stack[from] != state);
     if (stackSize - from > 1) {
       int[] members = Arrays.copyOfRange(stack, from, stackSize);

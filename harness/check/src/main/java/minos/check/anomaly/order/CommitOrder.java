@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * the dependencies alone show no anomaly.
  *
  * @param events the order in the format of {@link CommitOrderCheck}; null if no order was found
- * @param contradiction null unless there is no order
+ * @param contradiction the proof that no order exists; null if an order was found or the search gave up
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record CommitOrder(
     int @Nullable [] events, OrderSearch.@Nullable Contradiction contradiction) {
-  static final CommitOrder NOT_FOUND = new CommitOrder(null, null);
+  static final CommitOrder NOT_FOUND = new CommitOrder(/* events= */ null, /* contradiction= */ null);
 
   /**
    * Searches for an order of commits.
@@ -67,7 +67,7 @@ public record CommitOrder(
         Arrays.stream(states)
             .filter(state -> view.graph().isTransaction(view.node(state)))
             .toArray();
-    return new CommitOrder(events, null);
+    return new CommitOrder(events, /* contradiction= */ null);
   }
 
   /** Returns the unordered writes whose order matters at this isolation level. */
@@ -78,7 +78,7 @@ public record CommitOrder(
       case SNAPSHOT_ISOLATION -> dependencies.unorderedWrites();
       case CURSOR_STABILITY, PREFIX, REPEATABLE_READ, SERIALIZABLE ->
           dependencies.unorderedWrites().stream()
-              .filter(key -> Arrays.stream(key.readers()).anyMatch(readers -> readers.length > 0))
+              .filter(writes -> Arrays.stream(writes.readers()).anyMatch(readers -> readers.length > 0))
               .toList();
     };
   }
@@ -107,6 +107,7 @@ public record CommitOrder(
     strongerViews.add(FilteredDependencyGraph.of(realTimeDependencies.graph(), realTimeModel));
     strongerViews.add(
         FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation).withRealTimeWrites());
+    // The required model itself is not stronger, so leave it to the caller's full search.
     strongerViews.remove(FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation));
     for (FilteredDependencyGraph view : strongerViews) {
       if (StronglyConnectedComponents.of(view).cyclicComponents().isEmpty()) {
@@ -114,7 +115,7 @@ public record CommitOrder(
             relevantWrites(
                 view.hasSnapshots() ? isolation.level() : Level.SERIALIZABLE, realTimeDependencies);
         CommitOrder order =
-            search(transactions, view, writesByKey, transactions.size(), isTimedOut);
+            search(transactions, view, writesByKey, /* maxBacktracks= */ transactions.size(), isTimedOut);
         if (order.events != null) {
           boolean needsSnapshots = isolation.level().hasSnapshots() && !view.hasSnapshots();
           return Optional.of(needsSnapshots ? withSnapshots(order.events) : order.events);
@@ -124,7 +125,7 @@ public record CommitOrder(
     return Optional.empty();
   }
 
-  /** Inserts each transaction's snapshot directly before its commit. */
+  /** Replaces each transaction n by two events: its snapshot 2n, and then its commit 2n + 1. */
   public static int[] withSnapshots(int[] commits) {
     return Arrays.stream(commits)
         .flatMap(number -> Arrays.stream(new int[] {2 * number, 2 * number + 1}))

@@ -48,7 +48,10 @@ public final class CommitOrderCheck {
   private final int[] byCompletion;
 
   private final boolean[] isReplayed;
+  /** For each transaction, the number of the first commit after its snapshot; 0 until it begins. */
   private final int[] snapshotAt;
+
+  /** How many transactions at the start of {@link #byCompletion} have been replayed. */
   private int replayedPrefix;
   private int commitCount;
 
@@ -129,14 +132,17 @@ public final class CommitOrderCheck {
       if (isReplayed[transaction]) {
         return false;
       }
-      if ((!hasSnapshots || (event & 1) == 0) && !tryBegin(transaction)) {
+      boolean begins = !hasSnapshots || (event & 1) == 0;
+      boolean commits = !hasSnapshots || (event & 1) == 1;
+      if (begins && !tryBegin(transaction)) {
         return false;
       }
-      if ((!hasSnapshots || (event & 1) == 1) && !tryCommit(transaction)) {
+      if (commits && !tryCommit(transaction)) {
         return false;
       }
     }
-    return Arrays.equals(committed, isReplayed)
+    boolean areAllReplayed = Arrays.equals(committed, isReplayed);
+    return areAllReplayed
         && (isolation.level() != Level.READ_UNCOMMITTED || areReadsInOrder());
   }
 
@@ -157,7 +163,7 @@ public final class CommitOrderCheck {
 
   private boolean areReadsValid(int transaction, boolean allowsStale) {
     int first = steps.firstStep(transaction);
-    for (int step = first; step < steps.firstStep(transaction + 1); step++) {
+    for (int step = first; step < steps.endOfSteps(transaction); step++) {
       if (steps.isRead(step)) {
         int[] ownWrites = ownWrites(first, step);
         boolean anyVersion = allowsStale && !isCursorRead(step);
@@ -191,9 +197,10 @@ public final class CommitOrderCheck {
       return lists.equalsPrefixAndSuffix(read, key, size, ownWrites);
     }
     int extraElements = lists.length(read) - size;
-    return extraElements <= 0
-        ? lists.wasCommitted(read, key)
-        : extraElements <= ownWrites.length
+    if (extraElements <= 0) {
+      return lists.wasCommitted(read, key);
+    }
+    return extraElements <= ownWrites.length
             && lists.equalsPrefixAndSuffix(
                 read, key, size, Arrays.copyOf(ownWrites, extraElements));
   }
@@ -201,7 +208,8 @@ public final class CommitOrderCheck {
   /** Like {@link #isListReadValid}, for a register. */
   private boolean isValueReadValid(int read, int key, int[] ownWrites, boolean anyVersion) {
     if (!anyVersion) {
-      return read == (ownWrites.length == 0 ? registers[key] : ownWrites[ownWrites.length - 1]);
+      int current = ownWrites.length == 0 ? registers[key] : ownWrites[ownWrites.length - 1];
+      return read == current;
     }
     return read == initialValues[key]
         || Arrays.stream(ownWrites).anyMatch(value -> value == read)
@@ -231,22 +239,24 @@ public final class CommitOrderCheck {
 
   private boolean tryCommit(int transaction) {
     boolean mayOverlap = isolation.level() == Level.PREFIX;
+    boolean hasBegun = snapshotAt[transaction] != 0;
     // A read that includes the transaction's own appends fixes their final position in the list.
-    if (snapshotAt[transaction] == 0
-        || (mayOverlap && transactions.hasListValues() && !areReadsValid(transaction, true))) {
+    // Another commit may have taken that position since the snapshot, so check the reads again.
+    boolean needsRecheck = mayOverlap && transactions.hasListValues();
+    if (!hasBegun || (needsRecheck && !areReadsValid(transaction, true))) {
       return false;
     }
     commitCount++;
-    int end = steps.firstStep(transaction + 1);
+    int end = steps.endOfSteps(transaction);
     for (int step = steps.firstStep(transaction); step < end; step++) {
       int key = steps.key(step);
       if (steps.isRead(step)) {
         continue;
       }
-      if (!mayOverlap
-          && lastCommitByKey[key] >= snapshotAt[transaction]
-          && lastCommitByKey[key] < commitCount) {
-        return false; // write-write conflict since the snapshot
+      boolean otherWroteSinceSnapshot =
+          lastCommitByKey[key] >= snapshotAt[transaction] && lastCommitByKey[key] < commitCount;
+      if (otherWroteSinceSnapshot && !mayOverlap) {
+        return false;
       }
       lastCommitByKey[key] = commitCount;
       write(key, steps.value(step));
@@ -286,12 +296,14 @@ public final class CommitOrderCheck {
    * order without gaps.
    */
   private boolean areReadsInOrder() {
+    // Counts the writes of each (key, value), except committed appends: those are in the lists.
     Map<Long, Integer> writeCounts = new HashMap<>();
     for (int transaction = 0; transaction < committed.length; transaction++) {
       for (int step = steps.firstStep(transaction);
-          step < steps.firstStep(transaction + 1);
+          step < steps.endOfSteps(transaction);
           step++) {
-        if (!steps.isRead(step) && (!transactions.hasListValues() || !committed[transaction])) {
+        boolean isInLists = transactions.hasListValues() && committed[transaction];
+        if (!steps.isRead(step) && !isInLists) {
           writeCounts.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
         }
       }
@@ -317,8 +329,10 @@ public final class CommitOrderCheck {
       long keyAndElement = pair(key, element);
       if (at < lists.size(key) && lists.element(key, at) == element) {
         at++;
-      } else if (readCounts.merge(keyAndElement, 1, Integer::sum)
-          > writeCounts.getOrDefault(keyAndElement, 0)) {
+      continue;
+      }
+      int timesRead = readCounts.merge(keyAndElement, 1, Integer::sum);
+      if (timesRead > writeCounts.getOrDefault(keyAndElement, 0)) {
         return false;
       }
     }

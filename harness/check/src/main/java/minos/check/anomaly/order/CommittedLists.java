@@ -5,11 +5,12 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The list of each key during a replay of committed transactions. Lists are interned as ids, so
- * only elements appended since the last comparison are compared.
+ * The list of each key during a replay of committed transactions. Equal lists have equal ids in {@link Values}. This class caches the id of each prefix that has matched a read, so
+ * a later comparison looks only at the newer elements.
  */
 final class CommittedLists {
   private final Values values;
+  /** The length of each list in {@link #values}, by id. */
   private final int[] lengths;
 
   /** For each key, where its elements begin in the other arrays. */
@@ -33,7 +34,9 @@ final class CommittedLists {
     for (int key = 0; key < transactions.keyCount(); key++) {
       int appends = 0;
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
-        appends += lengths.length == 0 || transactions.steps().isRead(byKey.member(at)) ? 0 : 1;
+        if (lengths.length > 0 && !transactions.steps().isRead(byKey.member(at))) {
+          appends++;
+        }
       }
       starts[key + 1] = starts[key] + appends;
     }
@@ -71,7 +74,7 @@ final class CommittedLists {
     int length = lengths[listId];
     return length <= sizes[key]
         && (length == 0 || endsCommit[starts[key] + length - 1])
-        && equalsPrefixAndSuffix(listId, key, length, new int[0]);
+        && equalsPrefixAndSuffix(listId, key, length, /* suffix= */ new int[0]);
   }
 
   /** Whether a list consists of a prefix of the key's list, followed by the given elements. */
@@ -80,28 +83,33 @@ final class CommittedLists {
     if (length != prefixLength + suffix.length) {
       return false;
     }
-    int start = starts[key];
+    boolean isEqual = hasExpectedElements(listId, starts[key], prefixLength, suffix);
+    if (isEqual && suffix.length == 0 && length > 0) {
+      prefixIds[starts[key] + length - 1] = listId;
+    }
+    return isEqual;
+  }
+
+  private boolean hasExpectedElements(int listId, int start, int prefixLength, int[] suffix) {
     int rest = listId;
-    int remaining = length;
+    int remaining = lengths[listId];
+    // Compare from the end. Values stores a list of two elements as a pair, so stop there.
     for (; remaining > 2; remaining--) {
       if (remaining <= prefixLength && prefixIds[start + remaining - 1] != 0) {
-        return prefixIds[start + remaining - 1] == rest
-            && rememberPrefix(listId, key, prefixLength, length);
+        return prefixIds[start + remaining - 1] == rest;
       }
       if (values.last(rest) != expectedElement(start, remaining, prefixLength, suffix)) {
         return false;
       }
       rest = values.withoutLast(rest);
     }
-    boolean isEqual =
-        switch (remaining) {
+    return switch (remaining) {
           case 0 -> true;
           case 1 -> values.last(rest) == expectedElement(start, 1, prefixLength, suffix);
           default ->
               values.first(rest) == expectedElement(start, 1, prefixLength, suffix)
                   && values.second(rest) == expectedElement(start, 2, prefixLength, suffix);
         };
-    return isEqual && rememberPrefix(listId, key, prefixLength, length);
   }
 
   /** The expected element at a 1-based position. */
@@ -111,11 +119,5 @@ final class CommittedLists {
         : suffix[position - prefixLength - 1];
   }
 
-  /** Caches the list's id if it is a prefix of the key's list; always returns true. */
-  private boolean rememberPrefix(int listId, int key, int prefixLength, int length) {
-    if (length == prefixLength && length > 0) {
-      prefixIds[starts[key] + length - 1] = listId;
-    }
-    return true;
-  }
+  
 }

@@ -21,13 +21,18 @@ record DependencyReason(
   static DependencyReason guess(int guess) {
     BitSet guesses = new BitSet();
     guesses.set(guess);
-    return new DependencyReason(guesses, List.of(), List.of());
+    return new DependencyReason(guesses, /* transactions= */ List.of(), /* premises= */ List.of());
   }
 
   static DependencyReason of(List<Integer> transactions, List<DependencyReason> premises) {
     BitSet guesses = new BitSet();
     premises.forEach(other -> guesses.or(other.guesses));
     return new DependencyReason(guesses, transactions, premises);
+  }
+
+  /** A reason that relies on both this one and the other. */
+  DependencyReason and(DependencyReason otherReason) {
+    return of(/* transactions= */ List.of(), List.of(this, otherReason));
   }
 
   /** A copy without one of the guesses. */

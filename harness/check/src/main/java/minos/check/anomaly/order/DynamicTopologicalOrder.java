@@ -112,7 +112,7 @@ final class DynamicTopologicalOrder {
    */
   void addEdge(int source, int target, DependencyReason reason, IntConsumer onMoved) {
     if (positions[target] < positions[source]) {
-      searchPath(target, source);
+      searchPath(target, source); // Finds no path, but marks the states that must move.
       move(positions[target], positions[source], onMoved);
     }
     addedEdges.add(new Edge(source, target, reason, newestEdge[source]));
@@ -142,7 +142,7 @@ final class DynamicTopologicalOrder {
     positions[state] = position;
   }
 
-  /** Whether a path leads to the goal; marks all states on the way. */
+  /** Whether a path leads to the goal. Marks each state that it visits, and skips those after the goal. */
   private boolean searchPath(int from, int goal) {
     searchId++;
     int limit = positions[goal];
@@ -157,11 +157,11 @@ final class DynamicTopologicalOrder {
       if (state == goal) {
         return true;
       }
-      int end = graph.firstEdge(view.node(state) + 1);
+      int end = graph.endOfEdges(view.node(state));
       for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
-        size = pushIfUnvisited(view.targetState(state, edge), state, null, limit, size);
+        size = pushIfUnvisited(view.targetState(state, edge), state, /* edge= */ null, limit, size);
       }
-      size = pushIfUnvisited(view.commitOfSnapshot(state), state, null, limit, size);
+      size = pushIfUnvisited(view.commitOfSnapshot(state), state, /* edge= */ null, limit, size);
       for (Edge edge = newestEdge[state]; edge != null; edge = edge.older) {
         size = pushIfUnvisited(edge.target, state, edge, limit, size);
       }
@@ -169,6 +169,7 @@ final class DynamicTopologicalOrder {
     return false;
   }
 
+  /** Returns the new size of the stack. */
   private int pushIfUnvisited(int next, int state, @Nullable Edge edge, int limit, int size) {
     if (next == FilteredDependencyGraph.NONE
         || visitedInSearch[next] == searchId

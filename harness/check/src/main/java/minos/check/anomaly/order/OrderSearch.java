@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Searches for a transaction order consistent with all reads when the version order is unknown.
  * Starts from a topological order of the known dependencies and fixes conflicts.
  *
- * <p>Example: R read from W1, but W2 lies between them. Either edge, R to W2 or W2 to W1, fixes
- * that. If one edge would close a cycle, the other is forced. Otherwise the search guesses. On a
+ * <p>Example: R read from W1, but W2 lies between them. An edge from R to W2 fixes that, and so does one from W2 to W1. If one edge would close a cycle, the other is forced. Otherwise the search guesses. On a
  * contradiction, it backjumps to the latest guess involved.
  */
 public final class OrderSearch {
+  private static final int NO_READER = -1;
+
   private final FilteredDependencyGraph view;
+
+  /** The search identifies a key by its index in this list. */
   private final List<UnorderedWrites> writesByKey;
   private final int maxBacktracks;
   private final BooleanSupplier isTimedOut;
@@ -44,7 +47,7 @@ public final class OrderSearch {
   /**
    * Two writers of a key, and a reader of the first writer's value.
    *
-   * @param reader -1 for a write-write conflict, which has no reader
+   * @param reader negative for a write-write conflict, which has no reader
    */
   public record OrderConflict(int key, int writer, int otherWriter, int reader) {}
 
@@ -116,7 +119,7 @@ public final class OrderSearch {
       if (isTimedOut.getAsBoolean()) {
         return CommitOrder.NOT_FOUND;
       }
-      mayGuess = pendingKeys.isEmpty();
+      mayGuess = pendingKeys.isEmpty(); // Add all forced edges before guessing.
       Integer key = mayGuess ? undecidedKeys.poll() : pendingKeys.poll();
       if (key == null) {
         return CommitOrder.of(view, order.states());
@@ -128,9 +131,10 @@ public final class OrderSearch {
       if (failure.isPresent()) {
         enqueue(key);
         if (!backtrack(failure.get())) {
-          return new CommitOrder(null, contradiction);
+          return new CommitOrder(/* events= */ null, contradiction);
         }
-        if (++backtracks > maxBacktracks) {
+        backtracks++;
+        if (backtracks > maxBacktracks) {
           return CommitOrder.NOT_FOUND;
         }
       }
@@ -160,6 +164,7 @@ public final class OrderSearch {
   private Optional<DependencyReason> resolveConflicts(int key, ArrayDeque<Integer> undecidedKeys) {
     boolean hasUnresolved = false;
     for (Choice conflict : conflicts(writesByKey.get(key))) {
+      // Prefer the edge that reorders fewer states.
       Choice choice =
           distance(conflict) > distance(conflict.flipped()) ? conflict.flipped() : conflict;
       if (distance(choice) < 0) {
@@ -170,7 +175,7 @@ public final class OrderSearch {
         if (order.wouldCloseCycle(choice.otherSource, choice.otherTarget)) {
           DependencyReason secondReason = order.cycleReason(choice.otherSource);
           lastConflict = choice.conflict;
-          return Optional.of(DependencyReason.of(List.of(), List.of(firstReason, secondReason)));
+          return Optional.of(firstReason.and(secondReason));
         }
         order.addEdge(choice.otherSource, choice.otherTarget, firstReason, this::onMoved);
       } else if (order.wouldCloseCycle(choice.otherSource, choice.otherTarget)) {
@@ -211,12 +216,12 @@ public final class OrderSearch {
         order.addEdge(flipped.source, flipped.target, reason, this::onMoved);
         return true;
       }
-      reason = DependencyReason.of(List.of(), List.of(reason, order.cycleReason(flipped.source)));
+      reason = reason.and(order.cycleReason(flipped.source));
     }
     OrderConflict conflict = Objects.requireNonNull(lastConflict);
     Set<Integer> involved = reason.allTransactions();
     involved.addAll(List.of(conflict.writer, conflict.otherWriter, conflict.reader));
-    involved.remove(-1);
+    involved.remove(NO_READER);
     contradiction = new Contradiction(conflict, involved.stream().sorted().toList());
     return false;
   }
@@ -224,6 +229,7 @@ public final class OrderSearch {
   /** One key's conflicts in the current order, each with its two resolutions. */
   private List<Choice> conflicts(UnorderedWrites writes) {
     int size = writes.writers().length;
+    // Each entry packs the position of a commit (high half) and its writer's index (low half).
     long[] byCommit = new long[size];
     for (int at = 0; at < size; at++) {
       byCommit[at] = (long) order.position(view.commitState(writes.writers()[at])) << 32 | at;
@@ -231,12 +237,13 @@ public final class OrderSearch {
     Arrays.sort(byCommit);
     List<Choice> choices = new ArrayList<>();
     if (view.hasSnapshots() && !view.allowsWriteConflicts()) {
+      // Two writers of a key must not overlap.
       for (int at = 1; at < size; at++) {
         int earlierWriter = writes.writers()[(int) byCommit[at - 1]];
         int other = writes.writers()[(int) byCommit[at]];
         if (order.position(view.startState(other))
             < order.position(view.commitState(earlierWriter))) {
-          OrderConflict conflict = new OrderConflict(writes.key(), earlierWriter, other, -1);
+          OrderConflict conflict = new OrderConflict(writes.key(), earlierWriter, other, NO_READER);
           choices.add(
               new Choice(
                   conflict,
@@ -247,6 +254,7 @@ public final class OrderSearch {
         }
       }
     }
+    // No other writer may commit between a write and its reader.
     for (int at = 0; at < size; at++) {
       int writer = writes.writers()[(int) byCommit[at]];
       for (int reader : writes.readers()[(int) byCommit[at]]) {
@@ -274,6 +282,7 @@ public final class OrderSearch {
    */
   private static int lastBefore(long[] byCommit, int position) {
     int at = Arrays.binarySearch(byCommit, (long) position << 32);
-    return (at < 0 ? -at - 1 : at) - 1;
+    int insertionPoint = at < 0 ? -at - 1 : at;
+    return insertionPoint - 1;
   }
 }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Ordering constraints that {@link SerialOrderSearch} learns from dead ends. At a dead end, the
- * search proposes reversing each choice involved. This class picks the latest untried reversal, or
+ * Ordering constraints that {@link SerialOrderSearch} learns from dead ends. That search builds an order by <em>placing</em> (appending) one transaction at a time. At a dead end, it
+ * proposes reversing each choice involved. This class picks the latest untried reversal, or
  * a random proposal if none is left. Few transactions are involved, so the random walk quickly
  * finds an order if any exists.
  */
@@ -21,6 +21,8 @@ final class LearnedOrder {
   /** Returned by {@link #applyProposal} if no placed transaction has to move. */
   private static final int NOT_PLACED = -1;
 
+  private static final int NO_BLOCKER = -1;
+
   private final SplittableRandom random = new SplittableRandom(0);
 
   /** The learned predecessors of each transaction. */
@@ -29,6 +31,7 @@ final class LearnedOrder {
   private final Set<Pair> triedPairs = new HashSet<>();
   private final List<Proposal> proposals = new ArrayList<>();
 
+  /** The constraint that the first transaction precedes the second. */
   private record Pair(int first, int second) {}
 
   /**
@@ -53,7 +56,7 @@ final class LearnedOrder {
         }
       }
     }
-    return NOT_PLACED;
+    return NO_BLOCKER;
   }
 
   /**
@@ -63,7 +66,8 @@ final class LearnedOrder {
    * @param position the alternative's position in the order
    */
   void propose(int transaction, int blocker, int alternative, int position) {
-    if (predecessors.getOrDefault(transaction, Set.of()).contains(blocker)) {
+    boolean isBlockedByConstraint = predecessors.getOrDefault(transaction, Set.of()).contains(blocker);
+    if (isBlockedByConstraint) {
       proposals.add(new Proposal(new Pair(blocker, transaction), NOT_PLACED));
     } else if (alternative >= 0) {
       proposals.add(new Proposal(new Pair(transaction, alternative), position));

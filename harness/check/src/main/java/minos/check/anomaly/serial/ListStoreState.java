@@ -12,6 +12,9 @@ import minos.history.Values;
  * starts with the empty list and ends with one version for all unread appends.
  */
 final class ListStoreState implements SerialOrderSearch.StoreState {
+  /** The empty list, and the version for all unread appends. */
+  private static final int EXTRA_VERSIONS_PER_KEY = 2;
+
   private final Transactions transactions;
   private final StepColumns steps;
 
@@ -24,7 +27,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   /** For each version, the transaction whose append created it; {@link Values#NONE} if unknown. */
   private final int[] writers;
 
-  /** For each key, its version after the transactions that are already placed. */
+  /** For each key, its version after the transactions that the search has applied so far. */
   private final int[] currentVersions;
 
   /** For each version, the steps that read it. */
@@ -40,7 +43,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     steps = transactions.steps();
     int keys = transactions.keyCount();
     versions = new int[steps.size()];
-    writers = new int[steps.size() + 2 * keys];
+    writers = new int[steps.size() + EXTRA_VERSIONS_PER_KEY * keys];
     currentVersions = new int[keys];
     Arrays.fill(writers, Values.NONE);
     int[] lengths = transactions.values().lengths();
@@ -79,7 +82,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
       return;
     }
     int emptyVersion = versionCount;
-    versionCount += lengths[longest] + 2;
+    versionCount += lengths[longest] + EXTRA_VERSIONS_PER_KEY;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
       int length = lengths[longest];
@@ -114,7 +117,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     if (isImpossible) {
       return IMPOSSIBLE;
     }
-    int end = steps.firstStep(transaction + 1);
+    int end = steps.endOfSteps(transaction);
     for (int step = steps.firstStep(transaction); step < end; step++) {
       int blocker = steps.isRead(step) ? blockerOfRead(step) : blockerOfAppend(step, transaction);
       if (blocker != READY) {
@@ -144,6 +147,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
       boolean isUnread = writers[version + 1] == Values.NONE;
       return isUnread ? READY : IMPOSSIBLE;
     }
+    // The append must wait for the other transactions that read the current version.
     int reader = readers.first(version);
     while (readers.isStep(reader) && steps.transaction(reader) == transaction) {
       reader = readers.after(reader);
@@ -153,7 +157,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public void apply(int transaction) {
-    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       if (steps.isRead(step)) {
         readers.remove(step);
       } else {

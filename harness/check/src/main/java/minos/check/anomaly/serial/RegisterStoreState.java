@@ -28,14 +28,14 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   /** For each version, the transaction that wrote it; {@link Values#NONE} for initial ones. */
   private final int[] writers;
 
-  /** For each key, its version after the transactions that are already placed. */
+  /** For each key, its version after the transactions that the search has applied so far. */
   private final int[] currentVersions;
 
   /** For each applied version, the version that it overwrote; used for undo. */
   private final int[] previousVersions;
 
   /**
-   * The unplaced steps: a list of reads for each version, followed by a list of writes for each
+   * The steps not applied yet: a list of reads for each version, followed by a list of writes for each
    * key.
    */
   private final OpenSteps unplaced;
@@ -73,9 +73,14 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     unplaced = new OpenSteps(steps.size(), versionCount + keys);
     for (int step = 0; step < versions.length; step++) {
       if (isRelevant(step)) {
-        unplaced.add(steps.isRead(step) ? versions[step] : versionCount + steps.key(step), step);
+        unplaced.add(steps.isRead(step) ? versions[step] : writeListOf(steps.key(step)), step);
       }
     }
+  }
+
+  /** The number of the key's list of writes in {@link #unplaced}. */
+  private int writeListOf(int key) {
+    return versionCount + key;
   }
 
   /**
@@ -161,7 +166,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     if (isImpossible) {
       return IMPOSSIBLE;
     }
-    int end = steps.firstStep(transaction + 1);
+    int end = steps.endOfSteps(transaction);
     for (int step = steps.firstStep(transaction); step < end; step++) {
       if (versions[step] != Values.NONE) {
         int blocker =
@@ -188,6 +193,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
 
   private int blockerOfWrite(int step, int transaction, int now) {
     int key = steps.key(step);
+    // Wait for the other readers of the version that this write overwrites.
     for (int at = unplaced.first(currentVersions[key]);
         unplaced.isStep(at);
         at = unplaced.after(at)) {
@@ -197,7 +203,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     }
     // Wait for writers that would otherwise come between this write and its last read.
     int end = lastReadEvent[versions[step]];
-    for (int at = unplaced.first(versionCount + key);
+    for (int at = unplaced.first(writeListOf(key));
         unplaced.isStep(at);
         at = unplaced.after(at)) {
       int other = steps.transaction(at);
@@ -213,7 +219,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public void apply(int transaction) {
-    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       if (isRelevant(step)) {
         unplaced.remove(step);
         if (!steps.isRead(step)) {
@@ -226,7 +232,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public void undo(int transaction) {
-    for (int step = steps.firstStep(transaction + 1) - 1;
+    for (int step = steps.endOfSteps(transaction) - 1;
         step >= steps.firstStep(transaction);
         step--) {
       if (isRelevant(step)) {
@@ -239,13 +245,13 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   }
 
   /**
-   * Example: T waits because the blocker must first read W's value. Returns W, since T could
+   * If transaction T waits to overwrite the value of writer W, which the blocker must read first, returns W: T could
    * precede W instead.
    */
   @Override
   public int alternative(int transaction, int blocker) {
     int alternative = IMPOSSIBLE;
-    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       int version = versions[step];
       if (version == Values.NONE) {
         continue;
@@ -260,11 +266,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
       for (int at = unplaced.first(currentVersion); unplaced.isStep(at); at = unplaced.after(at)) {
         if (steps.transaction(at) == blocker && alternative == IMPOSSIBLE) {
           int writer = writers[currentVersion];
-          boolean isForced =
-              writer == Values.NONE
-                  || latestEvent[writer]
-                      < Math.max(earliestEvent[transaction], lastReadEvent[version]);
-          alternative = isForced ? IMPOSSIBLE : writer;
+          // If T preceded W, then T and all readers of T's value would have to precede W.
+          int earliestAfterReaders = Math.max(earliestEvent[transaction], lastReadEvent[version]);
+          boolean mustStayFirst = writer == Values.NONE || latestEvent[writer] < earliestAfterReaders;
+          alternative = mustStayFirst ? IMPOSSIBLE : writer;
         }
       }
     }

@@ -40,8 +40,7 @@ public final class SerialOrderSearch {
   private final int[] positions;
 
   /**
-   * For each position in the order, the index into {@link #byCompletion} when that position was
-   * filled.
+   * For each position in the order, how far the search had come in {@link #byCompletion} when it filled that position.
    */
   private final int[] completionIndices;
 
@@ -116,11 +115,15 @@ public final class SerialOrderSearch {
           farthest = next;
           changes = 0;
         }
-      } else if (changes++ < CHANGES_MAX && undoCount < maxUndos && backtrack()) {
-        next = placedCount == 0 ? 0 : Math.min(next, completionIndices[placedCount - 1]);
-      } else {
+      continue;
+      }
+      boolean hasBudget = changes < CHANGES_MAX && undoCount < maxUndos;
+      if (!hasBudget || !backtrack()) {
         return false;
       }
+      changes++;
+      // Resume where the last remaining placement was made.
+      next = placedCount == 0 ? 0 : Math.min(next, completionIndices[placedCount - 1]);
     }
     return true;
   }
@@ -191,7 +194,7 @@ public final class SerialOrderSearch {
     return position != LearnedOrder.NO_CHOICE;
   }
 
-  /** The index in the path where a cycle begins; 0 if the path has none. */
+  /** The index in the stack where a cycle of blockers begins; 0 if there is none. */
   private int startOfCycle() {
     int from = Math.max(0, depth - 2);
     while (from > 0 && path[from] != path[depth - 1]) {

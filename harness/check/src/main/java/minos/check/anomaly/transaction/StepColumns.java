@@ -39,7 +39,7 @@ public final class StepColumns {
   /** Adds a step to the current transaction. */
   void add(boolean isRead, int key, int value) {
     if (size == accesses.length) {
-      int capacity = size + (size >> 1);
+      int capacity = size + size / 2;
       accesses = Arrays.copyOf(accesses, capacity);
       values = Arrays.copyOf(values, capacity);
       transactionByStep = Arrays.copyOf(transactionByStep, capacity);
@@ -58,9 +58,14 @@ public final class StepColumns {
     return size;
   }
 
-  /** The index of a transaction's first step; its range ends where the next transaction starts. */
+  /** The index of a transaction's first step. */
   public int firstStep(int transaction) {
     return starts[transaction];
+  }
+
+  /** The index just after a transaction's last step. */
+  public int endOfSteps(int transaction) {
+    return starts[transaction + 1];
   }
 
   public int transaction(int step) {
@@ -97,7 +102,7 @@ public final class StepColumns {
   /** Whether a later step of the same transaction writes this step's key. */
   public boolean hasLaterWrite(int step) {
     int key = key(step);
-    int end = starts[transactionByStep[step] + 1];
+    int end = endOfSteps(transactionByStep[step]);
     for (int at = step + 1; at < end; at++) {
       if (writes(at, key)) {
         return true;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effect of a transaction on one key: the value before its own writes, and the values that it
+ * The effect of a transaction on one key: the <em>external</em> value, which it read from other transactions, and the values that it
  * wrote.
  */
 public final class TransactionKeyEffect {
@@ -59,7 +59,8 @@ public final class TransactionKeyEffect {
   }
 
   private void readRegister(@Nullable Object value) {
-    if (writesSinceRead > 0 || hasRead) {
+    boolean isFirstAccess = writesSinceRead == 0 && !hasRead;
+    if (!isFirstAccess) {
       Object expected = writesSinceRead > 0 ? writtenValues.getLast() : lastRead;
       if (!Objects.equals(expected, value)) {
         recordContradiction(value, String.valueOf(expected));
@@ -132,7 +133,7 @@ public final class TransactionKeyEffect {
     return changedBeforeWrite && writes();
   }
 
-  /** Describes how the transaction's reads contradict its own writes, if they do. */
+  /** Describes how a read contradicts earlier steps; only if {@link #contradictsItself}. */
   public String contradiction(String keyName) {
     return "read " + keyName + " as " + contradiction;
   }

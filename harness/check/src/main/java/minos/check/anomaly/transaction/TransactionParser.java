@@ -83,14 +83,16 @@ public final class TransactionParser {
       throw badInput(operation, FORMAT_HINT + ", not " + values.get(value));
     }
     for (int step : values.elements(value)) {
-      add(operation, committed, step);
+      addStep(operation, committed, step);
     }
     steps.endTransaction();
   }
 
   /** Adds a step, unless it is a read whose result is unknown. */
-  private void add(int operation, boolean committed, int step) {
-    if (!committed && values.first(step) != Values.NONE && isRead(values.first(step))) {
+  private void addStep(int operation, boolean committed, int step) {
+    // Values.first and Values.second accept only pairs, and return NONE for all other values.
+    boolean isPair = values.first(step) != Values.NONE;
+    if (!committed && isPair && isRead(values.first(step))) {
       return; // some tools record a read's invocation as ["r", key]
     }
     int nameAndKey = values.isList(step) ? values.withoutLast(step) : Values.NONE;
@@ -112,7 +114,8 @@ public final class TransactionParser {
     }
     hasLists |= values.isList(value);
     int keyId = keys.intern(key);
-    if (!isRead || (committed && (value != Values.NIL || nilMeansAbsent))) {
+    boolean isResultKnown = committed && (value != Values.NIL || nilMeansAbsent);
+    if (!isRead || isResultKnown) {
       steps.add(isRead, keyId, value);
     }
   }

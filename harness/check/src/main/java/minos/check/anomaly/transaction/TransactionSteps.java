@@ -8,7 +8,7 @@ import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Values;
 
-/** Scans all transaction steps of a history, such as {@code ["r", "x", 3]}. */
+/** Scans all transaction steps of a history, such as {@code ["r", "x", 3]}. Steps and their parts are ids in {@link Values}. */
 public final class TransactionSteps {
   private final Columns columns;
   private final Values values;
@@ -29,7 +29,8 @@ public final class TransactionSteps {
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
       for (int step : steps(columns.argument(operation))) {
-        keys.intern((long) columns.key(operation) << 32 | values.second(nameAndKey(step)));
+        long databaseAndKey = (long) columns.key(operation) << 32 | keyOf(step);
+        keys.intern(databaseAndKey);
       }
     }
     return keys.size();
@@ -64,9 +65,9 @@ public final class TransactionSteps {
     for (int at = fromIndex; at < completed.length; at++) {
       int step = completed[at];
       if (isRead(invoked) == isRead(step)
-          && values.second(nameAndKey(invoked)) == values.second(nameAndKey(step))
+          && keyOf(invoked) == keyOf(step)
           && (isRead(invoked) || values.last(invoked) == values.last(step))) {
-        completed[at] = completed[fromIndex];
+        completed[at] = completed[fromIndex]; // The next call starts after fromIndex.
         return true;
       }
     }
@@ -77,9 +78,8 @@ public final class TransactionSteps {
   private int[] steps(int value) {
     int[] steps = values.isList(value) ? values.elements(value) : new int[0];
     for (int step : steps) {
-      int nameAndKey = nameAndKey(step);
-      if (nameAndKey == Values.NONE
-          || !(isRead(step) || isAmong(values.first(nameAndKey), writeNames))) {
+      boolean isStep = nameAndKey(step) != Values.NONE && (isRead(step) || isWrite(step));
+      if (!isStep) {
         return new int[0];
       }
     }
@@ -88,14 +88,27 @@ public final class TransactionSteps {
 
   /** The pair of a step's name and key; {@link Values#NONE} if it has none. */
   private int nameAndKey(int step) {
-    int pair = values.first(step) == Values.NONE ? values.withoutLast(step) : step;
-    return pair == Values.NONE || values.first(pair) == Values.NONE ? Values.NONE : pair;
+    int withoutValue = isPair(step) ? step : values.withoutLast(step);
+    return withoutValue != Values.NONE && isPair(withoutValue) ? withoutValue : Values.NONE;
+  }
+
+  private boolean isPair(int value) {
+    return values.first(value) != Values.NONE;
+  }
+
+  private int keyOf(int step) {
+    return values.second(nameAndKey(step));
+  }
+
+  private boolean isWrite(int step) {
+    return isAmong(values.first(nameAndKey(step)), writeNames);
   }
 
   private boolean isRead(int step) {
     return isAmong(values.first(nameAndKey(step)), readNames);
   }
 
+  /** Requires two or three names. */
   private static boolean isAmong(int name, int[] names) {
     return name == names[0] || name == names[1] || name == names[names.length - 1];
   }

@@ -166,8 +166,8 @@ public final class Transactions {
   }
 
   private RecordedTransaction create(int number) {
-    List<MicroOp> microOps = new ArrayList<>(steps.firstStep(number + 1) - steps.firstStep(number));
-    for (int step = steps.firstStep(number); step < steps.firstStep(number + 1); step++) {
+    List<MicroOp> microOps = new ArrayList<>(steps.endOfSteps(number) - steps.firstStep(number));
+    for (int step = steps.firstStep(number); step < steps.endOfSteps(number); step++) {
       int value = steps.value(step);
       microOps.add(new MicroOp(steps.isRead(step), steps.key(step), value, values.get(value)));
     }

@@ -27,6 +27,7 @@ final class WriteIndex {
   WriteIndex(Transactions transactions) {
     steps = transactions.steps();
     Indices.Groups byKey = transactions.stepsByKey();
+    // For each value, 1 + the last key that it was written to; 0 if there is none.
     int[] writtenTo = new int[transactions.values().size()];
     for (int key = 0; key < transactions.keyCount(); key++) {
       int initial = transactions.hasListValues() ? Values.NONE : transactions.initialValueId(key);
