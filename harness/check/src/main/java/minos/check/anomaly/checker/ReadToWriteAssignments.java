@@ -129,9 +129,9 @@ final class ReadToWriteAssignments {
         continue;
       }
       boolean followsOwnWrite = steps.subList(0, at).stream().anyMatch(it -> it.writes(step.key()));
-      boolean repeatsEarlierRead = readsOneVersion && !followsOwnWrite && slotByStep.containsKey(step);
+      boolean mustMatchEqualRead = readsOneVersion && !followsOwnWrite;
       Slot slot =
-          repeatsEarlierRead
+          mustMatchEqualRead && slotByStep.containsKey(step)
               ? slotByStep.get(step)
               : addSlot(numbering.candidateWrites(transaction, at));
       slotByStep.putIfAbsent(step, slot);
