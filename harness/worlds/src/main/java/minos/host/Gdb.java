@@ -12,7 +12,7 @@ public final class Gdb {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String ALL_THREADS = "thread apply all bt 30";
 
-  /** The first mapped file is the program. */
+  /** Matches a line of {@code info proc mappings}, such as {@code 0x400000 ... /usr/bin/etcd}. The first such file is the program. */
   private static final Pattern MAPPED_FILE = Pattern.compile("(?m)^\\s*0x.*?\\s(/.*?)\\s*$");
 
   private Gdb() {}
@@ -39,7 +39,8 @@ public final class Gdb {
   }
 
   private static String stacksOrEmpty(String output) {
-    return output.contains("\n#1 ") ? output : "";
+    boolean hasSecondFrame = output.contains("\n#1 ");
+    return hasSecondFrame ? output : "";
   }
 
   private static String run(String command, String... target) {

@@ -41,8 +41,7 @@ public interface Host {
   CommandResult runInServerEnv(Duration timeout, String... command);
 
   /**
-   * Registers an sh script for the host's watchdog to run if Minos is killed or disconnected. It
-   * runs like {@link #runInServerEnv}. Does nothing without a watchdog.
+   * Registers an sh script that heals a fault. A watchdog on the host runs the script, like {@link #runInServerEnv}, if Minos is killed or disconnected. Does nothing on hosts without a watchdog.
    */
   default void addPendingHeal(String script) throws FaultNotInjected {}
 
@@ -68,6 +67,6 @@ public interface Host {
     return true;
   }
 
-  /** Whether the host keeps its iptables rules while the server is down; a container does not. */
+  /** Whether the host keeps its iptables rules while the server is down; a container without a sidecar does not. */
   boolean outlivesServer();
 }

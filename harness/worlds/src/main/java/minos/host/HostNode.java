@@ -39,10 +39,7 @@ public class HostNode implements ServerNode {
   private volatile boolean isLost;
   private volatile boolean mayExitCleanly;
 
-  /**
-   * The kind of disk that the server reports, which determines what survives a kill; empty until
-   * known.
-   */
+  /** The kind of disk that the server reports; it decides what survives a kill. Empty at first. */
   private volatile String diskKind = "";
 
   /** Applies the fault changes that a host missed while its server was down. */
@@ -99,7 +96,8 @@ public class HostNode implements ServerNode {
     }
     recordUnexpectedExit();
     awaitExit();
-    if (startCount > 0 && listener.isPresent()) {
+    boolean isRestart = startCount > 0;
+    if (isRestart && listener.isPresent()) {
       listener.get().beforeRestart(host);
     }
     process.start();
@@ -134,7 +132,8 @@ public class HostNode implements ServerNode {
     try {
       start();
     } catch (FaultNotInjected e) {
-      if (!mayExit || !shouldBeRunning) {
+      boolean isToleratedExit = mayExit && shouldBeRunning;
+      if (!isToleratedExit) {
         throw e;
       }
     }
@@ -160,7 +159,7 @@ public class HostNode implements ServerNode {
     if (state() == State.GONE) {
       throw new FaultNotInjected(name() + " is down and cannot be paused");
     }
-    // Repeated, since a server such as PostgreSQL may fork while its processes are being listed.
+    // Repeat the signal: a server such as PostgreSQL may fork while its processes are being listed.
     awaitState(
         "PAUSED after SIGSTOP",
         () -> {
@@ -235,7 +234,7 @@ public class HostNode implements ServerNode {
 
   /** The exit code and the last error of the process. */
   public String describeExit() {
-    return describeExit("");
+    return describeExit(/* when= */ "");
   }
 
   private String describeExit(String when) {
@@ -276,7 +275,9 @@ public class HostNode implements ServerNode {
     if (!isExitRecorded && hasExitedByItself()) {
       isExitRecorded = true;
       String description = describeExit(startCount > 1 ? " after a restart" : "");
-      if (expectedExitPattern.filter(it -> it.matcher(description).find()).isEmpty()) {
+      boolean isExpected =
+          expectedExitPattern.isPresent() && expectedExitPattern.get().matcher(description).find();
+      if (!isExpected) {
         unexpectedExits.add(
             new ServerExit(
                 name(),
@@ -284,7 +285,7 @@ public class HostNode implements ServerNode {
                 process.exitDescription(),
                 process.exitNanos(),
                 unexpectedExits.isEmpty() ? process.recentOutput() : "",
-                ""));
+                /* coreStack= */ ""));
       }
     }
   }
@@ -294,7 +295,7 @@ public class HostNode implements ServerNode {
     return state() == State.GONE && shouldBeRunning && !mayExit;
   }
 
-  /** Restarts the server if it has exited without an injected fault, as a supervisor would. */
+  /** Restarts the server if it has exited without an injected fault, as systemd would. */
   public synchronized void restartIfExited() throws FaultNotInjected {
     if (hasExitedByItself()) {
       try {
@@ -323,7 +324,7 @@ public class HostNode implements ServerNode {
   public void losePower() throws FaultNotInjected {
     if (loopDisk.isPresent()) {
       recordUnexpectedExit();
-      shouldBeRunning = false; // it may exit as soon as its writes fail
+      shouldBeRunning = false; // the server may exit as soon as its writes fail
       loopDisk.get().losePower();
       kill();
       return;
@@ -351,10 +352,7 @@ public class HostNode implements ServerNode {
     loopDisk.get().tearWrites();
   }
 
-  /**
-   * Asks the node for its disk kind, which determines what survives a kill. The node must be
-   * running.
-   */
+  /** Asks the running node for its kind of disk, which decides what survives a kill. */
   public String queryDiskKind() throws FaultNotInjected {
     diskKind = saboteur().report().disk();
     return diskKind;

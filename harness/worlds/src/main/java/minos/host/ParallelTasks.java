@@ -17,6 +17,7 @@ public final class ParallelTasks {
   /**
    * Performs the task on every item, even if it fails on some.
    *
+   * @param exceptionType the exception that is rethrown as it is; any other is wrapped in an {@link IllegalStateException}
    * @return the results, in the order of the items
    * @throws E the first failure in that order
    */

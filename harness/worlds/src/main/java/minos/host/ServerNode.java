@@ -20,7 +20,7 @@ public interface ServerNode extends Node {
   /**
    * Declares exits that are not failures, such as an exit after quorum loss.
    *
-   * @param pattern searched for in the exit description (exit code and last output)
+   * @param pattern matches part of the description of such an exit: its exit code and last output
    */
   void expectExits(Pattern pattern);
 }

@@ -22,6 +22,9 @@ public final class StackDumper {
   private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration QUIET_PERIOD = Duration.ofMillis(300);
   private static final int PROCESSES_MAX = 8;
+  private static final int OUTPUT_ANCHOR_CHARS = 1_000;
+
+  /** Programs that only start or accompany a server; their stacks are of no interest. */
   private static final Pattern WRAPPER =
       Pattern.compile("(ba|da|a|z)?sh|busybox|go|cargo|tee|sleep|tini|docker-init");
 
@@ -35,11 +38,12 @@ public final class StackDumper {
   public static String dump(List<Long> pids, Supplier<String> output) {
     StringBuilder gdbStacks = new StringBuilder();
     boolean hasSignalled = false;
-    for (long pid :
+    List<Long> serverPids =
         pids.stream()
-            .filter(it -> !WRAPPER.matcher(program(it)).matches())
+            .filter(pid -> !WRAPPER.matcher(program(pid)).matches())
             .limit(PROCESSES_MAX)
-            .toList()) {
+            .toList();
+    for (long pid : serverPids) {
       Optional<String> signal = dumpSignal(pid);
       if (signal.isPresent()) {
         hasSignalled |=
@@ -50,7 +54,8 @@ public final class StackDumper {
         gdbStacks.append("\n\n").append(Gdb.processStacks(pid));
       }
     }
-    return ((hasSignalled ? awaitStableOutput(output) : "") + gdbStacks).strip();
+    String printedStacks = hasSignalled ? awaitStableOutput(output) : "";
+    return (printedStacks + gdbStacks).strip();
   }
 
   /**
@@ -59,7 +64,8 @@ public final class StackDumper {
    */
   static String dump(ServerProcess server, List<Long> localPids) throws FaultNotInjected {
     String before = server.recentOutput();
-    String lastLines = before.substring(Math.max(0, before.length() - 1_000));
+    // The new output is whatever follows the end of the earlier output.
+    String lastLines = before.substring(Math.max(0, before.length() - OUTPUT_ANCHOR_CHARS));
     Supplier<String> output =
         () -> {
           String current = server.recentOutput();
@@ -87,10 +93,11 @@ public final class StackDumper {
   }
 
   private static String program(long pid) {
-    String command = ProcessHandle.of(pid).flatMap(it -> it.info().command()).orElse("");
+    String command = ProcessHandle.of(pid).flatMap(process -> process.info().command()).orElse("");
     return command.substring(command.lastIndexOf('/') + 1);
   }
 
+  /** The signal that makes a process print its stacks; empty if its runtime has none. */
   private static Optional<String> dumpSignal(long pid) {
     String program = program(pid);
     if (program.matches("node(js)?")) {

@@ -29,6 +29,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Copies the output and files of a container, which need not be running. */
 public final class ContainerLogs {
+  /** Counts lines in {@link #tail}, and characters in {@link #lastOutput}. */
   private static final int TAIL_LENGTH = 1 << 14;
 
   private ContainerLogs() {}
@@ -67,7 +68,7 @@ public final class ContainerLogs {
   /** When the engine received the container's last output; {@link Instant#MIN} if there is none. */
   public static Instant lastOutputTime(Engine engine, String container) {
     try {
-      return lastFrames(engine, container, 1).stream()
+      return lastFrames(engine, container, /* lines= */ 1).stream()
           .flatMap(frame -> frame.received().stream())
           .max(Instant::compareTo)
           .orElse(Instant.MIN);
@@ -77,15 +78,15 @@ public final class ContainerLogs {
   }
 
   /**
-   * The last {@code TAIL_LENGTH} lines of output; {@link #lastOutput} needs only that many
-   * characters.
+   * The last {@code TAIL_LENGTH} lines of output.
    *
-   * @param after output up to this time is left out. The engine's own filter has only whole seconds
+   * @param after output up to this time is left out. This method filters it, because the engine filters only by whole seconds
    */
   public static String tail(Engine engine, String container, Instant after) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
     for (TimedFrame frame : lastFrames(engine, container, TAIL_LENGTH)) {
-      if (frame.received().map(time -> time.isAfter(after)).orElse(true)) {
+      boolean isTooOld = frame.received().filter(time -> !time.isAfter(after)).isPresent();
+      if (!isTooOld) {
         tail.writeBytes(frame.output());
       }
     }
@@ -100,7 +101,7 @@ public final class ContainerLogs {
     return frames;
   }
 
-  /** The last error in the {@linkplain #tail tail}, or its end, in one line. */
+  /** In one line: the last error in the {@linkplain #tail tail}, or else the end of the tail. */
   public static String lastOutput(Engine engine, String container, Instant after) {
     String text = tail(engine, container, after);
     String last =
@@ -112,7 +113,7 @@ public final class ContainerLogs {
    * Copies the output of containers to {@code container.log} in a folder, and copies files from the
    * last container.
    *
-   * @param files see {@link FileGlob}
+   * @param files patterns of the files to copy; see {@link FileGlob}
    */
   public static void collect(
       Engine engine, List<String> containers, List<String> files, Path folder) throws IOException {
@@ -198,6 +199,7 @@ public final class ContainerLogs {
             engine.client().copyArchiveFromContainerCmd(container, root.toString()).exec();
         TarArchiveInputStream tar = new TarArchiveInputStream(stream)) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        // The name of each entry begins with the last element of the root.
         Path file = root.resolveSibling(entry.getName()).normalize();
         if (entry.isFile() && file.startsWith(root) && files.matches(file)) {
           Path target = folder.resolve(files.relativeCopyPath(file));

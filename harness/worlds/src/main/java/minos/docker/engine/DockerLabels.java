@@ -22,7 +22,7 @@ public final class DockerLabels {
   public static final String DISK_FILE = "minos.disk-file";
 
   /**
-   * Marks nodes whose image lacks network fault tools. The value is the id of the sidecar that owns
+   * Marks nodes whose image lacks the tools for network faults. The value is the id of the sidecar container that owns
    * the network namespace.
    */
   public static final String NETWORK = "minos.network";

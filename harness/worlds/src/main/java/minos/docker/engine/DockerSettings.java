@@ -53,10 +53,7 @@ public record DockerSettings(Map<String, String> environment) {
       System.setProperty("DOCKER_CERT_PATH", certificateFolder());
     }
     boolean isHostConfigured =
-        Stream.of("tc.host", "docker.host")
-            .anyMatch(name ->
-                TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(name, null)
-                    != null);
+        Stream.of("tc.host", "docker.host").anyMatch(DockerSettings::isSetForTestcontainers);
     Map<URI, TransportConfig> engines = new LinkedHashMap<>();
     for (DockerClientProviderStrategy strategy :
         ServiceLoader.load(DockerClientProviderStrategy.class)) {
@@ -66,8 +63,8 @@ public record DockerSettings(Map<String, String> environment) {
       if (Attempt.at(strategy::getTransportConfig)
           instanceof Attempt.Succeeded<TransportConfig>(TransportConfig config)) {
         URI endpoint = withDefaultPort(config.getDockerHost());
-        if (engines.isEmpty()
-            || ("unix".equals(endpoint.getScheme()) && Files.exists(Path.of(endpoint.getPath())))) {
+        boolean isFirstChoice = engines.isEmpty();
+        if (isFirstChoice || isExistingSocket(endpoint)) {
           engines.putIfAbsent(
               endpoint,
               TransportConfig.builder()
@@ -80,6 +77,14 @@ public record DockerSettings(Map<String, String> environment) {
     return List.copyOf(engines.values());
   }
 
+  private static boolean isSetForTestcontainers(String property) {
+    return TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(property, null) != null;
+  }
+
+  private static boolean isExistingSocket(URI endpoint) {
+    return "unix".equals(endpoint.getScheme()) && Files.exists(Path.of(endpoint.getPath()));
+  }
+
   /** The folder with the TLS certificates. */
   String certificateFolder() {
     return envVariable("DOCKER_CERT_PATH").isEmpty()
@@ -89,7 +94,8 @@ public record DockerSettings(Map<String, String> environment) {
 
   /** Adds Docker's default port to a TCP endpoint without a port. */
   URI withDefaultPort(URI endpoint) {
-    if (!"tcp".equals(endpoint.getScheme()) || endpoint.getPort() >= 0) {
+    boolean lacksPort = "tcp".equals(endpoint.getScheme()) && endpoint.getPort() < 0;
+    if (!lacksPort) {
       return endpoint;
     }
     int port = envVariable("DOCKER_TLS_VERIFY").isEmpty() ? PORT : TLS_PORT;
@@ -97,8 +103,7 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   /**
-   * Returns the selected Docker context's name if no such context exists. Empty if DOCKER_HOST is
-   * set.
+   * If the user selected a Docker context that does not exist, returns its name. Empty if DOCKER_HOST is set, which overrides the context.
    */
   public Optional<String> missingContext() {
     if (!envVariable("DOCKER_HOST").isEmpty()) {
@@ -124,7 +129,7 @@ public record DockerSettings(Map<String, String> environment) {
           ? JsonTrees.JSON.readTree(file.toFile()).path("currentContext").asText()
           : "";
     } catch (IOException e) {
-      return ""; // the client reports the error
+      return ""; // The Docker client reports the error.
     }
   }
 }

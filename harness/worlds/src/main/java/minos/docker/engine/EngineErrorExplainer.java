@@ -7,6 +7,7 @@ import minos.text.MinosCommandName;
 
 /** Explains errors of an engine to users. */
 public final class EngineErrorExplainer {
+  /** Matches {@code failed to create task: ... exec: "etcd": executable file not found}. */
   private static final Pattern NO_PROGRAM =
       Pattern.compile("failed to create .*exec: \"([^\"]*)\": .*(?:no such file|not found).*");
 
@@ -16,8 +17,9 @@ public final class EngineErrorExplainer {
   public static String explain(String lastErrorLine) {
     Matcher program = NO_PROGRAM.matcher(lastErrorLine);
     if (program.find()) {
+      String programName = program.group(1);
       return program.replaceFirst(
-          "its image has no program " + Matcher.quoteReplacement(program.group(1)));
+          "its image has no program " + Matcher.quoteReplacement(programName));
     }
     if (lastErrorLine.contains("already in use by container")
         || lastErrorLine.contains("network with name")) {

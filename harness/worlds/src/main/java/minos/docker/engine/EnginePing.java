@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Pings an engine's Unix socket in about a millisecond. Docker's client is slow to load and has no
+ * Pings an engine's Unix socket in about a millisecond. Avoids Docker's client, which is slow to load and has no
  * timeout for Unix sockets.
  */
 public final class EnginePing {
@@ -44,7 +44,8 @@ public final class EnginePing {
       channel.write(PING.duplicate());
       channel.configureBlocking(false);
       channel.register(selector, SelectionKey.OP_READ);
-      return selector.select(timeout.toMillis()) > 0
+      boolean hasResponded = selector.select(timeout.toMillis()) > 0;
+      return hasResponded
           ? Optional.empty()
           : Optional.of("no response within " + timeout.toMillis() + " ms");
     } catch (IOException e) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the containers, volumes and networks left behind by killed runs. Finds them by label.
- * Never touches kept clusters or the resources of running Minos processes.
+ * Never touches clusters that the user asked to keep, or the resources of running Minos processes.
  */
 public final class LeftoverRemover {
   private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
@@ -44,7 +44,7 @@ public final class LeftoverRemover {
   }
 
   /**
-   * A container, volume or network of a killed run.
+   * A container, volume, network or temporary folder of a killed run.
    *
    * @param run the name of the run that created it
    */
@@ -59,7 +59,7 @@ public final class LeftoverRemover {
   public static List<Leftover> find(Engine engine) throws ClusterFailed {
     List<Leftover> leftovers = new ArrayList<>(findByLabels(engine, LeftoverRemover::isAbandoned));
     TemporaryFolders.findAbandoned()
-        .forEach(folder -> leftovers.add(new Leftover(Kind.FOLDER, folder.toString(), "build")));
+        .forEach(folder -> leftovers.add(new Leftover(Kind.FOLDER, folder.toString(), /* run= */ "build")));
     return List.copyOf(leftovers);
   }
 
@@ -125,13 +125,14 @@ public final class LeftoverRemover {
                     TreeMap::new,
                     groupingBy(Leftover::kind, TreeMap::new, counting())));
     return counts.entrySet().stream()
-        .map(run ->
-            run.getKey()
-                + ": "
-                + run.getValue().entrySet().stream()
-                    .map(kind -> formatCount(kind.getKey(), kind.getValue()))
-                    .collect(joining(", ")))
+        .map(run -> run.getKey() + ": " + formatCounts(run.getValue()))
         .toList();
+  }
+
+  private static String formatCounts(Map<Kind, Long> countsByKind) {
+    return countsByKind.entrySet().stream()
+        .map(entry -> formatCount(entry.getKey(), entry.getValue()))
+        .collect(joining(", "));
   }
 
   private static String formatCount(Kind kind, long count) {

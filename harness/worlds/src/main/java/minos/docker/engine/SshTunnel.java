@@ -56,7 +56,7 @@ public record SshTunnel(Process ssh, URI socket, String host) {
     BufferedReader output = ssh.inputReader();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       if (line.equals(READY_MARKER)) {
-        return new SshTunnel(ssh, URI.create("unix://" + socket), host(endpoint));
+        return new SshTunnel(ssh, URI.create("unix://" + socket), resolveHost(endpoint));
       }
       outputLines.add(line.strip());
     }
@@ -65,7 +65,7 @@ public record SshTunnel(Process ssh, URI socket, String host) {
   }
 
   /** Resolves a host alias through the user's ssh config. */
-  private static String host(URI endpoint) {
+  private static String resolveHost(URI endpoint) {
     String destination = SCHEME + "://" + endpoint.getRawAuthority();
     return LocalProgram.of("ssh", "-G", destination)
         .run(CONFIG_LOOKUP_TIMEOUT)
@@ -81,7 +81,8 @@ public record SshTunnel(Process ssh, URI socket, String host) {
    * The command that starts ssh, without prompts: nobody would answer them in an unattended run.
    */
   static List<String> sshCommand(URI endpoint, Path socket) {
-    String remoteSocket = endpoint.getPath().length() > 1 ? endpoint.getPath() : DEFAULT_SOCKET;
+    boolean hasSocketPath = endpoint.getPath().length() > "/".length();
+    String remoteSocket = hasSocketPath ? endpoint.getPath() : DEFAULT_SOCKET;
     return List.of(
         "ssh",
         "-T",
@@ -91,6 +92,7 @@ public record SshTunnel(Process ssh, URI socket, String host) {
         "-oExitOnForwardFailure=yes",
         "-L" + socket + ":" + remoteSocket,
         SCHEME + "://" + endpoint.getRawAuthority(),
+        // cat keeps the tunnel open until Minos exits, which closes ssh's stdin.
         "echo " + READY_MARKER + "; cat >/dev/null");
   }
 }

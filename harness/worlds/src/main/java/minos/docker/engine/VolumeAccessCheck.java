@@ -17,7 +17,9 @@ public final class VolumeAccessCheck {
     }
     try (Engine engine = Engine.connect()) {
       String folder = String.valueOf(engine.client().infoCmd().exec().getDockerRootDir());
-      return engine.endpoint().getScheme().equals("unix") && Files.isDirectory(Path.of(folder))
+      boolean isOnDockerHost =
+          engine.endpoint().getScheme().equals("unix") && Files.isDirectory(Path.of(folder));
+      return isOnDockerHost
           ? Optional.empty()
           : Optional.of("changing files of a container works only on the Docker host");
     } catch (ClusterFailed e) {

@@ -19,7 +19,8 @@ public final class BuildOutput {
       stdout.setLength(0);
       stderr.setLength(0);
     }
-    (chunk.startsWith(RED) ? stderr : stdout).append(stripColours(chunk));
+    StringBuilder stream = chunk.startsWith(RED) ? stderr : stdout;
+    stream.append(stripColours(chunk));
   }
 
   /**
@@ -28,7 +29,8 @@ public final class BuildOutput {
   public String lastOutput() {
     List<String> lines = lines(stderr).toList();
     if (lines.isEmpty()) {
-      return lines(stdout).reduce("", (before, last) -> last);
+      List<String> stdoutLines = lines(stdout).toList();
+      return stdoutLines.isEmpty() ? "" : stdoutLines.getLast();
     }
     return String.join("; ", lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()));
   }

@@ -42,9 +42,12 @@ public final class BuiltImages {
         BY_NAME.computeIfAbsent(name, any -> new AtomicReference<>());
     synchronized (lastBuild) {
       Optional<List<String>> fileStats = fileStats(context);
-      if (fileStats.isEmpty()
-          || !new BuildState(currentId.get(), fileStats.get()).equals(lastBuild.get())) {
-        lastBuild.set(new BuildState(Optional.of(builder.build()), fileStats.orElse(List.of())));
+      boolean isUpToDate =
+          fileStats.isPresent()
+              && new BuildState(currentId.get(), fileStats.get()).equals(lastBuild.get());
+      if (!isUpToDate) {
+        String imageId = builder.build();
+        lastBuild.set(new BuildState(Optional.of(imageId), fileStats.orElse(List.of())));
       }
     }
   }

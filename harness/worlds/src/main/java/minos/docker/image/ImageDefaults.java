@@ -38,14 +38,14 @@ public record ImageDefaults(List<String> entrypoint, List<String> arguments, Lis
 
   /**
    * A copy with extra arguments. If the image has an ENTRYPOINT, they replace its CMD, as in {@code
-   * docker run}. They are ignored if the image starts no server.
+   * docker run}; otherwise they follow its CMD. They are ignored if the image starts no server.
    */
   public ImageDefaults withArguments(List<String> extraArguments) {
     if (extraArguments.isEmpty() || !startsServer()) {
       return this;
     }
-    return new ImageDefaults(
-        entrypoint.isEmpty() ? arguments : entrypoint, extraArguments, volumes);
+    List<String> serverCommand = entrypoint.isEmpty() ? arguments : entrypoint;
+    return new ImageDefaults(serverCommand, extraArguments, volumes);
   }
 
   /** Whether a container of this image starts a server, not just a shell. */

@@ -51,9 +51,11 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
       }
       ImageDefaults defaults = ImageDefaults.of(engine, image);
       List<String> argv = defaults.startsServer() ? defaults.command() : command;
+      // The server is the first word, or the second if the first is a wrapper script.
       List<String> argvPrefix = argv.stream().limit(2).toList();
+      String cacheKey = id.get() + " " + argvPrefix;
       return REASON_CACHE.computeIfAbsent(
-          id.get() + " " + argvPrefix,
+          cacheKey,
           unused ->
               serverExecutable(argvPrefix, name -> readProgram(engine, image, name))
                   .flatMap(ImageProgram::whyNoFaketime));
@@ -69,9 +71,9 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
   static Optional<String> serverExecutable(
       List<String> command, Function<String, Optional<String>> fileReader) {
     Optional<String> firstFile = command.stream().findFirst().flatMap(fileReader);
-    return firstFile
-        .filter(file -> file.startsWith(ELF_MAGIC) || command.size() == 1)
-        .or(() -> firstFile.flatMap(script -> fileReader.apply(command.get(1))));
+    boolean isWrapperScript =
+        firstFile.isPresent() && !firstFile.get().startsWith(ELF_MAGIC) && command.size() > 1;
+    return isWrapperScript ? fileReader.apply(command.get(1)) : firstFile;
   }
 
   /** Why libfaketime cannot work with this executable; empty if its content shows no problem. */
@@ -91,7 +93,8 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
       // TCMalloc's first allocation calls poll, and libfaketime's poll allocates again.
       return Optional.of("its server has TCMalloc, which libfaketime deadlocks");
     }
-    return content.contains("/ld-linux")
+    boolean isDynamicallyLinked = content.contains("/ld-linux");
+    return isDynamicallyLinked
         ? Optional.empty()
         : Optional.of("its server is linked statically, so libfaketime cannot be loaded");
   }
@@ -101,7 +104,7 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
         engine
             .client()
             .createContainerCmd(image)
-            .withLabels(DockerLabels.of("probe"))
+            .withLabels(DockerLabels.of(/* run= */ "probe"))
             .withEntrypoint(name)
             .exec()
             .getId();

@@ -31,7 +31,8 @@ public final class ImagePuller {
    * registry responds.
    */
   public static Optional<String> whyCannotPull(Engine engine, String image) {
-    return pull(engine, image, new PullCallback("", StartProgress.NONE), Duration.ZERO);
+    PullCallback silentCallback = new PullCallback(/* step= */ "", StartProgress.NONE);
+    return pull(engine, image, silentCallback, /* limit= */ Duration.ZERO);
   }
 
   /**
@@ -45,7 +46,7 @@ public final class ImagePuller {
       return;
     }
     String step = "pulling " + image;
-    progress.at(step, "");
+    progress.at(step, /* progress= */ "");
     Optional<String> error = pull(engine, image, new PullCallback(step, progress), PULL_TIMEOUT);
     if (Images.id(engine, image).isEmpty()) {
       throw new ClusterFailed(

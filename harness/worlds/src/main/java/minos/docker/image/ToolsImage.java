@@ -18,7 +18,7 @@ import minos.text.BundledText;
 public final class ToolsImage {
   public static final String NAME = "minos-tools";
 
-  /** Installs the tools only if the base image lacks them, since that needs a package mirror. */
+  /** Installs the tools only if the base image lacks them, since installing needs a package mirror. {@code launch.sh} explains the copy {@code libfaketime.so.jumps}. */
   private static final String DOCKERFILE =
       """
       FROM %1$s
@@ -54,10 +54,11 @@ public final class ToolsImage {
   public static void ensure(Engine engine, Consumer<String> log) throws ClusterFailed {
     String launcher = BundledText.of(ServerClocks.class, ServerClocks.LAUNCHER);
     String clocksScript = BundledText.of(ServerClocks.class, ServerClocks.PRINT_CLOCKS_SCRIPT);
+    String sourceFingerprint = DOCKERFILE + Integer.toHexString((launcher + clocksScript).hashCode());
     Images.ensure(
         engine,
         NAME,
-        DOCKERFILE + Integer.toHexString((launcher + clocksScript).hashCode()),
+        sourceFingerprint,
         folder -> {
           Files.writeString(folder.resolve("Dockerfile"), DOCKERFILE);
           Files.writeString(folder.resolve(ServerClocks.LAUNCHER), launcher);

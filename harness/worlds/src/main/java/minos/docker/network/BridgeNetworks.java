@@ -35,17 +35,18 @@ public final class BridgeNetworks {
       Engine engine, Collection<String> fixedAddresses, NetworkCreator creator)
       throws ClusterFailed {
     String lastError = "all subnets of Minos are in use; remove unused Docker networks";
-    for (Subnet subnet :
+    List<Subnet> candidates =
         fixedAddresses.isEmpty()
             ? Subnet.freeSubnets(usedSubnets(engine))
-            : List.of(subnetContaining(fixedAddresses, usedSubnets(engine)))) {
+            : List.of(subnetContaining(fixedAddresses, usedSubnets(engine)));
+    for (Subnet subnet : candidates) {
       try {
         creator.createIn(subnet);
         return subnet;
       } catch (DockerException e) {
         lastError = Engine.reason(e);
-        // Another run has taken the subnet meanwhile: try the next one.
-        if (!lastError.contains("overlap")) {
+        boolean isTakenByAnotherRun = lastError.contains("overlap");
+        if (!isTakenByAnotherRun) {
           throw new ClusterFailed(EngineErrorExplainer.explain(lastError), e);
         }
       }
@@ -57,7 +58,9 @@ public final class BridgeNetworks {
       Collection<String> fixedAddresses, List<Subnet> usedSubnets) throws ClusterFailed {
     Set<String> gateways =
         fixedAddresses.stream().map(Subnet::gatewayOf).collect(Collectors.toSet());
-    if (gateways.size() > 1 || !Collections.disjoint(gateways, fixedAddresses)) {
+    boolean spansSeveralSubnets = gateways.size() > 1;
+    boolean includesGateway = !Collections.disjoint(gateways, fixedAddresses);
+    if (spansSeveralSubnets || includesGateway) {
       throw new ClusterFailed(
           "fixed addresses must differ only in their last number, which must not be 1: "
               + String.join(", ", fixedAddresses));

@@ -40,6 +40,7 @@ import minos.time.Polling;
  */
 public final class ContainerAddressingProbe {
   private static final int PORT = 7000;
+  private static final int SHORT_ID_LENGTH = 12;
   private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration REPLY_TIMEOUT = Duration.ofMillis(1500);
   private static final String LOOPBACK = "127.0.0.1";
@@ -67,7 +68,7 @@ public final class ContainerAddressingProbe {
       Subnet subnet =
           BridgeNetworks.createInFreeSubnet(
               engine,
-              List.of(),
+              /* fixedAddresses= */ List.of(),
               candidate ->
                   BridgeNetworks.create(engine, name, candidate, DockerLabels.of("probe")));
       return isBridgeLocal(subnet.gateway()) ? ContainerReachability.DIRECT : probeWithContainer();
@@ -86,7 +87,7 @@ public final class ContainerAddressingProbe {
     String id = engine.client().inspectNetworkCmd().withNetworkId(name).exec().getId();
     try {
       NetworkInterface device = NetworkInterface.getByInetAddress(Subnet.inetAddress(gateway));
-      return device != null && device.getName().equals("br-" + id.substring(0, 12));
+      return device != null && device.getName().equals("br-" + id.substring(0, SHORT_ID_LENGTH));
     } catch (SocketException e) {
       return false;
     }
@@ -97,14 +98,16 @@ public final class ContainerAddressingProbe {
     Optional<String> image =
         Images.id(engine, Images.BASE).or(() -> Images.built(engine).stream().findFirst());
     if (image.isEmpty()) {
-      return new ContainerReachability(
-          hosts.getFirst()); // without an image to try, assume the usual case
+      // No image can run the test server, so assume published ports on the most likely host.
+      return new ContainerReachability(hosts.getFirst());
     }
     String container = createContainer(image.get(), serverScript(name));
     try {
       engine.client().startContainerCmd(container).exec();
-      if (!Polling.until(
-          START_TIMEOUT, () -> ContainerLogs.readAll(engine, container).contains(READY))) {
+      boolean isReady =
+          Polling.until(
+              START_TIMEOUT, () -> ContainerLogs.readAll(engine, container).contains(READY));
+      if (!isReady) {
         throw new ClusterFailed(
             "cannot start a test container: " + ContainerLogs.readAll(engine, container));
       }
@@ -114,6 +117,7 @@ public final class ContainerAddressingProbe {
     }
   }
 
+  /** A Perl server that sends the reply on each connection. */
   private static String serverScript(String reply) {
     return """
     use Socket; $| = 1;
@@ -194,10 +198,11 @@ public final class ContainerAddressingProbe {
       Matcher ownContainer =
           OWN_CONTAINER.matcher(Files.readString(Path.of("/proc/self/mountinfo")));
       if (ownContainer.find()) {
+        String containerId = ownContainer.group(1);
         List<String> gateways =
-            BridgeNetworks.settingsOf(engine, ownContainer.group(1)).getNetworks().values().stream()
+            BridgeNetworks.settingsOf(engine, containerId).getNetworks().values().stream()
                 .map(network -> String.valueOf(network.getGateway()))
-                .filter(gateway -> Subnet.parse(gateway + "/32").isPresent())
+                .filter(Subnet::isIpv4Address)
                 .toList();
         if (!gateways.isEmpty()) {
           return gateways;

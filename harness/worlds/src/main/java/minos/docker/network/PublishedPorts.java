@@ -23,6 +23,7 @@ public final class PublishedPorts {
    */
   public static int of(String address, int portsPerNode, int portIndex) {
     List<String> octets = List.of(address.split("\\.", -1));
+    // In 10.213.7.2, the network is 7 and the node is 0.
     int network = Integer.parseInt(octets.get(2));
     int node = Integer.parseInt(octets.get(3)) - FIRST_NODE_OCTET;
     int offset = node * portsPerNode + portIndex;

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
  * @param prefix the prefix length
  */
 public record Subnet(long networkAddress, int prefix) {
+  private static final int GATEWAY_OCTET = 1;
   private static final int FIRST_NODE_OCTET = 2;
+  private static final int NODES_MAX = 250;
   private static final int SUBNET_COUNT = 256;
   private static final int PREFIX_LENGTH = 24;
 
@@ -27,6 +29,10 @@ public record Subnet(long networkAddress, int prefix) {
     return Optional.of(new Subnet(toNumber(text) & mask(prefix), prefix));
   }
 
+  static boolean isIpv4Address(String text) {
+    return parse(text + "/32").isPresent();
+  }
+
   /**
    * Converts an address such as {@code 172.18.0.2} or {@code 172.18.0.2/16} to an unsigned 32-bit
    * number.
@@ -35,7 +41,7 @@ public record Subnet(long networkAddress, int prefix) {
     return Stream.of(address.split("[./]", -1))
         .limit(4)
         .mapToLong(Long::parseLong)
-        .reduce(0, (high, low) -> high << 8 | low);
+        .reduce(0, (number, octet) -> (number << 8) | octet);
   }
 
   /**
@@ -43,8 +49,9 @@ public record Subnet(long networkAddress, int prefix) {
    * default.
    */
   static List<Subnet> freeSubnets(List<Subnet> usedSubnets) {
+    long rangeStart = toNumber("10.213.0.0");
     return LongStream.range(0, SUBNET_COUNT)
-        .mapToObj(thirdOctet -> new Subnet(10L << 24 | 213L << 16 | thirdOctet << 8, PREFIX_LENGTH))
+        .mapToObj(thirdOctet -> new Subnet(rangeStart | (thirdOctet << 8), PREFIX_LENGTH))
         .filter(candidate -> usedSubnets.stream().noneMatch(candidate::overlaps))
         .toList();
   }
@@ -56,14 +63,14 @@ public record Subnet(long networkAddress, int prefix) {
 
   /** The addresses of {@code count} nodes, in order; they follow the gateway's address. */
   public List<String> nodeAddresses(int count) {
-    if (count > 250) {
+    if (count > NODES_MAX) {
       throw new IllegalArgumentException(count + " nodes are too many for subnet " + this);
     }
     return Stream.iterate(FIRST_NODE_OCTET, i -> i + 1).limit(count).map(this::address).toList();
   }
 
   String gateway() {
-    return address(1);
+    return address(GATEWAY_OCTET);
   }
 
   /** The gateway of the subnet that contains this address. */
@@ -97,7 +104,7 @@ public record Subnet(long networkAddress, int prefix) {
   }
 
   private static long mask(int prefix) {
-    return prefix == 0 ? 0 : 0xFFFFFFFFL << (32 - prefix) & 0xFFFFFFFFL;
+    return prefix == 0 ? 0 : (0xFFFFFFFFL << (32 - prefix)) & 0xFFFFFFFFL;
   }
 
   @Override

@@ -50,6 +50,7 @@ public final class AddressKeeper {
     List<String> sharedNetworks =
         new ArrayList<>(new TreeSet<>(networks(containers.getFirst()).keySet()));
     containers.forEach(id -> sharedNetworks.removeIf(name -> addressIn(name, id).isEmpty()));
+    // Docker's default network, "bridge", is the last choice.
     this.network =
         sharedNetworks.stream()
             .min(Comparator.comparing("bridge"::equals))
@@ -72,10 +73,9 @@ public final class AddressKeeper {
       throws FaultNotInjected {
     List<String> placeholders = new ArrayList<>();
     try {
-      for (long freeCount =
-              hasFixedAddress(container) ? 0 : countFreeBelow(originalAddress(container));
-          freeCount > 0;
-          freeCount--) {
+      long placeholderCount =
+          hasFixedAddress(container) ? 0 : countFreeBelow(originalAddress(container));
+      for (long i = 0; i < placeholderCount; i++) {
         HostConfig hostConfig = HostConfig.newHostConfig().withNetworkMode(network);
         placeholders.add(
             ToolsImage.idleContainerCommand(engine, labels, hostConfig).exec().getId());
@@ -100,7 +100,7 @@ public final class AddressKeeper {
     return Optional.ofNullable(networks(container).get(network))
         .map(ContainerNetwork::getIpamConfig)
         .map(ContainerNetwork.Ipam::getIpv4Address)
-        .filter(it -> !it.isEmpty())
+        .filter(address -> !address.isEmpty())
         .isPresent();
   }
 
@@ -108,22 +108,26 @@ public final class AddressKeeper {
     var state = engine.client().inspectNetworkCmd().withNetworkId(network).exec();
     List<Long> usedAddresses =
         state.getContainers().values().stream()
-            .map(it -> String.valueOf(it.getIpv4Address()))
-            .filter(it -> it.contains("."))
+            .map(container -> String.valueOf(container.getIpv4Address()))
+            .filter(AddressKeeper::isIpv4)
             .map(Subnet::toNumber)
             .toList();
     // The first two addresses belong to the network and its gateway.
     long first =
         state.getIpam().getConfig().stream()
-            .map(it -> it.getIpRange() == null ? String.valueOf(it.getSubnet()) : it.getIpRange())
-            .filter(it -> it.contains("."))
-            .mapToLong(it -> Subnet.toNumber(it) + 2)
+            .map(pool -> pool.getIpRange() == null ? String.valueOf(pool.getSubnet()) : pool.getIpRange())
+            .filter(AddressKeeper::isIpv4)
+            .mapToLong(range -> Subnet.toNumber(range) + 2)
             .findFirst()
             .orElse(Subnet.toNumber(address));
     return LongStream.range(first, Subnet.toNumber(address))
-        .filter(it -> !usedAddresses.contains(it))
+        .filter(candidate -> !usedAddresses.contains(candidate))
         .limit(PLACEHOLDERS_MAX)
         .count();
+  }
+
+  private static boolean isIpv4(String address) {
+    return address.contains(".");
   }
 
   /**

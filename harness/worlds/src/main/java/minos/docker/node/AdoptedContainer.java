@@ -45,9 +45,9 @@ public final class AdoptedContainer implements ServerProcess {
             new NodeShell(engine),
             name,
             addressKeeper.originalAddress(id),
-            new ContainerProcesses(engine, id, name, Optional.empty()),
+            new ContainerProcesses(engine, id, name, /* networkOwner= */ Optional.empty()),
             new ContainerProcesses(
-                engine, toolsId, "the network tools of " + name, Optional.empty()));
+                engine, toolsId, "the network tools of " + name, /* networkOwner= */ Optional.empty()));
   }
 
   /** Creates the tools container for a container, and returns the new id. */
@@ -80,7 +80,8 @@ public final class AdoptedContainer implements ServerProcess {
     try {
       host.tools().start();
     } catch (FaultNotInjected e) {
-      if (!hasEnded()) { // otherwise the node's exit is the more useful error
+      // If the server has exited, its exit is the more useful error.
+      if (!hasEnded()) {
         throw e;
       }
     }

@@ -19,6 +19,7 @@ import minos.docker.Engine;
 public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   private static final long PERIOD_MICROS = 100_000;
   private static final long NO_LIMIT = -1;
+  private static final int PAGE_BYTES = 4096;
 
   /**
    * The files that hold one cgroup value.
@@ -42,7 +43,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
    * The largest page-aligned limit, used for "unlimited". The engine rejects -1 for memory and
    * ignores -1 for swap.
    */
-  private static final long UNLIMITED_BYTES = Long.MAX_VALUE - 4095;
+  private static final long UNLIMITED_BYTES = Long.MAX_VALUE - (PAGE_BYTES - 1);
 
   /**
    * Why an engine cannot change the limits of running containers; empty if it can. Tries to update
@@ -97,8 +98,8 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
       return evidenceWhileDown();
     }
     String actual = readValue(MEMORY_LIMIT);
-    // The kernel counts in pages.
-    if (Math.abs(parseLimit(actual) - limit) > 4096) {
+    // The kernel rounds the limit to whole pages.
+    if (Math.abs(parseLimit(actual) - limit) > PAGE_BYTES) {
       throw new FaultNotInjected(
           node.name() + ": its cgroup has memory limit " + actual + ", not " + limit);
     }
@@ -126,8 +127,11 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   }
 
   private String readValue(CgroupFile file) throws FaultNotInjected {
-    String text = node.host().outlivesServer() ? readFromHost(file) : readByShell(file);
-    if (!text.matches("max|-?[0-9]{1,19}")) {
+    // A shell in a sidecar container would read the sidecar's cgroup, not the server's.
+    boolean hasSidecar = node.host().outlivesServer();
+    String text = hasSidecar ? readFromHost(file) : readByShell(file);
+    boolean isErrorMessage = !text.matches("max|-?[0-9]{1,19}");
+    if (isErrorMessage) {
       throw new FaultNotInjected(node.name() + ": cannot read its cgroup: " + text);
     }
     return text;
@@ -140,7 +144,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     return node.host().run(script).output().strip();
   }
 
-  /** Reads a value through /proc/PID/root, which needs root on the Docker host. */
+  /** Reads a value through /proc/PID/root, which needs root on the Docker host. If that fails, returns an error message instead. */
   private String readFromHost(CgroupFile file) throws FaultNotInjected {
     Path root = node.rootFolder();
     for (String name : List.of(file.v1File, file.v2File)) {

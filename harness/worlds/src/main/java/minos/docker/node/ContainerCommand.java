@@ -47,9 +47,8 @@ final class ContainerCommand {
                 .awaitCompletion(timeout.toMillis(), TimeUnit.MILLISECONDS);
       }
       Long exit = engine.client().inspectExecCmd(execId).exec().getExitCodeLong();
-      return new CommandResult(
-          !ended || exit == null ? CommandResult.TIMED_OUT : exit.intValue(),
-          outputBytes.toString(StandardCharsets.UTF_8));
+      int exitCode = ended && exit != null ? exit.intValue() : CommandResult.TIMED_OUT;
+      return new CommandResult(exitCode, outputBytes.toString(StandardCharsets.UTF_8));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new CommandResult(CommandResult.TIMED_OUT, "interrupted");

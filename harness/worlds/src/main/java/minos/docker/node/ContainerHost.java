@@ -46,23 +46,24 @@ record ContainerHost(
       Optional<String> sidecar) {
     Optional<ContainerProcesses> network =
         sidecar.map(
-            it -> new ContainerProcesses(engine, it, "the network of " + name, Optional.empty()));
+            sidecarId -> new ContainerProcesses(engine, sidecarId, "the network of " + name, /* networkOwner= */ Optional.empty()));
     ContainerProcesses server = new ContainerProcesses(engine, id, name, network);
     return new ContainerHost(engine, shell, name, address, server, network.orElse(server));
   }
 
   /**
-   * Only adopted containers can be in several networks. A container is adopted if its tools
-   * container joins the server's network.
+   * Empty for containers that Minos created, which are in one network. Only an {@link AdoptedContainer} can be in several.
    */
   @Override
   public Set<String> allAddresses() {
-    if (tools.equals(server) || server.hasNetworkOwner()) {
+    // Only for an adopted container does the tools container join the server's network.
+    boolean isCreatedByMinos = tools.equals(server) || server.hasNetworkOwner();
+    if (isCreatedByMinos) {
       return Set.of();
     }
     return BridgeNetworks.settingsOf(engine, server.id()).getNetworks().values().stream()
         .flatMap(network -> Stream.of(network.getIpAddress(), network.getGlobalIPv6Address()))
-        .filter(it -> it != null && !it.isEmpty())
+        .filter(ip -> ip != null && !ip.isEmpty())
         .collect(Collectors.toSet());
   }
 

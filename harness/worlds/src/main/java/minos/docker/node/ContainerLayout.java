@@ -28,10 +28,10 @@ public record ContainerLayout(
 
   /** A layout that uses the node specs unchanged, with no fixed addresses. */
   public static ContainerLayout of(ContainerSpec spec) {
-    return new ContainerLayout(spec, Map.of(), (node, addresses) -> new Container(node, List.of()));
+    return new ContainerLayout(spec, /* fixedAddresses= */ Map.of(), (node, addresses) -> new Container(node, /* files= */ List.of()));
   }
 
-  /** The addresses in the order of the nodes. */
+  /** The address of each node by its name, in the order of the nodes. */
   Map<String, String> addresses(Subnet subnet) {
     Iterator<String> freeAddresses =
         subnet.nodeAddresses(spec.nodes().size()).stream()

@@ -1,5 +1,6 @@
 package minos.docker.node;
 
+import java.util.function.Predicate;
 import com.github.dockerjava.api.exception.DockerException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ public final class ContainerNode extends HostNode {
 
   private volatile List<ServerFile> files = List.of();
   private volatile boolean hasCopiedFiles;
+  /** Intercepts the server's system calls, to inject faults into them. */
   private Optional<Supervisor> supervisor = Optional.empty();
   private Optional<SystemCalls> syscalls = Optional.empty();
 
@@ -60,7 +62,7 @@ public final class ContainerNode extends HostNode {
       for (ServerFile file : files) {
         try {
           if (!hasCopiedFiles || !container.exists(file.path())) {
-            container.put(file, "/", ContainerUser.of(engine, id()));
+            container.put(file, /* folder= */ "/", ContainerUser.of(engine, id()));
           }
         } catch (IOException | DockerException e) {
           throw new FaultNotInjected(
@@ -80,13 +82,10 @@ public final class ContainerNode extends HostNode {
     if (spec.settings().watchedCalls()) {
       List<PathMatcher> logs =
           spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();
-      supervisor =
-          Optional.of(
-              new ContainerSupervisor(
-                  Path.of(spec.dataPath()),
-                  file -> logs.stream().anyMatch(log -> log.matches(file)),
-                  kinds));
-      syscalls = supervisor.map(it -> new CallFaultInjector(this, it, this::losePower));
+      Predicate<Path> isLogFile = file -> logs.stream().anyMatch(log -> log.matches(file));
+      Supervisor callSupervisor = new ContainerSupervisor(Path.of(spec.dataPath()), isLogFile, kinds);
+      supervisor = Optional.of(callSupervisor);
+      syscalls = Optional.of(new CallFaultInjector(this, callSupervisor, this::losePower));
     }
   }
 

@@ -35,6 +35,11 @@ final class ContainerProcesses implements ServerProcess {
 
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
+  // Process states of proc(5).
+  private static final char STOPPED = 'T';
+  private static final char ZOMBIE = 'Z';
+  private static final char DEAD = 'X';
+
   private final Engine engine;
   private final String name;
   private final Optional<ContainerProcesses> networkOwner;
@@ -120,8 +125,9 @@ final class ContainerProcesses implements ServerProcess {
           Instant.parse(
               String.valueOf(
                   engine.client().inspectContainerCmd(id).exec().getState().getFinishedAt()));
-      return OptionalLong.of(
-          RealTime.systemNanos() - Duration.between(ended, WallClock.now()).toNanos());
+      long nowNanos = RealTime.systemNanos();
+      Duration sinceExit = Duration.between(ended, WallClock.now());
+      return OptionalLong.of(nowNanos - sinceExit.toNanos());
     } catch (DockerException | DateTimeParseException | ArithmeticException e) {
       return OptionalLong.empty(); // the engine has not recorded the exit yet
     }
@@ -148,7 +154,7 @@ final class ContainerProcesses implements ServerProcess {
     if (stateCodes.isEmpty()) {
       return State.GONE;
     }
-    return stateCodes.stream().allMatch(stateCode -> stateCode == 'T')
+    return stateCodes.stream().allMatch(stateCode -> stateCode == STOPPED)
         ? State.PAUSED
         : State.RUNNING;
   }
@@ -156,7 +162,7 @@ final class ContainerProcesses implements ServerProcess {
   /** The host pid of the container's main process; 0 if it is down. */
   long pid() throws FaultNotInjected {
     long pid = lastPid;
-    // Asking the engine takes 5 ms, or 100 on a busy machine; the process table is faster.
+    // Reuse the last pid while it is valid: asking the engine takes 5 ms, or 100 ms under load.
     if (!NodeShell.ownsLocalPid(id, pid)) {
       pid = pidFromEngine();
       lastPid = pid;
@@ -220,7 +226,7 @@ final class ContainerProcesses implements ServerProcess {
       return lines
           .filter(line -> line.startsWith("State:"))
           .map(line -> line.substring("State:".length()).strip().charAt(0))
-          .filter(stateCode -> stateCode != 'Z' && stateCode != 'X')
+          .filter(stateCode -> stateCode != ZOMBIE && stateCode != DEAD)
           .findFirst();
     } catch (IOException | UncheckedIOException e) {
       return Optional.empty();
@@ -231,13 +237,15 @@ final class ContainerProcesses implements ServerProcess {
     try {
       String[][] rows =
           engine.client().topContainerCmd(id).withPsArgs("-eo pid,stat,args").exec().getProcesses();
+      int statColumn = 1;
+      int argsColumn = 2;
       return Stream.of(rows)
-          .filter(row -> !row[2].contains(HostRelay.PROCESS_NAME))
-          .map(row -> row[1].charAt(0))
-          .filter(stateCode -> stateCode != 'Z')
+          .filter(row -> !row[argsColumn].contains(HostRelay.PROCESS_NAME))
+          .map(row -> row[statColumn].charAt(0))
+          .filter(stateCode -> stateCode != ZOMBIE)
           .toList();
     } catch (ConflictException e) {
-      return List.of();
+      return List.of(); // The container is down.
     } catch (RuntimeException e) {
       // While a container exits, the engine may return a container runtime error.
       if (Polling.until(EXIT_TIMEOUT, this::hasEnded)) {
@@ -248,7 +256,7 @@ final class ContainerProcesses implements ServerProcess {
     }
   }
 
-  /** The engine signals only the main process, not its descendants. */
+  /** The engine signals only the main process, so this method stops and continues its descendants itself. */
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (signal == Signal.CONT) {

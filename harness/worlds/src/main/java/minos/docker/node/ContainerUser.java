@@ -16,18 +16,21 @@ record ContainerUser(long uid, long gid) {
   static final ContainerUser ROOT = new ContainerUser(0, 0);
 
   static ContainerUser of(Engine engine, String container) throws IOException {
-    String name =
-        Objects.requireNonNullElse(
-                engine.client().inspectContainerCmd(container).exec().getConfig().getUser(), "")
-            .replaceFirst(":.*", "");
-    if (name.matches("\\d{0,9}")) {
-      return name.isEmpty() ? ROOT : new ContainerUser(Long.parseLong(name), 0);
+    String userAndGroup = engine.client().inspectContainerCmd(container).exec().getConfig().getUser();
+    String name = Objects.requireNonNullElse(userAndGroup, "").replaceFirst(":.*", "");
+    if (name.isEmpty()) {
+      return ROOT;
+    }
+    boolean isUid = name.matches("\\d{1,9}");
+    if (isUid) {
+      return new ContainerUser(Long.parseLong(name), /* gid= */ 0);
     }
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(
             engine.client().copyArchiveFromContainerCmd(container, "/etc/passwd").exec())) {
       String passwd =
           tar.getNextEntry() == null ? "" : new String(tar.readAllBytes(), StandardCharsets.UTF_8);
+      // Matches "etcd:x:1000:1000:"; the groups are the uid and the gid.
       Matcher line =
           Pattern.compile("(?m)^" + Pattern.quote(name) + ":[^:]*:(\\d{1,10}):(\\d{1,10}):")
               .matcher(passwd);

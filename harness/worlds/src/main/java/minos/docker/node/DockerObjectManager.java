@@ -139,6 +139,7 @@ public final class DockerObjectManager {
         hostConfig = HostConfig.newHostConfig().withNetworkMode("container:" + sidecarId);
       }
       for (int i = 0; i < node.dataPaths().size(); i++) {
+        // The volumes are NAME, NAME-data2, NAME-data3, and so on.
         String volume = i == 0 ? name : name + "-data" + (i + 1);
         createDataVolume(node, volume, nodeLabels);
         binds.add(new Bind(volume, new Volume(node.dataPaths().get(i))));
@@ -159,8 +160,7 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates an empty volume for the server's launch tools. Docker populates it from the node's
-   * sidecar, which mounts it first.
+   * Creates an empty volume for the tools that launch the server, if the node needs them. The node's sidecar container mounts the volume first, so Docker fills it from the sidecar's image.
    */
   private List<Bind> createToolsVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {
@@ -200,7 +200,8 @@ public final class DockerObjectManager {
               .withLabels(previous.getConfig().getLabels())
               .withHostConfig(hostConfig.withBinds(binds));
       ServerStartConfigurer.configure(newSpec, command);
-      node.replaceContainer(createTracked(containers, () -> command.exec().getId()), newSpec);
+      String newId = createTracked(containers, () -> command.exec().getId());
+      node.replaceContainer(newId, newSpec);
     } catch (DockerException e) {
       throw new ClusterFailed(
           node.name() + ": " + EngineErrorExplainer.explain(Engine.reason(e)), e);
@@ -264,12 +265,8 @@ public final class DockerObjectManager {
     CreateVolumeCmd command =
         engine.client().createVolumeCmd().withName(name).withLabels(nodeLabels);
     if (node.diskMegabytes() > 0) {
-      command.withDriverOpts(
-          Map.of(
-              "type",
-              "ext4",
-              "device",
-              createLoopDevice(node, name + LoopDisk.IMAGE_VOLUME_SUFFIX, nodeLabels)));
+      String device = createLoopDevice(node, name + LoopDisk.IMAGE_VOLUME_SUFFIX, nodeLabels);
+      command.withDriverOpts(Map.of("type", "ext4", "device", device));
     }
     createTracked(volumes, () -> command.exec().getName());
   }
@@ -284,6 +281,7 @@ public final class DockerObjectManager {
     return LoopDisk.createFileSystem(Path.of(folder), node.diskMegabytes());
   }
 
+  /** The entries for /etc/hosts, such as {@code n1:10.213.0.2}. */
   private String[] extraHosts(Map<String, String> addresses) {
     return spec.nodes().stream()
         .flatMap(node ->
@@ -318,7 +316,7 @@ public final class DockerObjectManager {
    */
   public void remove() {
     closed = true;
-    // An interrupted thread cannot use the engine.
+    // An interrupted thread cannot use the engine, so clear the flag until everything is removed.
     boolean interrupted = Thread.interrupted();
     creationLock.writeLock().lock();
     try {

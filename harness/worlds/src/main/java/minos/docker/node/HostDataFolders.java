@@ -52,15 +52,16 @@ public final class HostDataFolders {
   }
 
   /**
-   * The files of a node. Files in its first folder have relative names, and all others have full
-   * paths.
+   * The files of a node. Files in its first data folder are named by their relative paths, and all other files by their full paths in the container.
    */
   static StoredFiles files(Engine engine, ContainerNode node) throws FaultNotInjected {
     try {
       SequencedMap<String, Path> folders = new LinkedHashMap<>();
       of(engine, node)
-          .forEach((containerPath, path) ->
-              folders.put(folders.isEmpty() ? "" : containerPath + "/", path));
+          .forEach((containerPath, hostPath) -> {
+              String namePrefix = folders.isEmpty() ? "" : containerPath + "/";
+              folders.put(namePrefix, hostPath);
+          });
       return new DataFolderFiles(folders, node.spec().layout()::is, node.loopDisk().isPresent());
     } catch (RuntimeException e) {
       throw new FaultNotInjected(node.name() + ": its volume: " + Engine.reason(e), e);

@@ -21,9 +21,11 @@ import minos.host.clock.ServerClocks;
 import minos.host.net.HostNetwork;
 
 /**
- * Heals the faults that a killed Minos process left active in a kept cluster. Changes nothing else.
+ * Heals the faults that a killed Minos process left active in a cluster that the user asked to keep. Changes nothing else.
  */
 public record KeptClusterHealer(Engine engine, BrokenOff run) {
+  private static final double FULL_CPU_SHARE = 1;
+  private static final long NO_MEMORY_LIMIT = -1;
   /**
    * Heals all nodes of a run's kept cluster.
    *
@@ -73,7 +75,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
     return containers.size() == 1
         ? ""
         : "; its upgrade is not undone: it still runs image %s in container %s"
-            .formatted(last.getImage(), last.getNames()[0].substring(1));
+            .formatted(last.getImage(), last.getNames()[0].substring("/".length()));
   }
 
   private ContainerNode toNode(Container container) {
@@ -81,29 +83,32 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
     Optional<String> sidecarId =
         Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK));
     ContainerSpec.NodeSpec spec =
-        new ContainerSpec.NodeSpec(name, List.of(), Map.of(), List.of(), "", List.of());
+        new ContainerSpec.NodeSpec(name, /* command= */ List.of(), /* environment= */ Map.of(), /* ports= */ List.of(), /* dataPath= */ "", /* files= */ List.of());
     boolean ownDisk = container.getLabels().containsKey(DockerLabels.DISK);
     ContainerHost host =
-        ContainerHost.of(engine, new NodeShell(engine), name, "", container.getId(), sidecarId);
+        ContainerHost.of(engine, new NodeShell(engine), name, /* address= */ "", container.getId(), sidecarId);
+    // Any positive size marks the node as having a disk; healing does not need the real size.
     return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
   }
 
   private String healNode(ContainerNode node) throws FaultNotInjected {
     Node.State before = node.state();
-    if (run.within() && before != Node.State.GONE) {
-      node.kill();
-    }
-    if (run.within()) {
+    boolean mayHaveFaultsInsideServer = run.within();
+    if (mayHaveFaultsInsideServer) {
+      // Only a restart heals these faults.
+      if (before != Node.State.GONE) {
+        node.kill();
+      }
       ServerClocks.resetForNextStart(node);
     }
-    node.resources().limitCpu(1);
-    node.resources().limitMemory(-1);
+    node.resources().limitCpu(FULL_CPU_SHARE);
+    node.resources().limitMemory(NO_MEMORY_LIMIT);
     node.resume();
     node.start();
     String stateChange = node.name() + " was " + before + ", is " + node.state();
     if (node.spec().diskMegabytes() > 0) {
       node.enableDiskFaults();
-      Saboteur.Report ignored = node.saboteur().desist();
+      Saboteur.Report ignored = node.saboteur().desist(); // ends all disk faults
     }
     HostNetwork.removeAllRules(node.host());
     return stateChange + ", all rules, queues and limits of Minos removed";

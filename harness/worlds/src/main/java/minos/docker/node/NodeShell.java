@@ -34,13 +34,14 @@ public final class NodeShell {
         mayUseNsenter
             && "root".equals(System.getProperty("user.name"))
             && LocalProgram.find("nsenter").isPresent();
-    this.nsenter = realTimePrefix().withArguments("nsenter", "-m", "-n", "-t");
+    this.nsenter = realTimePrefix().withArguments("nsenter", "-m", "-n", "-t"); // a pid follows
   }
 
-  /** Returns a command prefix that gives real-time priority, if the kernel allows that. */
+  /** Returns a command prefix that gives real-time priority, if the kernel allows that; otherwise an empty prefix. */
   private static LocalProgram realTimePrefix() {
     LocalProgram realTimePrefix = LocalProgram.of("chrt", "-f", "1");
-    return realTimePrefix.withArguments("true").run(TIMEOUT).succeeded()
+    boolean isAllowed = realTimePrefix.withArguments("true").run(TIMEOUT).succeeded();
+    return isAllowed
         ? realTimePrefix
         : LocalProgram.of();
   }

@@ -13,16 +13,15 @@ public record SelfReportedClockProbe(NodeControl control, Time time) implements 
   public Reading read(long waitMillis) throws FaultNotInjected {
     long beforeMillis = WallClock.now().toEpochMilli();
     Clocks first = control.clocks();
-    long offset = first.wallMillis() - (beforeMillis + WallClock.now().toEpochMilli()) / 2;
+    long midpointMillis = (beforeMillis + WallClock.now().toEpochMilli()) / 2;
+    long offset = first.wallMillis() - midpointMillis;
     if (waitMillis == 0) {
-      return new Reading(offset, 1, 0);
+      return new Reading(offset, /* rate= */ 1, /* waitedMillis= */ 0);
     }
     long startNanos = time.nanos();
     Clocks second = control.clocksAfter(waitMillis);
     double waitedNanos = time.nanos() - startNanos;
-    return new Reading(
-        offset,
-        (second.monotonicNanos() - first.monotonicNanos()) / waitedNanos,
-        waitedNanos / 1e6);
+    double rate = (second.monotonicNanos() - first.monotonicNanos()) / waitedNanos;
+    return new Reading(offset, rate, waitedNanos / 1e6);
   }
 }

@@ -13,7 +13,7 @@ import minos.local.LocalProgram;
 
 /** Configures how the server of a container is started. */
 final class ServerStartConfigurer {
-  /** The system call supervisor's socket, as seen inside the container. */
+  /** The socket of the {@link Supervisor}, which intercepts the server's system calls, as seen inside the container. */
   static final Path SUPERVISOR_SOCKET = Path.of(ServerClocks.TOOLS_FOLDER, "calls");
 
   private ServerStartConfigurer() {}
@@ -34,7 +34,7 @@ final class ServerStartConfigurer {
           tool("perl")
               .withArguments(ContainerSupervisor.perlArguments(SUPERVISOR_SOCKET, command))
               .commandLine();
-      environment.put(Supervisor.PERL_BADLANG, "0");
+      environment.put(Supervisor.PERL_BADLANG, "0"); // no warnings about a missing locale
     }
     createCmd.withEnv(
         environment.entrySet().stream()

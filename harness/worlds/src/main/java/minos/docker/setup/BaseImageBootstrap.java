@@ -64,8 +64,8 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
     return DebianMirror.find(
             apt("--print-uris", "update"),
             apt("indextargets", "--format", DebianMirror.ORIGIN_FORMAT))
-        .filter(
-            uri -> uri.matches("(https?|file|ftp):.*")); // debootstrap supports only these schemes
+        // debootstrap supports only these schemes.
+        .filter(uri -> uri.matches("(https?|file|ftp):.*"));
   }
 
   private static List<String> apt(String... arguments) {
@@ -77,6 +77,7 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
         .toList();
   }
 
+  /** The quoted value in {@code Acquire::http::Proxy "http://proxy:3128";}; empty if there is none. */
   private static String aptProxy() {
     return LocalProgram.of("apt-config", "dump", "Acquire::http::Proxy")
         .run(Duration.ofSeconds(10))
@@ -103,7 +104,7 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
     if (!tar.runWithLog(COMMAND_TIMEOUT, log).succeeded()) {
       throw new ClusterFailed("tar failed, see " + log);
     }
-    String id = Images.build(engine, Images.BASE, context, Map.of(), line -> {});
+    String id = Images.build(engine, Images.BASE, context, /* labels= */ Map.of(), /* log= */ line -> {});
     progress.accept("created base image " + Images.shortId(id));
   }
 }

@@ -25,7 +25,8 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
       return running.get();
     }
     long startNanos = time.nanos();
-    if (Files.isDirectory(Path.of("/run/systemd/system"))) {
+    boolean hasSystemd = Files.isDirectory(Path.of("/run/systemd/system"));
+    if (hasSystemd) {
       progress.accept("starting the docker service");
       LocalProgram.of("systemctl", "start", "docker").runWithLog(START_TIMEOUT, log);
     } else {
@@ -35,8 +36,13 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
       LocalProgram.of("setsid", "--fork", "dockerd").runWithLog(START_TIMEOUT, log);
     }
     AtomicReference<Optional<Engine>> engine = new AtomicReference<>(Optional.empty());
-    if (!Polling.until(
-        START_TIMEOUT, () -> engine.updateAndGet(previous -> tryConnect()).isPresent())) {
+    boolean isConnected =
+        Polling.until(
+            START_TIMEOUT, () -> {
+              engine.set(tryConnect());
+              return engine.get().isPresent();
+            });
+    if (!isConnected) {
       throw new ClusterFailed(
           "dockerd does not respond after %d s, see %s"
               .formatted((time.nanos() - startNanos) / 1_000_000_000, log));

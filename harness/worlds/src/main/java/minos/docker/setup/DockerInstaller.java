@@ -56,7 +56,7 @@ public final class DockerInstaller {
       reportProgress(String.valueOf(e.getMessage()));
     }
     requireRootAndApt("Docker");
-    install("dockerd", "docker.io", "iptables");
+    install(/* program= */ "dockerd", "docker.io", "iptables");
     return new DockerDaemon(time, this::reportProgress, logFile("minos-dockerd.log")).start();
   }
 
@@ -65,7 +65,7 @@ public final class DockerInstaller {
       reportProgress("base image " + Images.BASE + " is available");
     } else if (!tryPull(engine)) {
       requireRootAndApt("the base image");
-      install("debootstrap", "debootstrap");
+      install(/* program= */ "debootstrap", "debootstrap");
       new BaseImageBootstrap(log, this::reportProgress).createImage(engine);
     }
   }

@@ -70,7 +70,7 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
       for (String subject :
           List.of("leftovers", "base image", "node image", "route to containers")) {
         listener.accept(
-            DoctorFinding.unknown(subject, "not tested, because no Docker engine responds", ""));
+            DoctorFinding.unknown(subject, "not tested, because no Docker engine responds", /* remedy= */ ""));
       }
       FaultSupportProbe.untestedFindings("not tested, because no Docker engine responds")
           .forEach(listener);
@@ -114,7 +114,8 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
     listener.accept(reachability);
     if (probeImages.isEmpty()) {
       FaultSupportProbe.untestedFindings("not tested, because there is no image").forEach(listener);
-      return baseImage.status() == DoctorFinding.Status.UNKNOWN;
+      boolean canPullBaseImage = baseImage.status() == DoctorFinding.Status.UNKNOWN;
+      return canPullBaseImage;
     }
     List<DoctorFinding> findings = FaultSupportProbe.probeFirstUsable(engine, probeImages);
     findings.forEach(listener);

@@ -12,7 +12,7 @@ import minos.text.MinosCommandName;
 final class FaultSupportProbe {
   private static final String IPTABLES = "iptables in a container";
 
-  /** A feature to test: its name, a command that uses it, and advice if it is missing. */
+  /** A feature to test: its key in the script's output, its label for users, a command that uses it, and advice if it is missing. */
   private record Feature(String key, String label, String command, String remedy) {}
 
   private static final List<Feature> FEATURES =
@@ -73,7 +73,7 @@ final class FaultSupportProbe {
 
   static List<DoctorFinding> untestedFindings(String why) {
     return FEATURES.stream()
-        .map(feature -> DoctorFinding.unknown(feature.label(), why, ""))
+        .map(feature -> DoctorFinding.unknown(feature.label(), why, /* remedy= */ ""))
         .toList();
   }
 
@@ -106,7 +106,7 @@ final class FaultSupportProbe {
             .lines()
             .map(line -> line.split(" ", 2))
             .filter(parts -> parts.length == 2)
-            .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (a, b) -> a));
+            .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, duplicate) -> first));
     return FEATURES.stream()
         .map(feature -> finding(feature, byKey.getOrDefault(feature.key(), ""), image))
         .toList();
@@ -117,9 +117,11 @@ final class FaultSupportProbe {
       return DoctorFinding.ok(feature.label(), "works in " + image);
     }
     if (output.isEmpty()) {
-      return DoctorFinding.unknown(feature.label(), "no output from a container of " + image, "");
+      return DoctorFinding.unknown(feature.label(), "no output from a container of " + image, /* remedy= */ "");
     }
-    if (output.startsWith("127 ") || feature.key().equals("faketime")) {
+    boolean isCommandNotFound = output.startsWith("127 ");
+    // The test for libfaketime only looks for a file, so any failure means that the file is absent.
+    if (isCommandNotFound || feature.key().equals("faketime")) {
       return DoctorFinding.unknown(
           feature.label(),
           "not in " + image,
@@ -127,7 +129,7 @@ final class FaultSupportProbe {
               + MinosCommandName.get()
               + " run builds that image");
     }
-    return DoctorFinding.missing(
-        feature.label(), output.replaceAll("^\\d+ ", "").strip(), feature.remedy());
+    String messageWithoutExitCode = output.replaceAll("^\\d+ ", "").strip();
+    return DoctorFinding.missing(feature.label(), messageWithoutExitCode, feature.remedy());
   }
 }

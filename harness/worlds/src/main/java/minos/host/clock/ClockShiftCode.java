@@ -7,15 +7,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Machine code for x86-64 that replaces the three vDSO functions that read the wall clock. It gets
- * the time from the kernel, adds an offset, and stores the result as proof that it was called.
+ * Machine code for x86-64 that replaces the three vDSO functions that read the wall clock. The code gets
+ * the time from the kernel, adds an offset, and returns the result. It also stores the result in memory, as proof that it was called.
  */
 final class ClockShiftCode {
   /** The space reserved for the offset, the marker and the code, in this order. */
   static final int BYTES = 256;
 
-  /** "minosclk": identifies a process that already has the code, such as a forked child. */
+  /** The bytes of "minosclk". They identify a process that already has the code, such as a forked child. */
   static final long MARKER = 0x6b6c63736f6e696dL;
+
+  private static final byte JMP_OPCODE = (byte) 0xe9;
+  private static final int JMP_BYTES = 5;
 
   private final ByteBuffer code = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private final Map<String, Long> functions = new LinkedHashMap<>();
@@ -30,7 +33,7 @@ final class ClockShiftCode {
    */
   ClockShiftCode(long startAddress, long readingAddress) {
     this.startAddress = startAddress;
-    code.putLong(0).putLong(MARKER);
+    code.putLong(0).putLong(MARKER); // the offset is 0 at first
     this.shiftedTimeAddress = currentAddress();
     emitShiftedTime(readingAddress);
     emitClockGettime();
@@ -51,8 +54,8 @@ final class ClockShiftCode {
   static byte[] jump(byte[] originalBytes, long function, long replacement) {
     return ByteBuffer.wrap(originalBytes.clone())
         .order(ByteOrder.LITTLE_ENDIAN)
-        .put((byte) 0xe9)
-        .putInt(Math.toIntExact(replacement - (function + 5)))
+        .put(JMP_OPCODE)
+        .putInt(Math.toIntExact(replacement - (function + JMP_BYTES)))
         .array();
   }
 
@@ -102,7 +105,9 @@ final class ClockShiftCode {
   }
 
   private void callShiftedTime() {
-    emit("e8").putInt(Math.toIntExact(shiftedTimeAddress - (currentAddress() + Integer.BYTES)));
+    emit("e8"); // call, relative to the next instruction
+    long nextInstruction = currentAddress() + Integer.BYTES;
+    code.putInt(Math.toIntExact(shiftedTimeAddress - nextInstruction));
   }
 
   private long currentAddress() {

@@ -22,12 +22,18 @@ public final class PeriodicShift {
 
   private void run(Duration period, long firstMillis, long secondMillis, Shift shift) {
     try {
-      for (boolean isFirst = true; !Polling.until(period, () -> isStopped); isFirst = !isFirst) {
+      boolean isFirst = true;
+      while (!isStoppedWithin(period)) {
         shift.setOffset(isFirst ? firstMillis : secondMillis);
+        isFirst = !isFirst;
       }
     } catch (FaultNotInjected e) {
       // The node is down; its clock is checked again at the end of the fault.
     }
+  }
+
+  private boolean isStoppedWithin(Duration period) {
+    return Polling.until(period, () -> isStopped);
   }
 
   public void stop() {

@@ -20,6 +20,7 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
           .formatted(
               ServerClocks.TOOLS_FOLDER, ServerClocks.LAUNCHER, ServerClocks.PRINT_CLOCKS_SCRIPT);
 
+  // These match the three lines that clocks.sh prints; that script explains their numbers.
   private static final Pattern CLOCKS = Pattern.compile("clocks (\\d+) (\\d+) (\\d+)");
   private static final Pattern RATE = Pattern.compile("rate ([\\d.]+) ([\\d.]+)");
   private static final Pattern TIMER = Pattern.compile("timer (\\d+) (\\d+)");
@@ -36,13 +37,18 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
   public Reading read(long waitMillis) throws FaultNotInjected {
     String output = node.run(READ_CLOCKS_COMMAND + waitMillis / 1000.0).output();
     double[] clocks = parseNumbers(CLOCKS, output);
-    long offset = Math.round((clocks[1] - (clocks[0] + clocks[2]) / 2) / 1000);
+    double nodeMicros = clocks[1];
+    double trueMicros = (clocks[0] + clocks[2]) / 2;
+    long offset = Math.round((nodeMicros - trueMicros) / 1000);
     if (waitMillis == 0) {
-      return new Reading(offset, 1, 0);
+      return new Reading(offset, /* rate= */ 1, /* waitedMillis= */ 0);
     }
     double[] rate = parseNumbers(RATE, output);
     double[] timer = parseNumbers(TIMER, output);
-    return new Reading(offset, rate[0] / rate[1], (timer[1] - timer[0]) / 1000);
+    double waitedMillis = (timer[1] - timer[0]) / 1000;
+    double nodeSeconds = rate[0];
+    double trueSeconds = rate[1];
+    return new Reading(offset, nodeSeconds / trueSeconds, waitedMillis);
   }
 
   private double[] parseNumbers(Pattern line, String output) throws FaultNotInjected {
@@ -68,7 +74,9 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
           node.name() + ": its clocks cannot be changed, because " + refusalReason);
     }
     setter.apply();
-    if (!Polling.until(EFFECT_TIMEOUT, this::wasClockFileRead) && recordsAtime()) {
+    boolean hasServerReadFile = Polling.until(EFFECT_TIMEOUT, this::wasClockFileRead);
+    // Without access times, there is no way to tell whether the server reads the file.
+    if (!hasServerReadFile && recordsAtime()) {
       throw new FaultNotInjected(
           node.name()
               + ": its clocks cannot be changed, because its server does not read them through the"
@@ -85,7 +93,7 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
    * clock.
    */
   private boolean recordsAtime() throws FaultNotInjected {
-    Reading ignored = read(0);
+    Reading ignored = read(/* waitMillis= */ 0);
     return wasClockFileRead();
   }
 }

@@ -24,15 +24,24 @@ final class ProcessVdso implements AutoCloseable {
   private static final int SHT_DYNSYM = 11;
   private static final int SYMBOL_BYTES = 24;
 
+  // Offsets of fields, named as in elf(5): in the ELF header, a section header and a symbol.
+  private static final int E_MACHINE = 18;
+  private static final int E_SHOFF = 40;
+  private static final int E_SHNUM = 60;
+  private static final int SH_TYPE = 4;
+  private static final int SH_OFFSET = 24;
+  private static final int SH_SIZE = 32;
+  private static final int SH_LINK = 40;
+  private static final int ST_VALUE = 8;
+
   private final RandomAccessFile memory;
   private final Mapping vdso;
 
-  /** The code goes into the unused end of the vDSO. */
+  /** Where the {@link ClockShiftCode} goes: into the unused end of the vDSO. */
   private final long codeAddress;
 
   /**
-   * The latest reading goes into the top 8 bytes of the stack, which the kernel leaves unused; the
-   * process cannot write to the vDSO.
+   * Where the code stores the latest clock reading. The process cannot write to its vDSO, so this is the top 8 bytes of the stack, which the kernel leaves unused.
    */
   private final long readingAddress;
 
@@ -55,6 +64,7 @@ final class ProcessVdso implements AutoCloseable {
   private static Mapping mapping(List<String> maps, String name) throws IOException {
     for (String line : maps) {
       if (line.endsWith(" " + name)) {
+        // The line begins with START-END, in hexadecimal.
         String[] range = line.split("[- ]", 3);
         return new Mapping(Long.parseLong(range[0], 16), Long.parseLong(range[1], 16));
       }
@@ -63,7 +73,8 @@ final class ProcessVdso implements AutoCloseable {
   }
 
   boolean isPatched() throws IOException {
-    return read(codeAddress + Long.BYTES, Long.BYTES).getLong() == ClockShiftCode.MARKER;
+    long markerAddress = codeAddress + Long.BYTES;
+    return read(markerAddress, Long.BYTES).getLong() == ClockShiftCode.MARKER;
   }
 
   /** Makes the wall clock of the process run this much ahead. */
@@ -71,7 +82,7 @@ final class ProcessVdso implements AutoCloseable {
     if (!isPatched()) {
       patch();
     }
-    write(codeAddress, nanos);
+    write(codeAddress, nanos); // ClockShiftCode begins with the offset
   }
 
   /** Returns and clears the process's latest clock reading, in nanoseconds; 0 if there is none. */
@@ -88,7 +99,7 @@ final class ProcessVdso implements AutoCloseable {
   void requirePatchable() throws IOException {
     byte[] zeros = new byte[ClockShiftCode.BYTES];
     ByteBuffer header = read(vdso.start(), SECTION_BYTES);
-    if (header.getInt(0) != ELF_MAGIC || header.getShort(18) != ELF_X86_64) {
+    if (header.getInt(0) != ELF_MAGIC || header.getShort(E_MACHINE) != ELF_X86_64) {
       throw new IOException("it is not an x86-64 program");
     }
     if (!Arrays.equals(readBytes(codeAddress, zeros.length), zeros)) {
@@ -98,8 +109,7 @@ final class ProcessVdso implements AutoCloseable {
   }
 
   /**
-   * Patches the vDSO of the running process; stopping it would interfere with pause faults. To be
-   * safe, writes the code first, then installs each jump with one aligned 8-byte write.
+   * Patches the vDSO while the process runs, because stopping it would interfere with pause faults. So that the process never runs half a patch, writes the code first, then installs each jump with one aligned 8-byte write.
    */
   private void patch() throws IOException {
     requirePatchable();
@@ -115,27 +125,24 @@ final class ProcessVdso implements AutoCloseable {
     }
   }
 
-  /**
-   * The addresses of the vDSO's functions, by name. The numeric literals are offsets of ELF fields.
-   */
+  /** The addresses of the vDSO's functions, by name. */
   private Map<String, Long> symbols() throws IOException {
     byte[] image = readBytes(vdso.start(), Math.toIntExact(vdso.end() - vdso.start()));
     ByteBuffer elf = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
     String text = new String(image, StandardCharsets.ISO_8859_1);
-    int sections = elf.getInt(40);
+    int sections = elf.getInt(E_SHOFF);
     Map<String, Long> symbols = new HashMap<>();
-    for (int number = 0; number < elf.getShort(60); number++) {
+    for (int number = 0; number < elf.getShort(E_SHNUM); number++) {
       int section = sections + number * SECTION_BYTES;
-      if (elf.getInt(section + 4) == SHT_DYNSYM) {
-        int stringTable = elf.getInt(sections + elf.getInt(section + 40) * SECTION_BYTES + 24);
-        int symbolTable = elf.getInt(section + 24);
-        for (int symbol = symbolTable;
-            symbol < symbolTable + elf.getInt(section + 32);
-            symbol += SYMBOL_BYTES) {
+      if (elf.getInt(section + SH_TYPE) == SHT_DYNSYM) {
+        int stringSection = sections + elf.getInt(section + SH_LINK) * SECTION_BYTES;
+        int stringTable = elf.getInt(stringSection + SH_OFFSET);
+        int symbolTable = elf.getInt(section + SH_OFFSET);
+        int symbolTableEnd = symbolTable + elf.getInt(section + SH_SIZE);
+        for (int symbol = symbolTable; symbol < symbolTableEnd; symbol += SYMBOL_BYTES) {
           int nameOffset = stringTable + elf.getInt(symbol);
-          symbols.put(
-              text.substring(nameOffset, text.indexOf(0, nameOffset)),
-              vdso.start() + elf.getLong(symbol + 8));
+          String name = text.substring(nameOffset, text.indexOf('\0', nameOffset));
+          symbols.put(name, vdso.start() + elf.getLong(symbol + ST_VALUE));
         }
       }
     }

@@ -35,7 +35,7 @@ public final class ServerClocks implements NodeClock {
   private static final String CLOCK_FILE = "clock";
 
   /**
-   * Starts a program with libfaketime. The monotonic clock is faked only for a rate change, not for
+   * Starts a program with libfaketime. The monotonic clock is faked only for a rate change (a setting such as {@code +0 x1.5}), not for
    * a jump; otherwise timers would never expire, or expire at once.
    */
   private static final String INLINE_LAUNCH_SCRIPT =
@@ -105,7 +105,7 @@ public final class ServerClocks implements NodeClock {
         Evidence evidence = verifyOffset(wanted.millis());
         strobe =
             Optional.of(
-                new PeriodicShift(wanted.periodMillis(), 0, wanted.millis(), this::writeOffset));
+                new PeriodicShift(wanted.periodMillis(), /* firstMillis= */ 0, wanted.millis(), this::writeOffset));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms"
                 .formatted(evidence.observations().getFirst(), wanted.periodMillis()));
@@ -163,7 +163,7 @@ public final class ServerClocks implements NodeClock {
 
   private boolean isResponsive() {
     try {
-      ClockProbe.Reading ignored = probe.read(0);
+      ClockProbe.Reading ignored = probe.read(/* waitMillis= */ 0);
       return true;
     } catch (FaultNotInjected e) {
       return false;
@@ -172,21 +172,29 @@ public final class ServerClocks implements NodeClock {
 
   @Override
   public long offsetMillis() throws FaultNotInjected {
-    return probe.read(0).offsetMillis();
+    return probe.read(/* waitMillis= */ 0).offsetMillis();
   }
 
   /** Verifies the clocks, and retries because a late response distorts the measurement. */
   private Evidence verifyOffset(long millis) throws FaultNotInjected {
     long offset = offsetMillis();
-    for (int i = 1; i < MEASUREMENT_ATTEMPTS && Math.abs(offset - millis) > TOLERANCE_MILLIS; i++) {
+    for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongOffset(offset, millis); i++) {
       offset = offsetMillis();
     }
-    if (Math.abs(offset - millis) > TOLERANCE_MILLIS) {
+    if (isWrongOffset(offset, millis)) {
       throw new FaultNotInjected(
           "%s has a clock offset of %+d ms, not %+d ms".formatted(node.name(), offset, millis));
     }
-    requireAccurateTimers(1);
+    requireAccurateTimers(/* rate= */ 1);
     return Evidence.of("%s: wall clock %+d ms, as read from inside".formatted(node.name(), offset));
+  }
+
+  private static boolean isWrongOffset(long measuredMillis, long wantedMillis) {
+    return Math.abs(measuredMillis - wantedMillis) > TOLERANCE_MILLIS;
+  }
+
+  private static boolean isWrongRate(double measured, double wanted) {
+    return Math.abs(measured / wanted - 1) > RATE_TOLERANCE;
   }
 
   private void requireAccurateTimers(double rate) throws FaultNotInjected {
@@ -207,10 +215,10 @@ public final class ServerClocks implements NodeClock {
 
   private Evidence verifyRate(double factor) throws FaultNotInjected {
     double rate = probe.read(PROBE_MILLIS).rate();
-    for (int i = 1; i < MEASUREMENT_ATTEMPTS && Math.abs(rate / factor - 1) > RATE_TOLERANCE; i++) {
+    for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongRate(rate, factor); i++) {
       rate = probe.read(PROBE_MILLIS).rate();
     }
-    if (Math.abs(rate / factor - 1) > RATE_TOLERANCE) {
+    if (isWrongRate(rate, factor)) {
       throw new FaultNotInjected(
           "%s: its clock runs at %.2f times the normal rate, not %.2f"
               .formatted(node.name(), rate, factor));

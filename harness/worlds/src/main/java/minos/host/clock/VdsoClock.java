@@ -69,9 +69,10 @@ public final class VdsoClock implements NodeClock {
   public void selfTest() throws FaultNotInjected {
     shift(0);
     long unused = awaitReading();
-    if (Polling.until(
+    boolean usesWallClockTimers = Polling.until(
         DEADLINE_SAMPLING_TIME,
-        () -> processes.pids().stream().anyMatch(VdsoClock::hasWallClockDeadline))) {
+        () -> processes.pids().stream().anyMatch(VdsoClock::hasWallClockDeadline));
+    if (usesWallClockTimers) {
       throw new FaultNotInjected(
           node
               + ": a shifted wall clock would break its server's timers, since the kernel expires"
@@ -84,9 +85,7 @@ public final class VdsoClock implements NodeClock {
     try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
       for (Path thread : threads.toList()) {
         String[] call = Files.readString(thread.resolve("syscall")).split(" ", -1);
-        if (call[0].equals(FUTEX_SYSCALL_NUMBER)
-            && (Long.parseUnsignedLong(call[2].substring(2), 16) & FUTEX_CLOCK_REALTIME) != 0
-            && !call[4].equals("0x0")) {
+        if (isFutexWithWallClockDeadline(call)) {
           return true;
         }
       }
@@ -96,21 +95,34 @@ public final class VdsoClock implements NodeClock {
     }
   }
 
+  /** Takes the number of a system call, followed by its arguments in hexadecimal. */
+  private static boolean isFutexWithWallClockDeadline(String[] call) {
+    if (!call[0].equals(FUTEX_SYSCALL_NUMBER)) {
+      return false;
+    }
+    long futexOp = Long.parseUnsignedLong(call[2].substring("0x".length()), 16);
+    String timeoutPointer = call[4];
+    return (futexOp & FUTEX_CLOCK_REALTIME) != 0 && !timeoutPointer.equals("0x0");
+  }
+
   @Override
   public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
     periodicShift.ifPresent(PeriodicShift::stop);
     periodicShift = Optional.empty();
     return switch (setting) {
-      case ClockSetting.Right() ->
-          Evidence.of("%s: wall clock set right; processes: %d".formatted(node, shift(0)));
+      case ClockSetting.Right() -> {
+        int processCount = shift(0);
+        yield Evidence.of("%s: wall clock set right; processes: %d".formatted(node, processCount));
+      }
       case ClockSetting.Jump(long millis) -> {
         String observation = shiftAndVerify(millis);
+        // Both offsets are the same, so this only reapplies the offset to new processes.
         periodicShift = Optional.of(new PeriodicShift(RENEWAL_MILLIS, millis, millis, this::shift));
         yield Evidence.of(observation);
       }
       case ClockSetting.Strobe(long millis, long period) -> {
         String observation = shiftAndVerify(millis);
-        periodicShift = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
+        periodicShift = Optional.of(new PeriodicShift(period, /* firstMillis= */ 0, millis, this::shift));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms".formatted(observation, period));
       }
@@ -124,7 +136,8 @@ public final class VdsoClock implements NodeClock {
     long from = now();
     long reading = awaitReading();
     long to = now();
-    if (reading - millis < from - TOLERANCE_MILLIS || reading - millis > to + TOLERANCE_MILLIS) {
+    long unshifted = reading - millis;
+    if (unshifted < from - TOLERANCE_MILLIS || unshifted > to + TOLERANCE_MILLIS) {
       throw new FaultNotInjected(
           "%s has a clock offset of %+d ms, not %+d ms".formatted(node, reading - to, millis));
     }
@@ -161,9 +174,13 @@ public final class VdsoClock implements NodeClock {
 
   /** Waits until the server reads its wall clock, and returns that reading in milliseconds. */
   private long awaitReading() throws FaultNotInjected {
-    long ignored = consumeReading();
+    long ignored = consumeReading(); // discards an earlier reading
     AtomicLong nanos = new AtomicLong();
-    if (!Polling.until(READ_TIMEOUT, () -> nanos.addAndGet(consumeReading()) != 0)) {
+    boolean hasReading = Polling.until(READ_TIMEOUT, () -> {
+      nanos.set(consumeReading());
+      return nanos.get() != 0;
+    });
+    if (!hasReading) {
       throw new FaultNotInjected(
           "%s: its server did not read the wall clock within %d s%s"
               .formatted(node, READ_TIMEOUT.toSeconds(), lastError));

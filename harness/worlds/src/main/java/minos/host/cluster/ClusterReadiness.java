@@ -42,16 +42,14 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
     Optional<MachineLoad> heavyLoad = load.get().filter(MachineLoad::isHeavy);
     Duration extraTime =
         heavyLoad
-            .map(it ->
-                Collections.min(List.of(it.extraStartTime(), timeout.multipliedBy(SLOWDOWN_MAX))))
+            .map(heavy ->
+                Collections.min(List.of(heavy.extraStartTime(), timeout.multipliedBy(SLOWDOWN_MAX))))
             .orElse(Duration.ZERO);
-    return wait.awaitAtMost(extraTime)
-        ? Optional.empty()
-        : Optional.of(
-            "%d s after the start%s"
-                .formatted(
-                    timeout.plus(extraTime).toSeconds(),
-                    heavyLoad.map(it -> " (the machine is overloaded: " + it + ")").orElse("")));
+    if (wait.awaitAtMost(extraTime)) {
+      return Optional.empty();
+    }
+    String loadNote = heavyLoad.map(heavy -> " (the machine is overloaded: " + heavy + ")").orElse("");
+    return Optional.of("%d s after the start%s".formatted(timeout.plus(extraTime).toSeconds(), loadNote));
   }
 
   void await(StoreAdapter store) throws ClusterFailed {
@@ -79,7 +77,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
    */
   public Optional<String> await(
       String step, Duration timeout, Polling.Condition<ClusterFailed> isDone) throws ClusterFailed {
-    progress.at(step, "");
+    progress.at(step, /* progress= */ "");
     return awaitAllowingForLoad(timeout, servers::load, maxWait -> pollUntil(maxWait, isDone));
   }
 
@@ -87,7 +85,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
   private boolean pollUntil(Duration timeout, Polling.Condition<ClusterFailed> isDone)
       throws ClusterFailed {
     AtomicBoolean abandoned = new AtomicBoolean();
-    List<Attempt<Boolean>> results = new ArrayList<>();
+    List<Attempt<Boolean>> results = new ArrayList<>(); // gets one element when the polling ends
     time.offload(
         () ->
             Polling.untilWithBackoff(

@@ -9,7 +9,7 @@ import minos.time.Time;
 
 /**
  * Polls once a second for servers that exited without an injected fault. Restarts them if the store
- * normally runs under a process supervisor.
+ * normally runs under a service manager such as systemd.
  */
 final class ExitWatch {
   private static final long POLL_INTERVAL_NANOS = 1_000_000_000;
@@ -55,11 +55,13 @@ final class ExitWatch {
   private boolean poll() {
     boolean areGone = true;
     for (HostNode node : nodes) {
-      areGone &= !closed && checkAndRestart(node);
+      boolean staysDown = !closed && checkAndRestart(node);
+      areGone &= staysDown;
     }
     return areGone;
   }
 
+  /** Returns whether the node has exited and stays down. */
   private boolean checkAndRestart(HostNode node) {
     try {
       if (!node.hasExitedByItself()) {
@@ -76,7 +78,9 @@ final class ExitWatch {
   }
 
   private void onPollResult(Attempt<Boolean> answer) {
-    allGone |= answer instanceof Attempt.Succeeded<Boolean>(Boolean areGone) && areGone;
+    if (answer instanceof Attempt.Succeeded<Boolean>(Boolean areGone) && areGone) {
+      allGone = true;
+    }
     if (!closed && !allGone) {
       schedulePoll();
     }

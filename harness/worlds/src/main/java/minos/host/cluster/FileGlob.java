@@ -10,7 +10,8 @@ public record FileGlob(String text) {
   public Path root() {
     Path root = Path.of("/");
     for (Path part : Path.of(text)) {
-      if (part.toString().matches(".*[*?\\[{].*")) {
+      boolean hasWildcard = part.toString().matches(".*[*?\\[{].*");
+      if (hasWildcard) {
         return root;
       }
       root = root.resolve(part);

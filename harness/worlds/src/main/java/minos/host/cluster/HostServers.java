@@ -134,6 +134,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     try {
       proveClocks(targets);
     } catch (FaultNotInjected faketimeFailure) {
+      // Fall back to patching the vDSO, which can shift the wall clock but not change its rate.
       unavailable.put(Capability.CLOCK_RATE, String.valueOf(faketimeFailure.getMessage()));
       try {
         ParallelTasks.map(targets, FaultNotInjected.class, HostServers::useVdsoClock);

@@ -1,6 +1,5 @@
 package minos.host.cluster;
 
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -26,11 +25,11 @@ public record ListeningPorts(SortedMap<Integer, Set<String>> addresses) {
   @Override
   public String toString() {
     return addresses.entrySet().stream()
-        .flatMap(port -> port.getValue().stream().sorted().map(address -> format(address, port)))
+        .flatMap(entry -> entry.getValue().stream().sorted().map(address -> format(address, entry.getKey())))
         .collect(Collectors.joining(", "));
   }
 
-  private static String format(String address, Map.Entry<Integer, ?> port) {
-    return address.equals(ANY) ? port.getKey().toString() : address + ":" + port.getKey();
+  private static String format(String address, int port) {
+    return address.equals(ANY) ? String.valueOf(port) : address + ":" + port;
   }
 }

@@ -169,7 +169,7 @@ public class ServerCluster implements Cluster {
   public Map<String, String> description() {
     Map<String, String> description = new TreeMap<>(servers.description());
     description.putAll(store.description());
-    versions().ifPresent(it -> description.put("versions", it.describe(nodes())));
+    versions().ifPresent(versions -> description.put("versions", versions.describe(nodes())));
     return description;
   }
 

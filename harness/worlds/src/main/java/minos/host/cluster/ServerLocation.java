@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param ip the IP address, since {@code address} may be a host name
  * @param dataFolder the data folder, initially empty; kept across restarts
  * @param ports the listening ports, by name; unique to this node
- * @param relayPorts the relay ports through which other nodes reach this server; bound on {@code
+ * @param relayPorts the ports of the TCP relay that injects network faults, through which other nodes reach this server; bound on {@code
  *     address} and 127.0.0.1
  * @param optionalPorts the names of ports that the server need not open
  * @param localhostOnlyPorts the names of ports bound only to 127.0.0.1; known after the start
@@ -90,8 +90,11 @@ public record ServerLocation(
    */
   public void recordListeningPorts(ListeningPorts listening) {
     ports.forEach((name, port) -> {
-      boolean isLocal = listening.accepts(LOCALHOST, port) && !listening.accepts(address, port);
-      boolean unused = isLocal ? localhostOnlyPorts.add(name) : localhostOnlyPorts.remove(name);
+      if (listening.accepts(LOCALHOST, port) && !listening.accepts(address, port)) {
+        localhostOnlyPorts.add(name);
+      } else {
+        localhostOnlyPorts.remove(name);
+      }
     });
   }
 
@@ -124,7 +127,9 @@ public record ServerLocation(
    */
   private boolean isOpen(int port, boolean ownAddressOnly) {
     try {
-      (ownAddressOnly ? connect(LOCALHOST, address, port) : connect(LOCALHOST, port)).close();
+      String anySource = LOCALHOST;
+      Socket socket = ownAddressOnly ? connect(anySource, address, port) : connect(anySource, port);
+      socket.close();
       return true;
     } catch (IOException e) {
       return false;
@@ -134,17 +139,17 @@ public record ServerLocation(
   /**
    * Connects to a port of the server, even if it listens on 127.0.0.1 only.
    *
-   * @param sourceAddress the source address, by which some stores identify their peers; 127.0.0.1
-   *     for any
+   * @param sourceAddress the source address, by which some stores identify their peers; pass 127.0.0.1 to let the OS choose
    */
   public Socket connect(String sourceAddress, int port) throws IOException {
     try {
       return connect(sourceAddress, address, port);
     } catch (IOException e) {
       // A server behind the relay may ignore its assigned address and bind 127.0.0.1.
-      if (address.startsWith("127.")
-          && !relayPorts.equals(ports)
-          && !(e instanceof SocketTimeoutException)) {
+      boolean isLoopback = address.startsWith("127.");
+      boolean isBehindRelay = !relayPorts.equals(ports);
+      boolean isTimeout = e instanceof SocketTimeoutException;
+      if (isLoopback && isBehindRelay && !isTimeout) {
         return connect(sourceAddress, LOCALHOST, port);
       }
       throw e;
@@ -183,6 +188,6 @@ public record ServerLocation(
       host = target.getAddress().getHostAddress();
     }
     return new ServerLocation(
-        node, number, host, dataFolder, externalPorts, externalPorts, optionalPorts);
+        node, number, host, dataFolder, externalPorts, /* relayPorts= */ externalPorts, optionalPorts);
   }
 }

@@ -18,11 +18,11 @@ public record ServerPort(
   public static final String NODE_NUMBER_BASE = "number";
 
   public ServerPort(String name, boolean optional, OptionalInt number, String base) {
-    this(name, optional, number, base, List.of());
+    this(name, optional, number, base, /* numbersByNode= */ List.of());
   }
 
   public ServerPort(String name, boolean optional, OptionalInt number) {
-    this(name, optional, number, "");
+    this(name, optional, number, /* base= */ "");
   }
 
   /** Creates a port that every server must open; Minos chooses its number. */
@@ -41,6 +41,6 @@ public record ServerPort(
     }
     int baseNumber =
         base.equals(NODE_NUMBER_BASE) ? nodeNumber : earlierPorts.getOrDefault(base, 0);
-    return number.stream().map(offset -> baseNumber + offset).findFirst();
+    return number.isPresent() ? OptionalInt.of(baseNumber + number.getAsInt()) : OptionalInt.empty();
   }
 }

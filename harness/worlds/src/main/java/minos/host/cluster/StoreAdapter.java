@@ -19,7 +19,7 @@ import minos.cluster.capability.StoreFaults;
 /** The store-specific logic for using {@link Servers}, in any world. */
 public interface StoreAdapter
     extends ClientSource, LeaderSource, EventSource, StoreFaults, AutoCloseable {
-  /** Whether a server that exits is restarted, as under a process supervisor. */
+  /** Whether a server that exits is restarted, as systemd would do. */
   default boolean restarts() {
     return false;
   }

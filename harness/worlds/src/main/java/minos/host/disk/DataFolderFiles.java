@@ -15,6 +15,7 @@ import minos.cluster.StoredFiles;
  *
  * @param folders the local folders, keyed by the prefix added to their file names; one prefix is
  *     empty
+ * @param layout tests whether a file name is of a kind, such as a log or a snapshot
  * @param areLoopDisks whether the folders are {@link LoopDisk}s, which need a temporary mount while
  *     the node is down
  */
@@ -39,10 +40,10 @@ public record DataFolderFiles(
             .max(Comparator.comparingInt(String::length))
             .orElseThrow();
     LoopDisk.MountedAction<T> access =
-        folder ->
-            action.apply(
-                new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file)),
-                name.substring(prefix.length()));
+        folder -> {
+            VolumeFiles files = new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file));
+            return action.apply(files, name.substring(prefix.length()));
+        };
     LoopDisk disk = new LoopDisk(Objects.requireNonNull(folders.get(prefix)));
     return areLoopDisks && !disk.isMounted()
         ? disk.withTemporaryMount(access)
@@ -70,7 +71,7 @@ public record DataFolderFiles(
         name,
         (files, file) -> {
           files.write(file, position, bytes);
-          return file;
+          return file; // unused
         });
   }
 
@@ -80,7 +81,7 @@ public record DataFolderFiles(
         name,
         (files, file) -> {
           files.truncate(file, size);
-          return file;
+          return file; // unused
         });
   }
 

@@ -93,9 +93,9 @@ record DiskContent(Map<Path, Checksums> files) {
   long writtenSince(DiskContent baseline) {
     return sumOverBlocks((path, block) -> {
       Checksums current = checksumsOf(path);
-      return current.at(block) == BLANK || current.at(block) == baseline.checksumsOf(path).at(block)
-          ? 0
-          : current.bytes(block);
+      int checksum = current.at(block);
+      boolean isWritten = checksum != BLANK && checksum != baseline.checksumsOf(path).at(block);
+      return isWritten ? current.bytes(block) : 0;
     });
   }
 
@@ -113,9 +113,8 @@ record DiskContent(Map<Path, Checksums> files) {
       boolean isGone =
           remaining.at(block) == BLANK
               || remaining.at(block) == baseline.checksumsOf(path).at(block);
-      return isGone
-          ? current.bytes(block)
-          : Math.max(0, current.bytes(block) - remaining.bytes(block));
+      long truncatedBytes = Math.max(0, current.bytes(block) - remaining.bytes(block));
+      return isGone ? current.bytes(block) : truncatedBytes;
     });
   }
 

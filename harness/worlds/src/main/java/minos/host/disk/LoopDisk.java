@@ -33,21 +33,21 @@ public record LoopDisk(Path folder) {
   private static final List<String> REQUIRED_PROGRAMS =
       List.of("losetup", "mkfs.ext4", "debugfs", "fallocate", "perl");
 
-  /** Shuts the file system down without flushing its journal: EXT4_IOC_SHUTDOWN, NOLOGFLUSH. */
+  /** Perl that shuts the file system down without flushing its journal. 0x8004587d is EXT4_IOC_SHUTDOWN, and 2 is NOLOGFLUSH. */
   private static final String SHUTDOWN_SCRIPT =
       "open(my $disk, '<', $ARGV[0]) or die \"$!\"; my $how = pack('L', 2);"
           + " ioctl($disk, 0x8004587d, $how) or die \"$!\"";
 
   /** Why this machine does not support loop disks, in one line; empty if it does. */
   public static Optional<String> unsupportedReason() {
-    return REQUIRED_PROGRAMS.stream()
-        .filter(program -> LocalProgram.find(program).isEmpty())
-        .findFirst()
-        .map(program -> "this machine has no program " + program)
-        .or(() ->
-            Files.exists(Path.of("/dev/loop-control"))
-                ? Optional.empty()
-                : Optional.of("the kernel of this machine has no loop devices"));
+    for (String program : REQUIRED_PROGRAMS) {
+      if (LocalProgram.find(program).isEmpty()) {
+        return Optional.of("this machine has no program " + program);
+      }
+    }
+    return Files.exists(Path.of("/dev/loop-control"))
+        ? Optional.empty()
+        : Optional.of("the kernel of this machine has no loop devices");
   }
 
   /**
@@ -60,7 +60,7 @@ public record LoopDisk(Path folder) {
     String image = folder.resolve(IMAGE_FILE).toString();
     runOrFail("truncate", "-s", megabytes + "M", image);
     runOrFail("mkfs.ext4", "-q", "-m", "0", image);
-    // Some stores need an empty folder. Docker also chowns an empty volume to the store's user.
+    // Some stores need an empty folder, and Docker chowns only empty volumes to the store's user.
     runOrFail("debugfs", "-w", "-R", "rmdir lost+found", image);
     return runOrFail("losetup", "--find", "--show", image).strip();
   }
@@ -77,6 +77,7 @@ public record LoopDisk(Path folder) {
     }
   }
 
+  /** The loop devices of the disk image in a folder, such as {@code /dev/loop3}. */
   private static List<String> devices(Path folder) throws ClusterFailed {
     return runOrFail("losetup", "-j", folder.resolve(IMAGE_FILE).toString())
         .lines()
@@ -113,12 +114,13 @@ public record LoopDisk(Path folder) {
     requireMounted();
     Path filler = folder.resolve(FILLER_FILE);
     try (OutputStream out = Files.newOutputStream(filler)) {
-      long freeBytes = Files.getFileStore(folder).getUsableSpace() / BLOCK_BYTES * BLOCK_BYTES;
+      long freeBlocks = Files.getFileStore(folder).getUsableSpace() / BLOCK_BYTES;
+      long freeBytes = freeBlocks * BLOCK_BYTES;
       // fallocate leaves a little space; the loop below fills it.
       CommandResult ignored =
           LocalProgram.of("fallocate", "-l", String.valueOf(freeBytes), filler.toString())
               .run(COMMAND_TIMEOUT);
-      for (long block = 0; block <= freeBytes / BLOCK_BYTES; block++) {
+      for (long block = 0; block <= freeBlocks; block++) {
         out.write(new byte[BLOCK_BYTES]);
       }
     } catch (IOException e) {
@@ -179,6 +181,7 @@ public record LoopDisk(Path folder) {
    * #IMAGE_VOLUME_SUFFIX}).
    */
   private String device() throws ClusterFailed {
+    // The disk mounted at volumes/NAME/_data has its image in volumes/NAME-disk/_data.
     Path volume = Objects.requireNonNull(folder.getParent());
     Path image = volume.resolveSibling(volume.getFileName() + IMAGE_VOLUME_SUFFIX);
     return devices(image.resolve(folder.getFileName())).getFirst();

@@ -20,11 +20,12 @@ public final class LoopDiskSaboteur implements Saboteur {
   private static final String SLOW_PREFIX = "slow ";
 
   private final Node node;
-  private final String folders;
+  private final String folderNames;
   private final List<LoopDisk> disks;
   private final List<DiskWriteCounter> counters;
   private final List<SlowDisk> slowDisks = new ArrayList<>();
   private final Map<LoopDisk, UnsyncedTails> tails = new LinkedHashMap<>();
+  /** The lost bytes that {@link #tearWrites} put back after the latest power loss. */
   private long restoredBytes;
   private boolean full;
   private long failureCount;
@@ -37,7 +38,7 @@ public final class LoopDiskSaboteur implements Saboteur {
    */
   public LoopDiskSaboteur(Node node, Map<String, Path> folders) {
     this.node = node;
-    this.folders = String.join(" and ", folders.keySet());
+    this.folderNames = String.join(" and ", folders.keySet());
     this.disks = folders.values().stream().map(LoopDisk::new).toList();
     this.counters = disks.stream().map(DiskWriteCounter::new).toList();
   }
@@ -77,15 +78,15 @@ public final class LoopDiskSaboteur implements Saboteur {
 
   @Override
   public synchronized Report report() throws FaultNotInjected {
-    if (!slowDisks.isEmpty()
-        && node.state() == Node.State.RUNNING
-        && slowDisks.getFirst().probeSlowness()) {
+    boolean canProbe = !slowDisks.isEmpty() && node.state() == Node.State.RUNNING;
+    if (canProbe && slowDisks.getFirst().probeSlowness()) {
       slowWriteCount++;
     }
+    long delayMillis = slowDisks.isEmpty() ? 0 : slowDisks.getFirst().delayMillis();
     return new Report(
-        "real",
-        "",
-        slowDisks.isEmpty() ? 0 : slowDisks.getFirst().delayMillis(),
+        /* disk= */ "real",
+        /* armed= */ "",
+        delayMillis,
         full,
         slowWriteCount,
         failureCount);
@@ -111,7 +112,7 @@ public final class LoopDiskSaboteur implements Saboteur {
       counters.forEach(DiskWriteCounter::updateCount);
     }
     return new DiskUse(
-        folders,
+        folderNames,
         counters.stream().mapToLong(DiskWriteCounter::writtenBytes).sum(),
         lostBytes,
         restoredBytes);
@@ -136,22 +137,24 @@ public final class LoopDiskSaboteur implements Saboteur {
    * down.
    */
   public synchronized void tearWrites() throws FaultNotInjected {
-    for (Map.Entry<LoopDisk, UnsyncedTails> each : tails.entrySet()) {
-      restoredBytes += each.getKey().withTemporaryMount(each.getValue()::tear);
+    for (Map.Entry<LoopDisk, UnsyncedTails> entry : tails.entrySet()) {
+      LoopDisk disk = entry.getKey();
+      UnsyncedTails snapshot = entry.getValue();
+      restoredBytes += disk.withTemporaryMount(snapshot::tear);
     }
     tails.clear();
   }
 
   /**
-   * Shuts the file systems down and stops the slow-disk helpers. A running helper would keep the
+   * Shuts the file systems down and stops the process of each {@link SlowDisk}. A running process would keep the
    * broken file system open across the node's restart.
    */
   private void shutDown() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
       disk.shutDown();
     }
-    for (SlowDisk each : slowDisks) {
-      each.stopProcess();
+    for (SlowDisk slowDisk : slowDisks) {
+      slowDisk.stopProcess();
     }
   }
 
@@ -208,7 +211,7 @@ public final class LoopDiskSaboteur implements Saboteur {
       for (LoopDisk disk : disks) {
         disk.withTemporaryMount(folder -> {
           disk.removeFiller();
-          return folder;
+          return folder; // unused
         });
       }
       return;

@@ -18,6 +18,7 @@ import minos.text.BundledText;
 public final class SlowDisk implements AutoCloseable {
   private static final Duration PROCESS_TIMEOUT = Duration.ofSeconds(10);
   private static final String SCRIPT = "slow-disk.pl";
+  /** Matches dd's summary: {@code 4096 bytes (4.1 kB, 4.0 KiB) copied, 0.0213 s}. */
   private static final Pattern DD_SECONDS = Pattern.compile("copied, ([\\d.e-]+) s");
 
   private final Path folder;
@@ -38,7 +39,8 @@ public final class SlowDisk implements AutoCloseable {
     this.probeFile = folder.resolve(LoopDisk.PROBE_FILE);
     String script = BundledText.of(SlowDisk.class, SCRIPT);
     try {
-      Files.write(probeFile, new byte[0]); // creating it later would block before the timed write
+      // Create the file now. Later, its creation would block before dd's timed write begins.
+      Files.write(probeFile, new byte[0]);
       this.process =
           LocalProgram.of("perl", "-e", script, folder.toString(), String.valueOf(delayMillis))
               .start();
@@ -52,10 +54,10 @@ public final class SlowDisk implements AutoCloseable {
   }
 
   /**
-   * Times a probe write and returns whether it was slow. The helper process may legitimately exit
+   * Times a probe write and returns whether it was slow. The process that delays the writes may legitimately exit
    * when a power loss remounts the file system.
    *
-   * @throws FaultNotInjected if the helper exited before any probe was slow
+   * @throws FaultNotInjected if that process exited before any probe was slow
    */
   boolean probeSlowness() throws FaultNotInjected {
     if (!process.isAlive() && !hadEffect) {

@@ -25,7 +25,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
   private static final int PAGE_BYTES = 4096;
   private static final long FILE_BYTES_MAX = 128L << 20;
 
-  /** Kernel writeback has flushed older changes. */
+  /** Older changes cannot be lost, because the kernel has written them back by then. */
   private static final Duration MAX_UNSYNCED_AGE = Duration.ofSeconds(40);
 
   /**
@@ -39,7 +39,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
     try (Stream<Path> all =
         Files.find(
             folder,
-            Integer.MAX_VALUE,
+            /* maxDepth= */ Integer.MAX_VALUE,
             (file, attributes) ->
                 attributes.isRegularFile()
                     && attributes.size() <= FILE_BYTES_MAX
@@ -64,8 +64,9 @@ record UnsyncedTails(Map<Path, byte[]> files) {
     for (Map.Entry<Path, byte[]> each : files.entrySet()) {
       Path file = folder.resolve(each.getKey());
       try {
-        restoredBytes +=
-            Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? tear(file, each.getValue()) : 0;
+        if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+          restoredBytes += tear(file, each.getValue());
+        }
       } catch (IOException e) {
         throw new FaultNotInjected("cannot tear " + each.getKey() + ": " + e.getMessage(), e);
       }
@@ -75,21 +76,23 @@ record UnsyncedTails(Map<Path, byte[]> files) {
 
   private static int tear(Path file, byte[] before) throws IOException {
     byte[] after = Files.readAllBytes(file);
+    // Both lengths leave out the zeros at the end of a preallocated file.
     int keptBytes = StoredFiles.written(after);
     int lostBytes = StoredFiles.written(before) - keptBytes;
     if (lostBytes < 2 || !Arrays.equals(before, 0, keptBytes, after, 0, keptBytes)) {
-      return 0; // nothing was lost, or the loss is not confined to the tail
+      return 0; // too little was lost to tear, or the loss is not confined to the tail
     }
-    // Linux writes whole pages.
-    int pageBoundaries = (keptBytes + lostBytes - 1) / PAGE_BYTES - keptBytes / PAGE_BYTES;
+    // Linux writes whole pages, so a torn write ends at a page boundary within the lost bytes.
+    int firstLostPage = keptBytes / PAGE_BYTES;
+    int lastLostPage = (keptBytes + lostBytes - 1) / PAGE_BYTES;
+    int pageBoundaries = lastLostPage - firstLostPage;
     if (pageBoundaries == 0) {
       return 0;
     }
-    int boundaryIndex =
-        Math.floorMod(
-            Arrays.hashCode(Arrays.copyOfRange(before, keptBytes, keptBytes + lostBytes)),
-            pageBoundaries);
-    int restoredLength = (keptBytes / PAGE_BYTES + 1 + boundaryIndex) * PAGE_BYTES - keptBytes;
+    // A hash of the lost bytes picks the boundary, in place of a random number.
+    int hash = Arrays.hashCode(Arrays.copyOfRange(before, keptBytes, keptBytes + lostBytes));
+    int lastRestoredPage = firstLostPage + Math.floorMod(hash, pageBoundaries);
+    int restoredLength = (lastRestoredPage + 1) * PAGE_BYTES - keptBytes;
     try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
       torn.seek(keptBytes);
       torn.write(before, keptBytes, restoredLength);

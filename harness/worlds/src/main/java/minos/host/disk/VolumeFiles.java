@@ -40,8 +40,8 @@ public final class VolumeFiles implements StoredFiles {
   private <T> T withFile(String name, FileAction<T> action) throws FaultNotInjected {
     try {
       return action.apply(folder.resolve(name));
-    } catch (IOException
-        | UncheckedIOException e) { // a running node may remove files while they are listed
+    } catch (IOException | UncheckedIOException e) {
+      // The unchecked exception occurs if a running node removes files while they are listed.
       throw new FaultNotInjected("file " + name + ": " + e.getMessage(), e);
     }
   }

@@ -35,7 +35,9 @@ final class FlappingPartition implements AutoCloseable {
     try {
       ruleSwitch.setActive(!isActive);
       isActive = !isActive;
-      healCount += isActive ? 0 : 1;
+      if (!isActive) {
+        healCount++;
+      }
     } catch (FaultNotInjected e) {
       failures.add(String.valueOf(e.getMessage()));
     }

@@ -14,6 +14,7 @@ final class HostClock {
   private HostClock() {}
 
   static long parseMicros(String output) throws FaultNotInjected {
+    // The output has six decimals, so its digits alone are the microseconds.
     String digits = output.replaceAll("[^0-9]", "");
     if (digits.isEmpty()) {
       throw new FaultNotInjected(
@@ -27,7 +28,8 @@ final class HostClock {
   }
 
   static double spreadMillis(List<Long> times) {
-    return (latest(times) - times.stream().mapToLong(Long::longValue).min().orElse(0)) / 1e3;
+    long earliest = times.stream().mapToLong(Long::longValue).min().orElse(0);
+    return (latest(times) - earliest) / 1e3;
   }
 
   /** Returns a shell command that waits until a time, which must be less than a second ahead. */

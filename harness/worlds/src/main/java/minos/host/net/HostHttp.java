@@ -13,6 +13,7 @@ import minos.local.CommandResult;
 
 /** Sends HTTP requests to a server from the server's own host, so that no partition blocks them. */
 public record HostHttp(Host host, int port) {
+  /** Matches a whole HTTP response. Group 1 is the status, and group 2 the body. */
   private static final Pattern RESPONSE =
       Pattern.compile("HTTP/1\\.[01] (\\d{3})[^\\n]*\\n.*?\\r?\\n\\r?\\n(.*)", Pattern.DOTALL);
 
@@ -53,11 +54,12 @@ public record HostHttp(Host host, int port) {
 
   /** The bash script that sends a request to localhost and prints the response. */
   static String script(int port, String request, Duration timeout) {
+    String escapedRequest = request.replace("'", "'\\''");
     return String.format(
         Locale.ROOT,
         "exec 3<>/dev/tcp/127.0.0.1/%d && printf '%%s' '%s' >&3 && timeout %.1f cat <&3\n",
         port,
-        request.replace("'", "'\\''"),
+        escapedRequest,
         timeout.toMillis() / 1e3);
   }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Partitions the network between hosts, using iptables on each host.
  *
- * <p>A node loses its rules when it restarts. During a partition, the rules are reapplied within
+ * <p>A node loses its rules when it restarts. During a partition, this class reapplies the rules within
  * milliseconds, long before the server opens a socket. The evidence records the delay.
  */
 public final class HostNetwork implements Network, HostNode.StartListener {
@@ -67,7 +67,8 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * qdiscs.
    */
   public static String removalScript() {
-    // Silence the first two scripts: they would list rules that the next script removes.
+    // Silence the first two scripts: they would list rules that the third script removes.
+    // The packet fault script runs again at the end, to list what really remains.
     return "{\n"
         + PartitionScripts.remove()
         + PacketFaultScripts.remove()
@@ -168,7 +169,8 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   @Override
   public synchronized void afterStart(Host node) throws FaultNotInjected {
     packetFaults.onStart(node);
-    if (!node.address().equals(addresses.put(node.name(), node.address()))) {
+    String previousAddress = addresses.put(node.name(), node.address());
+    if (!node.address().equals(previousAddress)) {
       onAddressChange(node);
     }
     if (!isPartitioned) {
@@ -219,10 +221,11 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   /**
-   * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine.
+   * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine. Returns a line of evidence.
    */
   private String setRules(List<Host> alive) throws FaultNotInjected {
-    if (!alive.stream().allMatch(Host::sharesClock)) {
+    boolean canAgreeOnTime = alive.stream().allMatch(Host::sharesClock);
+    if (!canAgreeOnTime) {
       Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.activate()));
       long startNanos = time.nanos();
       Peers.mapInParallel(alive, node -> Peers.run(node, rulesScript(node)));
@@ -257,9 +260,11 @@ public final class HostNetwork implements Network, HostNode.StartListener {
         activeGrudge.cuts(node.name(), Grudge.CLIENTS)
             ? Set.of(nodes.getFirst().clientAddress())
             : Set.of();
-    return PartitionScripts.setRules(
+    List<String> allSources =
         Stream.concat(peerAddresses(node).stream(), cluster.secondaryAddresses(others).stream())
-            .toList(),
+            .toList();
+    return PartitionScripts.setRules(
+        allSources,
         droppedSources,
         activeGrudge.manner(),
         droppedTargets,
@@ -305,7 +310,8 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   private static void probeAsClient(Host node) {
     try (DatagramSocket socket = new DatagramSocket()) {
       InetAddress address = InetAddress.getByName(node.address());
-      socket.send(new DatagramPacket(new byte[] {'m'}, 1, address, PartitionScripts.PROBE_PORT));
+      byte[] payload = {'m'};
+      socket.send(new DatagramPacket(payload, payload.length, address, PartitionScripts.PROBE_PORT));
     } catch (IOException e) {
       // The counters will show the probe as missing.
     }
@@ -323,6 +329,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     return sources;
   }
 
+  /** The packet counters, by the receiver's name and then by the sender's address. */
   private Map<String, Map<String, Counter>> readCounters(List<Host> alive) throws FaultNotInjected {
     List<String> outputs =
         Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.readCounters()));
@@ -331,6 +338,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       Host node = alive.get(i);
       byNode.put(node.name(), PartitionScripts.parse(outputs.get(i)));
       if (activeGrudge.cuts(node.name(), Grudge.CLIENTS)) {
+        // Clients have no rules, so the sending node drops and counts the packets to them.
         byNode
             .computeIfAbsent(Grudge.CLIENTS, clients -> new TreeMap<>())
             .put(node.address(), PartitionScripts.parseDropsToClients(outputs.get(i)));

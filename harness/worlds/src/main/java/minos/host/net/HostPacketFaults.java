@@ -1,5 +1,6 @@
 package minos.host.net;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,18 +43,17 @@ final class HostPacketFaults {
     observations.add(disturbance + ", made by " + mechanism(disturbance.trouble()));
     Peers.mapInParallel(
         alive,
-        node ->
-            Peers.run(
-                node,
-                PacketFaultScripts.probe(
-                    disturbance.trouble(), strengthByPeer(node, alive).keySet())));
+        node -> {
+          Set<String> affectedPeers = strengthByPeer(node, alive).keySet();
+          return Peers.run(node, PacketFaultScripts.probe(disturbance.trouble(), affectedPeers));
+        });
     List<String> effects = new ArrayList<>();
     for (Host node : alive) {
       effects.addAll(verifyEffect(node, alive, disturbance.trouble()));
     }
     if (effects.isEmpty()) {
       throw new FaultNotInjected(
-          disturbance + ": had no effect, since it affects no link " + "between running nodes");
+          disturbance + ": had no effect, since it affects no link between running nodes");
     }
     observations.addAll(effects);
     return new Evidence(List.copyOf(observations));
@@ -87,12 +87,13 @@ final class HostPacketFaults {
     return netemSupport.orElse(false);
   }
 
+  /** Sets the rules of a node that the active disturbance affects; returns the script's output. */
   private String applyRules(Host node) throws FaultNotInjected {
     Map<String, Long> strengths = cluster.expandAddresses(strengthByPeer(node, nodes));
-    return activeDisturbance.isEmpty() || strengths.isEmpty()
-        ? ""
-        : Peers.run(
-            node, PacketFaultScripts.setRules(activeDisturbance.get().trouble(), strengths));
+    if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
+      return "";
+    }
+    return Peers.run(node, PacketFaultScripts.setRules(activeDisturbance.get().trouble(), strengths));
   }
 
   private void requireKnownNodes(Disturbance disturbance) throws FaultNotInjected {
@@ -112,7 +113,7 @@ final class HostPacketFaults {
     };
   }
 
-  /** The fault's strength for each peer address; omits unaffected peers. */
+  /** The fault's strength for each peer address, such as a loss rate or a delay; omits unaffected peers. */
   private Map<String, Long> strengthByPeer(Host node, List<Host> peers) {
     Map<String, Long> strengths = new TreeMap<>();
     for (Host peer : peers) {

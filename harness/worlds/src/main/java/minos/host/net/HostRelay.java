@@ -76,7 +76,7 @@ public final class HostRelay {
     return lines;
   }
 
-  /** Starts the relay of a node that the active disturbance affects. */
+  /** Starts the relay of a node that the active disturbance affects. Returns the output of the script that sets the rules. */
   String startRelay(Host node) throws FaultNotInjected {
     Map<String, LinkStrength> strengths = cluster.expandAddresses(strengthByPeer(node, nodes));
     if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
@@ -87,7 +87,7 @@ public final class HostRelay {
             BundledText.of(HostRelay.class, "relay.pl"),
             activeDisturbance.get().trouble(),
             strengths,
-            strengths.hashCode()));
+            /* seed= */ strengths.hashCode()));
     Peers.run(node, RelayInsertionScripts.awaitRelay());
     return Peers.run(node, RelayInsertionScripts.setRules(strengths.keySet()));
   }
@@ -105,7 +105,7 @@ public final class HostRelay {
         });
   }
 
-  /** The fault's strength on each of the node's links, by peer address; omits unaffected links. */
+  /** The fault's strength (such as a delay) on each of the node's links, by peer address; omits unaffected links. */
   private Map<String, LinkStrength> strengthByPeer(Host node, List<Host> peers) {
     Map<String, LinkStrength> strengths = new TreeMap<>();
     for (Host peer : peers) {
@@ -141,8 +141,9 @@ public final class HostRelay {
               PROBE_CONNECTIONS / strengths.size(),
               seconds));
       output = Peers.run(node, RelayInsertionScripts.readStats());
-      if (RelayInsertionScripts.parseStats(output).values().stream()
-          .anyMatch(stats -> stats.showsEffectOf(disturbance.trouble()))) {
+      boolean hadEffect = RelayInsertionScripts.parseStats(output).values().stream()
+          .anyMatch(stats -> stats.showsEffectOf(disturbance.trouble()));
+      if (hadEffect) {
         return describeStats(node, output);
       }
     }

@@ -18,21 +18,26 @@ import minos.cluster.Trouble;
 final class PacketFaultScripts {
   static final String CHAIN = "MINOS-LOSS";
 
-  /** Deliberately unusual handles, because Minos removes every qdisc that uses them. */
+  /** The handles of Minos's qdiscs. They are deliberately unusual, because Minos removes every qdisc that uses them. */
   private static final String ROOT_HANDLE = "6d69:";
 
   private static final String LEAF_HANDLE = "6d6a:";
 
+  /** Matches {@code -A MINOS-LOSS -s 10.213.0.3/32 -m statistic ... -c 12 840 -j DROP}. */
   private static final Pattern COUNTER =
       Pattern.compile(
           "-A "
               + CHAIN
-              + " -s ([0-9.]+)(?:/32)?(?: -m statistic[^\\n]*?)? -c (\\d+) \\d+( -j DROP)?");
+              + " -s (?<peer>[0-9.]+)(?:/32)?(?: -m statistic[^\\n]*?)?"
+ + " -c (?<packets>\\d+) \\d+(?<drop> -j DROP)?");
+
+  /** Matches {@code qdisc tbf 6d6a: ...}, then {@code Sent 840 bytes 12 pkt (dropped 0, overlimits 3}. */
   private static final Pattern QUEUE_STATS =
       Pattern.compile(
-          "qdisc (\\S+) "
+          "qdisc (?<kind>\\S+) "
               + LEAF_HANDLE
-              + "[^\\n]*\\n\\s*Sent (\\d+) bytes (\\d+) pkt \\(dropped (\\d+), overlimits (\\d+)");
+              + "[^\\n]*\\n\\s*Sent \\d+ bytes (?<packets>\\d+) pkt"
+ + " \\(dropped (?<dropped>\\d+), overlimits (?<overlimits>\\d+)");
 
   private PacketFaultScripts() {}
 
@@ -79,7 +84,7 @@ final class PacketFaultScripts {
                     .formatted(ROOT_HANDLE, peer))
             .collect(Collectors.joining());
     // Replace only the kernel's default qdisc (handle 0). Any other qdisc would not come back when
-    // ours is removed.
+    // ours is removed. Class 20 gets the packets to the peers, and class 10 all other packets.
     return """
     route=$(ip route get %1$s); route=${route#* dev }; dev=${route%%%% *}
     case $(tc qdisc show dev $dev root) in
@@ -109,7 +114,10 @@ final class PacketFaultScripts {
   private static String leafQdisc(Trouble faultType, long strength) {
     return switch (faultType) {
       case LOSS -> "netem loss random " + percent(strength);
-      case DELAY -> "netem delay %dms %dms".formatted(strength, strength / 5);
+      case DELAY -> {
+        long jitterMillis = strength / 5;
+        yield "netem delay %dms %dms".formatted(strength, jitterMillis);
+      }
       case DUPLICATE -> "netem duplicate " + percent(strength);
       case REORDER -> "netem delay 20ms reorder " + percent(strength);
       case CORRUPT -> "netem corrupt " + percent(strength);
@@ -119,7 +127,7 @@ final class PacketFaultScripts {
     };
   }
 
-  /** Sends 100 datagrams to each peer. For a rate limit, each datagram is 1 kB. */
+  /** Sends 100 datagrams to each peer. For a rate limit, each datagram is 1 kB of zero digits; otherwise it is one letter. */
   static String probe(Trouble faultType, Iterable<String> peers) {
     String format = faultType == Trouble.RATE ? "'%01000d' 0" : "m";
     return "for peer in %s; do for i in {1..100}; do printf %s >/dev/udp/$peer/%d; done; done 2>/dev/null || true\n"
@@ -168,11 +176,12 @@ final class PacketFaultScripts {
     Map<String, LossStats> losses = new LinkedHashMap<>();
     Matcher line = COUNTER.matcher(output);
     while (line.find()) {
-      long packets = Long.parseLong(line.group(2));
-      LossStats counts =
-          line.group(3) == null ? new LossStats(packets, 0) : new LossStats(0, packets);
+      long packets = Long.parseLong(line.group("packets"));
+      // Each peer has two rules: one counts all its packets, and the other drops some.
+      boolean isDropRule = line.group("drop") != null;
+      LossStats counts = isDropRule ? new LossStats(0, packets) : new LossStats(packets, 0);
       losses.merge(
-          line.group(1),
+          line.group("peer"),
           counts,
           (a, b) -> new LossStats(a.arrived + b.arrived, a.dropped + b.dropped));
     }
@@ -184,11 +193,11 @@ final class PacketFaultScripts {
     Matcher queue = QUEUE_STATS.matcher(output);
     return queue.find()
         ? new QueueStats(
-            queue.group(1),
-            Long.parseLong(queue.group(3)),
-            Long.parseLong(queue.group(4)),
-            Long.parseLong(queue.group(5)))
-        : new QueueStats("", 0, 0, 0);
+            queue.group("kind"),
+            Long.parseLong(queue.group("packets")),
+            Long.parseLong(queue.group("dropped")),
+            Long.parseLong(queue.group("overlimits")))
+        : new QueueStats(/* kind= */ "", 0, 0, 0);
   }
 
   private static String probability(long permille) {

@@ -22,15 +22,18 @@ import minos.cluster.Grudge.Manner;
 public final class PartitionScripts {
   static final String CHAIN_IN = "MINOS-IN";
 
+  /** Matches {@code -A MINOS-IN -s 10.213.0.3/32 -c 12 840 -j DROP}: 12 packets of 840 bytes in total. */
   private static final Pattern COUNTER =
       Pattern.compile(
           "-A "
               + CHAIN_IN
-              + " -s ([0-9.]+)(?:/32)?( -p tcp)? -c (\\d+) \\d+(?: -j (DROP|REJECT))?");
+              + " -s (?<peer>[0-9.]+)(?:/32)?(?: -p tcp)?"
+              + " -c (?<packets>\\d+) \\d+(?: -j (?<target>DROP|REJECT))?");
 
   /** The chain that drops the packets of a node to clients. */
   private static final String CHAIN_OUT = "MINOS-OUT";
 
+  /** Matches {@code -A MINOS-OUT -d 10.213.0.1/32 -c 12 840 -j DROP}; group 1 is the packet count. */
   private static final Pattern OUTBOUND_DROP_COUNTER =
       Pattern.compile("-A " + CHAIN_OUT + " -d [0-9.]+(?:/32)? -c (\\d+) \\d+ -j DROP");
 
@@ -65,7 +68,7 @@ public final class PartitionScripts {
    */
   record Counter(long packets, boolean isDropping, long rejected) {
     Counter(long packets, boolean isDropping) {
-      this(packets, isDropping, 0);
+      this(packets, isDropping, /* rejected= */ 0);
     }
 
     private Counter plus(Counter other) {
@@ -89,7 +92,7 @@ public final class PartitionScripts {
   }
 
   /**
-   * Runs commands for each chain. The IPv6 chains exist only where {@link #setRules} was given IPv6
+   * Runs commands for each chain. In the commands, {@code $tables} is iptables or ip6tables, {@code $1} is INPUT or OUTPUT, and {@code $2} is Minos's chain. The IPv6 chains exist only where {@link #setRules} was given IPv6
    * addresses.
    */
   private static String eachChain(String commands) {
@@ -132,17 +135,18 @@ public final class PartitionScripts {
                         .map(peer ->
                             droppedSources.contains(peer)
                                 ? dropRules(peer, manner)
-                                : rule(peer, "")),
+                                : countOnlyRule(peer)),
                     droppedTargets.stream()
                         .filter(family)
                         .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n"))
                 .collect(Collectors.joining());
     String ipv6 = rules.apply(IS_IPV6);
-    return replaceRules("iptables", controlRules + rules.apply(IS_IPV6.negate()))
-        + (ipv6.isEmpty()
-            ? ""
-            : replaceRules("ip6tables", NEIGHBOUR_DISCOVERY_RULES + controlRules + ipv6)
-                + activate());
+    String ipv4Script = replaceRules("iptables", controlRules + rules.apply(IS_IPV6.negate()));
+    if (ipv6.isEmpty()) {
+      return ipv4Script;
+    }
+    String ipv6Script = replaceRules("ip6tables", NEIGHBOUR_DISCOVERY_RULES + controlRules + ipv6);
+    return ipv4Script + ipv6Script + activate();
   }
 
   private static String replaceRules(String program, String rules) {
@@ -168,6 +172,10 @@ public final class PartitionScripts {
               + rule(peer, " -p tcp -j REJECT --reject-with tcp-reset")
               + rule(peer, " -j DROP");
     };
+  }
+
+  private static String countOnlyRule(String peer) {
+    return rule(peer, "");
   }
 
   private static String rule(String peer, String rest) {
@@ -218,11 +226,13 @@ public final class PartitionScripts {
     Map<String, Counter> counters = new LinkedHashMap<>();
     Matcher line = COUNTER.matcher(output);
     while (line.find()) {
-      long packets = Long.parseLong(line.group(3));
-      boolean rejects = "REJECT".equals(line.group(4));
+      long packets = Long.parseLong(line.group("packets"));
+      String target = line.group("target");
       Counter counter =
-          rejects ? new Counter(0, true, packets) : new Counter(packets, line.group(4) != null);
-      counters.merge(line.group(1), counter, Counter::plus);
+          "REJECT".equals(target)
+              ? new Counter(/* packets= */ 0, true, /* rejected= */ packets)
+              : new Counter(packets, /* isDropping= */ target != null);
+      counters.merge(line.group("peer"), counter, Counter::plus);
     }
     return counters;
   }

@@ -27,7 +27,7 @@ record PartitionVerifier(List<Direction> directions) {
    * Builds the directions from the packet counters.
    *
    * @param addresses addresses of the nodes, and of clients if the grudge names them
-   * @param counters counters by target and source address, since the rules were set
+   * @param counters the counts since the rules were set, by the target's name and then by the source's address
    */
   static PartitionVerifier of(
       List<String> nodes,
@@ -38,8 +38,8 @@ record PartitionVerifier(List<Direction> directions) {
       for (String source : sources(nodes, addresses)) {
         if (!source.equals(target)) {
           String address = addresses.getOrDefault(source, "");
-          Counter counter =
-              counters.getOrDefault(target, Map.of()).getOrDefault(address, new Counter(0, false));
+          Map<String, Counter> countersAtTarget = counters.getOrDefault(target, Map.of());
+          Counter counter = countersAtTarget.getOrDefault(address, new Counter(0, false));
           directions.add(
               new Direction(
                   source, target, counter.packets(), counter.isDropping(), counter.rejected()));

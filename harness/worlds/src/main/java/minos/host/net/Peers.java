@@ -20,19 +20,19 @@ import minos.local.CommandResult;
 
 /** A cluster's hosts, with helpers for network faults. */
 record Peers(List<HostNode> nodes) {
+  /** A measured round trip must take at least this share of the delay, which has jitter. */
+  private static final double DELAY_SHARE_MIN = 0.8;
   List<Host> hosts() {
     return nodes.stream().map(HostNode::host).toList();
   }
 
   /** The hosts whose servers are running or paused. */
   List<Host> liveHosts() throws FaultNotInjected {
-    return ParallelTasks.map(
+    List<Optional<Host>> hostsIfLive = ParallelTasks.map(
             nodes,
             FaultNotInjected.class,
-            node -> node.state().isGone() ? Optional.<Host>empty() : Optional.of(node.host()))
-        .stream()
-        .flatMap(Optional::stream)
-        .toList();
+            node -> node.state().isGone() ? Optional.<Host>empty() : Optional.of(node.host()));
+    return hostsIfLive.stream().flatMap(Optional::stream).toList();
   }
 
   /**
@@ -108,13 +108,14 @@ record Peers(List<HostNode> nodes) {
     List<String> lines = new ArrayList<>();
     for (String line : run(host, script).lines().toList()) {
       String[] fields = line.split(" ", 2);
+      String peerAddress = fields[0];
       double millis = Long.parseLong(fields[1]) / 1e3;
-      if (millis < 0.8 * expectedMillis.applyAsLong(fields[0])) {
+      if (millis < DELAY_SHARE_MIN * expectedMillis.applyAsLong(peerAddress)) {
         throw new FaultNotInjected(
             "%s to %s: a round trip took only %.1f ms"
-                .formatted(host.name(), nameOf(fields[0]), millis));
+                .formatted(host.name(), nameOf(peerAddress), millis));
       }
-      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), nameOf(fields[0]), millis));
+      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), nameOf(peerAddress), millis));
     }
     return lines;
   }

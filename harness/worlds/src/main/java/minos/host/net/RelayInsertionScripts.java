@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import minos.cluster.Trouble;
 
 /**
@@ -29,15 +28,18 @@ final class RelayInsertionScripts {
   private static final String RELAY_SOURCE_PORTS = "61000:64999";
 
   /**
-   * Scales a per-packet probability to a per-connection one, since a link has fewer connections
-   * than packets.
+   * The relay duplicates whole connections, not packets. A link has few connections, so the probability is multiplied by this factor.
    */
   private static final int CONNECTION_PROBABILITY_FACTOR = 3;
 
+  private static final int PERMILLE_MAX = 1000;
+
+  /** Matches the line of statistics that relay.pl prints for one peer. */
   private static final Pattern COUNTS =
       Pattern.compile(
-          "(?m)^([0-9.]+) back=(\\d+) connections=(\\d+) forth=(\\d+) silenced=(\\d+)"
-              + " swallowed=(\\d+) twice=(\\d+)$");
+          "(?m)^(?<peer>[0-9.]+) back=(?<inbound>\\d+) connections=(?<connections>\\d+)"
+              + " forth=(?<outbound>\\d+) silenced=(?<silentCloses>\\d+)"
+              + " swallowed=(?<discardedBytes>\\d+) twice=(?<duplicated>\\d+)$");
 
   private RelayInsertionScripts() {}
 
@@ -47,7 +49,7 @@ final class RelayInsertionScripts {
    * @param duplicated number of duplicated connections
    * @param outbound bytes to the peer
    * @param inbound bytes from the peer
-   * @param discardedBytes bytes that it discarded
+   * @param discardedBytes bytes that the relay discarded
    * @param silentCloses closed connections whose other end was not notified
    */
   record RelayStats(
@@ -90,13 +92,14 @@ final class RelayInsertionScripts {
     return argv;
   }
 
+  /** Formats {@code IP:DELAY_MS:DUPLICATED:DISCARD_OUTBOUND:DISCARD_INBOUND}. The last three are permille of the connections. */
   private static String argument(Trouble faultType, String peer, LinkStrength strength) {
     long maxStrength = Math.max(strength.outbound(), strength.inbound());
     return switch (faultType) {
       case DELAY -> "%s:%d:0:0:0".formatted(peer, maxStrength);
       case DUPLICATE ->
           "%s:0:%d:0:0"
-              .formatted(peer, Math.min(1000, CONNECTION_PROBABILITY_FACTOR * maxStrength));
+              .formatted(peer, Math.min(PERMILLE_MAX, CONNECTION_PROBABILITY_FACTOR * maxStrength));
       case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, strength.outbound(), strength.inbound());
       case LOSS, REORDER, CORRUPT, RATE, HOLD ->
           throw new IllegalArgumentException("the relay does not support " + faultType);
@@ -115,24 +118,17 @@ final class RelayInsertionScripts {
         .formatted(CONTROL_PORT);
   }
 
-  /** Redirects all new connections to these peers to the relay. */
+  /** Redirects new connections to these peers through the relay, and resets the existing ones. */
   static String setRules(Iterable<String> peers) {
     StringBuilder nat = new StringBuilder();
     StringBuilder filter = new StringBuilder();
     for (String peer : peers) {
       String rulePrefix = "-A " + CHAIN + " -p tcp -d " + peer;
-      nat.append(rulePrefix).append(" --sport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
+      String passFromRelay = rulePrefix + " --sport " + RELAY_SOURCE_PORTS + " -j RETURN\n";
+      String passToRelay = rulePrefix + " --dport " + RELAY_SOURCE_PORTS + " -j RETURN\n";
+      nat.append(passFromRelay);
       nat.append(rulePrefix).append(" -j REDIRECT --to-ports ").append(PORT).append('\n');
-      filter
-          .append(rulePrefix)
-          .append(" --sport ")
-          .append(RELAY_SOURCE_PORTS)
-          .append(" -j RETURN\n");
-      filter
-          .append(rulePrefix)
-          .append(" --dport ")
-          .append(RELAY_SOURCE_PORTS)
-          .append(" -j RETURN\n");
+      filter.append(passFromRelay).append(passToRelay);
       filter.append(rulePrefix).append(" -j REJECT --reject-with tcp-reset\n");
     }
     return """
@@ -215,11 +211,15 @@ final class RelayInsertionScripts {
     Map<String, RelayStats> stats = new LinkedHashMap<>();
     Matcher line = COUNTS.matcher(output);
     while (line.find()) {
-      long[] counts =
-          IntStream.rangeClosed(2, 7).mapToObj(line::group).mapToLong(Long::parseLong).toArray();
       stats.put(
-          line.group(1),
-          new RelayStats(counts[1], counts[5], counts[2], counts[0], counts[4], counts[3]));
+          line.group("peer"),
+          new RelayStats(
+              Long.parseLong(line.group("connections")),
+              Long.parseLong(line.group("duplicated")),
+              Long.parseLong(line.group("outbound")),
+              Long.parseLong(line.group("inbound")),
+              Long.parseLong(line.group("discardedBytes")),
+              Long.parseLong(line.group("silentCloses"))));
     }
     return stats;
   }

@@ -31,8 +31,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   private record Listener(String pid, String program) {}
 
   /**
-   * Directs future signals to the server's process. Returns why a pause would not reach the server,
-   * or empty.
+   * Finds the server's process, and makes it the target of future signals. Returns why a pause would not reach the server; empty if it would.
    */
   Optional<String> attachForPause() throws FaultNotInjected {
     Optional<Listener> listener = attachToListener();
@@ -42,10 +41,10 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
           "Minos does not see the process at port %d of %s, or that is process 1; a pod needs shareProcessNamespace"
               .formatted(port, host.name()));
     }
-    return listener
-        .map(Listener::program)
-        .filter(program -> FORWARDERS.contains(program) || PROXIES.matcher(program).matches())
-        .map(program -> forwardedPortMessage(port, "belongs to " + program));
+    String program = listener.get().program();
+    return FORWARDERS.contains(program) || PROXIES.matcher(program).matches()
+        ? Optional.of(forwardedPortMessage(port, "belongs to " + program))
+        : Optional.empty();
   }
 
   /**
@@ -60,18 +59,20 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
       }
     }
     Optional<Listener> listener = attachToListener();
-    return listener.isEmpty()
-        ? Optional.of(forwardedPortMessage(port, "belongs to no process there"))
-        : listener
-            .map(Listener::program)
-            .filter(FORWARDERS::contains)
-            .map(program -> forwardedPortMessage(port, "belongs to " + program));
+    if (listener.isEmpty()) {
+      return Optional.of(forwardedPortMessage(port, "belongs to no process there"));
+    }
+    String program = listener.get().program();
+    return FORWARDERS.contains(program)
+        ? Optional.of(forwardedPortMessage(port, "belongs to " + program))
+        : Optional.empty();
   }
 
   private boolean isDnatFor(String rule, int targetPort) {
     if (!rule.contains(" --dport " + targetPort + " ") || !rule.contains(" -j DNAT")) {
       return false;
     }
+    // Matches "-d 10.0.0.1/32", but not its negation "! -d 10.0.0.1/32".
     boolean isForOneAddress = rule.matches(".*[^!] -d \\S+/32 .*");
     return !isForOneAddress
         || Stream.concat(address.stream(), Stream.of(host.address()))
@@ -103,13 +104,16 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
     String hostName = address.orElse(host.address());
     try {
       List<InetAddress> all = new ArrayList<>(List.of(InetAddress.getAllByName(hostName)));
-      if (!hostName.matches("[0-9.]+|.*:.*")) {
+      boolean isIpAddress = hostName.matches("[0-9.]+|.*:.*");
+      if (!isIpAddress) {
         // The name may resolve to a public address that is on none of the host's interfaces.
         all.add(InetAddress.getByName(host.address()));
       }
+      String anyIpv4 = "0".repeat(8);
+      String anyIpv6 = "0".repeat(32);
       return Stream.concat(
               all.stream().flatMap(AttachedServer::toProcNetHex),
-              Stream.of("0".repeat(8), "0".repeat(32)))
+              Stream.of(anyIpv4, anyIpv6))
           .toList();
     } catch (UnknownHostException e) {
       throw new FaultNotInjected(host.name() + ": the address " + hostName + " is unknown", e);
@@ -123,7 +127,8 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
     while (words.hasRemaining()) {
       hex.append("%08X".formatted(words.getInt()));
     }
-    return words.capacity() == Integer.BYTES
+    boolean isIpv4 = words.capacity() == Integer.BYTES;
+    return isIpv4
         ? Stream.of(hex.toString(), "0000000000000000FFFF0000" + hex)
         : Stream.of(hex.toString());
   }

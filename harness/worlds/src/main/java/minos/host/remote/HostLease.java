@@ -29,7 +29,7 @@ final class HostLease {
   /**
    * Acquires the lease and starts the guard.
    *
-   * @param keepsData true if the same run is reconnecting, for example after a power loss
+   * @param keepsData whether to keep the server's data, because the same run is reconnecting, for example after a power loss
    */
   HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
     this.folder = folder;
@@ -44,7 +44,9 @@ final class HostLease {
     Thread.ofPlatform().daemon().name("minos-lease").start(this::sendHeartbeats);
   }
 
-  /** The guard gets a session of its own, so that it outlives the shell and keeps the lock. */
+  /**
+   * Locks the host, installs {@code node.sh} and the script that removes Minos's network rules, cleans up after an earlier run, and starts the guard. The guard gets a session of its own, so that it outlives the shell and keeps the lock. The number in the file {@code mark} identifies the server's processes.
+   */
   private String script(boolean keepsData) {
     return """
     umask 022

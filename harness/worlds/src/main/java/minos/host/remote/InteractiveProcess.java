@@ -33,7 +33,7 @@ public final class InteractiveProcess implements AutoCloseable {
   public record Answer(String priorOutput, Optional<String> markerLine) {
     /** The last line of the preceding output, for an error message. */
     public String lastLine() {
-      return priorOutput.strip().lines().reduce((first, second) -> second).orElse("no answer");
+      return priorOutput.strip().lines().reduce((earlier, later) -> later).orElse("no answer");
     }
   }
 

@@ -49,7 +49,7 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
     if (Long.parseLong(host.runOrFail("stat -c %s " + path(name))) > MAX_FILE_BYTES) {
       throw new FaultNotInjected("file " + name + " has more than 256 MB; leave it out of 'files'");
     }
-    // Logs are often preallocated, and then mostly zeros.
+    // Compress the file for the transfer: preallocated logs are mostly zeros.
     host.download("gzip -1 <" + path(name), tempFile);
     try (InputStream in = new GZIPInputStream(Files.newInputStream(tempFile), 1 << 16)) {
       return in.readAllBytes();
@@ -93,8 +93,8 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
   void uploadLaunchFiles(boolean isNewHost) throws FaultNotInjected {
     for (ServerFile file : launch.files()) {
       String path = host.access().scriptPath(file.path());
-      if ((isNewHost && !file.path().startsWith(launch.dataFolder()))
-          || !host.run("test -e " + path).succeeded()) {
+      boolean mustOverwrite = isNewHost && !file.path().startsWith(launch.dataFolder());
+      if (mustOverwrite || !host.run("test -e " + path).succeeded()) {
         try {
           Files.write(tempFile, file.content().read());
         } catch (IOException e) {
@@ -123,8 +123,9 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
     for (FileGlob pattern : launch.logs()) {
       Path root = pattern.root();
       boolean isFile = host.run("test -f " + host.access().scriptPath(root)).succeeded();
-      for (Path file :
-          isFile ? List.of(root) : listFilesUnder(root).stream().map(root::resolve).toList()) {
+      List<Path> candidates =
+          isFile ? List.of(root) : listFilesUnder(root).stream().map(root::resolve).toList();
+      for (Path file : candidates) {
         if (pattern.matches(file)) {
           Path target = folder.resolve(pattern.relativeCopyPath(file));
           Files.createDirectories(target.getParent());

@@ -64,16 +64,16 @@ public final class RemoteHost implements Host {
 
   /** Acquires the lease. Only the first call removes data that an earlier run has left. */
   public void connect(Addresses newAddresses) throws FaultNotInjected {
-    connection =
-        Optional.of(
-            new Connection(
-                new HostLease(access, folder, addresses.isPresent()), new RemoteShells(access)));
+    boolean isReconnect = addresses.isPresent();
+    HostLease lease = new HostLease(access, folder, /* keepsData= */ isReconnect);
+    connection = Optional.of(new Connection(lease, new RemoteShells(access)));
     addresses = Optional.of(newAddresses);
+    // Matches " inet 10.0.0.5" or " inet6 fd00::5".
     allAddresses =
         Pattern.compile(" inet6? ([0-9a-f.:]+)")
             .matcher(run("ip -o address show scope global").output())
             .results()
-            .map(it -> it.group(1))
+            .map(match -> match.group(1))
             .collect(Collectors.toSet());
   }
 
@@ -192,12 +192,12 @@ public final class RemoteHost implements Host {
 
   /** Runs a script with a file of this machine as its input. */
   public void upload(Path file, String script) throws FaultNotInjected {
-    transfer(script, Optional.of(file), Optional.empty());
+    transfer(script, /* input= */ Optional.of(file), /* output= */ Optional.empty());
   }
 
   /** Runs a script, and writes its output to a file of this machine. */
   void download(String script, Path file) throws FaultNotInjected {
-    transfer(script, Optional.empty(), Optional.of(file));
+    transfer(script, /* input= */ Optional.empty(), /* output= */ Optional.of(file));
   }
 
   private void transfer(String script, Optional<Path> input, Optional<Path> output)
@@ -229,6 +229,7 @@ public final class RemoteHost implements Host {
 
   @Override
   public void launch(List<String> command) throws FaultNotInjected {
+    // "9>&-" closes the lease's lock, which the background program would otherwise keep.
     runOrFail("setsid " + ShellText.quoteAll(command) + " >/dev/null 2>&1 9>&- &");
   }
 
@@ -272,7 +273,8 @@ public final class RemoteHost implements Host {
       long roundTripMillis = WallClock.now().toEpochMilli() - before;
       if (roundTripMillis < minRoundTrip) {
         minRoundTrip = roundTripMillis;
-        offset = remoteMillis - before - roundTripMillis / 2;
+        long midpointMillis = before + roundTripMillis / 2;
+        offset = remoteMillis - midpointMillis;
       }
     }
     return offset;

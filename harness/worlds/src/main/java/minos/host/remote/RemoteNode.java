@@ -10,8 +10,7 @@ import minos.cluster.StoredFiles;
 import minos.host.HostNode;
 
 /**
- * A node on a {@link RemoteHost}; externally managed (attached) unless it has a {@link
- * ServerLaunch}.
+ * A node on a {@link RemoteHost}. Minos starts its server from a {@link ServerLaunch}. A node without one is <em>attached</em>: somebody else manages its server.
  */
 public class RemoteNode extends HostNode {
   private final RemoteHost remoteHost;
@@ -88,9 +87,9 @@ public class RemoteNode extends HostNode {
 
   /** Attaches this node to an externally managed server that listens at this address and port. */
   AttachedServer attach(String address, int port) {
-    // The address of a pod changes when the pod is deleted.
+    // Do not store the host's own address: that of a pod changes when the pod is deleted.
     Optional<String> fixedAddress =
-        Optional.of(address).filter(it -> !it.equals(remoteHost.address()));
+        address.equals(remoteHost.address()) ? Optional.empty() : Optional.of(address);
     attached = Optional.of(new AttachedServer(remoteHost, fixedAddress, port));
     return attached.get();
   }

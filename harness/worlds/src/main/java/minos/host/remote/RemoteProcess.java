@@ -11,6 +11,9 @@ import minos.text.CrashReasonFinder;
 
 /** The process of a server on a {@link RemoteHost}. */
 final class RemoteProcess implements ServerProcess {
+  private static final int RECENT_OUTPUT_BYTES = 1_000_000;
+  private static final int LAST_WORDS_SEARCH_BYTES = 16_384;
+
   private final RemoteHost host;
   private final RemoteOutput output;
   private volatile Optional<ServerLaunch> launchSpec = Optional.empty();
@@ -24,7 +27,7 @@ final class RemoteProcess implements ServerProcess {
     launchSpec = Optional.of(next);
   }
 
-  /** Empty if the server is attached. */
+  /** Empty if the server is attached, which means that somebody else manages it. */
   Optional<ServerLaunch> launchSpec() {
     return launchSpec;
   }
@@ -34,7 +37,8 @@ final class RemoteProcess implements ServerProcess {
     ServerLaunch serverLaunch =
         launchSpec.orElseThrow(
             () -> new FaultNotInjected(host.name() + " is attached, so Minos cannot start it"));
-    // The launch script may contain passwords. In a pod, the server's user must be able to read it.
+    // The launch script may contain passwords, so only root may read it. The exception is a pod,
+    // which has the pipe "starts": there, the server's user must be able to read the script.
     host.runOrFail(
         """
         { stat -c %%s %1$s/output 2>/dev/null || echo 0; } >%1$s/output-offset
@@ -61,7 +65,8 @@ final class RemoteProcess implements ServerProcess {
       // An attached server is restarted externally, and its process may be invisible to Minos.
       return launchSpec.isEmpty() ? Node.State.RUNNING : Node.State.GONE;
     }
-    return stateCodes.matches("T+") ? Node.State.PAUSED : Node.State.RUNNING;
+    boolean areAllStopped = stateCodes.matches("T+"); // one letter of proc(5) for each process
+    return areAllStopped ? Node.State.PAUSED : Node.State.RUNNING;
   }
 
   @Override
@@ -80,7 +85,7 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public String program() {
-    return launchSpec.map(it -> String.join(" ", it.command())).orElse("");
+    return launchSpec.map(launch -> String.join(" ", launch.command())).orElse("");
   }
 
   @Override
@@ -90,12 +95,12 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public String recentOutput() {
-    return tailSinceStart(1_000_000);
+    return tailSinceStart(RECENT_OUTPUT_BYTES);
   }
 
   @Override
   public String lastWords() {
-    String reason = CrashReasonFinder.reasonIn(tailSinceStart(16_384));
+    String reason = CrashReasonFinder.reasonIn(tailSinceStart(LAST_WORDS_SEARCH_BYTES));
     return reason.isEmpty() ? "none" : reason;
   }
 

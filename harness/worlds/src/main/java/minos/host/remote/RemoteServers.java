@@ -47,6 +47,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
               Stream.of(Capability.PARTITION, Capability.REJECT, Capability.PARTITION_CLIENT))
           .collect(Collectors.toUnmodifiableSet());
 
+  /** The faults that need a server that Minos starts itself. */
   private static final Set<Capability> MANAGED_SERVER_FAULTS =
       Set.of(
           Capability.KILL,
@@ -76,6 +77,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
   /**
    * The faults that are unavailable on all remote hosts, with the reasons.
    *
+   * @param isAttached whether somebody other than Minos manages the servers
    * @param hostNoun the word for the hosts in messages, such as {@code pods}
    */
   public static Map<Capability, String> alwaysUnavailableFaults(
@@ -119,7 +121,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
         Collection<Integer> ports = server.ports().values();
         AttachedServer attached = node.attach(server.address(), ports.iterator().next());
         attached.attachForPause().ifPresent(why -> markUnavailable(why, Capability.PAUSE));
-        // The containers of a pod share its network.
+        // Skip this check in a pod: its containers share one network, so no port is forwarded.
         if (!node.host().access().hasServerContainer()) {
           attached
               .whyNoNetworkFaults(ports)
@@ -133,8 +135,9 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
 
   /** Finds out whether the kernels of the hosts can reorder packets. */
   protected final void detectNetem() throws FaultNotInjected {
-    if (ParallelTasks.map(nodes, FaultNotInjected.class, node -> HostNetwork.hasNetem(node.host()))
-        .contains(false)) {
+    List<Boolean> hasNetem =
+        ParallelTasks.map(nodes, FaultNotInjected.class, node -> HostNetwork.hasNetem(node.host()));
+    if (hasNetem.contains(false)) {
       markUnavailable(
           "the kernel of a host has no netem; load the module sch_netem", Capability.PACKETS_NETEM);
     }
@@ -156,9 +159,8 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
   @Override
   public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
     return internal.ports().entrySet().stream()
-        .filter(port ->
-            !internal.optionalPorts().contains(port.getKey())
-                && !node(internal.node()).host().canConnectTo(internal.address(), port.getValue()))
+        .filter(port -> !internal.optionalPorts().contains(port.getKey()))
+        .filter(port -> !node(internal.node()).host().canConnectTo(internal.address(), port.getValue()))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
   }

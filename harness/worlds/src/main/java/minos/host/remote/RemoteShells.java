@@ -19,7 +19,7 @@ final class RemoteShells implements AutoCloseable {
 
   private final String endMarker = "minos-" + UniqueNumber.next() + " ";
   private final RemoteAccess access;
-  private final Semaphore shellPermits = new Semaphore(SHELLS_MAX, true);
+  private final Semaphore shellPermits = new Semaphore(SHELLS_MAX, /* fair= */ true);
   private final Deque<InteractiveProcess> idleShells = new ConcurrentLinkedDeque<>();
   private final Set<InteractiveProcess> openShells = ConcurrentHashMap.newKeySet();
 
@@ -36,7 +36,8 @@ final class RemoteShells implements AutoCloseable {
     shellPermits.acquireUninterruptibly();
     try {
       InteractiveProcess shell = borrowShell();
-      shell.send(Math.max(1, timeout.toSeconds()) + "\0" + script + "\0");
+      long timeoutSeconds = Math.max(1, timeout.toSeconds());
+      shell.send(timeoutSeconds + "\0" + script + "\0"); // read by loopScript()
       InteractiveProcess.Answer answer = shell.await(endMarker, timeout.plus(TIMEOUT_MARGIN));
       if (answer.markerLine().isEmpty()) {
         shell.close();
@@ -47,9 +48,8 @@ final class RemoteShells implements AutoCloseable {
                 + ")");
       }
       idleShells.push(shell);
-      return new CommandResult(
-          Integer.parseInt(answer.markerLine().get().substring(endMarker.length())),
-          answer.priorOutput());
+      int exitCode = Integer.parseInt(answer.markerLine().get().substring(endMarker.length()));
+      return new CommandResult(exitCode, answer.priorOutput());
     } finally {
       shellPermits.release();
     }
@@ -68,7 +68,7 @@ final class RemoteShells implements AutoCloseable {
     return shell;
   }
 
-  /** A script that reads and runs NUL-terminated (timeout, script) pairs. */
+  /** A script that reads and runs NUL-terminated (timeout, script) pairs. After each, it prints the end marker and the exit code. */
   private String loopScript() {
     return """
     while IFS= read -rd '' limit && IFS= read -rd '' script; do

@@ -27,7 +27,7 @@ record ServerCommands(RemoteHost host) {
   private static final String CONTEXT_MARK = "minos: context\n";
 
   /**
-   * Prints a command's execution context: container, user, groups and environment. Needs only sh.
+   * Prints a command's execution context: a line each for its container (identified by its first mount), user and groups, and then its environment. Needs only sh.
    */
   private static final String CONTEXT_SCRIPT =
       """
@@ -58,13 +58,13 @@ record ServerCommands(RemoteHost host) {
       // The guard waits for the command, so the heal script always runs after it.
       return shell("bash", host.guarded(timeoutCommand + " \"$@\" 9<&-; exit"), command);
     }
-    // An image may have neither timeout nor sh.
-    return command.getFirst().equals("sh")
-        ? shell(
-            "sh",
-            "%1$s sh -c : 2>/dev/null && exec %1$s \"$@\"; exec \"$@\"".formatted(timeoutCommand),
-            command)
-        : command;
+    // An image may lack sh and timeout, so wrap only a command that needs sh anyway.
+    if (!command.getFirst().equals("sh")) {
+      return command;
+    }
+    String useTimeoutIfPresent =
+        "%1$s sh -c : 2>/dev/null && exec %1$s \"$@\"; exec \"$@\"".formatted(timeoutCommand);
+    return shell("sh", useTimeoutIfPresent, command);
   }
 
   private static List<String> shell(String shell, String script, List<String> arguments) {
@@ -83,17 +83,22 @@ record ServerCommands(RemoteHost host) {
     }
     String[] lines = context.output().substring(markIndex + CONTEXT_MARK.length()).split("\n", 4);
     String container = host.access().hasServerContainer() ? lines[0] : "";
-    if (!host.run(host.controlCommand("root_of " + ShellText.quote(container))).succeeded()) {
+    boolean isContainerVisible =
+        host.run(host.controlCommand("root_of " + ShellText.quote(container))).succeeded();
+    if (!isContainerVisible) {
       LOG.warn(
           "{}: the pod has no shareProcessNamespace, so if Minos is killed now, run this there: {}",
           host.name(),
           script);
       return;
     }
+    String user = lines[1];
+    String groups = lines[2];
+    String exports = lines[3];
     String text =
         "%s\n%s\n%s\ncommand eval %s 2>/dev/null; cd \"$PWD\" || exit\n%s\n"
-            .formatted(container, lines[1], lines[2], ShellText.quote(lines[3]), script);
-    // The environment may contain passwords.
+            .formatted(container, user, groups, ShellText.quote(exports), script);
+    // The environment may contain passwords, so only root may read the file.
     host.runOrFail(
         "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
             .formatted(host.folder(), ShellText.quote(text), healFile(script)));

@@ -18,7 +18,7 @@ import minos.time.RealTime;
 public final class CallFaultInjector implements SystemCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Shorter than the timeout for injecting a fault. */
+  /** The wait for a call with {@link CallPoint.Timing#ARMED}. Must be shorter than the timeout for injecting a fault. */
   private static final Duration ARMED_TIMEOUT = Duration.ofSeconds(40);
 
   private static final Duration DISARM_POLL = Duration.ofMillis(10);
@@ -29,6 +29,7 @@ public final class CallFaultInjector implements SystemCalls {
   private final Node node;
   private final Supervisor supervisor;
   private final PowerLoss powerLoss;
+  /** The trap that has triggered, and now blocks a call of the server. */
   private volatile Optional<CallTrap> holdingTrap = Optional.empty();
   private volatile List<String> seenKinds = List.of();
   private volatile CompletableFuture<?> pendingStart = CompletableFuture.completedFuture(true);
@@ -55,9 +56,8 @@ public final class CallFaultInjector implements SystemCalls {
     // Start asynchronously: start() blocks while the trap holds a server thread.
     pendingStart = CompletableFuture.runAsync(() -> startIf(restarts), Thread::startVirtualThread);
     Object unused = CompletableFuture.anyOf(pendingStart, trap.triggered).join();
-    long deadline =
-        RealTime.systemNanos()
-            + (target.timing() == CallPoint.Timing.ARMED ? ARMED_TIMEOUT : CALL_TIMEOUT).toNanos();
+    Duration timeout = target.timing() == CallPoint.Timing.ARMED ? ARMED_TIMEOUT : CALL_TIMEOUT;
+    long deadline = RealTime.systemNanos() + timeout.toNanos();
     while (!trap.triggered.isDone()
         && !isDisarmed.getAsBoolean()
         && RealTime.systemNanos() < deadline) {
@@ -66,7 +66,7 @@ public final class CallFaultInjector implements SystemCalls {
     supervisor.removeUnlessTriggered(trap);
     seenKinds = List.copyOf(trap.seenKinds);
     holdingTrap = trap.triggered.isDone() ? Optional.of(trap) : Optional.empty();
-    return holdingTrap.map(it -> it.triggered.join());
+    return holdingTrap.map(triggeredTrap -> triggeredTrap.triggered.join());
   }
 
   @Override
@@ -86,6 +86,7 @@ public final class CallFaultInjector implements SystemCalls {
           hold(trap, point);
           crashServer(point);
         } finally {
+          // The server is dead, so its blocked calls need no answer.
           supervisor.removeTrap(trap, any -> {});
         }
         waitFor(pendingStart, CALL_TIMEOUT);

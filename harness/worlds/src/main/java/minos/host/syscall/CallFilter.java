@@ -8,19 +8,26 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A seccomp filter that hands some calls to a supervisor, and allows all others.
+ * A seccomp filter that hands some system calls to Minos's {@link Supervisor}, and allows all others.
  *
  * @param allWrites whether to watch writes to all descriptors, not only to {@link HighDescriptors}
  * @param allOpens whether to watch read-only opens, too
  */
 record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean allOpens) {
+  private static final int AUDIT_ARCH_X86_64 = 0xC000003E;
+  private static final int AUDIT_ARCH_AARCH64 = 0xC00000B7;
+  private static final int INSTRUCTION_BYTES = 8;
+
+  // The opcodes of BPF.
   private static final int LOAD = 0x20;
   private static final int IF_EQUAL = 0x15;
   private static final int IF_AT_LEAST = 0x35;
   private static final int IF_ANY_BIT = 0x45;
   private static final int RETURN = 0x06;
-  private static final Instruction ALLOW = new Instruction(RETURN, 0, 0, 0x7fff0000);
-  private static final Instruction NOTIFY = new Instruction(RETURN, 0, 0, 0x7fc00000);
+  private static final int SECCOMP_RET_ALLOW = 0x7fff0000;
+  private static final int SECCOMP_RET_USER_NOTIF = 0x7fc00000;
+  private static final Instruction ALLOW = new Instruction(RETURN, 0, 0, SECCOMP_RET_ALLOW);
+  private static final Instruction NOTIFY = new Instruction(RETURN, 0, 0, SECCOMP_RET_USER_NOTIF);
 
   /** Offsets in struct seccomp_data. */
   private static final int NUMBER_OFFSET = 0;
@@ -43,18 +50,20 @@ record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean al
   byte[] program() {
     List<Instruction> code = new ArrayList<>();
     code.add(load(ARCHITECTURE_OFFSET));
-    code.add(new Instruction(IF_EQUAL, 1, 0, SystemCall.IS_X86 ? 0xC000003E : 0xC00000B7));
-    code.add(ALLOW);
+    int architecture = SystemCall.IS_X86 ? AUDIT_ARCH_X86_64 : AUDIT_ARCH_AARCH64;
+    code.add(new Instruction(IF_EQUAL, /* skipIfTrue= */ 1, /* skipIfFalse= */ 0, architecture));
+    code.add(ALLOW); // the calls of any other architecture
     code.add(load(NUMBER_OFFSET));
     for (SystemCall call : SystemCall.values()) {
-      if (call.number >= 0 && isWatched.test(call)) {
+      boolean existsOnArchitecture = call.number >= 0;
+      if (existsOnArchitecture && isWatched.test(call)) {
         List<Instruction> decision = decision(call);
-        code.add(new Instruction(IF_EQUAL, 0, decision.size(), call.number));
+        code.add(skipUnless(equal(call.number), decision.size()));
         code.addAll(decision);
       }
     }
     code.add(ALLOW);
-    ByteBuffer bytes = ByteBuffer.allocate(8 * code.size()).order(ByteOrder.nativeOrder());
+    ByteBuffer bytes = ByteBuffer.allocate(INSTRUCTION_BYTES * code.size()).order(ByteOrder.nativeOrder());
     for (Instruction each : code) {
       bytes
           .putShort((short) each.code())
@@ -68,12 +77,13 @@ record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean al
   private List<Instruction> decision(SystemCall call) {
     if (!allOpens && (call == SystemCall.OPEN || call == SystemCall.OPENAT)) {
       // A starting server opens thousands of files only to read them.
+      int flagsArgument = call == SystemCall.OPEN ? 1 : 2;
       return notifyIfAny(
-          call == SystemCall.OPEN ? 1 : 2,
+          flagsArgument,
           new Comparison(IF_ANY_BIT, FileCall.O_ACCMODE | FileCall.O_CREAT));
     }
     if (!allWrites && SOCKET_WRITE_CALLS.contains(call)) {
-      // A shell redirects files onto descriptors 0 to 2.
+      // Also watch descriptors 0 to 2, because a shell redirects files onto them.
       return notifyIfAny(
           call.targetArgument,
           new Comparison(IF_AT_LEAST, HighDescriptors.FIRST),
@@ -82,21 +92,28 @@ record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean al
           equal(2));
     }
     if (call == SystemCall.MMAP) {
-      return notifyIfAny(3, new Comparison(IF_ANY_BIT, MAP_SHARED));
+      int flagsArgument = 3;
+      return notifyIfAny(flagsArgument, new Comparison(IF_ANY_BIT, MAP_SHARED));
     }
-    return call == SystemCall.FCNTL
-        ? notifyIfAny(1, equal(F_DUPFD), equal(F_DUPFD_CLOEXEC))
-        : List.of(NOTIFY);
+    if (call == SystemCall.FCNTL) {
+      int commandArgument = 1;
+      return notifyIfAny(commandArgument, equal(F_DUPFD), equal(F_DUPFD_CLOEXEC));
+    }
+    return List.of(NOTIFY);
   }
 
   private static List<Instruction> notifyIfAny(int argument, Comparison... comparisons) {
-    List<Instruction> code = new ArrayList<>(List.of(load(ARGUMENTS_OFFSET + 8 * argument)));
+    List<Instruction> code = new ArrayList<>(List.of(load(ARGUMENTS_OFFSET + Long.BYTES * argument)));
     for (Comparison each : comparisons) {
-      code.add(new Instruction(each.code(), 0, 1, each.operand()));
+      code.add(skipUnless(each, /* instructionCount= */ 1));
       code.add(NOTIFY);
     }
     code.add(ALLOW);
     return code;
+  }
+
+  private static Instruction skipUnless(Comparison condition, int instructionCount) {
+    return new Instruction(condition.code(), /* skipIfTrue= */ 0, instructionCount, condition.operand());
   }
 
   private static Comparison equal(int operand) {

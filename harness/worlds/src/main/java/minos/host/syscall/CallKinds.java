@@ -15,6 +15,8 @@ import minos.time.RealTime;
  * Classifies the file system calls of a cluster's servers, and decides which calls a fault hits. A
  * call's kind consists of its name, its file name pattern, and the previous call on that pattern.
  * Example: {@code fsync *.wal after write}. Thread-safe.
+ *
+ * <p>A fault either waits a few seconds for a call, or is <em>armed</em>: it stays set while later faults proceed, which may provoke rare calls.
  */
 public final class CallKinds {
   /** The parts of a file name that vary: a UUID, a random suffix, or a number. */
@@ -29,6 +31,9 @@ public final class CallKinds {
   private static final int PATTERNS_MAX = 100;
 
   private static final int CACHED_FILES_MAX = 1_000;
+
+  /** Below 1, so that the first in a series of rare calls is not always picked. */
+  private static final double PICK_PROBABILITY_MAX = 0.5;
 
   /** The expected rate at which a waiting fault picks a call, if all kinds keep occurring. */
   private static final double PICKS_PER_SECOND = 4;
@@ -49,6 +54,7 @@ public final class CallKinds {
   private static final int ROUTINE_ONE_IN = 25;
 
   private final RealTime clock = new RealTime();
+  /** The numbers of hits, both by kind and by {@link #hitKey}. May be shared with other runs. */
   private Map<String, Integer> earlierHits = new HashMap<>();
   private final Map<String, Long> counts = new HashMap<>();
   private final Map<String, Long> steadyCounts = new HashMap<>();
@@ -73,7 +79,9 @@ public final class CallKinds {
     String pattern = pattern(file);
     String previousCall = lastCalls.put(pattern, call);
     if (call.equals("create") || call.equals("rename") || call.equals("unlink")) {
-      lastCalls.put(pattern(Objects.requireNonNullElse(file.getParent(), Path.of(""))), call);
+      // These calls also change the folder, so that its next call is "fsync . after rename", say.
+      Path folder = Objects.requireNonNullElse(file.getParent(), Path.of(""));
+      lastCalls.put(pattern(folder), call);
     }
     String kind = call + " " + pattern + (previousCall == null ? "" : " after " + previousCall);
     counts.merge(kind, 1L, Long::sum);
@@ -94,7 +102,7 @@ public final class CallKinds {
   }
 
   /**
-   * Caches the pattern: most calls are on the same few files, and the server is blocked meanwhile.
+   * A file's name pattern. It is cached, because the server is blocked during this method, and most calls are on the same few files.
    */
   private String pattern(Path file) {
     if (patternByFile.size() > CACHED_FILES_MAX) {
@@ -113,16 +121,14 @@ public final class CallKinds {
   }
 
   /**
-   * The probability that a fault picks this call. Rare and frequent kinds are equally likely per
-   * second. Each hit makes a kind less likely. The probability grows the longer the fault waits.
+   * The probability that a waiting fault picks this call. In each second, a rare kind is as likely to be picked as a frequent one. Each hit makes a kind less likely. The probability grows the longer the fault waits.
    */
   synchronized double pickProbability(String kind, CallPoint fault, double waitedSeconds) {
     double totalWeight = counts.keySet().stream().mapToDouble(each -> weight(each, fault)).sum();
     double secondsPerCall = clock.nanos() / 1e9 / counts.getOrDefault(kind, 1L);
-    double waitFactor = 1 + Math.pow(2 * waitedSeconds, 4);
-    // Capped below 1, so that the first in a series of rare calls is not always picked.
-    return Math.min(
-        0.5, PICKS_PER_SECOND * secondsPerCall * weight(kind, fault) / totalWeight * waitFactor);
+    double waitFactor = 1 + Math.pow(2 * waitedSeconds, 4); // 2 after 0.5 s, 17 after 1 s
+    double probability = PICKS_PER_SECOND * secondsPerCall * weight(kind, fault) / totalWeight * waitFactor;
+    return Math.min(PICK_PROBABILITY_MAX, probability);
   }
 
   /**
@@ -134,18 +140,19 @@ public final class CallKinds {
    *     usually belong to an election, even if writes use the same kinds
    */
   synchronized double armedChance(String kind, CallPoint fault, int occurrence, boolean wasIdle) {
-    // With only a log and a term file, a catch-up has no calls of its own to wait for.
-    boolean isRoutine =
-        !wasIdle
-            && hasManyFiles()
-            && steadyCounts.getOrDefault(kind, 0L) * ROUTINE_ONE_IN > counts.getOrDefault(kind, 0L);
+    boolean occursUnderSteadyLeader =
+        steadyCounts.getOrDefault(kind, 0L) * ROUTINE_ONE_IN > counts.getOrDefault(kind, 0L);
+    // With only a log and a term file, a catch-up makes the same calls as normal writes, so no call
+    // counts as routine.
+    boolean isRoutine = !wasIdle && hasManyFiles() && occursUnderSteadyLeader;
     double meanHits =
         counts.keySet().stream().mapToInt(each -> hits(each, fault)).average().orElse(0);
+    // Above 1 if this kind has had fewer hits than the average kind.
     double novelty = Math.min(2, (1 + meanHits) / (1 + hits(kind, fault)));
     return (isRoutine ? ARMED_ROUTINE_CHANCE : ARMED_CHANCE) * novelty / occurrence;
   }
 
-  /** The hits of all faults on the kind; those of this fault count twice. */
+  /** How often faults have hit the kind. A hit with the same action and position (before or after the call) as this fault counts twice. */
   private int hits(String kind, CallPoint fault) {
     return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(hitKey(kind, fault), 0);
   }
@@ -158,6 +165,7 @@ public final class CallKinds {
     return kind + fault.isAfterCall() + fault.action();
   }
 
+  /** Records why a simulated fault had to keep data that a real one could have lost. */
   synchronized void recordSpared(SystemCalls.Spared reason) {
     sparedReasons.add(reason);
   }

@@ -27,8 +27,7 @@ import minos.time.Polling;
  */
 final class CallListener implements AutoCloseable {
   /**
-   * The launcher script, stripped of {@code use} lines. The Perl that Minos mounts into containers
-   * has no modules.
+   * The Perl script that installs the filter and then starts the program. Its {@code use} lines are removed, because the Perl that Minos mounts into containers has no modules.
    */
   private static final String LAUNCHER =
       BundledText.of(CallListener.class, "filter.pl").replaceAll("(?m)^use .*", "");
@@ -47,18 +46,23 @@ final class CallListener implements AutoCloseable {
   private static final long NOTIF_SET_FLAGS = 0x40082104L;
   private static final int FLAG_CONTINUE = 1;
   private static final int EINTR = 4;
+  private static final int NO_DESCRIPTOR = -1;
+
+  // The sizes of C structs.
+  private static final int POLLFD_BYTES = 8;
+  private static final int NOTIFICATION_BYTES = 80;
+  private static final int RESPONSE_BYTES = 24;
 
   /** Runs caller and supervisor on the same CPU, which is much faster. Needs Linux 6.6. */
   private static final long SYNC_WAKE_UP = 1;
 
   private final Consumer<Call> handler;
-  private final Memory pollFd = new Memory(8);
-  private final Memory response = new Memory(24);
+  private final Memory pollFd = new Memory(POLLFD_BYTES);
+  private final Memory response = new Memory(RESPONSE_BYTES);
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /**
-   * Initially the handoff socket; then the seccomp listener fd received over it; negative once
-   * closed.
+   * At first, the socket over which the launcher sends the seccomp listener fd. Then that fd. Negative once closed.
    */
   private int descriptor;
 
@@ -74,6 +78,7 @@ final class CallListener implements AutoCloseable {
     private final long[] arguments;
 
     private Call(Memory notification) {
+      // The offsets are those of struct seccomp_notif.
       id = notification.getLong(0);
       threadId = notification.getInt(8);
       syscall = SystemCall.of(notification.getInt(16));
@@ -92,7 +97,8 @@ final class CallListener implements AutoCloseable {
     /** Reads the 64-bit integers that an argument points to. */
     long[] readLongs(int argIndex, int count) throws IOException {
       long[] numbers = new long[count];
-      ByteBuffer.wrap(Arrays.copyOf(readMemory(argIndex, 8 * count), 8 * count))
+      int bytes = Long.BYTES * count;
+      ByteBuffer.wrap(Arrays.copyOf(readMemory(argIndex, bytes), bytes))
           .order(ByteOrder.nativeOrder())
           .asLongBuffer()
           .get(numbers);
@@ -118,20 +124,21 @@ final class CallListener implements AutoCloseable {
 
     /** False if the thread was killed meanwhile. */
     boolean isWaiting() {
-      Memory argument = new Memory(8);
+      Memory argument = new Memory(Long.BYTES);
       argument.setLong(0, id);
       synchronized (CallListener.this) {
         return descriptor >= 0 && Libc.ioctl(descriptor, NOTIF_ID_VALID, argument) == 0;
       }
     }
 
+    /** Lets the kernel execute the call. */
     void proceed() {
-      answer(id, 0, 0, FLAG_CONTINUE);
+      answer(id, /* result= */ 0, /* error= */ 0, FLAG_CONTINUE);
     }
 
     /** Completes the call without executing it, with 0 or an errno. */
     void completeWith(int error) {
-      answer(id, 0, -error, 0);
+      answer(id, /* result= */ 0, -error, /* flags= */ 0);
     }
 
     /**
@@ -144,11 +151,11 @@ final class CallListener implements AutoCloseable {
     boolean completeWithFd(int sourceDescriptor, int targetFd, int flags) {
       int copy = addDescriptor(id, FLAG_SETFD, sourceDescriptor, targetFd, flags);
       if (copy < 0) {
-        copy = addDescriptor(id, 0, sourceDescriptor, 0, flags);
+        copy = addDescriptor(id, /* addFlags= */ 0, sourceDescriptor, /* targetFd= */ 0, flags);
       }
       int error = copy < 0 ? Native.getLastError() : 0;
       int ignored = Libc.close(sourceDescriptor);
-      answer(id, copy, -error, 0);
+      answer(id, copy, -error, /* flags= */ 0);
       return copy == targetFd;
     }
   }
@@ -167,15 +174,15 @@ final class CallListener implements AutoCloseable {
     }
     Files.deleteIfExists(socketFile);
     byte[] address =
-        ByteBuffer.allocate(2 + PATH_BYTES)
+        ByteBuffer.allocate(Short.BYTES + PATH_BYTES)
             .order(ByteOrder.nativeOrder())
             .putShort(AF_UNIX)
             .put(path)
             .array();
-    descriptor = Libc.socket(AF_UNIX, SOCK_DGRAM_CLOEXEC, 0);
+    descriptor = Libc.socket(AF_UNIX, SOCK_DGRAM_CLOEXEC, /* protocol= */ 0);
     if (descriptor < 0 || Libc.bind(descriptor, address, address.length) != 0) {
       int error = Native.getLastError();
-      replaceDescriptor(-1);
+      replaceDescriptor(NO_DESCRIPTOR);
       throw new IOException("cannot create " + socketFile + ": error " + error);
     }
     Thread.ofPlatform().daemon().name("system calls").start(this::listen);
@@ -203,7 +210,7 @@ final class CallListener implements AutoCloseable {
         replaceDescriptor(receiveListener());
         int ignored = Libc.ioctl(descriptor, NOTIF_SET_FLAGS, new Pointer(SYNC_WAKE_UP));
       }
-      Memory notification = new Memory(80);
+      Memory notification = new Memory(NOTIFICATION_BYTES);
       while (descriptor >= 0 && awaitReadable()) {
         notification.clear();
         // The ioctl fails if a signal has interrupted the caller.
@@ -217,7 +224,7 @@ final class CallListener implements AutoCloseable {
         }
       }
     } finally {
-      replaceDescriptor(-1);
+      replaceDescriptor(NO_DESCRIPTOR);
       ended.countDown();
     }
   }
@@ -227,14 +234,17 @@ final class CallListener implements AutoCloseable {
    * closed.
    */
   private boolean awaitReadable() {
-    int hangUpMask = 0x30;
+    int hangUpMask = 0x30; // POLLHUP | POLLNVAL
+    // struct pollfd has the descriptor at offset 0, events at 4, and revents at 6.
     pollFd.setInt(0, descriptor);
     pollFd.setShort(4, POLLIN);
     while (!closed) {
-      // A signal to Minos makes the listener report a transient error.
-      if (Libc.poll(pollFd, 1, POLL_MILLIS) > 0
-          && (pollFd.getShort(6) & (POLLIN | hangUpMask)) != 0) {
-        return (pollFd.getShort(6) & POLLIN) != 0;
+      if (Libc.poll(pollFd, /* count= */ 1, POLL_MILLIS) > 0) {
+        short events = pollFd.getShort(6);
+        // Ignore POLLERR: the listener reports it briefly when Minos receives a signal.
+        if ((events & (POLLIN | hangUpMask)) != 0) {
+          return (events & POLLIN) != 0;
+        }
       }
     }
     return false;
@@ -242,13 +252,18 @@ final class CallListener implements AutoCloseable {
 
   private int receiveListener() {
     // A msghdr without data, and after it a cmsghdr with room for one descriptor.
-    Memory message = new Memory(80);
+    int msghdrBytes = 56;
+    int cmsgBytes = 24;
+    int controlOffset = 32;
+    int controlLengthOffset = 40;
+    int receivedFdOffset = msghdrBytes + 16;
+    Memory message = new Memory(msghdrBytes + cmsgBytes);
     message.clear();
-    message.setPointer(32, message.share(56));
-    message.setLong(40, 24);
+    message.setPointer(controlOffset, message.share(msghdrBytes));
+    message.setLong(controlLengthOffset, cmsgBytes);
     boolean isReceived =
-        Libc.recvmsg(descriptor, message, MSG_CMSG_CLOEXEC) >= 0 && message.getLong(40) > 0;
-    return isReceived ? message.getInt(72) : -1;
+        Libc.recvmsg(descriptor, message, MSG_CMSG_CLOEXEC) >= 0 && message.getLong(controlLengthOffset) > 0;
+    return isReceived ? message.getInt(receivedFdOffset) : NO_DESCRIPTOR;
   }
 
   private synchronized void replaceDescriptor(int next) {
@@ -259,6 +274,7 @@ final class CallListener implements AutoCloseable {
   }
 
   private synchronized void answer(long id, int result, int error, int flags) {
+    // The offsets are those of struct seccomp_notif_resp.
     response.setLong(0, id);
     response.setLong(8, result);
     response.setInt(16, error);
@@ -268,6 +284,7 @@ final class CallListener implements AutoCloseable {
 
   private synchronized int addDescriptor(
       long id, int addFlags, int sourceDescriptor, int targetFd, int flags) {
+    // The offsets are those of struct seccomp_notif_addfd.
     response.setLong(0, id);
     response.write(8, new int[] {addFlags, sourceDescriptor, targetFd, flags}, 0, 4);
     return send(NOTIF_ADDFD);
@@ -283,7 +300,7 @@ final class CallListener implements AutoCloseable {
 
   /**
    * Whether a signal interrupted a call before this listener received it, as shown by a gap in the
-   * ids. Such a call fails with EINTR unless the handler uses {@code SA_RESTART}.
+   * ids. Such a call fails with EINTR unless the program's signal handler uses {@code SA_RESTART}.
    */
   boolean hasLostCall() {
     return hasLostCall;

@@ -13,8 +13,7 @@ import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
 /**
- * Waits for a fault's target system call, and blocks the calling thread. Guarded by the
- * supervisor's lock.
+ * Waits for a fault's target system call, and blocks the calling thread. An <em>armed</em> fault keeps its trap set while later faults proceed. Guarded by the lock of the {@link Supervisor}.
  */
 final class CallTrap {
   /**
@@ -46,6 +45,8 @@ final class CallTrap {
   private final boolean skipsFirstFile;
   private String firstFile = "";
   private long lastCallNanos;
+
+  /** Whether the server has made no call for {@link #IDLE_NANOS} since the trap was set. */
   private boolean wasIdle;
   private int trappedThread;
   private Runnable resumeCall = () -> {};
@@ -68,13 +69,13 @@ final class CallTrap {
    */
   boolean tryHold(int caller, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
     kind.ifPresent(this::recordCall);
-    if (!triggered.isDone() && kind.filter(this::shouldTrigger).isPresent()) {
+    if (!triggered.isDone() && kind.isPresent() && shouldTrigger(kind.get())) {
       trappedThread = caller;
       CallPoint point = target.withKind(kind.get());
       kinds.recordHit(point);
       triggered.complete(new SystemCalls.Hit(point, file));
       if (target.isAfterCall()) {
-        return false;
+        return false; // let this call run, and hold the thread's next call
       }
     }
     if (caller != trappedThread) {
@@ -93,7 +94,8 @@ final class CallTrap {
   }
 
   private boolean shouldTrigger(String kind) {
-    if (!target.kind().startsWith(CallPoint.ANY_KIND_PREFIX)) {
+    boolean hasFixedKind = !target.kind().startsWith(CallPoint.ANY_KIND_PREFIX);
+    if (hasFixedKind) {
       return target.kind().equals(kind)
           || OLD_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
     }
@@ -106,16 +108,22 @@ final class CallTrap {
     if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
       return false;
     }
-    double probability =
-        target.timing() == CallPoint.Timing.ARMED
-            ? kinds.armedChance(kind, target, callsByKind.merge(kind, 1, Integer::sum), wasIdle)
-            : kinds.pickProbability(kind, target, clock.nanos() / 1e9);
+    double probability = pickProbability(kind);
     return random.nextDouble() < probability;
   }
 
+  private double pickProbability(String kind) {
+    if (target.timing() == CallPoint.Timing.ARMED) {
+      int occurrence = callsByKind.merge(kind, 1, Integer::sum);
+      return kinds.armedChance(kind, target, occurrence, wasIdle);
+    }
+    double waitedSeconds = clock.nanos() / 1e9;
+    return kinds.pickProbability(kind, target, waitedSeconds);
+  }
+
   /**
-   * Half of the armed faults skip the first file. A node that rejoins nearly always stores the new
-   * term first, which would take most hits from the catch-up that follows.
+   * Whether the call is on the first file that this trap saw; half of the armed faults skip that file. A node that rejoins nearly always stores the new
+   * term first. That write would get most of the hits, and the catch-up that follows only a few.
    */
   private boolean isOnFirstFile(String kind) {
     String file = CallKinds.patternOf(kind);
@@ -133,6 +141,7 @@ final class CallTrap {
     failCall.run();
   }
 
+  /** Whether the fault is armed, and only delays the call. */
   private boolean isArmedStall() {
     return target.timing() == CallPoint.Timing.ARMED && target.action() == CallPoint.Action.GO_ON;
   }

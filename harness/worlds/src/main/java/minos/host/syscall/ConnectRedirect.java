@@ -22,6 +22,7 @@ final class ConnectRedirect {
   private static final int SO_TYPE = 3;
   private static final int SOCK_STREAM = 1;
   private static final int ADDRESS_BYTES_MAX = 28;
+  private static final int PORT_OFFSET = 2;
 
   private ConnectRedirect() {}
 
@@ -34,6 +35,7 @@ final class ConnectRedirect {
   static boolean tryRedirect(
       CallListener.Call call, Function<InetSocketAddress, OptionalInt> portMapping)
       throws IOException {
+    // The call is connect(socket, address, length).
     int length = Math.max(0, Math.min((int) call.argument(2), ADDRESS_BYTES_MAX));
     ByteBuffer address =
         ByteBuffer.wrap(Arrays.copyOf(call.readMemory(1, length), ADDRESS_BYTES_MAX));
@@ -43,8 +45,10 @@ final class ConnectRedirect {
     }
     // An IPv4-mapped IPv6 address, as Java uses it, becomes a plain IPv4 address here.
     byte[] host =
-        Arrays.copyOfRange(address.array(), family == AF_INET ? 4 : 8, family == AF_INET ? 8 : 24);
-    int requestedPort = address.order(ByteOrder.BIG_ENDIAN).getChar(2);
+        family == AF_INET
+            ? Arrays.copyOfRange(address.array(), 4, 8) // sin_addr
+            : Arrays.copyOfRange(address.array(), 8, 24); // sin6_addr
+    int requestedPort = address.order(ByteOrder.BIG_ENDIAN).getChar(PORT_OFFSET);
     OptionalInt port =
         portMapping.apply(new InetSocketAddress(InetAddress.getByAddress(host), requestedPort));
     if (port.isEmpty()) {
@@ -52,23 +56,28 @@ final class ConnectRedirect {
     }
     int socket = dupSocket(call);
     try {
-      int[] type = {0};
-      if (Libc.getsockopt(socket, SOL_SOCKET, SO_TYPE, type, new int[] {4}) != 0
-          || type[0] != SOCK_STREAM) {
+      if (!isStreamSocket(socket)) {
         return false;
       }
-      address.putChar(2, (char) port.getAsInt());
-      call.completeWith(
-          Libc.connect(socket, address.array(), length) == 0 ? 0 : Native.getLastError());
+      address.putChar(PORT_OFFSET, (char) port.getAsInt());
+      int error = Libc.connect(socket, address.array(), length) == 0 ? 0 : Native.getLastError();
+      call.completeWith(error);
       return true;
     } finally {
       int ignored = Libc.close(socket);
     }
   }
 
+  private static boolean isStreamSocket(int socket) {
+    int[] type = {0};
+    int[] length = {Integer.BYTES};
+    return Libc.getsockopt(socket, SOL_SOCKET, SO_TYPE, type, length) == 0 && type[0] == SOCK_STREAM;
+  }
+
   /** A copy of the caller's descriptor. */
   private static int dupSocket(CallListener.Call call) throws IOException {
     String status = Files.readString(call.procFile("status"), StandardCharsets.ISO_8859_1);
+    // The line "Tgid: 1234" has the pid of the calling thread's process.
     long pid = Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
     int pidfd = (int) Libc.syscall(PIDFD_OPEN, pid, 0, 0);
     int socket = (int) Libc.syscall(PIDFD_GETFD, pidfd, call.argument(0), 0);

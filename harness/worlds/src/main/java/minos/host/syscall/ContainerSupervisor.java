@@ -8,8 +8,7 @@ import java.util.function.Predicate;
 import minos.host.syscall.SystemCall.Effect;
 
 /**
- * Supervises a containerized server, only to find crash points. Requires root. The container's disk
- * handles data loss and disk errors.
+ * Intercepts the system calls of a server in a container, only to find the calls at which a fault can crash it. Requires root. Data loss and disk errors are injected elsewhere, through the container's own disk.
  */
 public final class ContainerSupervisor extends Supervisor {
   private static final Set<Effect> CRASH_POINTS =

@@ -18,8 +18,8 @@ import minos.host.syscall.SystemCall.Effect;
  * A decoded file system call.
  *
  * @param file the file's path; {@code /} if the call names no file
- * @param secondPath for a rename or link, the new name. For a descriptor, its {@code /proc} path,
- *     which survives renames and unlinks. Otherwise {@code file}
+ * @param secondPath for a rename or link, the new name. For a call on a descriptor, the descriptor's {@code /proc} path,
+ *     which survives renames and unlinks. Otherwise the same as {@code file}
  * @param sizeOrFlags the open flags, truncation size or write length
  * @param root the folder against which Minos resolves these paths
  */
@@ -41,6 +41,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   private static final int IOV_MAX = 1024;
   private static final int MS_SYNC = 4;
   private static final Path ROOT = Path.of("/");
+  /** Matches {@code /proc/self/}, {@code /proc/thread-self/}, and the {@code /dev/} of {@code /dev/fd/}. */
   private static final Pattern PROC_SELF = Pattern.compile("^/(proc/(thread-)?self/|dev/(?=fd/))");
 
   /**
@@ -54,23 +55,24 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
     Path root = isInContainer ? call.procFile("root") : ROOT;
     if (syscall == SystemCall.MSYNC) {
       // Without MS_SYNC, msync only starts the write-back.
-      return (call.argument(2) & MS_SYNC) == 0
-          ? Optional.empty()
-          : MappedRange.of(call, folder).stream()
+      if ((call.argument(2) & MS_SYNC) == 0) {
+        return Optional.empty();
+      }
+      return MappedRange.of(call, folder).stream()
               .findFirst()
-              .map(range -> new FileCall(syscall.effect, range.file(), range.file(), 0, root));
+              .map(range -> new FileCall(syscall.effect, range.file(), range.file(), /* sizeOrFlags= */ 0, root));
     }
     if (syscall.target == SystemCall.Target.NONE) {
-      return Optional.of(new FileCall(syscall.effect, ROOT, ROOT, 0, root));
+      return Optional.of(new FileCall(syscall.effect, ROOT, ROOT, /* sizeOrFlags= */ 0, root));
     }
     try {
       boolean usesDescriptor = syscall.target == SystemCall.Target.DESCRIPTOR;
       Path descriptorPath = call.procFile("fd/" + call.descriptor());
       Path file =
-          usesDescriptor ? Files.readSymbolicLink(descriptorPath) : path(call, 0, isInContainer);
+          usesDescriptor ? Files.readSymbolicLink(descriptorPath) : path(call, /* ordinal= */ 0, isInContainer);
       boolean hasTwoPaths = syscall.effect == Effect.RENAME || syscall.effect == Effect.LINK;
       Path stablePath = usesDescriptor ? descriptorPath : file;
-      Path secondPath = hasTwoPaths ? path(call, 1, isInContainer) : stablePath;
+      Path secondPath = hasTwoPaths ? path(call, /* ordinal= */ 1, isInContainer) : stablePath;
       if (!file.startsWith(folder) && !secondPath.startsWith(folder)) {
         return Optional.empty();
       }
@@ -86,7 +88,9 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
               sizeOrFlags(call),
               root));
     } catch (FileSystemException e) {
-      if (e instanceof AccessDeniedException && !Files.isReadable(call.procFile("root"))) {
+      boolean cannotInspectCaller =
+          e instanceof AccessDeniedException && !Files.isReadable(call.procFile("root"));
+      if (cannotInspectCaller) {
         throw e;
       }
       return Optional.empty(); // a bad path or descriptor: the call will fail, too
@@ -97,9 +101,8 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   private static String readPath(CallListener.Call call, int argIndex, Charset charset)
       throws IOException {
     String text = new String(call.readMemory(argIndex, PATH_MAX), charset);
-    return PROC_SELF
-        .matcher(text.substring(0, Math.max(0, text.indexOf(0))))
-        .replaceFirst(call.procFile("") + "/");
+    String beforeNul = text.substring(0, Math.max(0, text.indexOf('\0')));
+    return PROC_SELF.matcher(beforeNul).replaceFirst(call.procFile("") + "/");
   }
 
   /**
@@ -109,12 +112,13 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   private static Path path(CallListener.Call call, int ordinal, boolean isInContainer)
       throws IOException {
     boolean hasDirFd = call.syscall.target == SystemCall.Target.PATH_AT;
+    // Compare rename(old, new) with renameat(oldDirFd, old, newDirFd, new).
     int argIndex = call.syscall.targetArgument + (hasDirFd ? 2 * ordinal + 1 : ordinal);
     Path baseFolder = baseFolder(call, argIndex);
     Path name = Path.of(readPath(call, argIndex, StandardCharsets.UTF_8));
     if (isInContainer) {
-      return (name.isAbsolute() ? name : Files.readSymbolicLink(baseFolder).resolve(name))
-          .normalize();
+      Path absolute = name.isAbsolute() ? name : Files.readSymbolicLink(baseFolder).resolve(name);
+      return absolute.normalize();
     }
     Path resolved = baseFolder.resolve(name);
     if (call.syscall.effect == Effect.OPEN && Files.isSymbolicLink(resolved)) {
@@ -140,18 +144,18 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   static byte[] rawPath(CallListener.Call call) throws IOException {
     int argIndex = call.syscall.target == SystemCall.Target.PATH_AT ? 1 : 0;
     String name = readPath(call, argIndex, StandardCharsets.ISO_8859_1) + '\0';
-    return (name.startsWith("/") ? name : baseFolder(call, argIndex) + "/" + name)
-        .getBytes(StandardCharsets.ISO_8859_1);
+    String absolute = name.startsWith("/") ? name : baseFolder(call, argIndex) + "/" + name;
+    return absolute.getBytes(StandardCharsets.ISO_8859_1);
   }
 
   private static long sizeOrFlags(CallListener.Call call) throws IOException {
     return switch (call.syscall) {
       case OPEN, TRUNCATE, FTRUNCATE -> call.argument(1);
       case OPENAT, WRITE, PWRITE -> call.argument(2);
-      case OPENAT2 -> call.readLongs(2, 1)[0];
+      case OPENAT2 -> call.readLongs(2, 1)[0]; // struct open_how begins with the flags
       case CREAT -> O_WRONLY | O_CREAT | O_TRUNC;
       case WRITEV, PWRITEV, PWRITEV2 -> bufferBytes(call);
-      // To copy a whole file, programs pass an oversized count.
+      // To copy a whole file, programs pass an oversized count, so cap it at the source's size.
       case SENDFILE -> Math.clamp(call.argument(3), 0, sourceBytes(call, 1));
       case COPY_FILE_RANGE -> Math.clamp(call.argument(4), 0, sourceBytes(call, 0));
       case SPLICE -> Math.clamp(call.argument(4), 0, Integer.MAX_VALUE);
@@ -185,6 +189,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
     };
   }
 
+  /** The total length of the buffers of {@code writev(fd, buffers, count)}. */
   private static long bufferBytes(CallListener.Call call) throws IOException {
     int buffers = Math.clamp(call.argument(2), 0, IOV_MAX);
     long[] addressesAndLengths = call.readLongs(1, 2 * buffers);
@@ -198,12 +203,13 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   /** Whether a call may open with O_DSYNC, judged without reading the caller's memory. */
   static boolean mayOpenSynchronously(CallListener.Call call) {
     if (call.syscall == SystemCall.OPEN || call.syscall == SystemCall.OPENAT) {
-      return (call.argument(call.syscall == SystemCall.OPEN ? 1 : 2) & O_DSYNC) != 0;
+      long flags = call.argument(call.syscall == SystemCall.OPEN ? 1 : 2);
+      return (flags & O_DSYNC) != 0;
     }
     return call.syscall == SystemCall.OPENAT2;
   }
 
-  /** The call's name as it appears in a call kind; empty if the call is not a crash point. */
+  /** The call's name as it appears in a {@linkplain CallKinds call kind}, such as {@code fsync}; empty if faults never target this call. */
   String kindName() {
     return switch (effect) {
       case OPEN -> {
@@ -233,6 +239,10 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
 
   boolean hasOpenFlag(int flag) {
     return effect == Effect.OPEN && (sizeOrFlags & flag) != 0;
+  }
+
+  boolean opensForWriting() {
+    return hasOpenFlag(O_ACCMODE); // O_RDONLY is 0
   }
 
   boolean createsFile() {

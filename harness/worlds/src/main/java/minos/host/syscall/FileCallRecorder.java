@@ -66,7 +66,7 @@ public final class FileCallRecorder implements AutoCloseable {
   private static FileUse use(FileCall call) {
     if (call.effect() == Effect.OPEN) {
       return new FileUse(
-          call.hasOpenFlag(FileCall.O_ACCMODE) ? UseKind.WRITTEN : UseKind.READ, call.file());
+          call.opensForWriting() ? UseKind.WRITTEN : UseKind.READ, call.file());
     }
     return call.isSync()
         ? new FileUse(UseKind.SYNCED, call.file())

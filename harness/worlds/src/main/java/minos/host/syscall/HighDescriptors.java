@@ -11,8 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * Opens data files on a server's behalf and gives them high descriptor numbers. A seccomp filter
- * sees only the number, so this lets it tell data files from sockets. The frequent socket writes
- * then bypass the supervisor.
+ * sees only a descriptor's number, and can then tell data files from sockets. So Minos need not intercept the frequent writes to sockets.
  */
 final class HighDescriptors {
   /**
@@ -24,7 +23,7 @@ final class HighDescriptors {
   private static final int LAST = 1023;
 
   /**
-   * Needs Linux 5.19. On older kernels, a signal can restart the open after Minos has already
+   * Whether the kernel is Linux 5.19 or newer. On older kernels, a signal can restart the open after Minos has already
    * created the file.
    */
   static final boolean ARE_SUPPORTED =
@@ -43,7 +42,7 @@ final class HighDescriptors {
     List<String> minosStatus = status(SELF);
     return call.syscall != SystemCall.OPENAT2
         && credentials(callerStatus).equals(credentials(minosStatus))
-        && (umask(minosStatus) & ~umask(callerStatus)) == 0
+        && !isStricter(umask(minosStatus), umask(callerStatus))
         && Files.isSameFile(call.procFile("ns/mnt"), SELF.resolve("ns/mnt"))
         && Files.isSameFile(call.procFile("root"), SELF.resolve("root"));
   }
@@ -62,8 +61,8 @@ final class HighDescriptors {
     }
     int flags = (int) openCall.sizeOrFlags();
 
-    int mode =
-        (int) call.argument(modeArgumentIndex(call.syscall)) & ~umask(status(call.procFile("")));
+    int requestedMode = (int) call.argument(modeArgumentIndex(call.syscall));
+    int mode = requestedMode & ~umask(status(call.procFile("")));
     int localDescriptor = Libc.open(FileCall.rawPath(call), flags | O_CLOEXEC, mode);
     if (localDescriptor < 0) {
       call.proceed(); // let the kernel report the error
@@ -91,10 +90,9 @@ final class HighDescriptors {
    * number.
    */
   private static OptionalInt findFreeFd(CallListener.Call call) {
-    boolean isSafe =
-        IntStream.of(0, 1, 2).allMatch(it -> isOpen(call, it)) && hasFewDescriptors(call);
-    return isSafe
-        ? IntStream.rangeClosed(FIRST, LAST).filter(it -> !isOpen(call, it)).findFirst()
+    boolean areStandardFdsOpen = IntStream.of(0, 1, 2).allMatch(fd -> isOpen(call, fd));
+    return areStandardFdsOpen && hasFewDescriptors(call)
+        ? IntStream.rangeClosed(FIRST, LAST).filter(fd -> !isOpen(call, fd)).findFirst()
         : OptionalInt.empty();
   }
 
@@ -106,8 +104,9 @@ final class HighDescriptors {
     return (int) call.argument(0) >= FIRST && hasFewDescriptors(call);
   }
 
+  /** Whether the caller's own descriptors stay well below {@link #FIRST}; checks three samples. */
   private static boolean hasFewDescriptors(CallListener.Call call) {
-    return IntStream.of(FIRST - 256, FIRST - 128, FIRST - 1).noneMatch(it -> isOpen(call, it));
+    return IntStream.of(FIRST - 256, FIRST - 128, FIRST - 1).noneMatch(fd -> isOpen(call, fd));
   }
 
   private static boolean isOpen(CallListener.Call call, int fd) {
@@ -129,6 +128,10 @@ final class HighDescriptors {
 
   private static int umask(List<String> status) {
     return Integer.parseInt(field(status, "Umask:"), 8);
+  }
+
+  private static boolean isStricter(int umask, int otherUmask) {
+    return (umask & ~otherUmask) != 0;
   }
 
   private static String field(List<String> status, String name) {

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 
 /** A file range covered by an {@code msync}. */
 record MappedRange(Path file, long from, long to) {
-  /** As in {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234 /data/index}. */
+  /** Matches a line of /proc/PID/maps: {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234 /data/index}. */
   private static final Pattern SHARED_MAPPING =
-      Pattern.compile("(?m)^(\\w+)-(\\w+) ...s (\\w+) [^/\\n]*(/.*)");
+      Pattern.compile("(?m)^(?<start>\\w+)-(?<end>\\w+) ...s (?<offset>\\w+) [^/\\n]*(?<file>/.*)");
 
   /**
    * Returns a range for each shared mapping of a file in the folder that overlaps the call's
@@ -24,13 +24,16 @@ record MappedRange(Path file, long from, long to) {
     Matcher mapping =
         SHARED_MAPPING.matcher(
             new String(Files.readAllBytes(call.procFile("maps")), StandardCharsets.UTF_8));
+    long syncStart = call.argument(0);
+    long syncEnd = syncStart + call.argument(1);
     while (mapping.find()) {
-      long start = Long.parseLong(mapping.group(1), 16);
-      long from = Math.max(start, call.argument(0));
-      long to = Math.min(Long.parseLong(mapping.group(2), 16), call.argument(0) + call.argument(1));
-      if (from < to && mapping.group(4).startsWith(folder + "/")) {
-        long shift = Long.parseLong(mapping.group(3), 16) - start;
-        ranges.add(new MappedRange(Path.of(mapping.group(4)), from + shift, to + shift));
+      long start = Long.parseLong(mapping.group("start"), 16);
+      long from = Math.max(start, syncStart);
+      long to = Math.min(Long.parseLong(mapping.group("end"), 16), syncEnd);
+      String file = mapping.group("file");
+      if (from < to && file.startsWith(folder + "/")) {
+        long addressToOffset = Long.parseLong(mapping.group("offset"), 16) - start;
+        ranges.add(new MappedRange(Path.of(file), from + addressToOffset, to + addressToOffset));
       }
     }
     return ranges;

@@ -17,8 +17,10 @@ record OpenDescriptor(long position, long flags) {
     String[] lines = Files.readString(call.procFile("fdinfo/" + call.descriptor())).split("\n", 3);
     long flags = Long.parseLong(value(lines[1]), 8);
     if (call.syscall == SystemCall.PWRITEV2) {
-      flags |= (call.argument(5) & RWF_DSYNC_OR_SYNC) == 0 ? 0 : FileCall.O_DSYNC;
-      flags |= (call.argument(5) & RWF_APPEND) == 0 ? 0 : O_APPEND;
+      // The flags of this one call act like flags of the descriptor.
+      long callFlags = call.argument(5);
+      flags |= (callFlags & RWF_DSYNC_OR_SYNC) == 0 ? 0 : FileCall.O_DSYNC;
+      flags |= (callFlags & RWF_APPEND) == 0 ? 0 : O_APPEND;
     }
     return new OpenDescriptor(Long.parseLong(value(lines[0])), flags);
   }
@@ -39,18 +41,18 @@ record OpenDescriptor(long position, long flags) {
   UnsyncedData.Write writeRange(CallListener.Call call, long bytes) throws IOException {
     long explicit = explicitOffset(call);
     // With O_APPEND, Linux ignores the position of a pwrite.
-    return (flags & O_APPEND) != 0
-        ? new UnsyncedData.Write(call.threadId, OptionalLong.empty(), bytes, true)
-        : new UnsyncedData.Write(
-            call.threadId,
-            OptionalLong.of(explicit < 0 ? position : explicit),
-            bytes,
-            explicit < 0);
+    if ((flags & O_APPEND) != 0) {
+      return new UnsyncedData.Write(call.threadId, /* position= */ OptionalLong.empty(), bytes, true);
+    }
+    boolean usesDescriptorPosition = explicit < 0;
+    long start = usesDescriptorPosition ? position : explicit;
+    return new UnsyncedData.Write(call.threadId, OptionalLong.of(start), bytes, usesDescriptorPosition);
   }
 
-  /** Negative if the call writes at the position of its descriptor. */
+  /** The file offset in a call's arguments; negative if the call writes at the position of its descriptor. */
   private static long explicitOffset(CallListener.Call call) throws IOException {
     if (call.syscall == SystemCall.SPLICE || call.syscall == SystemCall.COPY_FILE_RANGE) {
+      // These calls take a pointer to the offset, which may be null.
       return call.argument(3) == 0 ? -1 : call.readLongs(3, 1)[0];
     }
     return Set.of(SystemCall.PWRITE, SystemCall.PWRITEV, SystemCall.PWRITEV2).contains(call.syscall)

@@ -21,7 +21,7 @@ import minos.host.unsynced.UnsyncedData;
 import minos.local.LocalProgram;
 
 /**
- * Supervises a non-containerized process, and injects its disk and network faults by delaying,
+ * Intercepts the system calls of a plain process (one outside containers), and injects its disk and network faults by delaying,
  * failing or redirecting calls. {@link SupervisedServer} sets the rules.
  */
 public final class ProcessSupervisor extends Supervisor {
@@ -55,7 +55,7 @@ public final class ProcessSupervisor extends Supervisor {
    * @param calls the file calls to watch
    * @param allowsAsynchronousIo whether the server may use io_uring and AIO, whose syncs bypass
    *     seccomp
-   * @param redirects maps a peer's address to its relay port; empty disables redirects
+   * @param redirects maps a peer's address to the port of the TCP relay that injects network faults; empty disables redirects
    * @param isLog matches non-data files, such as the server's diagnostic log
    */
   public record WatchOptions(
@@ -74,6 +74,7 @@ public final class ProcessSupervisor extends Supervisor {
    * How the disk behaves.
    *
    * @param syncMillis how much longer a sync takes
+   * @param failsSync whether the next sync fails
    */
   record DiskRule(long syncMillis, boolean isFull, boolean failsSync) {
     static final DiskRule HEALTHY = new DiskRule(0, false, false);
@@ -116,14 +117,16 @@ public final class ProcessSupervisor extends Supervisor {
     flushCallCache();
     watchedData.beforeStart();
     expectsPowerLoss = false;
-    // If the last start showed no writes, the server may be writing through low, duplicated
+    // If Minos has seen no writes so far, the server may be writing through low, duplicated
     // descriptors.
-    needsAllWrites |= listener().isPresent() && writtenBytes() == 0;
+    boolean isRestart = listener().isPresent();
+    needsAllWrites |= isRestart && writtenBytes() == 0;
     seesAllWrites = needsAllWrites;
     listenAt(socket);
     byte[] filter = new CallFilter(options::watches, seesAllWrites, false).program();
+    String perl = LocalProgram.find("perl").orElseThrow().toString();
     return new LocalProgram(
-            List.of(LocalProgram.find("perl").orElseThrow().toString()),
+            List.of(perl),
             program.folder(),
             program.environment())
         .withEnvironment(PERL_BADLANG, "0")
@@ -138,16 +141,16 @@ public final class ProcessSupervisor extends Supervisor {
       if (call.syscall.effect == Effect.ASYNCHRONOUS && !options.allowsAsynchronousIo()) {
         hasRefusedAsynchronousIo = true;
         call.completeWith(ENOSYS); // mimic an older kernel; most programs then fall back
-      } else if (call.syscall != SystemCall.CONNECT) {
+      } else if (call.syscall == SystemCall.CONNECT) {
+        boolean isRedirected = ConnectRedirect.tryRedirect(call, options.redirects().orElseThrow());
+        if (!isRedirected) {
+          call.proceed();
+        }
+      } else {
         Optional<FileCall> fileCall = FileCall.of(call, dataFolder, false);
-        answerUnlessTrapped(
-            call,
-            fileCall,
-            () ->
-                fileCall.ifPresentOrElse(
-                    it -> applyDiskRule(call, it), () -> passNonDataCall(call)));
-      } else if (!ConnectRedirect.tryRedirect(call, options.redirects().orElseThrow())) {
-        call.proceed();
+        Runnable answer =
+            fileCall.isPresent() ? () -> applyDiskRule(call, fileCall.orElseThrow()) : () -> passNonDataCall(call);
+        answerUnlessTrapped(call, fileCall, answer);
       }
     } catch (IOException | RuntimeException e) {
       passUndecodedCall(call, e);
@@ -172,7 +175,7 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   /**
-   * Handles an undecodable call. If it could be a sync, conservatively treats all data as synced.
+   * Handles a call that Minos cannot decode. If it could be a sync, conservatively treats all data as synced; while syncs are stalled, leaves it blocked instead.
    */
   private synchronized void passUndecodedCall(CallListener.Call call, Exception cause) {
     boolean isOutput = call.syscall.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
@@ -212,7 +215,7 @@ public final class ProcessSupervisor extends Supervisor {
   private synchronized void perform(CallListener.Call call, FileCall fileCall) {
     try {
       watchedData.record(call, fileCall);
-      if (!seesAllWrites && fileCall.hasOpenFlag(FileCall.O_ACCMODE)) {
+      if (!seesAllWrites && fileCall.opensForWriting()) {
         openForServer(call, fileCall);
         return;
       }
@@ -240,16 +243,17 @@ public final class ProcessSupervisor extends Supervisor {
       needsAllWrites = true;
       call.proceed();
     }
-    if (!isHigh
-        && openCall.hasOpenFlag(FileCall.O_DSYNC)
-        && (openCall.hasOpenFlag(FileCall.O_CREAT) || Files.exists(openCall.file()))) {
+    if (!isHigh && openCall.hasOpenFlag(FileCall.O_DSYNC) && canSucceed(openCall)) {
       onLowDsyncDescriptor();
     }
   }
 
+  private static boolean canSucceed(FileCall openCall) {
+    return openCall.hasOpenFlag(FileCall.O_CREAT) || Files.exists(openCall.file());
+  }
+
   /**
-   * Writes to a low O_DSYNC descriptor are syncs. Minos misses them unless it intercepts every
-   * write.
+   * Called if an O_DSYNC descriptor is not one of the {@link HighDescriptors}. Each write to it is a sync, which Minos misses unless it intercepts every write.
    */
   private void onLowDsyncDescriptor() {
     if (!seesAllWrites) {
@@ -280,7 +284,7 @@ public final class ProcessSupervisor extends Supervisor {
 
   synchronized Saboteur.Report report() {
     return new Saboteur.Report(
-        "real", "", diskRule.syncMillis(), diskRule.isFull(), slowedCalls, failedCalls);
+        /* disk= */ "real", /* armed= */ "", diskRule.syncMillis(), diskRule.isFull(), slowedCalls, failedCalls);
   }
 
   /**

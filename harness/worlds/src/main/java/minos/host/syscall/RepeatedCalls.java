@@ -13,11 +13,10 @@ import minos.time.RealTime;
 
 /**
  * Caches each thread's recent writes and syncs by descriptor. While no fault is active, repeated
- * calls skip the {@code /proc} lookups, which dominate the cost of a call. Guarded by the
- * supervisor's lock.
+ * calls skip the {@code /proc} lookups, which dominate the cost of a call. Guarded by the lock of the {@link Supervisor}.
  */
 final class RepeatedCalls {
-  /** The cache lifetime. Data written up to this long after a cached sync may count as synced. */
+  /** The cache lifetime. A cached sync is recorded only when the cache is cleared, so data written up to this long after it may count as synced. */
   private static final long LIFETIME_NANOS = 100_000_000;
 
   /**
@@ -34,17 +33,16 @@ final class RepeatedCalls {
   /**
    * Creates an empty cache.
    *
-   * @param onExpiry runs one lifetime after a cached sync. Without it, unobserved writes could keep
-   *     growing the file before the sync is recorded
+   * @param onExpiry must clear an expired cache and record its syncs. It runs one lifetime after a cached sync, in case no further call arrives: writes that Minos does not intercept would otherwise keep growing the file, and count as synced
    */
   RepeatedCalls(Runnable onExpiry) {
     this.onExpiry = onExpiry;
   }
 
-  /** Any call other than a write or a sync may reassign a descriptor or rename a file. */
+  /** Any call other than a write or a sync invalidates the cache: it may reassign a descriptor or rename a file. */
   boolean isInvalidatedBy(CallListener.Call call) {
-    return (call.syscall.effect != Effect.WRITE && call.syscall.effect != Effect.FSYNC)
-        || isExpired();
+    boolean isWriteOrSync = call.syscall.effect == Effect.WRITE || call.syscall.effect == Effect.FSYNC;
+    return !isWriteOrSync || isExpired();
   }
 
   boolean isExpired() {
@@ -57,22 +55,25 @@ final class RepeatedCalls {
    * @param counter receives the number of bytes that each repeat writes
    */
   void cache(CallListener.Call call, FileCall fileCall, LongConsumer counter) {
-    if (++inspectedCalls < UNCACHED_CALLS) {
+    inspectedCalls++;
+    if (inspectedCalls < UNCACHED_CALLS) {
       return;
     }
     Path file = fileCall.file();
-    if (fileCall.effect() == Effect.WRITE
-        && (call.syscall == SystemCall.WRITE || call.syscall == SystemCall.PWRITE)) {
+    boolean hasByteCountArgument = call.syscall == SystemCall.WRITE || call.syscall == SystemCall.PWRITE;
+    boolean isWriteWithoutSync = fileCall.effect() == Effect.WRITE;
+    if (isWriteWithoutSync && hasByteCountArgument) {
       counters.put(key(call), counter);
     } else if (call.syscall.effect == Effect.FSYNC
         && HighDescriptors.isFromMinos(call)
         && !file.toString().endsWith(" (deleted)")) {
-      // Cache only descriptors that Minos assigned. Others could be reused for a folder, and we
-      // must not miss a folder sync.
+      // Cache syncs only on descriptors that Minos assigned. The server could reuse any other
+      // descriptor for a folder, and Minos must not miss the sync of a folder.
       counters.put(
           key(call),
           any -> {
-            if (syncedFiles.add(file)) {
+            boolean isFirstCachedSync = syncedFiles.add(file);
+            if (isFirstCachedSync) {
               CompletableFuture.delayedExecutor(LIFETIME_NANOS, TimeUnit.NANOSECONDS)
                   .execute(onExpiry);
             }
@@ -84,11 +85,13 @@ final class RepeatedCalls {
   /** Lets the call proceed on a cache hit; returns false on a miss. */
   boolean tryPass(CallListener.Call call) {
     LongConsumer counter = counters.get(key(call));
-    if (counter != null) {
-      counter.accept(call.argument(2));
-      call.proceed();
+    if (counter == null) {
+      return false;
     }
-    return counter != null;
+    long byteCount = call.argument(2); // ignored for a sync
+    counter.accept(byteCount);
+    call.proceed();
+    return true;
   }
 
   /**
@@ -106,6 +109,6 @@ final class RepeatedCalls {
 
   /** Packs descriptor, thread id (22 bits) and syscall number (10 bits). */
   private static long key(CallListener.Call call) {
-    return call.argument(0) << 32 | (long) call.threadId << 10 | call.syscall.number;
+    return (call.argument(0) << 32) | ((long) call.threadId << 10) | call.syscall.number;
   }
 }

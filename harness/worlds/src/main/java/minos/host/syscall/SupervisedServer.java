@@ -17,8 +17,8 @@ import minos.time.Polling;
 import minos.time.WallClock;
 
 /**
- * Injects disk faults and system call faults into a plain process, through its {@link
- * ProcessSupervisor}.
+ * Injects disk faults and system call faults into a plain process, through the {@link
+ * ProcessSupervisor} that intercepts its system calls.
  */
 public final class SupervisedServer implements Saboteur {
   /** Long enough for a server to acknowledge writes without waiting for their sync. */
@@ -28,6 +28,7 @@ public final class SupervisedServer implements Saboteur {
   private static final Duration RECENT_CHANGE_WINDOW = Duration.ofSeconds(2);
   private static final Pattern EINTR = Pattern.compile("(?i)interrupted system call|EINTR");
   private static final String SLOW_PREFIX = "slow ";
+  private static final String DATA_FOLDER_PLACEHOLDER = "{data}";
 
   private final Node node;
   private final ProcessSupervisor supervisor;
@@ -48,7 +49,7 @@ public final class SupervisedServer implements Saboteur {
             supervisor,
             () -> {
               node.kill();
-              loseUnsynced(random.nextBoolean());
+              loseUnsynced(/* tearsWrites= */ random.nextBoolean());
             });
   }
 
@@ -58,7 +59,7 @@ public final class SupervisedServer implements Saboteur {
 
   /** See {@link Node#preparePowerLoss}. */
   public void pauseAndStall() throws FaultNotInjected {
-    callInjector.release(); // a held thread cannot be paused
+    callInjector.release(); // a thread that is blocked at a system call cannot be paused
     supervisor.expectPowerLoss();
     Polling.pause(DELAY_BEFORE_STALL);
     node.pause();
@@ -93,8 +94,8 @@ public final class SupervisedServer implements Saboteur {
   private void loseUnsynced(boolean tearsWrites) throws FaultNotInjected {
     try {
       writtenBeforeLoss = supervisor.estimateWrittenBytes();
-      lastPowerLoss =
-          Optional.of(supervisor.dropUnsynced(Optional.of(random).filter(any -> tearsWrites)));
+      Optional<SplittableRandom> tearing = tearsWrites ? Optional.of(random) : Optional.empty();
+      lastPowerLoss = Optional.of(supervisor.dropUnsynced(tearing));
     } catch (IOException e) {
       throw new FaultNotInjected(node.name() + ": cannot change its files: " + e.getMessage(), e);
     }
@@ -103,21 +104,21 @@ public final class SupervisedServer implements Saboteur {
   /** See {@link Node#diskUse()}. */
   public DiskUse diskUse() throws FaultNotInjected {
     if (!node.state().isGone() || lastPowerLoss.isEmpty()) {
-      return new DiskUse("{data}", writtenBytes(), OptionalLong.empty(), 0);
+      return new DiskUse(DATA_FOLDER_PLACEHOLDER, writtenBytes(), /* lost= */ OptionalLong.empty(), /* torn= */ 0);
     }
     UnsyncedData.Loss lostData = lastPowerLoss.get().lostData();
     return new DiskUse(
-        "{data}",
+        DATA_FOLDER_PLACEHOLDER,
         Math.max(writtenBytes(), lostData.bytes()),
         OptionalLong.of(lostData.bytes()),
-        0,
+        /* torn= */ 0,
         lostData.files(),
         lostData.names(),
         lastPowerLoss.get().sparedReason().map(SystemCalls.Spared::description),
         lostData.isPosixOnly());
   }
 
-  /** Whether the server has exited because of an EINTR that its supervisor caused. */
+  /** Whether the server has exited because of an EINTR that the interception of its calls caused. */
   public boolean hasExitedOnEintr() {
     return supervisor.listener().filter(CallListener::hasLostCall).isPresent()
         && EINTR.matcher(node.lastWords()).find();
@@ -143,9 +144,8 @@ public final class SupervisedServer implements Saboteur {
           throw new FaultNotInjected(
               node.name() + " does not support '" + command + "', only disk faults");
         }
-        supervisor.setDiskRule(
-            new ProcessSupervisor.DiskRule(
-                Long.parseLong(command.substring(SLOW_PREFIX.length())), false, false));
+        long delayMillis = Long.parseLong(command.substring(SLOW_PREFIX.length()));
+        supervisor.setDiskRule(new ProcessSupervisor.DiskRule(delayMillis, false, false));
       }
     }
     return supervisor.report();

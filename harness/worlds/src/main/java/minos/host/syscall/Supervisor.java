@@ -24,6 +24,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   final Path dataFolder;
   final CallKinds kinds;
 
+  /** Matches files that are not data, such as the server's diagnostic log. */
   private final Predicate<Path> isLog;
   private final Map<String, String> latestCalls = new HashMap<>();
   private final RepeatedCalls callCache = new RepeatedCalls(this::expireCallCache);
@@ -89,20 +90,20 @@ public abstract sealed class Supervisor implements AutoCloseable
    */
   synchronized void answerUnlessTrapped(
       CallListener.Call call, Optional<FileCall> fileCall, Runnable answer) {
-    Optional<String> kind = fileCall.flatMap(it -> recordCall(call, it));
-    if (trap.isEmpty()
-        || !trap.get()
-            .tryHold(
-                call.threadId,
-                kind,
-                kind.isEmpty() ? "" : relativePath(fileCall.orElseThrow()).toString(),
-                answer,
-                () -> call.completeWith(ENOSPC))) {
+    Optional<String> kind = fileCall.flatMap(decoded -> recordCall(call, decoded));
+    if (trap.isEmpty()) {
+      answer.run();
+      return;
+    }
+    String file = kind.isEmpty() ? "" : relativePath(fileCall.orElseThrow()).toString();
+    Runnable fail = () -> call.completeWith(ENOSPC);
+    boolean isHeld = trap.get().tryHold(call.threadId, kind, file, answer, fail);
+    if (!isHeld) {
       answer.run();
     }
   }
 
-  /** Counts a call and returns its kind; empty if the call is not a crash point. */
+  /** Counts a call and returns its kind; empty if faults never target this call. */
   private Optional<String> recordCall(CallListener.Call call, FileCall fileCall) {
     String name = fileCall.kindName();
     if (name.isEmpty() || isLog.test(fileCall.file())) {
@@ -148,7 +149,7 @@ public abstract sealed class Supervisor implements AutoCloseable
 
   synchronized void removeUnlessTriggered(CallTrap expectedTrap) {
     if (!expectedTrap.triggered.isDone()) {
-      removeTrap(expectedTrap, any -> {});
+      removeTrap(expectedTrap, /* answer= */ any -> {}); // it holds no call
     }
   }
 

@@ -15,13 +15,13 @@ import minos.local.LocalProgram;
 import minos.local.ProcFolder;
 
 /**
- * What a supervisor can do on this machine, probed once with a small program.
+ * Whether Minos can intercept system calls on this machine (see {@link ProcessSupervisor}). Probed once with a small program.
  *
- * @param whyCannotWatch why it cannot watch file calls
- * @param whyCannotRedirect why it cannot redirect connections
+ * @param whyCannotWatch why Minos cannot watch file calls; empty if it can
+ * @param whyCannotRedirect why Minos cannot redirect connections; empty if it can
  */
 public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> whyCannotRedirect) {
-  /** The program connects to port 0, which succeeds only if the connection is redirected. */
+  /** Creates a file, then connects to 127.0.0.1:0, which succeeds only if the connection is redirected. 2 is AF_INET, and 1 is SOCK_STREAM. */
   private static final String PROGRAM =
       "alarm 10; mkdir 'folder'; open(F, '>', 'folder/file'); socket(S, 2, 1, 0); connect(S,"
           + " pack('S n C4 x8', 2, 0, 127, 0, 0, 1)) or exit 3";
@@ -35,9 +35,11 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
   }
 
   private static SupervisorProbe probe() {
-    if (!System.getProperty("os.name").equals("Linux")
-        || !ProcFolder.exists()
-        || !(SystemCall.IS_X86 || SystemCall.IS_ARM)) {
+    boolean isSupportedPlatform =
+        System.getProperty("os.name").equals("Linux")
+        && ProcFolder.exists()
+        && (SystemCall.IS_X86 || SystemCall.IS_ARM);
+    if (!isSupportedPlatform) {
       return unsupported("Minos watches system calls only on Linux, on x86-64 or arm64");
     }
     if (LocalProgram.find("perl").isEmpty()) {
@@ -59,35 +61,37 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
     CallKinds kinds = new CallKinds();
     Path data = Files.createDirectory(folder.resolve("data"));
     try (ServerSocket relay =
-            new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
+            new ServerSocket(/* port= */ 0, /* backlog= */ 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         ProcessSupervisor supervisor =
             new ProcessSupervisor(
                 data,
-                folder.resolve("own"),
+                /* workFolder= */ folder.resolve("own"),
                 new ProcessSupervisor.WatchOptions(
                     WatchedCalls.DATA_WRITES,
                     PowerLossRule.LINUX,
                     false,
-                    Optional.of(any -> OptionalInt.of(relay.getLocalPort())),
-                    any -> false,
+                    /* redirects= */ Optional.of(address -> OptionalInt.of(relay.getLocalPort())),
+                    /* isLog= */ file -> false,
                     kinds))) {
       CommandResult result =
           supervisor
               .prepareLaunch(LocalProgram.of("perl", "-e", PROGRAM).inFolder(data))
               .run(Duration.ofSeconds(20));
-      // Linux 5.0 to 5.4 can intercept a call, but cannot resume it.
-      if (kinds.summary().seen() == 0 || !Files.exists(data.resolve("folder/file"))) {
+      boolean wasIntercepted = kinds.summary().seen() > 0;
+      // Also check the file: Linux 5.0 to 5.4 can intercept a call, but cannot resume it.
+      if (!wasIntercepted || !Files.exists(data.resolve("folder/file"))) {
         return unsupported(
             "this kernel or container does not let Minos watch system calls ("
                 + result.output().strip()
                 + ")");
       }
-      return new SupervisorProbe(
-          Optional.empty(),
-          Optional.of(
+      Optional<String> whyCannotRedirect =
+          result.succeeded()
+              ? Optional.empty()
+              : Optional.of(
                   "this kernel or container does not let Minos redirect connections; in Docker, add"
-                      + " --cap-add SYS_PTRACE")
-              .filter(any -> !result.succeeded()));
+                      + " --cap-add SYS_PTRACE");
+      return new SupervisorProbe(/* whyCannotWatch= */ Optional.empty(), whyCannotRedirect);
     }
   }
 

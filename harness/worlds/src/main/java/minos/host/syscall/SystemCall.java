@@ -6,8 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The system calls that a supervisor may watch, with their x86-64 and arm64 numbers; arm64 is
- * untested.
+ * The system calls that a {@link Supervisor} may intercept, with their x86-64 and arm64 numbers; -1 if arm64 lacks the call. arm64 is untested. A last argument, if any, is the {@link #targetArgument}.
  */
 enum SystemCall {
   WRITE(Effect.WRITE, 1, 64, Target.DESCRIPTOR),
@@ -102,7 +101,7 @@ enum SystemCall {
   final int targetArgument;
 
   SystemCall(Effect effect, int x86, int arm, Target target) {
-    this(effect, x86, arm, target, 0);
+    this(effect, x86, arm, target, /* targetArgument= */ 0);
   }
 
   SystemCall(Effect effect, int x86, int arm, Target target, int targetArgument) {

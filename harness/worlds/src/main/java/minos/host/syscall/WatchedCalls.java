@@ -1,7 +1,7 @@
 package minos.host.syscall;
 
 /**
- * Which file calls a supervisor watches. Each watched call blocks the server, so a run watches only
+ * Which file system calls Minos intercepts in a server. Each intercepted call blocks the server, so a run watches only
  * what its faults need.
  */
 public enum WatchedCalls {

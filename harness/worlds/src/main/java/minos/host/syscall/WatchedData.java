@@ -15,9 +15,7 @@ import minos.log.MinosLog;
 import minos.time.WallClock;
 
 /**
- * Feeds a server's system calls into its {@link UnsyncedData}. A power loss must spare (keep) data
- * whose syncs Minos may have missed; this class tracks such cases. Guarded by the supervisor's
- * lock.
+ * Feeds a server's system calls into its {@link UnsyncedData}. If Minos may have missed the sync of some data, a power loss must keep that data, which is called <em>sparing</em> it. This class tracks such cases. Guarded by the lock of the {@link Supervisor}.
  */
 final class WatchedData {
   private static final MinosLog LOG = MinosLog.of(WatchedData.class);
@@ -40,6 +38,7 @@ final class WatchedData {
   /** Set by an undecodable call; cleared by the next decoded write or sync. */
   private boolean isTrackingLost;
 
+  /** Whether {@link #copyFilesInUse} had to skip a file because of its size. */
   private boolean isCopyIncomplete;
   private boolean expectsExternalChanges;
 
@@ -97,7 +96,7 @@ final class WatchedData {
     } else if (!call.hasOpenFlag(FileCall.O_EXCL) && Files.isWritable(call.file())) {
       unsynced.openForWriting(call.file());
       if (call.hasOpenFlag(FileCall.O_TRUNC)) {
-        unsynced.truncate(call.file(), call.file(), 0);
+        unsynced.truncate(call.file(), call.file(), /* size= */ 0);
       }
     }
   }
@@ -109,26 +108,31 @@ final class WatchedData {
   }
 
   private void allocate(CallListener.Call call, FileCall fileCall) throws IOException {
+    // The call is fallocate(fd, mode, offset, length).
     int mode = (int) call.argument(1);
-    if ((mode & ~FALLOC_FL_KEEP_SIZE) != 0) {
+    boolean mayChangeContent = (mode & ~FALLOC_FL_KEEP_SIZE) != 0;
+    if (mayChangeContent) {
       // The simulated power loss cannot undo a punched hole, so treat earlier writes as synced.
       unsynced.sync(fileCall.file(), fileCall.secondPath(), false);
     }
-    long size = (mode & FALLOC_FL_KEEP_SIZE) == 0 ? call.argument(2) + call.argument(3) : 0;
+    boolean keepsSize = (mode & FALLOC_FL_KEEP_SIZE) != 0;
+    long size = keepsSize ? 0 : call.argument(2) + call.argument(3);
     unsynced.allocate(fileCall.file(), fileCall.secondPath(), size);
   }
 
   private void syncMappings(CallListener.Call call) throws IOException {
     for (MappedRange range : MappedRange.of(call, folder)) {
       if (!Files.exists(range.file())) {
-        throw new NoSuchFileException(range.file().toString()); // it may live on under another name
+        // The file may still exist under another name, so treat the call as undecodable.
+        throw new NoSuchFileException(range.file().toString());
       }
       unsynced.syncRange(range.file(), range.from(), range.to());
     }
   }
 
   private void rename(Path from, Path to) throws IOException {
-    if (!unsynced.rename(from, to)) {
+    boolean canUndo = unsynced.rename(from, to);
+    if (!canUndo) {
       kinds.recordSpared(Spared.FOLDER_RENAME);
     }
   }
