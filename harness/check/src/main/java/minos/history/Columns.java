@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * separately, in order of first appearance.
  */
 public final class Columns {
-  /** Outcome of an operation. */
+  /** The outcomes of completed operations, as in {@link Op.Type}. */
   public static final byte OK = 0;
 
   public static final byte FAIL = 1;
@@ -46,7 +46,8 @@ public final class Columns {
 
   /** Converts a history to columns. */
   public static Columns of(History history) {
-    ColumnsBuilder builder = new ColumnsBuilder(history.ops().size() / 2 + 2);
+    int expectedOperations = history.ops().size() / 2;
+    ColumnsBuilder builder = new ColumnsBuilder(expectedOperations + 2); // 2 is the minimum
     for (Op op : history.ops()) {
       builder.add(op);
     }
@@ -73,7 +74,7 @@ public final class Columns {
     return builder.eventCount;
   }
 
-  /** The event at this position: {@code 2 * operation + (isCompletion ? 1 : 0)}. */
+  /** The event at this position, packed into an int; {@link Events} decodes it. */
   public int event(int event) {
     return events[event];
   }
@@ -82,11 +83,12 @@ public final class Columns {
     return builder.values;
   }
 
-  /** Number of objects. */
+  /** The number of different keys, that is, of objects. */
   public int keys() {
     return builder.keys.size();
   }
 
+  /** The number of the operation's key; see {@link #keyAt}. */
   public int key(int operation) {
     return builder.key[operation];
   }
@@ -106,6 +108,7 @@ public final class Columns {
     return builder.operationNames.size();
   }
 
+  /** The number of the operation's name; see {@link #fAt}. */
   public int f(int operation) {
     return builder.f[operation];
   }
@@ -135,16 +138,17 @@ public final class Columns {
     return builder.argument[operation];
   }
 
-  /** The value of the completion; nil if there is no completion. */
+  /** The value id of the completion; {@link Values#NIL} if there is no completion. */
   public int result(int operation) {
     return builder.result[operation];
   }
 
+  /** The position of the invocation among the events. */
   public int invoked(int operation) {
     return builder.invoked[operation];
   }
 
-  /** The event of the completion (ok, fail or info); {@link #NEVER} if there is none. */
+  /** The position of the completion (ok, fail or info); {@link #NEVER} if there is none. */
   public int completed(int operation) {
     return builder.completed[operation];
   }
@@ -293,7 +297,8 @@ public final class Columns {
     }
     int[] starts = new int[keys() + 1];
     for (int operation = 0; operation < builder.size; operation++) {
-      starts[builder.key[operation] + 1] += builder.completed[operation] == NEVER ? 1 : 2;
+      int eventCount = builder.completed[operation] == NEVER ? 1 : 2;
+      starts[builder.key[operation] + 1] += eventCount;
     }
     for (int key = 0; key < keys(); key++) {
       starts[key + 1] += starts[key];

@@ -16,6 +16,7 @@ public final class ColumnsBuilder {
   DenseNumbering keys = new DenseNumbering();
   final DenseNumbering operationNames = new DenseNumbering();
   final DenseNumbering processes = new DenseNumbering();
+  // The columns with one entry per operation; the methods of Columns describe them.
   int size;
   int[] process;
   int[] f;
@@ -25,6 +26,7 @@ public final class ColumnsBuilder {
   int[] invoked;
   int[] completed;
   byte[] outcome;
+  // The columns with one entry per event.
   int eventCount;
   int[] events;
   long[] times;
@@ -146,13 +148,10 @@ public final class ColumnsBuilder {
       int extra) {
     int processIndex = indexOfProcess(processId);
     int processState = processStates[processIndex];
-    boolean wellFormed =
-        index > lastIndex
-            && time >= lastTime
-            && (type == Op.Type.INVOKE
-                ? processState == IDLE
-                : matchesOpenOp(processState, name, object));
-    if (!wellFormed) {
+    boolean isInOrder = index > lastIndex && time >= lastTime;
+    boolean fitsProcess =
+        type == Op.Type.INVOKE ? processState == IDLE : matchesOpenOp(processState, name, object);
+    if (!isInOrder || !fitsProcess) {
       String nameText = String.valueOf(values.get(name));
       return Optional.of(
           describeError(
@@ -164,7 +163,7 @@ public final class ColumnsBuilder {
                   nameText,
                   values.get(object),
                   values.get(value),
-                  Map.of())));
+                  /* extra= */ Map.of())));
     }
     lastIndex = index;
     lastTime = time;
@@ -238,9 +237,10 @@ public final class ColumnsBuilder {
   }
 
   private boolean matchesOpenOp(int processState, int name, int object) {
+    int openOperation = processState - 1;
     return processState > IDLE
-        && operationNames.key(f[processState - 1]) == name
-        && keys.key(key[processState - 1]) == object;
+        && operationNames.key(f[openOperation]) == name
+        && keys.key(key[openOperation]) == object;
   }
 
   private void invoke(int processIndex, int name, int object, int value) {
@@ -254,7 +254,7 @@ public final class ColumnsBuilder {
     invoked[size] = eventCount;
     completed[size] = Columns.NEVER;
     outcome[size] = Columns.OPEN;
-    append(2 * size);
+    append(Events.invocationOf(size));
     processStates[processIndex] = ++size;
   }
 
@@ -268,7 +268,7 @@ public final class ColumnsBuilder {
           case FAIL -> Columns.FAIL;
           case INFO, INVOKE -> Columns.INFO;
         };
-    append(2 * operation + 1);
+    append(Events.completionOf(operation));
     processStates[processIndex] = type == Op.Type.INFO ? CRASHED : IDLE;
   }
 
@@ -329,8 +329,9 @@ public final class ColumnsBuilder {
       before.completion().ifPresent(rules::checkNext);
     }
     if (lastIndex >= 0) {
+      // A dummy nemesis op gives the check the last index and time, and affects no client.
       rules.checkNext(
-          new Op(lastIndex, lastTime, Op.NEMESIS, Op.Type.INFO, "", null, null, Map.of()));
+          new Op(lastIndex, lastTime, Op.NEMESIS, Op.Type.INFO, /* f= */ "", /* key= */ null, /* value= */ null, Map.of()));
     }
     return rules
         .checkNext(op)

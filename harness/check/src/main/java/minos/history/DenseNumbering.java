@@ -52,7 +52,7 @@ public final class DenseNumbering {
   }
 
   static int hash(long key) {
-    long mixed = key * 0x9E3779B97F4A7C15L;
+    long mixed = key * 0x9E3779B97F4A7C15L; // Fibonacci hashing
     return (int) (mixed ^ (mixed >>> 32));
   }
 

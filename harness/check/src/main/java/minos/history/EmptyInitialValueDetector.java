@@ -20,12 +20,13 @@ public final class EmptyInitialValueDetector {
     boolean sawEmptyRead = false;
     for (int operation = 0; operation < columns.size(); operation++) {
       boolean isRead = READS.contains(columns.fAt(columns.f(operation)));
-      int value = isRead ? columns.result(operation) : columns.argument(operation);
-      boolean isRelevant = !isRead || columns.isOk(operation);
-      if (isRelevant && (isRead ? value == Values.NIL : value == emptyStringId)) {
+      boolean isOkRead = isRead && columns.isOk(operation);
+      boolean readsNil = isOkRead && columns.result(operation) == Values.NIL;
+      boolean writesEmptyString = !isRead && columns.argument(operation) == emptyStringId;
+      if (readsNil || writesEmptyString) {
         return false;
       }
-      sawEmptyRead |= isRelevant && isRead && value == emptyStringId;
+      sawEmptyRead |= isOkRead && columns.result(operation) == emptyStringId;
     }
     return sawEmptyRead;
   }

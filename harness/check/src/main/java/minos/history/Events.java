@@ -1,11 +1,19 @@
 package minos.history;
 
 /**
- * Decodes events that are packed into an int. The lowest bit is set for a completion; the other
+ * Packs events (invocations and completions) into ints, and decodes them. The lowest bit is set for a completion; the other
  * bits are the number of the operation.
  */
 public final class Events {
   private Events() {}
+
+  static int invocationOf(int operation) {
+    return 2 * operation;
+  }
+
+  static int completionOf(int operation) {
+    return 2 * operation + 1;
+  }
 
   public static int operationOf(int event) {
     return event >> 1;

@@ -46,7 +46,8 @@ public final class IndependentTuples {
   private static int withNestedCas(ColumnsBuilder columns, int operation, int value) {
     Values values = columns.values;
     int pair = values.withoutLast(value);
-    return pair != Values.NONE && values.first(pair) != Values.NONE && isCas(columns, operation)
+    boolean isTriple = pair != Values.NONE && values.first(pair) != Values.NONE;
+    return isTriple && isCas(columns, operation)
         ? values.ofPair(values.first(pair), values.ofPair(values.second(pair), values.last(value)))
         : value;
   }
@@ -57,8 +58,8 @@ public final class IndependentTuples {
 
   /** Whether the history has no keys, and every invocation has a value {@code [key, value]}. */
   static boolean areAllTuples(ColumnsBuilder columns) {
-    boolean keyed = columns.keys.size() != 1 || columns.keys.key(0) != Values.NIL;
-    return !keyed
+    boolean hasOnlyNilKey = columns.keys.size() == 1 && columns.keys.key(0) == Values.NIL;
+    return hasOnlyNilKey
         && IntStream.range(0, columns.size).allMatch(operation -> isTuple(columns, operation));
   }
 

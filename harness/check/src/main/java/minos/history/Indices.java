@@ -50,7 +50,7 @@ public final class Indices {
 
   /** Sorts indices by a key, breaking ties by index. */
   public static int[] sorted(int[] elements, IntUnaryOperator key) {
-    long[] keys = new long[elements.length];
+    long[] keys = new long[elements.length]; // the key in the high half, the index in the low half
     Arrays.setAll(keys, at -> (long) key.applyAsInt(elements[at]) << 32 | elements[at]);
     Arrays.sort(keys);
     int[] sorted = new int[keys.length];

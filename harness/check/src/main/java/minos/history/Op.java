@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a history: the beginning of an operation ({@link Type#INVOKE}) or its end.
+ * One line of a history: the invocation of an operation ({@link Type#INVOKE}) or its completion.
  *
  * <p>Key, value and extra are converted so that equal JSON values are equal in Java: whole numbers
  * are Long, maps are sorted by key, and all are immutable.

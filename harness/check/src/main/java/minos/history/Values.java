@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interns the values of a history: equal values get equal ids, and nil gets {@link #NIL}. Integers
- * and lists are stored in primitive arrays. Other types have few distinct values and stay objects.
+ * and lists are stored in primitive arrays. Other types have few distinct values and stay objects. An {@code int} named {@code value} or {@code list} is an id.
  *
  * <p>A list is stored as (prefix, last element), so all reads of a growing list need no more memory
- * than the longest read.
+ * than the longest read. A list of two is stored as a pair of its elements instead: [a, b, c] is LIST(PAIR(a, b), c).
  */
 public final class Values {
   public static final int NIL = 0;
@@ -41,6 +41,7 @@ public final class Values {
 
   private int size = 1;
   private boolean hasNestedLists;
+  /** A hash table of ids with linear probing; {@link #NIL} marks a free slot. */
   private int[] table = new int[2 * CAPACITY_MIN];
 
   /**
@@ -102,8 +103,8 @@ public final class Values {
     int[] elements = new int[length(list)];
     int rest = list;
     for (int index = elements.length - 1; index >= 0 && typeTags[rest] == LIST; index--) {
-      elements[index] = (int) contents[rest];
-      rest = (int) (contents[rest] >>> 32);
+      elements[index] = lowId(rest);
+      rest = highId(rest);
     }
     if (typeTags[rest] == PAIR) {
       elements[0] = first(rest);
@@ -114,12 +115,12 @@ public final class Values {
 
   /** The last element of a list; {@link #NONE} if it is empty. */
   public int last(int list) {
-    return (int) contents[list];
+    return lowId(list);
   }
 
   /** The list minus its last element; {@link #NONE} if it has fewer than three elements. */
   public int withoutLast(int list) {
-    int rest = typeTags[list] == LIST ? (int) (contents[list] >>> 32) : NONE;
+    int rest = typeTags[list] == LIST ? highId(list) : NONE;
     return rest == NONE || contents[rest] == EMPTY ? NONE : rest;
   }
 
@@ -130,7 +131,7 @@ public final class Values {
       if (typeTags[value] == PAIR) {
         lengths[value] = 2;
       } else if (typeTags[value] == LIST && contents[value] != EMPTY) {
-        lengths[value] = lengths[(int) (contents[value] >>> 32)] + 1; // already computed
+        lengths[value] = lengths[highId(value)] + 1; // the prefix has a smaller id
       }
     }
     return lengths;
@@ -140,19 +141,33 @@ public final class Values {
     int length = 0;
     int rest = value;
     for (; typeTags[rest] == LIST && contents[rest] != EMPTY; length++) {
-      rest = (int) (contents[rest] >>> 32);
+      rest = highId(rest);
     }
     return typeTags[rest] == PAIR ? length + 2 : length;
   }
 
   /** The first element of a list of two; {@link #NONE} for other values. */
   public int first(int value) {
-    return typeTags[value] == PAIR ? (int) (contents[value] >>> 32) : NONE;
+    return typeTags[value] == PAIR ? highId(value) : NONE;
   }
 
   /** The second element of a list of two; {@link #NONE} for other values. */
   public int second(int value) {
-    return typeTags[value] == PAIR ? (int) contents[value] : NONE;
+    return typeTags[value] == PAIR ? lowId(value) : NONE;
+  }
+
+  /** The prefix of a list, or the first element of a pair. */
+  private int highId(int value) {
+    return (int) (contents[value] >>> 32);
+  }
+
+  /** The last element of a list or pair. */
+  private int lowId(int value) {
+    return (int) contents[value];
+  }
+
+  private static long pack(int highId, int lowId) {
+    return ((long) highId << 32) | lowId;
   }
 
   public int ofNumber(long number) {
@@ -161,7 +176,7 @@ public final class Values {
 
   int ofPair(int first, int second) {
     hasNestedLists |= isList(first);
-    return of(PAIR, ((long) first << 32) | second);
+    return of(PAIR, pack(first, second));
   }
 
   /** The id of the list {@code elements[from, to)}. */
@@ -169,11 +184,11 @@ public final class Values {
     if (to - from < 2) {
       hasNestedLists |= from < to && isList(elements[from]);
       int empty = of(LIST, EMPTY);
-      return from == to ? empty : of(LIST, ((long) empty << 32) | elements[from]);
+      return from == to ? empty : of(LIST, pack(empty, elements[from]));
     }
     int list = ofPair(elements[from], elements[from + 1]);
     for (int at = from + 2; at < to; at++) {
-      list = of(LIST, ((long) list << 32) | elements[at]);
+      list = of(LIST, pack(list, elements[at]));
     }
     return list;
   }
@@ -225,11 +240,11 @@ public final class Values {
       int empty = lookup(LIST, EMPTY);
       return empty == NONE || elements.length == 0
           ? empty
-          : lookup(LIST, ((long) empty << 32) | elements[0]);
+          : lookup(LIST, pack(empty, elements[0]));
     }
-    int found = lookup(PAIR, ((long) elements[0] << 32) | elements[1]);
+    int found = lookup(PAIR, pack(elements[0], elements[1]));
     for (int at = 2; at < elements.length && found != NONE; at++) {
-      found = lookup(LIST, ((long) found << 32) | elements[at]);
+      found = lookup(LIST, pack(found, elements[at]));
     }
     return found;
   }
@@ -253,7 +268,7 @@ public final class Values {
   private int of(byte typeTag, long content) {
     int index = DenseNumbering.hash(content + typeTag) & (recent.length - 1);
     int cachedId = recent[index];
-    if (contents[cachedId] != content || typeTags[cachedId] != typeTag) {
+    if (!hasContent(cachedId, typeTag, content)) {
       cachedId = internUncached(typeTag, content);
       recent[index] = cachedId;
     }
@@ -289,10 +304,14 @@ public final class Values {
     int mask = table.length - 1;
     int slot = DenseNumbering.hash(content + typeTag) & mask;
     while (table[slot] != NIL
-        && (contents[table[slot]] != content || typeTags[table[slot]] != typeTag)) {
+        && !hasContent(table[slot], typeTag, content)) {
       slot = (slot + 1) & mask;
     }
     return slot;
+  }
+
+  private boolean hasContent(int value, byte typeTag, long content) {
+    return contents[value] == content && typeTags[value] == typeTag;
   }
 
   private void enlargeTable() {

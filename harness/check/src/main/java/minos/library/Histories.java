@@ -1,5 +1,6 @@
 package minos.library;
 
+import minos.history.read.event.HistoryAssembler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -52,7 +53,8 @@ public final class Histories {
       builder.add(
           timed.client(), JavaValue.toJson(timed.key()), exchange, timed.start(), timed.end());
     }
-    return builder.build().builder().columns().history();
+    HistoryAssembler assembler = builder.build();
+    return assembler.builder().columns().history();
   }
 
   /**
@@ -130,7 +132,7 @@ public final class Histories {
     if (!isForCustomModel) {
       HistoryPostProcessor.markRefusedAsFailed(builder, warnings::add);
     }
-    return new LoadedHistory(builder.columns(), warnings, 0, MissingEventCounts.NONE, List.of());
+    return new LoadedHistory(builder.columns(), warnings, /* skippedLines= */ 0, MissingEventCounts.NONE, /* notes= */ List.of());
   }
 
   private static Op withJsonValue(Op op) {

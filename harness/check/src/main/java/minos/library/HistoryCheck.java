@@ -125,7 +125,7 @@ public final class HistoryCheck {
   static List<ChosenChecker> explicitChoice(Checker checker, String model) {
     return List.of(
         new ChosenChecker(
-            checker, new AssumedModel(model, null, AssumedModel.Source.ASKED), checker.name()));
+            checker, new AssumedModel(model, /* initial= */ null, AssumedModel.Source.ASKED), checker.name()));
   }
 
   static HistoryCheck run(LoadedHistory loaded, CheckerChooser chooser, Limits limits) {
@@ -172,7 +172,7 @@ public final class HistoryCheck {
   /** The contradiction as SVG source; empty if there is no contradiction. */
   public Optional<String> picture() {
     return smallestContradiction.map(
-        contradiction -> ContradictionChart.toSvg(contradiction, List.of()));
+        contradiction -> ContradictionChart.toSvg(contradiction, /* faults= */ List.of()));
   }
 
   /** The validity and its reasons, suitable for an assertion message. */

@@ -75,7 +75,8 @@ public record BoundedStaleness(
           reasonPrefix,
           Verdicts.unknownIfModelFailed(model, baseChecker.check(history, budget)));
     }
-    if (history.events() > 0 && history.time(0) == history.time(history.events() - 1)) {
+    boolean lacksTimes = history.events() > 0 && history.time(0) == history.time(history.events() - 1);
+    if (lacksTimes) {
       return Verdict.unknown(name, "Not checked: the history has no times.");
     }
     try {
@@ -100,7 +101,7 @@ public record BoundedStaleness(
         verdict.validity(),
         verdict.checker(),
         Reasons.map(verdict.reasons(), reason -> Reason.of(reasonPrefix, reason)),
-        List.of(),
+        /* parts= */ List.of(),
         verdict.counterexample().map(example -> withReasonPrefix(reasonPrefix, example)));
   }
 

@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 /**
  * A heuristic search for a sequentially consistent order. It assumes a realistic store: updates
  * commit between invocation and completion, and only reads lag. The search guesses the commit
- * times. If a completing operation is illegal, it undoes that object's last updates and guesses
- * again. After many failures, it lets operations take effect late.
+ * times. If an operation is illegal when it completes, the search undoes the last updates of that operation's object and guesses
+ * again. After many failures, the search lets operations take effect late.
  *
  * <p>Wrong guesses are thus caught early, and guesses for other objects are kept. The search cannot
  * prove a violation.
@@ -47,13 +47,14 @@ final class CommitTimeSearch<S> {
       for (int next : required) {
         due = history.completedAt(next) < history.completedAt(due) ? next : due;
       }
-      int process = chooseProcess(required, history.completedAt(due), 0);
+      int now = history.completedAt(due);
+      int process = chooseProcess(required, now, /* slack= */ 0);
       if (process == Interleaving.NONE && failures > FAILURES_BEFORE_SLACK) {
-        process =
-            chooseProcess(required, history.completedAt(due), failures - FAILURES_BEFORE_SLACK);
+        process = chooseProcess(required, now, /* slack= */ failures - FAILURES_BEFORE_SLACK);
       }
       if (process == Interleaving.NONE) {
-        backtrack(random.nextInt(4) > 0 ? due : required[random.nextInt(required.length)]);
+        boolean picksAtRandom = random.nextInt(4) == 0;
+        backtrack(picksAtRandom ? required[random.nextInt(required.length)] : due);
       } else {
         order.add(process);
       }
@@ -98,20 +99,25 @@ final class CommitTimeSearch<S> {
     for (int waiting : required) {
       if (history.object(waiting) == history.object(update)
           && history.completedAt(waiting) < commitTime
-          && !order.isLegalNext(waiting)
-          && order.stateAfter(state, waiting) != Interleaving.NONE) {
+          && becomesLegalIn(state, waiting)) {
         commitTime = history.completedAt(waiting);
       }
     }
     return commitTime;
   }
 
+  private boolean becomesLegalIn(int state, int operation) {
+    return !order.isLegalNext(operation) && order.stateAfter(state, operation) != Interleaving.NONE;
+  }
+
   /** Undoes the last updates of an operation's object: usually a few, occasionally many. */
   private void backtrack(int stuck) {
-    failures = order.okCount() > maxOkCount ? 1 : failures + 1;
+    boolean madeProgress = order.okCount() > maxOkCount;
+    failures = madeProgress ? 1 : failures + 1;
     maxOkCount = Math.max(maxOkCount, order.okCount());
     int object = history.object(stuck);
-    int updatesToUndo = 1 + random.nextInt(2 * Integer.lowestOneBit(failures) + 2);
+    int undoScale = Integer.lowestOneBit(failures); // 1, 2, 1, 4, 1, 2, 1, 8, ...
+    int updatesToUndo = 1 + random.nextInt(2 * undoScale + 2);
     int size = order.size();
     for (int place = size - 1; place >= 0 && updatesToUndo > 0; place--) {
       int operation = order.operationAt(place);
@@ -130,6 +136,7 @@ final class CommitTimeSearch<S> {
     order.shrinkTo(size);
   }
 
+  /** Forgets the guess. Half of the time, a crashed update then commits soon after its invocation. */
   private void resetGuess(int update) {
     commitTimes.remove(update);
     if (!history.isOk(update) && random.nextBoolean()) {

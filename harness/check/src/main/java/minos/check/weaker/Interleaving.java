@@ -22,6 +22,7 @@ final class Interleaving<S> {
   static final int FOREVER = Integer.MAX_VALUE;
 
   private final OperationsByProcess<S> history;
+  /** For each process, how many of its operations are in the order. */
   private final int[] positions;
 
   /** The state of each object, by its number in {@link #states}. */
@@ -29,6 +30,7 @@ final class Interleaving<S> {
 
   private final List<S> states = new ArrayList<>();
   private final Map<S, Integer> stateIds = new HashMap<>();
+  /** Numbers each pair of state and call; {@link #targets} caches the state that results. */
   private final DenseNumbering transitions = new DenseNumbering();
   private int[] targets = new int[16];
 
@@ -42,7 +44,7 @@ final class Interleaving<S> {
   private long hashHigh;
   private long hashLow;
 
-  /** The pending readers and writers of each register value. */
+  /** The readers and writers of each register value that are pending: not yet in the order. */
   private final Map<RegisterValue, NavigableSet<Integer>> readers = new HashMap<>();
 
   private final Map<RegisterValue, NavigableSet<Integer>> writers = new HashMap<>();
@@ -89,8 +91,11 @@ final class Interleaving<S> {
   int stateAfter(int state, int operation) {
     int cachedCount = transitions.size();
     int transition = transitions.intern((long) state << 32 | history.kind(operation));
-    if (transition == cachedCount) {
-      targets = cachedCount == targets.length ? Arrays.copyOf(targets, 2 * cachedCount) : targets;
+    boolean isNew = transition == cachedCount;
+    if (isNew) {
+      if (cachedCount == targets.length) {
+        targets = Arrays.copyOf(targets, 2 * cachedCount);
+      }
       targets[transition] =
           history
               .model()
@@ -116,7 +121,7 @@ final class Interleaving<S> {
     }
   }
 
-  /** The next operation of each process, if it is ok. Crashed operations are optional. */
+  /** The next operation of each process, if it completed ok; an order may omit crashed ones. */
   int[] nextRequired() {
     return IntStream.range(0, positions.length)
         .map(this::next)
@@ -134,26 +139,30 @@ final class Interleaving<S> {
     processes[size] = process;
     operations[size] = operation;
     statesBefore[size++] = currentStates[history.object(operation)];
-    change(process, 1, operation, stateAfter(operation));
+    change(process, /* delta= */ 1, operation, stateAfter(operation));
   }
 
   /** Undoes operations until the order has the given length. */
   void shrinkTo(int length) {
     while (size > length) {
       int process = processes[--size];
-      change(process, -1, operations[size], statesBefore[size]);
+      change(process, /* delta= */ -1, operations[size], statesBefore[size]);
     }
   }
 
   private void change(int process, int delta, int operation, int state) {
     int object = history.object(operation);
     toggleInHash(operation);
-    toggleInHash(~((long) object << 32 | currentStates[object]));
-    toggleInHash(~((long) object << 32 | state));
+    toggleStateInHash(object, currentStates[object]);
+    toggleStateInHash(object, state);
     currentStates[object] = state;
     positions[process] += delta;
     okCount += history.isOk(operation) ? delta : 0;
-    setPending(operation, delta < 0);
+    setPending(operation, /* isPending= */ delta < 0);
+  }
+
+  private void toggleStateInHash(int object, int state) {
+    toggleInHash(~((long) object << 32 | state)); // negative, so never the number of an operation
   }
 
   private void toggleInHash(long hashInput) {
@@ -201,15 +210,14 @@ final class Interleaving<S> {
     if (!history.areRegisters() || stateAfter(update) == currentStates[object]) {
       return 0;
     }
-    RegisterValue registerValue =
-        new RegisterValue(
-            object, ((Optional<?>) states.get(currentStates[object])).map(value -> value));
-    Optional<Integer> reader = firstPending(readers, registerValue, update);
-    return reader.isEmpty()
-        ? 0
-        : firstPending(writers, registerValue, update)
-            .map(writer ->
-                Math.max(0, history.invokedAt(writer) - history.completedAt(reader.get())))
+    Optional<?> currentValue = (Optional<?>) states.get(currentStates[object]);
+    RegisterValue registerValue = new RegisterValue(object, currentValue.map(value -> value));
+    Optional<Integer> reader = firstPending(readers, registerValue, /* except= */ update);
+    if (reader.isEmpty()) {
+      return 0;
+    }
+    return firstPending(writers, registerValue, /* except= */ update)
+        .map(writer -> Math.max(0, history.invokedAt(writer) - history.completedAt(reader.get())))
             .orElse(FOREVER);
   }
 

@@ -20,7 +20,9 @@ final class InterleavingSearch<S> {
   /** The result of the search. */
   enum Outcome {
     FOUND,
+    /** No order exists. */
     NONE,
+    /** The search ran out of steps or memory. */
     STOPPED
   }
 
@@ -32,7 +34,7 @@ final class InterleavingSearch<S> {
   record BlockedOperation(int operation, String state) {}
 
   /**
-   * A configuration, and the processes whose updates remain to be tried from it.
+   * A configuration (each process's progress and each object's state), and the processes whose updates remain to be tried from it.
    *
    * @param size the length of the order at this configuration
    */
@@ -88,14 +90,17 @@ final class InterleavingSearch<S> {
     if (!deadEnds.contains(order.fingerprint())) {
       Deque<Integer> updates = new ArrayDeque<>();
       IntStream.range(0, history.byProcess().size())
-          .filter(process ->
-              order.isLegalNext(order.next(process))
-                  && order.delayCausedBy(order.next(process)) != Interleaving.FOREVER)
+          .filter(process -> isWorthTrying(order.next(process)))
           .boxed()
           .sorted(Comparator.comparingInt(process -> history.completedAt(order.next(process))))
           .forEach(updates::add);
       path.push(new Branch(order.size(), order.fingerprint(), updates));
     }
+  }
+
+  /** Whether the update is legal, and does not overwrite for good a value that a read needs. */
+  private boolean isWorthTrying(int update) {
+    return order.isLegalNext(update) && order.delayCausedBy(update) != Interleaving.FOREVER;
   }
 
   boolean isOutOfMemory() {

@@ -28,7 +28,7 @@ final class OperationsByProcess<S> {
   private final Call[] calls;
   private final boolean[] onlyReads;
 
-  /** Equal calls have the same kind. */
+  /** For each operation, a number that is the same for equal calls. */
   private final int[] kinds;
 
   private final Map<Call, Integer> kindOf = new HashMap<>();
@@ -144,7 +144,8 @@ final class OperationsByProcess<S> {
       Access access = isOk(op) ? access(op).orElse(Access.NONE) : Access.NONE;
       boolean isInitial = Optional.ofNullable(access.found()).equals(model.initial());
       boolean findsUnwritten = access.finds() && !written.contains(valueKey(op, access.found()));
-      if (findsUnwritten && (!isInitial || changedObjects.contains(object(op)))) {
+      boolean isAllowedInitial = isInitial && !changedObjects.contains(object(op));
+      if (findsUnwritten && !isAllowedInitial) {
         return OptionalInt.of(op);
       }
       if (access.leaves() || (access.finds() && !isInitial)) {
@@ -171,7 +172,7 @@ final class OperationsByProcess<S> {
     return onlyReads[operation];
   }
 
-  /** When the operation ended in real time; the search tries operations in this order. */
+  /** The event at which the operation completed ok; {@link Integer#MAX_VALUE} if it did not. The search tries operations in this order. */
   int completedAt(int operation) {
     return isOk(operation) ? columns.completed(operation) : Integer.MAX_VALUE;
   }

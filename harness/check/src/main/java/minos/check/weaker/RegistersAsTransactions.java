@@ -100,7 +100,7 @@ final class RegistersAsTransactions {
   }
 
   /**
-   * The ok operations, plus the crashed writes that they read from. Other crashed writes can be
+   * The ok operations, plus the crashed writes that they read from, directly or through a chain of crashed compare-and-sets. Other crashed writes can be
    * ignored.
    */
   private static BitSet effectiveOps(OperationsByProcess<?> byProcess) {
@@ -137,13 +137,12 @@ final class RegistersAsTransactions {
     }
     effectiveOps.stream()
         .filter(number -> history.completed(number) == Columns.NEVER)
-        .forEach(open ->
-            transactions.add(
-                transaction(
-                    history.operation(open).invocation(),
-                    transactions.nextIndex(),
-                    false,
-                    byProcess.access(open).orElseThrow())));
+        .forEach(open -> {
+          // The write was read, so it gets an ok completion at the end of the history.
+          Op invocation = history.operation(open).invocation();
+          Access access = byProcess.access(open).orElseThrow();
+          transactions.add(transaction(invocation, transactions.nextIndex(), false, access));
+        });
     return transactions.columns();
   }
 
@@ -158,12 +157,12 @@ final class RegistersAsTransactions {
     }
     return new Op(
         index,
-        0,
+        /* time= */ 0,
         op.process(),
         isInvocation ? Op.Type.INVOKE : Op.Type.OK,
         "txn",
-        null,
+        /* key= */ null,
         steps,
-        Map.of());
+        /* extra= */ Map.of());
   }
 }

@@ -31,6 +31,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
   private static final String NAME = "sequential";
 
   private static final int STEPS_PER_TURN = 1024;
+  private static final int HEURISTIC_STEPS_PER_TURN = 4 * STEPS_PER_TURN;
   private static final int TURNS_AFTER_OOM = 100;
 
   @Override
@@ -66,19 +67,18 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     }
     long startNanos = budget.nanoClock().getAsLong();
     Budget quarter = withTimeLimit(budget, budget.time().dividedBy(4));
-    if (Linearizability.ofRecorded(model).brief().check(history, quarter).validity()
-        == Validity.VALID) {
+    Verdict linearizability = Linearizability.ofRecorded(model).brief().check(history, quarter);
+    if (linearizability.validity() == Validity.VALID) {
       return Verdict.valid(NAME);
     }
-    return RegistersAsTransactions.check(
-            NAME, byProcess, history, withTimeLimit(budget, budget.time().dividedBy(2)))
-        .orElseGet(() ->
-            search(
-                byProcess,
-                history,
-                withTimeLimit(
-                    budget,
-                    budget.time().minusNanos(budget.nanoClock().getAsLong() - startNanos))));
+    Budget halfBudget = withTimeLimit(budget, budget.time().dividedBy(2));
+    return RegistersAsTransactions.check(NAME, byProcess, history, halfBudget)
+        .orElseGet(() -> search(byProcess, history, remainingBudget(budget, startNanos)));
+  }
+
+  private static Budget remainingBudget(Budget budget, long startNanos) {
+    long elapsedNanos = budget.nanoClock().getAsLong() - startNanos;
+    return withTimeLimit(budget, budget.time().minusNanos(elapsedNanos));
   }
 
   private static Budget withTimeLimit(Budget budget, Duration time) {
@@ -99,10 +99,13 @@ public record SequentialConsistency(Model<?> model) implements Checker {
       if (outcome == InterleavingSearch.Outcome.NONE) {
         return invalidVerdict(history, byProcess, exhaustiveSearch);
       }
-      if (outcome == InterleavingSearch.Outcome.FOUND || heuristicSearch.run(STEPS_PER_TURN * 4)) {
+      if (outcome == InterleavingSearch.Outcome.FOUND || heuristicSearch.run(HEURISTIC_STEPS_PER_TURN)) {
         return Verdict.valid(NAME);
       }
-      if (exhaustiveSearch.isOutOfMemory() && --turnsLeft == 0) {
+      if (exhaustiveSearch.isOutOfMemory()) {
+        turnsLeft--;
+      }
+      if (turnsLeft == 0) {
         why = "The check ran out of memory; raise --check-memory";
       }
     } while (turnsLeft > 0 && !isTimedOut.getAsBoolean());
@@ -120,7 +123,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     Operation operation = history.operation(number);
     String key = operation.key() == null ? "" : " of key " + operation.key();
     return Reason.ofOperation(
-        operation, operation.f() + key + " with value " + byProcess.call(number).result(), "");
+        operation, operation.f() + key + " with value " + byProcess.call(number).result(), /* remark= */ "");
   }
 
   private static <S> Verdict invalidVerdict(

@@ -45,7 +45,7 @@ final class SessionOrder {
     }
   }
 
-  /** A process's current node, and its operations on that node, by object. */
+  /** A process's current node and, for each object, its operations there from its last read on. */
   private record Session(String node, Map<Integer, List<Integer>> earlierOps) {}
 
   SessionOrder(Columns history, IntPredicate isRead, @Nullable Object initialValue) {
@@ -100,11 +100,7 @@ final class SessionOrder {
     int key = history.key(read);
     Object readValue = state(read);
     if (readValue instanceof List<?> elements && !registers.contains(key)) {
-      return isRead.test(earlierOp)
-          ? state(earlierOp) instanceof List<?> earlierValue
-              && !new HashSet<>(elements).containsAll(earlierValue)
-          : Set.of("add", "append").contains(f(earlierOp))
-              && !elements.contains(argument(earlierOp));
+      return lacksEarlierElement(elements, earlierOp);
     }
     if (counters.contains(key)) {
       return !decrementedCounters.contains(key)
@@ -118,9 +114,19 @@ final class SessionOrder {
     if (older == null || newer == null) {
       return false;
     }
-    return isRead.test(earlierOp)
-        ? older.lastCompletion < newer.firstInvocation
-        : setsRegister(earlierOp) && older.lastCompletion < history.invoked(earlierOp);
+    if (isRead.test(earlierOp)) {
+      return older.lastCompletion < newer.firstInvocation;
+    }
+    return setsRegister(earlierOp) && older.lastCompletion < history.invoked(earlierOp);
+  }
+
+  /** Whether a set or list lacks an element that the earlier operation read or added. */
+  private boolean lacksEarlierElement(List<?> elements, int earlierOp) {
+    if (isRead.test(earlierOp)) {
+      return state(earlierOp) instanceof List<?> earlierValue
+          && !new HashSet<>(elements).containsAll(earlierValue);
+    }
+    return Set.of("add", "append").contains(f(earlierOp)) && !elements.contains(argument(earlierOp));
   }
 
   private boolean setsRegister(int op) {
@@ -161,6 +167,6 @@ final class SessionOrder {
   }
 
   private Reason describe(int op) {
-    return Reason.ofOperation(history.operation(op), f(op), "");
+    return Reason.ofOperation(history.operation(op), f(op), /* remark= */ "");
   }
 }

@@ -42,7 +42,8 @@ record StaleReadModel<S>(Model<S> baseModel, int versions) implements DerivedMod
     }
     List<S> longer = new ArrayList<>(states);
     longer.add(next);
-    return List.copyOf(longer.subList(Math.max(0, longer.size() - versions - 1), longer.size()));
+    int oldestReadable = Math.max(0, longer.size() - 1 - versions);
+    return List.copyOf(longer.subList(oldestReadable, longer.size()));
   }
 
   @Override

@@ -57,29 +57,27 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
   }
 
   /**
-   * Backdates ordinary reads to the start of the run. Backdates final reads to the first final
-   * read, since a crashed update may still be spreading between nodes.
+   * Checks linearizability after moving the invocations of reads earlier. Ordinary reads move to the start of the run. Final reads move to the first final read, since a crashed update may still be spreading between nodes.
    */
   private Verdict checkStates(Columns history, IntPredicate isRead, Budget budget) {
+    IntPredicate isFinalRead = op -> isRead.test(op) && isFinal(history, op);
+    IntPredicate isOrdinaryRead = op -> isRead.test(op) && !isFinal(history, op);
     int firstFinal =
-        IntStream.range(0, history.size())
-            .filter(op -> isRead.test(op) && isFinal(history, op))
-            .findFirst()
+        IntStream.range(0, history.size()).filter(isFinalRead).findFirst()
             .orElse(history.size());
     // Ordinary reads of a lagging node can occur even after the first final read.
     Columns backdated =
         history
-            .withBeginsAt(
-                op -> isRead.test(op) && isFinal(history, op),
-                op -> history.time(history.invoked(firstFinal)))
-            .withBeginsAt(op -> isRead.test(op) && !isFinal(history, op), op -> Long.MIN_VALUE);
+            .withBeginsAt(isFinalRead, op -> history.time(history.invoked(firstFinal)))
+            .withBeginsAt(isOrdinaryRead, op -> Long.MIN_VALUE);
     Verdict verdict =
         BoundedStaleness.withReasonPrefix(
             name(),
             "Even if reads may be stale: ",
             baseChecker.named(name()).check(backdated, budget));
     boolean needsFinalReads = IntStream.range(0, history.size()).anyMatch(isRead);
-    return verdict.validity() == Validity.VALID && needsFinalReads && firstFinal == history.size()
+    boolean hasFinalReads = firstFinal < history.size();
+    return verdict.validity() == Validity.VALID && needsFinalReads && !hasFinalReads
         ? Verdict.unknown(
             name(), "No read ran after the nodes converged, so lost writes cannot be detected.")
         : verdict;

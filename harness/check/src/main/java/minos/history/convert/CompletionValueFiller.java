@@ -25,9 +25,10 @@ final class CompletionValueFiller {
       return op;
     }
     Object argument = arguments.remove(op.process());
-    return op.value() != null || argument == null
-        ? op
-        : new Op(
-            op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), argument, op.extra());
+    if (op.value() == null && argument != null) {
+      return new Op(
+          op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), argument, op.extra());
+    }
+    return op;
   }
 }

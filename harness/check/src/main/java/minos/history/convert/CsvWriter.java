@@ -34,9 +34,8 @@ final class CsvWriter implements OpWriter {
   @Override
   public String line(Op op) throws NotRepresentableException {
     for (String name : op.extra().keySet()) {
-      String stripped = name.strip();
-      if (stripped.isEmpty()
-          || !stripped.equals(name)
+      if (name.isBlank()
+          || !name.strip().equals(name)
           || CsvSyntax.isQuotedFormula(name)
           || CsvSyntax.COLUMNS.contains(name.toLowerCase(Locale.ROOT))) {
         throw new NotRepresentableException(op, "CSV cannot have a column named '" + name + "'");
@@ -80,7 +79,7 @@ final class CsvWriter implements OpWriter {
   }
 
   private static String quoteIfNeeded(String text) {
-    boolean plain = text.chars().noneMatch(c -> ",\"\n\r".indexOf(c) >= 0);
-    return plain ? text : "\"" + text.replace("\"", "\"\"") + "\"";
+    boolean needsQuotes = text.chars().anyMatch(c -> ",\"\n\r".indexOf(c) >= 0);
+    return needsQuotes ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
   }
 }

@@ -37,7 +37,7 @@ enum EdnKeyStyle {
     return hasKeys(columns) ? TUPLES : NONE;
   }
 
-  /** The EDN value of an op; with {@link #TUPLES}, a client's value is paired with its key. */
+  /** Returns {@code [key value]} for a client's op in the style {@link #TUPLES}; otherwise the value. */
   @Nullable Object withKey(Op op, @Nullable Object value) {
     return this == TUPLES && !op.isByNemesis() ? Arrays.asList(op.key(), value) : value;
   }

@@ -20,6 +20,7 @@ enum EdnNameStyle {
   /** Names are keywords, and reads and writes are {@code :r} and {@code :w}, as Elle requires. */
   ELLE;
 
+  /** An integer without leading zeros that fits in a long, such as {@code -12}. */
   private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
 
   /** A keyword within a value. */

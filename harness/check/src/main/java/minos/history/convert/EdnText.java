@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats values as EDN. */
 public final class EdnText {
+  /** A keyword without its colon, such as {@code start-partition} or {@code valid?}. */
   private static final Pattern KEYWORD =
       Pattern.compile("[A-Za-z*!_?$%&=<>][A-Za-z0-9*!_?$%&=<>.+-]*");
 

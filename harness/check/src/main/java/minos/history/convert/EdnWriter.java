@@ -26,12 +26,9 @@ record EdnWriter(EdnKeyStyle keyStyle, EdnNameStyle nameStyle, ConversionLosses 
     Object value = isClientOp ? nameStyle.convert(op.value()) : op.value();
     fields.add(":value " + EdnText.value(keyStyle.withKey(op, value)));
     for (Map.Entry<String, Object> field : op.extra().entrySet()) {
-      Object content = field.getValue();
-      fields.add(
-          EdnText.name(field.getKey())
-              + " "
-              + EdnText.value(
-                  field.getKey().equals("exception") ? nameStyle.convert(content) : content));
+      boolean isException = field.getKey().equals("exception");
+      Object content = isException ? nameStyle.convert(field.getValue()) : field.getValue();
+      fields.add(EdnText.name(field.getKey()) + " " + EdnText.value(content));
     }
     return "{" + String.join(", ", fields) + "}\n";
   }

@@ -41,9 +41,10 @@ public final class KnossosFolderWriter {
       int[] events =
           Arrays.copyOfRange(byKey.events(), byKey.starts()[object], byKey.starts()[object + 1]);
       String name = fileName(columns.keyAt(object));
-      while (!names.add(name.toLowerCase(Locale.ROOT))) {
+      while (names.contains(name.toLowerCase(Locale.ROOT))) {
         name = name + "-" + object;
       }
+      names.add(name.toLowerCase(Locale.ROOT));
       Files.write(
           folder.resolve(name + ".edn"),
           new KnossosObjectWriter(columns, events, beginsEmpty).lines(unusedProcess, losses));
@@ -53,6 +54,7 @@ public final class KnossosFolderWriter {
 
   private static String fileName(@Nullable Object key) {
     String name = key == null ? "history" : String.valueOf(key);
+    // Replaces a leading dot, and everything except letters, digits, '.', '_' and '-'.
     String safeName = name.replaceAll("[^\\p{L}\\p{N}._-]|^\\.", "_");
     return safeName.isEmpty()
         ? "_"

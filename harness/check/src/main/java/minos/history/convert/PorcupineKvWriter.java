@@ -44,7 +44,8 @@ final class PorcupineKvWriter implements OpWriter {
           op, "porcupine's kv needs strings as keys, not " + op.key());
     }
     String f = kvName(op);
-    if (op.value() != null ? !(op.value() instanceof String) : !f.equals("get")) {
+    boolean isGetWithoutValue = op.value() == null && f.equals("get");
+    if (!isGetWithoutValue && !(op.value() instanceof String)) {
       throw new NotRepresentableException(
           op, "porcupine's kv needs strings as values, not " + op.value());
     }

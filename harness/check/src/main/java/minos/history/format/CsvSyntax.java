@@ -64,7 +64,7 @@ public final class CsvSyntax {
     return text.length() > firstDigit;
   }
 
-  /** Whether the string begins like JSON. */
+  /** Whether a non-empty string begins like a JSON list, object or string, or is a JSON literal or number. */
   public static boolean looksLikeJson(String text) {
     char first = text.charAt(0);
     return first == '['

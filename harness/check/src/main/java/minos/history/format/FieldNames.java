@@ -103,8 +103,9 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
       String[] pair = mapping.split("=", 2);
       String field = pair[0].strip();
       boolean known =
-          EVENT_FIELDS.contains(field) || OPERATION_FIELDS.contains(field) || TYPES.contains(field);
-      if (pair.length < 2 || pair[1].isBlank() || !(known || OPERATIONS.contains(field))) {
+          EVENT_FIELDS.contains(field) || OPERATION_FIELDS.contains(field) || TYPES.contains(field) || OPERATIONS.contains(field);
+      boolean hasCustomName = pair.length == 2 && !pair[1].isBlank();
+      if (!known || !hasCustomName) {
         throw new IllegalArgumentException(
             ("\"%s\": expected NAME=FIELD with a name among %s, TYPE=WORD with a type among %s, or"
                     + " OPERATION=WORD, such as enqueue=offer")
@@ -156,7 +157,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   }
 
   /**
-   * Resolves custom names and aliases.
+   * Resolves custom names and aliases. A custom name takes precedence over a standard name, and a standard name over an alias.
    *
    * @param fields all names in one event, or in the header of a table
    * @return a map from recorded name to standard name, for known fields
@@ -200,8 +201,8 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
     if (!(typeName instanceof String text)) {
       return Optional.empty();
     }
-    Op.Type standard = customNames.isEmpty() ? TYPE_BY_NAME.get(text) : null;
-    if (standard != null) {
+    Op.Type standard = TYPE_BY_NAME.get(text);
+    if (standard != null && customNames.isEmpty()) {
       return Optional.of(standard);
     }
     for (String type : TYPES) {
@@ -220,9 +221,11 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
    */
   public Optional<String> operationName(@Nullable Object recordedName) {
     String text = String.valueOf(recordedName);
-    for (String standard : customNames.isEmpty() ? List.<String>of() : OPERATIONS) {
-      if (text.equals(customNames.get(standard))) {
-        return Optional.of(standard);
+    if (!customNames.isEmpty()) {
+      for (String standard : OPERATIONS) {
+        if (text.equals(customNames.get(standard))) {
+          return Optional.of(standard);
+        }
       }
     }
     if (!(recordedName instanceof String) || text.isBlank()) {
@@ -242,7 +245,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
 
   /**
    * Returns {@code call}, {@code return} or {@code result} if the field maps to one of them;
-   * otherwise its name in lower case.
+   * otherwise its name in lower case. A field that has one of these three names yields "" if the user has mapped that name to another field.
    */
   public String normalizeFieldName(String name) {
     for (String field : OPERATION_FIELDS) {
@@ -251,8 +254,8 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
       }
     }
     String normalized = name.toLowerCase(Locale.ROOT);
-    return customNames.containsKey(normalized) && OPERATION_FIELDS.contains(normalized)
-        ? ""
+    boolean isMappedElsewhere = customNames.containsKey(normalized) && OPERATION_FIELDS.contains(normalized);
+    return isMappedElsewhere ? ""
         : normalized;
   }
 

@@ -4,10 +4,11 @@ import java.io.IOException;
 
 /** Thrown if a history does not fit in memory; the message says what to do. */
 public final class HistoryTooLongException extends IOException {
+  private static final int MEGABYTE_SHIFT = 20;
   private static final int GIGABYTE_SHIFT = 30;
 
   public HistoryTooLongException(String name, OutOfMemoryError cause) {
-    super(message(name, "", Runtime.getRuntime().maxMemory() * 2), cause);
+    super(message(name, /* estimate= */ "", /* advisedHeapBytes= */ Runtime.getRuntime().maxMemory() * 2), cause);
   }
 
   /**
@@ -17,14 +18,14 @@ public final class HistoryTooLongException extends IOException {
    */
   public HistoryTooLongException(String name, long neededBytes) {
     super(
-        message(name, ", it needs about %,d MB".formatted(neededBytes >> 20), neededBytes / 2 * 3));
+        message(name, ", it needs about %,d MB".formatted(neededBytes >> MEGABYTE_SHIFT), /* advisedHeapBytes= */ neededBytes / 2 * 3));
   }
 
   private static String message(String name, String estimate, long advisedHeapBytes) {
     return "%s: too long for a heap of %,d MB%s; raise it, for example with JAVA_TOOL_OPTIONS=-Xmx%dg"
         .formatted(
             name,
-            Runtime.getRuntime().maxMemory() >> 20,
+            Runtime.getRuntime().maxMemory() >> MEGABYTE_SHIFT,
             estimate,
             Math.max(1, (advisedHeapBytes >> GIGABYTE_SHIFT) + 1));
   }

@@ -16,7 +16,7 @@ import minos.history.read.session.CobraLogReader;
 
 /**
  * A folder that holds one history as one file per client: the reports of etcd's robustness tests
- * ({@code client-N/operations.json}), or the logs of Cobra.
+ * ({@code client-N/operations.json}), or the logs of Cobra, a serializability checker.
  */
 public final class FilePerClientFolder {
   private static final String REPORT_FILE = "operations.json";

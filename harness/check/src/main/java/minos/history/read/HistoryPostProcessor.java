@@ -18,8 +18,7 @@ import minos.history.read.event.InvalidInputHandler;
 /** Applies the format-independent conversions that need the whole history. */
 public final class HistoryPostProcessor {
   /**
-   * Operations for which false means "refused", provided that some call returns true. Otherwise
-   * false may be just a default value.
+   * Operations whose result false means "refused", provided that some operation of the same name returns true. Otherwise false may be just a default value.
    */
   private static final Set<String> REFUSABLE_OPS = Set.of("acquire", "release", "enqueue", "push");
 
@@ -37,7 +36,8 @@ public final class HistoryPostProcessor {
       List<String> notes) {
     Columns recorded = finishUnconverted(assembler, problems);
     MisplacedValues.repair(assembler.builder()).ifPresent(problems::warn);
-    if (!assembler.hasKeys() && IndependentTuples.split(assembler.builder())) {
+    boolean wasSplit = !assembler.hasKeys() && IndependentTuples.split(assembler.builder());
+    if (wasSplit) {
       notes.add("values [key value] were split: one object for each key");
     }
     if (!names.isForCustomModel()) {
@@ -66,10 +66,9 @@ public final class HistoryPostProcessor {
             .collect(Collectors.toSet());
     for (int operation = 0; operation < columns.size(); operation++) {
       String f = columns.fAt(columns.f(operation));
-      if (columns.isOk(operation)
-          && columns.result(operation) == falseId
-          && columns.argument(operation) != falseId
-          && (f.equals("cas") || namesReturningTrue.contains(f))) {
+      boolean returnedFalse = columns.isOk(operation) && columns.result(operation) == falseId;
+      boolean mayEchoArgument = columns.argument(operation) == falseId;
+      if (returnedFalse && !mayEchoArgument && (f.equals("cas") || namesReturningTrue.contains(f))) {
         builder.markFailed(operation);
         counts.merge(f, 1, Integer::sum);
       }
@@ -82,7 +81,8 @@ public final class HistoryPostProcessor {
 
   /** Completes a history whose values need no conversion. */
   static Columns finishUnconverted(HistoryAssembler assembler, InvalidInputHandler problems) {
-    if (assembler.addEarlyCompletions()) {
+    boolean hasOnlyCompletions = assembler.addEarlyCompletions();
+    if (hasOnlyCompletions) {
       problems.warn(
           "no operation has an invocation, so all operations count as concurrent; record "
               + "invocations, too, for a stricter check");

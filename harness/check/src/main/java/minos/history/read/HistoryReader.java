@@ -114,12 +114,16 @@ public final class HistoryReader {
     try {
       return loadDecoded(decode(in), new InvalidInputHandler(name, lenient), names);
     } catch (ZipException e) {
-      throw new MalformedHistoryException(name, 1, 1, "damaged gzip: " + e.getMessage());
+      throw malformedFile(name, "damaged gzip: " + e.getMessage());
     } catch (EOFException e) {
-      throw new MalformedHistoryException(name, 1, 1, "damaged gzip: unexpected end");
+      throw malformedFile(name, "damaged gzip: unexpected end");
     } catch (OutOfMemoryError e) {
       throw new HistoryTooLongException(name, e);
     }
+  }
+
+  private static MalformedHistoryException malformedFile(String name, String problem) {
+    return new MalformedHistoryException(name, /* line= */ 1, /* column= */ 1, problem);
   }
 
   /** Decompresses the stream if needed, and converts it to UTF-8 without a byte-order mark. */
@@ -137,21 +141,19 @@ public final class HistoryReader {
     byte[] raw = peek(text, PEEK_BYTES);
     if (JsonLinesReader.beginsWithEvent(raw, names)) {
       return postProcess(
-          JsonLinesReader.load(text, problems, names), problems, names, new ArrayList<>());
+          JsonLinesReader.load(text, problems, names), problems, names, /* notes= */ new ArrayList<>());
     }
     if (JepsenRunFolder.isBinary(raw, problems.file())) {
-      throw new MalformedHistoryException(
+      throw malformedFile(
           problems.file(),
-          1,
-          1,
           "Minos cannot read Jepsen's binary format; check the history.edn, history.txt or"
               + " jepsen.log beside it, or their folder");
     }
     if (DbcopBinaryReader.matchesFormat(raw)) {
-      return postProcess(DbcopBinaryReader.load(text, problems), problems, names, List.of());
+      return postProcess(DbcopBinaryReader.load(text, problems), problems, names, /* notes= */ List.of());
     }
     if (CobraLogReader.matchesFormat(raw)) {
-      return postProcess(CobraLogReader.load(text, problems), problems, names, List.of());
+      return postProcess(CobraLogReader.load(text, problems), problems, names, /* notes= */ List.of());
     }
     BufferedInputStream in =
         NewlineConverter.hasOnlyCarriageReturns(raw)
@@ -169,9 +171,7 @@ public final class HistoryReader {
     if (SessionTextReader.matchesFormat(head)) {
       return postProcess(SessionTextReader.load(in, problems), problems, names, notes);
     }
-    if (new String(head, 0, Math.min(head.length, HTML_PEEK_BYTES), StandardCharsets.ISO_8859_1)
-        .stripLeading()
-        .matches("(?is)<(!doctype )?html.*")) {
+    if (isHtml(head)) {
       return postProcess(
           JsonDocumentReader.readPorcupinePage(in, problems, names), problems, names, notes);
     }
@@ -185,6 +185,12 @@ public final class HistoryReader {
           case CSV -> CsvHistoryReader.load(in, csvHeader.orElseThrow(), problems, names);
         };
     return postProcess(assembler, problems, names, notes);
+  }
+
+  private static boolean isHtml(byte[] head) {
+    int length = Math.min(head.length, HTML_PEEK_BYTES);
+    String start = new String(head, 0, length, StandardCharsets.ISO_8859_1);
+    return start.stripLeading().matches("(?is)<(!doctype )?html.*");
   }
 
   private static LoadedHistory postProcess(
@@ -217,7 +223,7 @@ public final class HistoryReader {
    */
   private static HistoryFormat detectFormat(byte[] head) {
     int at = 0;
-    while (at < head.length && (head[at] <= ' ' || head[at] == ',') && head[at] >= 0) {
+    while (at < head.length && (isBlank(head[at]) || head[at] == ',')) {
       at++;
     }
     if (at == head.length) {
@@ -228,16 +234,21 @@ public final class HistoryReader {
         || (first == '[' && isJsonArray(head, at + 1))) {
       return HistoryFormat.JSON_LINES;
     }
-    return "{[(;#".indexOf(first) < 0
-            || JepsenLogReader.isLogFormat(new String(head, StandardCharsets.ISO_8859_1))
-        ? HistoryFormat.JEPSEN_LOG
-        : HistoryFormat.EDN;
+    boolean beginsLikeEdn = "{[(;#".indexOf(first) >= 0;
+    return beginsLikeEdn && !JepsenLogReader.isLogFormat(new String(head, StandardCharsets.ISO_8859_1))
+        ? HistoryFormat.EDN
+        : HistoryFormat.JEPSEN_LOG;
+  }
+
+  /** Whether a byte is a space or a control character; bytes outside of ASCII are negative. */
+  private static boolean isBlank(byte b) {
+    return b >= 0 && b <= ' ';
   }
 
   /** Whether the text after an opening brace looks like JSON rather than EDN. */
   private static boolean isJsonObject(byte[] head, int from) {
     int at = from;
-    while (at < head.length && head[at] <= ' ' && head[at] >= 0) {
+    while (at < head.length && isBlank(head[at])) {
       at++;
     }
     return at == head.length || head[at] == '"' || head[at] == '}';
@@ -250,7 +261,7 @@ public final class HistoryReader {
   private static boolean isJsonArray(byte[] head, int from) {
     int at = from;
     int nested = 0;
-    while (at < head.length && (head[at] <= ' ' || head[at] == '[') && head[at] >= 0) {
+    while (at < head.length && (isBlank(head[at]) || head[at] == '[')) {
       nested += head[at] == '[' ? 1 : 0;
       at++;
     }

@@ -59,12 +59,12 @@ final class MemoryLimitedInputStream extends FilterInputStream {
     bytesRead += bytes;
     if (nextSample < SAMPLE_POINTS.length && bytesRead >= SAMPLE_POINTS[nextSample] * fileBytes) {
       nextSample++;
-      long gcCount = gcCount();
+      long gcCountBefore = gcCount();
       long used = usedBytesAfterGc();
       double needed = (double) (used - baselineBytes) * fileBytes / bytesRead;
       // Some users disable explicit GC. Trust the estimate only if a GC ran; otherwise it includes
       // garbage.
-      if (gcCount() > gcCount && needed > maxHeapBytes() - baselineBytes) {
+      if (gcCount() > gcCountBefore && needed > maxHeapBytes() - baselineBytes) {
         throw new HistoryTooLongException(name, (long) needed + baselineBytes);
       }
     }

@@ -20,6 +20,8 @@ final class MisplacedValues {
   private static final Set<String> WRITES =
       Set.of("write", "put", "append", "add", "enqueue", "push");
 
+  private static final Set<String> READS = Set.of("read", "get", "dequeue", "pop");
+
   private final ColumnsBuilder builder;
   private final Columns columns;
   private final int[] writes;
@@ -62,8 +64,7 @@ final class MisplacedValues {
     for (int operation = 0; operation < columns.size() && !names.isEmpty(); operation++) {
       if (isWrite(columns, operation)) {
         names.retainAll(nonNullFields(columns.invoked(operation)));
-      } else if (Set.of("read", "get", "dequeue", "pop")
-          .contains(columns.fAt(columns.f(operation)))) {
+      } else if (READS.contains(columns.fAt(columns.f(operation)))) {
         names.removeAll(nonNullFields(columns.invoked(operation)));
       }
     }

@@ -74,7 +74,7 @@ public final class OpStream {
       numbering.advanceTo(op.index(), op.time());
       Optional<String> problem = wellFormed.checkNext(op);
       if (problem.isPresent()) {
-        problems.report(line, 1, problem.get(), MissingEventKind.UNREADABLE);
+        problems.report(line, /* column= */ 1, problem.get(), MissingEventKind.UNREADABLE);
       }
       return Optional.of(op);
     } catch (JsonProcessingException e) {

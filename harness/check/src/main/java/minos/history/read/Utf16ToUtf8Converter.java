@@ -14,6 +14,7 @@ import minos.history.read.text.LineReader;
  */
 final class Utf16ToUtf8Converter extends InputStream {
   private static final int BUFFER_CHARS = 1 << 13;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   private final Reader reader;
   private final char[] chars = new char[BUFFER_CHARS];
@@ -35,7 +36,7 @@ final class Utf16ToUtf8Converter extends InputStream {
     boolean isUtf16 = mark == 0xfeff || mark == 0xfffe;
     return isUtf16
         ? new BufferedInputStream(
-            new Utf16ToUtf8Converter(new InputStreamReader(in, StandardCharsets.UTF_16)), 1 << 16)
+            new Utf16ToUtf8Converter(new InputStreamReader(in, StandardCharsets.UTF_16)), BUFFER_BYTES)
         : in;
   }
 
@@ -52,7 +53,7 @@ final class Utf16ToUtf8Converter extends InputStream {
       if (read < 0) {
         return -1;
       }
-      // Decoders never split a surrogate pair.
+      // Decoders never split a surrogate pair, so each chunk can be encoded on its own.
       bytes = new String(chars, 0, read).getBytes(StandardCharsets.UTF_8);
       at = 0;
     }

@@ -35,7 +35,7 @@ public final class HistoryWriter implements AutoCloseable {
     if (writeFailed) {
       throw new IOException(file + ": an earlier line was not written completely");
     }
-    writeFailed = true;
+    writeFailed = true; // stays true if print throws
     printer.print(op, out);
     writeFailed = false;
   }

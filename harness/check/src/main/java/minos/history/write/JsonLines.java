@@ -76,7 +76,7 @@ public final class JsonLines {
     }
     json.writeStringField("type", typeName(op.type()));
     json.writeStringField("f", op.f());
-    // Without a key field, readers would mistake a value such as [1, 2] for [key, value].
+    // A null key is written only if readers would otherwise mistake the value for [key, value].
     if (op.key() != null || IndependentTuples.looksLikeTuple(op)) {
       json.writeFieldName("key");
       write(op.key());

@@ -12,6 +12,8 @@ final class CallOrderBuilder {
   private static final int PUT_PHASE = 2;
 
   private final int[] calls;
+
+  /** For each call, from the high bits down: its moment, phase (2 bits) and index (32 bits). */
   private final long[] sortKeys;
   private int size;
 

@@ -5,12 +5,14 @@ package minos.check.special.stack;
  * O(log n).
  */
 final class CoverageTree {
+  private static final int ROOT = 1;
+
   private final int leaves;
 
   /** For each node, its subtree's minimum count, without its ancestors' deltas. */
   private final int[] minCount;
 
-  /** For each node, the delta of its whole subtree. */
+  /** For each node, an amount that is added to every count in its subtree. */
   private final int[] lazyDelta;
 
   /**
@@ -28,9 +30,9 @@ final class CoverageTree {
     }
   }
 
-  /** Removes an interval. */
+  /** Removes the interval {@code [from, to)}. */
   void remove(int from, int to) {
-    remove(1, 0, leaves, from, to);
+    remove(ROOT, /* begin= */ 0, /* end= */ leaves, from, to);
   }
 
   private void remove(int node, int begin, int end, int from, int to) {
@@ -50,7 +52,7 @@ final class CoverageTree {
 
   /** The first uncovered moment at or after {@code from}; the last moment is never covered. */
   int firstUncovered(int from) {
-    return firstUncovered(1, 0, leaves, from, 0);
+    return firstUncovered(ROOT, /* begin= */ 0, /* end= */ leaves, from, /* ancestorDelta= */ 0);
   }
 
   private int firstUncovered(int node, int begin, int end, int from, int ancestorDelta) {

@@ -19,9 +19,9 @@ import minos.history.Operation;
  * <p>A value can be dequeued whenever no smaller value is present. {@link PriorityQueueSchedule}
  * therefore handles the values in ascending order, dequeuing each as early and enqueuing it as late
  * as possible. By induction, no linearization keeps any value in the queue for less time. So the
- * history is linearizable exactly if every dequeue, empty or not, fits into this schedule.
+ * history is linearizable if and only if every dequeue, empty or not, fits into this schedule.
  *
- * <p>A crashed enqueue counts only if its value was dequeued. A crashed dequeue may have taken a
+ * <p>Shared code calls an enqueue a put, and a dequeue a take. A crashed call has an unknown outcome. A crashed enqueue counts only if its value was dequeued. A crashed dequeue may have taken a
  * value that no dequeue returned. That value must be gone before a greater value is dequeued.
  * {@link UnknownTakeMatcher} matches crashed dequeues with values, which reduces the problem to the
  * case above. The matching is a heuristic; inconclusive cases go to the general search.
@@ -113,9 +113,9 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * The contradiction for a dequeue that smaller values blocked throughout.
+   * The contradiction for a dequeue that could never take effect, because a smaller value was in the queue at all times until it returned.
    *
-   * @param from the dequeue's earliest moment, ignoring those values
+   * @param from the dequeue's earliest moment, ignoring the smaller values
    */
   private Contradiction blockedDequeue(
       ValueLifetimes lifetimes, PriorityQueueSchedule schedule, int dequeue, int from) {
@@ -147,6 +147,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[priority.length];
+    // By earliest moment: the returns of the dequeues that found a greater value or nothing.
     SuffixMinimum returned = new SuffixMinimum(lifetimes.end());
     for (int dequeue : lifetimes.emptyTakes()) {
       returned.add(calls().invoked()[dequeue], calls().returned()[dequeue]);
@@ -155,8 +156,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
       int value = valuesByPriority[i];
       boolean isVisible = lifetimes.putBegan(value) < lifetimes.end();
       if (isVisible && lifetimes.takeEnded(value) != Calls.NEVER) {
-        int earliest = lifetimes.earliestTake(value);
-        returned.add(earliest, lifetimes.takeEnded(value));
+        returned.add(lifetimes.earliestTake(value), lifetimes.takeEnded(value));
       } else if (isVisible && lifetimes.putEnded(value) != Calls.NEVER) {
         deadlines[value] = returned.minimumFrom(lifetimes.putEnded(value));
       }
@@ -188,6 +188,6 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
       order.addEmptyTake(dequeue, schedule.firstEmpty(invoked));
     }
     schedule.addTo(order);
-    return new OrderAttempt(Optional.of(order.order()), new int[0], 0);
+    return OrderAttempt.succeeded(order.order());
   }
 }

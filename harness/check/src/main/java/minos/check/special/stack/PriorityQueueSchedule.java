@@ -11,7 +11,7 @@ import minos.history.Indices;
 
 /**
  * Decides when each value of a priority queue was enqueued and dequeued. {@link
- * PriorityQueueAlgorithm} explains why the earliest possible moment is the best one.
+ * PriorityQueueAlgorithm} explains why the earliest possible dequeue is the best one. Moment n lies between events n and n + 1.
  */
 final class PriorityQueueSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -34,6 +34,9 @@ final class PriorityQueueSchedule {
 
   private int scheduledCount;
 
+  /** Moments {@code [from, to)} in which one of the {@code rankLimit} smallest values is queued. */
+  private record BlockedSpan(int from, int to, int rankLimit) {}
+
   /**
    * Creates an empty schedule.
    *
@@ -48,7 +51,7 @@ final class PriorityQueueSchedule {
     dequeuedAt = new int[valueCount];
   }
 
-  /** Schedules all values; returns the first one that cannot be dequeued in time, if any. */
+  /** Schedules all values; returns the first that cannot be dequeued in time, or {@link #NONE}. */
   int scheduleUntilBlocked() {
     for (; scheduledCount < valuesByPriority.length; scheduledCount++) {
       int value = valuesByPriority[scheduledCount];
@@ -57,14 +60,18 @@ final class PriorityQueueSchedule {
         return value;
       }
       dequeuedAt[value] = emptyMoment;
-      for (int moment = lifetimes.putEnded(value); moment < emptyMoment; moment++) {
-        moment = firstEmpty(moment);
-        if (moment < emptyMoment) {
-          nextEmpty[moment] = moment + 1;
-        }
-      }
+      markNonEmpty(lifetimes.putEnded(value), emptyMoment);
     }
     return NONE;
+  }
+
+  private void markNonEmpty(int from, int to) {
+    for (int moment = from; moment < to; moment++) {
+      moment = firstEmpty(moment);
+      if (moment < to) {
+        nextEmpty[moment] = moment + 1;
+      }
+    }
   }
 
   /** The value's earliest dequeue moment, ignoring other values. */
@@ -97,15 +104,15 @@ final class PriorityQueueSchedule {
    */
   int[] blockingValues(int from, int to) {
     BitSet blockers = new BitSet();
-    Deque<int[]> spans = new ArrayDeque<>();
-    spans.add(new int[] {from, to, scheduledCount});
-    for (int[] span = spans.poll(); span != null; span = spans.poll()) {
-      for (int moment = span[0]; moment < span[1]; ) {
-        int longest = longestInside(moment, span[2]);
+    Deque<BlockedSpan> spans = new ArrayDeque<>();
+    spans.add(new BlockedSpan(from, to, scheduledCount));
+    for (BlockedSpan span = spans.poll(); span != null; span = spans.poll()) {
+      for (int moment = span.from(); moment < span.to(); ) {
+        int longest = longestInside(moment, span.rankLimit());
         moment = dequeuedAt[valuesByPriority[longest]];
         if (!blockers.get(longest)) {
           blockers.set(longest);
-          spans.add(new int[] {earliestDequeue(valuesByPriority[longest]), moment, longest});
+          spans.add(new BlockedSpan(earliestDequeue(valuesByPriority[longest]), moment, longest));
         }
       }
     }
@@ -113,18 +120,15 @@ final class PriorityQueueSchedule {
   }
 
   /**
-   * Among the {@code rankLimit} smallest values present at the moment, the index of the last to
-   * leave.
+   * The index of the value that is in the queue at the moment and is dequeued last. Considers only the {@code rankLimit} smallest values.
    */
   private int longestInside(int moment, int rankLimit) {
     int longest = NONE;
     for (int rank = 0; rank < rankLimit; rank++) {
-      boolean isInside =
-          lifetimes.putEnded(valuesByPriority[rank]) <= moment
-              && dequeuedAt[valuesByPriority[rank]] > moment;
-      if (isInside
-          && (longest == NONE
-              || dequeuedAt[valuesByPriority[rank]] > dequeuedAt[valuesByPriority[longest]])) {
+      int value = valuesByPriority[rank];
+      boolean isPresent = lifetimes.putEnded(value) <= moment && dequeuedAt[value] > moment;
+      if (isPresent
+          && (longest == NONE || dequeuedAt[value] > dequeuedAt[valuesByPriority[longest]])) {
         longest = rank;
       }
     }

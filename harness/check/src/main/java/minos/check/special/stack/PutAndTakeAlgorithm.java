@@ -22,7 +22,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
     unknownTakes = valueCalls.unknownTakes();
   }
 
-  /** Computes the deadline by which each value must be taken. */
+  /** Creates a matcher that knows the deadline by which each value must be taken. */
   abstract UnknownTakeMatcher matcher(ValueLifetimes lifetimes);
 
   /**
@@ -67,8 +67,12 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   @Override
   public int[] order(int last) {
     return findOrder(last)
-        .or(() -> attemptOrder(new ValueLifetimes(valueCalls, last).addLaterTakes(), false).order())
+        .or(() -> orderWithKnownTakesOnly(last))
         .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
+  }
+
+  private Optional<int[]> orderWithKnownTakesOnly(int last) {
+    return attemptOrder(new ValueLifetimes(valueCalls, last).addLaterTakes(), false).order();
   }
 
   /** A linearization; empty if none was found. */
@@ -80,9 +84,12 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
     UnknownTakeMatcher matcher = matcher(lifetimes);
     for (int attempts = 0; attempts < ATTEMPTS_MAX && matcher.tryAssign(); attempts++) {
       OrderAttempt attempt = attemptOrder(lifetimes, true);
-      if (attempt.order().isPresent()
-          || !matcher.tightenDeadline(attempt.blockingValues(), attempt.deadline())) {
+      if (attempt.order().isPresent()) {
         return attempt.order();
+      }
+      boolean canRetry = matcher.tightenDeadline(attempt.blockingValues(), attempt.deadline());
+      if (!canRetry) {
+        break;
       }
     }
     return Optional.empty();

@@ -39,7 +39,7 @@ import minos.history.Operation;
  * unknown outcome may have taken a value that no other pop returned; such a value must be gone
  * before a value below it is popped. {@link UnknownTakeMatcher} matches these pops with values,
  * which reduces the problem to the case above. The matching finds most orders, but not all;
- * inconclusive cases go to the general search.
+ * inconclusive cases go to the general search. Shared code calls a push a put, and a pop a take.
  */
 public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
@@ -106,10 +106,9 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     int[] byPush = Indices.sorted(poppedValues, lifetimes::putEnded);
     int next = 0;
     for (int value : Indices.sorted(lifetimes.neverTaken(), lifetimes::putBegan)) {
-      for (;
-          next < byPush.length && lifetimes.putEnded(byPush[next]) < lifetimes.putBegan(value);
-          next++) {
-        popReturns.add(lifetimes.takeBegan(byPush[next]), lifetimes.takeEnded(byPush[next]));
+      while (next < byPush.length && lifetimes.putEnded(byPush[next]) < lifetimes.putBegan(value)) {
+        int deeperValue = byPush[next++];
+        popReturns.add(lifetimes.takeBegan(deeperValue), lifetimes.takeEnded(deeperValue));
       }
       int pushed = lifetimes.putEnded(value);
       deadlines[value] =
@@ -171,6 +170,6 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
             lifetimes.putCall(value), lifetimes.takeCall(value), lifetimes.earliestTake(value));
       }
     }
-    return new OrderAttempt(Optional.of(order.order()), new int[0], 0);
+    return OrderAttempt.succeeded(order.order());
   }
 }

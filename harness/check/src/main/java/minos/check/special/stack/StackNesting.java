@@ -10,14 +10,13 @@ import minos.history.Indices;
 
 /**
  * Assigns push and pop moments so that the lifetimes of a stack's values nest like parentheses.
- * {@link StackAlgorithm} explains why this takes near-linear time.
+ * {@link StackAlgorithm} explains why this takes near-linear time. Moment n lies between events n and n + 1; a put is a push, and a take is a pop.
  */
 final class StackNesting {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
-   * The length limit for subchains tried when shrinking a contradiction; trying all would be too
-   * slow.
+   * {@link #unnestableValues} tries only subchains shorter than this; trying all would be too slow.
    */
   private static final int SUBCHAIN_LENGTH_MAX = 30;
 
@@ -40,13 +39,15 @@ final class StackNesting {
   /** For each value, the moment at which it was popped; {@link ValueLifetimes#end} if never. */
   private final int[] poppedAt;
 
-  /** The nested values, lower values first. */
+  /** The nested values; each comes before the values that lie on top of it. */
   private final int[] order;
 
   private int size;
 
-  /** The interval for which no bottom value exists, as {from, to}. */
-  private Optional<int[]> failedInterval = Optional.empty();
+  /** The interval for which no bottom value exists. */
+  private Optional<Interval> failedInterval = Optional.empty();
+
+  private record Interval(int from, int to) {}
 
   /**
    * Prepares the nesting.
@@ -90,7 +91,7 @@ final class StackNesting {
         }
         int bottom = removeBottom(to);
         if (bottom == NONE) {
-          failedInterval = Optional.of(new int[] {from, to});
+          failedInterval = Optional.of(new Interval(from, to));
           return false;
         }
         coverage.remove(lifetimes.putEnded(bottom), earliestPop(bottom));
@@ -130,9 +131,9 @@ final class StackNesting {
    * bottom for the whole chain.
    */
   int[] unnestableValues() {
-    int[] interval = failedInterval.orElseThrow();
+    Interval interval = failedInterval.orElseThrow();
     int[] unnested = IntStream.of(values).filter(value -> !nested.get(value)).toArray();
-    int[] chain = lifetimes.minimalCover(unnested, interval[0], interval[1]);
+    int[] chain = lifetimes.minimalCover(unnested, interval.from(), interval.to());
     for (int length = 2; length < Math.min(SUBCHAIN_LENGTH_MAX, chain.length); length++) {
       for (int first = 0; first + length <= chain.length; first++) {
         int[] subchain = Arrays.copyOfRange(chain, first, first + length);

@@ -11,9 +11,8 @@ import minos.history.Indices;
  * Matches crashed takes (pops or dequeues of unknown outcome) with the values that no call
  * returned.
  *
- * <p>A value has a deadline if a completed call proves it was gone. The i-th earliest deadline gets
- * the i-th invoked take. If this misses a deadline, so does every matching, and the history is
- * non-linearizable. Otherwise the caller tries to linearize under this matching. On failure, it
+ * <p>A value has a deadline if a completed call proves that the value was gone. The value with the i-th earliest deadline is matched with the i-th invoked take. If this matching misses a deadline, so does every other, and the history is
+ * non-linearizable. Otherwise the caller tries to linearize under this matching. On failure, the caller
  * tightens a blocking value's deadline and retries.
  */
 final class UnknownTakeMatcher {
@@ -59,8 +58,7 @@ final class UnknownTakeMatcher {
   }
 
   /**
-   * Moves one blocking value's deadline earlier; returns false if all blocking values have
-   * completed takes.
+   * Moves one deadline earlier: that of the blocking value whose assumed take is invoked last. Returns false if all blocking values have completed takes.
    *
    * @param event the event by which the value had to be gone
    */

@@ -70,7 +70,7 @@ public final class CsvHistoryReader {
     this.rows = new CsvRowReader(new TextInput(in, problems.file()), separator);
     this.eventParser = new EventFieldsParser(fields, assembler.numbering());
     this.recordParser = new OperationRecordParser(fields, builder);
-    this.fastParser = new FastCsvParser(assembler, List.of());
+    this.fastParser = FastCsvParser.disabled(assembler); // until the header has been read
   }
 
   public static HistoryAssembler load(
@@ -111,9 +111,10 @@ public final class CsvHistoryReader {
     }
     hasCallTimes = fields.hasCallTimes(columnNames);
     fastParser =
-        new FastCsvParser(assembler, fields.customNames().isEmpty() ? columnNames : List.of());
+        fields.customNames().isEmpty() ? new FastCsvParser(assembler, columnNames) : FastCsvParser.disabled(assembler);
   }
 
+  /** Reads one row; returns false if the input has ended. */
   private boolean readRow() throws IOException, MalformedHistoryException {
     List<Cell> row;
     try {
@@ -134,13 +135,13 @@ public final class CsvHistoryReader {
       return true;
     }
     if (row.size() != columnNames.size()) {
-      if (rows.isAtEnd() && row.size() < columnNames.size() && hasRows) {
+      if (mayBeTruncated() && row.size() < columnNames.size()) {
         problems.warnTruncated(rows.line());
         return true;
       }
       problems.report(
           rows.line(),
-          1,
+          /* column= */ 1,
           "%d cells, but the header has %d".formatted(row.size(), columnNames.size()),
           missingKind(row));
       return true;
@@ -148,28 +149,33 @@ public final class CsvHistoryReader {
     try {
       switch (fastParser.parse(row)) {
         case ADDED -> {}
-        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), 1, assembler);
+        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), /* column= */ 1, assembler);
         case NOT_PLAIN -> add(row);
       }
-      if (hasRows && rows.isAtEnd() && !row.getLast().quoted()) {
+      if (mayBeTruncated() && !row.getLast().quoted()) {
         problems.warnPossiblyTruncated(rows.line());
       }
       hasRows = true;
     } catch (MalformedFieldException e) {
       int index = columnNames.indexOf(e.field);
-      if (hasRows && rows.isAtEnd() && index == row.size() - 1) {
+      if (mayBeTruncated() && index == row.size() - 1) {
         problems.warnTruncated(rows.line());
         return true;
       }
       long column = index < 0 ? 1 : row.get(index).column();
       problems.report(rows.line(), column, String.valueOf(e.getMessage()), missingKind(row));
     } catch (IllegalArgumentException e) {
-      problems.report(rows.line(), 1, String.valueOf(e.getMessage()), missingKind(row));
+      problems.report(rows.line(), /* column= */ 1, String.valueOf(e.getMessage()), missingKind(row));
     }
     return true;
   }
 
-  /** Whether a row repeats the header, as in concatenated files. */
+  /** Whether the file ends in this row without a newline, and an earlier row was complete. */
+  private boolean mayBeTruncated() {
+    return hasRows && rows.isAtEnd();
+  }
+
+  /** Whether a row repeats the header, as in concatenated files. Ignores the first cell, which may have a byte-order mark. */
   private boolean isRepeatedHeader(List<Cell> row) {
     return row.size() == header.size()
         && IntStream.range(1, row.size())
@@ -195,7 +201,7 @@ public final class CsvHistoryReader {
       recordParser.add(fields);
       return;
     }
-    problems.addOrReport(rows.line(), 1, eventParser.toOp(fields), assembler);
+    problems.addOrReport(rows.line(), /* column= */ 1, eventParser.toOp(fields), assembler);
   }
 
   /**
@@ -205,10 +211,9 @@ public final class CsvHistoryReader {
     boolean isTime =
         List.of("call", "return").contains(fieldNames.normalizeFieldName(column))
             || column.equals(fieldNames.customNames().getOrDefault("time", "time"));
-    if (value instanceof Number
-        && !isTime
-        && !value.toString().equals(text)
-        && warnedColumns.add(column)) {
+    boolean isReformatted = value instanceof Number && !isTime && !value.toString().equals(text);
+    if (isReformatted && !warnedColumns.contains(column)) {
+      warnedColumns.add(column);
       problems.warn(
           "column %s has %s, which is read as the number %s; to keep it a string, use triple quotes, such as \"\"\"%2$s\"\"\""
               .formatted(column, text, value));
@@ -231,7 +236,7 @@ public final class CsvHistoryReader {
     }
   }
 
-  /** Guesses which kind of event a skipped row held. */
+  /** Guesses which kind of event a skipped row held, from its cells written as EDN keywords. */
   private static MissingEventKind missingKind(List<Cell> row) {
     return row.size() == 1
         ? MissingEventKind.of(row.getFirst().text())
@@ -246,7 +251,7 @@ public final class CsvHistoryReader {
       return cell.quoted() && !allQuoted ? text : null;
     }
     if (CsvSyntax.isInteger(text)) {
-      return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);
+      return text.length() <= FastCsvParser.DIGITS_MAX ? (Object) Long.parseLong(text) : new BigInteger(text);
     }
     if (CsvSyntax.isSpreadsheetBoolean(text)) {
       return text.equals("TRUE");

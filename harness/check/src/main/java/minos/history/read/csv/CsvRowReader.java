@@ -57,7 +57,7 @@ final class CsvRowReader {
     return isAtEnd;
   }
 
-  /** Whether the last row hit EOF on its first line, and so may be truncated. */
+  /** Whether the file ends on the line on which the last row began, so that the row may be truncated. */
   boolean isTruncated() throws IOException {
     return in.peek() == TextInput.END && in.line() == line;
   }
@@ -91,7 +91,7 @@ final class CsvRowReader {
     boolean quoted = in.peek() == '"';
     if (quoted) {
       in.read();
-      quoted();
+      readToClosingQuote();
       while (in.peek() == ' ') {
         in.read();
       }
@@ -104,7 +104,7 @@ final class CsvRowReader {
     return new Cell(in.token(), column, quoted);
   }
 
-  private void quoted() throws IOException, MalformedHistoryException {
+  private void readToClosingQuote() throws IOException, MalformedHistoryException {
     while (true) {
       int c = in.read();
       if (c == TextInput.END) {
@@ -114,7 +114,7 @@ final class CsvRowReader {
         if (in.peek() != '"') {
           return;
         }
-        in.read();
+        in.read(); // Two quotes stand for one.
       }
       in.appendToToken(c, "a cell");
     }

@@ -14,22 +14,40 @@ import org.jspecify.annotations.Nullable;
  * CsvHistoryReader} handles all other rows.
  */
 final class FastCsvParser {
-  private static final int DIGITS_MAX = 18;
+  /** Any number with this many digits fits in a long. */
+  static final int DIGITS_MAX = 18;
   private static final int NONE = -1;
 
   private final HistoryAssembler assembler;
 
-  /** The cell index of each of the {@link CsvSyntax#COLUMNS}. */
-  private final int[] columnIndices;
+  // The position of each standard column in a row; NONE if the file lacks the column.
+  private final int indexColumn;
+  private final int timeColumn;
+  private final int processColumn;
+  private final int typeColumn;
+  private final int fColumn;
+  private final int keyColumn;
+  private final int valueColumn;
 
   private final boolean hasStandardColumns;
 
   /** Creates a parser for rows with the given column names. */
   FastCsvParser(HistoryAssembler assembler, List<String> names) {
     this.assembler = assembler;
-    this.columnIndices = CsvSyntax.COLUMNS.stream().mapToInt(names::indexOf).toArray();
+    this.indexColumn = names.indexOf("index");
+    this.timeColumn = names.indexOf("time");
+    this.processColumn = names.indexOf("process");
+    this.typeColumn = names.indexOf("type");
+    this.fColumn = names.indexOf("f");
+    this.keyColumn = names.indexOf("key");
+    this.valueColumn = names.indexOf("value");
     this.hasStandardColumns =
         CsvSyntax.COLUMNS.containsAll(names) && names.containsAll(List.of("process", "type", "f"));
+  }
+
+  /** A parser that leaves every row to {@link CsvHistoryReader}. */
+  static FastCsvParser disabled(HistoryAssembler assembler) {
+    return new FastCsvParser(assembler, List.of());
   }
 
   Outcome parse(List<Cell> row) {
@@ -37,18 +55,13 @@ final class FastCsvParser {
       return Outcome.NOT_PLAIN;
     }
     long index =
-        columnIndices[0] == NONE
-            ? assembler.numbering().nextIndex()
-            : parseUnsigned(row.get(columnIndices[0]));
-    long time =
-        columnIndices[1] == NONE
-            ? assembler.numbering().nextTime()
-            : parseUnsigned(row.get(columnIndices[1]));
-    long process = parseUnsigned(row.get(columnIndices[2]));
-    Op.Type type = type(row.get(columnIndices[3]).text());
-    int f = valueId(row.get(columnIndices[4]));
-    int key = columnIndices[5] == NONE ? Values.NIL : valueId(row.get(columnIndices[5]));
-    int value = columnIndices[6] == NONE ? Values.NIL : valueId(row.get(columnIndices[6]));
+        indexColumn == NONE ? assembler.numbering().nextIndex() : parseUnsigned(row.get(indexColumn));
+    long time = timeColumn == NONE ? assembler.numbering().nextTime() : parseUnsigned(row.get(timeColumn));
+    long process = parseUnsigned(row.get(processColumn));
+    Op.Type type = type(row.get(typeColumn).text());
+    int f = valueId(row.get(fColumn));
+    int key = keyColumn == NONE ? Values.NIL : valueId(row.get(keyColumn));
+    int value = valueColumn == NONE ? Values.NIL : valueId(row.get(valueColumn));
     boolean hasPlainNumbers =
         index >= 0 && time >= 0 && process >= 0 && process <= Integer.MAX_VALUE;
     boolean hasPlainValues = f >= 0 && key >= 0 && value >= 0;
@@ -63,7 +76,7 @@ final class FastCsvParser {
         f,
         key,
         value,
-        Values.NIL);
+        /* extra= */ Values.NIL);
   }
 
   private boolean isString(int valueId) {
@@ -83,9 +96,8 @@ final class FastCsvParser {
   /** Returns the cell's non-negative integer, or -1. */
   private static long parseUnsigned(Cell cell) {
     String text = cell.text();
-    if (text.isEmpty()
-        || text.length() > DIGITS_MAX
-        || (text.length() > 1 && text.charAt(0) == '0')) {
+    boolean hasLeadingZero = text.length() > 1 && text.charAt(0) == '0';
+    if (text.isEmpty() || text.length() > DIGITS_MAX || hasLeadingZero) {
       return NONE;
     }
     long number = 0;

@@ -67,7 +67,7 @@ public final class EdnHistoryReader {
 
   private void readAll() throws IOException, MalformedHistoryException {
     char close = edn.tryOpenSequence();
-    if (close == 0) {
+    if (close == EdnReader.NO_BRACKET) {
       while (skipToNextForm()) {
         readOp();
       }
@@ -121,8 +121,7 @@ public final class EdnHistoryReader {
   }
 
   /**
-   * Whether the last event was cut off, as by a killed writer. An unclosed quote or bracket also
-   * hits EOF, but much further from the event's start.
+   * Whether the last event was cut off, for example because its writer was killed. An unclosed quote or bracket also makes the parser reach the end of the file, but much further from the event's start.
    */
   private boolean isEventTruncated(long line, long column) throws IOException {
     return in.peek() == TextInput.END
@@ -195,8 +194,8 @@ public final class EdnHistoryReader {
     Map<String, Object> extra = new TreeMap<>();
     map.forEach((key, value) -> {
       String name = key instanceof Word word ? word.name() : String.valueOf(key);
-      Object converted =
-          CsvSyntax.COLUMNS.contains(name) ? null : converter.convertLeniently(value);
+      boolean isStandardField = CsvSyntax.COLUMNS.contains(name);
+      Object converted = isStandardField ? null : converter.convertLeniently(value);
       if (converted != null) {
         extra.put(name, converted);
       }
@@ -227,12 +226,15 @@ public final class EdnHistoryReader {
 
   /** Returns {@code :f}, which defaults to "txn" for transactions. */
   private String operationName(Map<?, ?> map, @Nullable Object value) {
-    if (!map.containsKey(new Word("f"))
-        && (IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions))) {
+    if (!map.containsKey(new Word("f")) && impliesTransaction(value)) {
       hasNamelessTransactions = true;
       return "txn";
     }
     return operationName(requireField(map, "f"));
+  }
+
+  private boolean impliesTransaction(@Nullable Object value) {
+    return IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions);
   }
 
   private static @Nullable Object requireField(Map<?, ?> map, String name) {

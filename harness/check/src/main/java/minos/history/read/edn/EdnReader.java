@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * not read. Such forms occur in fields that no checker needs.
  */
 public final class EdnReader {
+  static final char NO_BRACKET = 0;
+
+  private static final int LONG_DIGITS_MAX = 18;
   private static final int DEPTH_MAX = 500;
   private static final int END = TextInput.END;
 
@@ -55,13 +58,13 @@ public final class EdnReader {
   }
 
   /**
-   * Consumes {@code [} or {@code (} and returns the matching closing bracket; 0 if neither comes
+   * Consumes {@code [} or {@code (} and returns the matching closing bracket; {@link #NO_BRACKET} if neither comes
    * next.
    */
   char tryOpenSequence() throws IOException, MalformedHistoryException {
     int first = skipAndPeek();
     if (first != '[' && first != '(') {
-      return 0;
+      return NO_BRACKET;
     }
     in.read();
     return first == '[' ? ']' : ')';
@@ -165,7 +168,8 @@ public final class EdnReader {
     boolean isObject = tokens.readWord().equals("object");
     Object tagged = readForm();
     depth--;
-    // Clojure prints a Java object as #object[class hex-address string].
+    // Clojure prints a Java object as #object[class hex-address string]. The address is not a valid
+    // EDN number, so it is kept as a string.
     return isObject
             && tagged instanceof List<?> parts
             && parts.size() == 3
@@ -211,6 +215,7 @@ public final class EdnReader {
   }
 
   private static Object number(String text) {
+    // N marks a BigInteger, and M a BigDecimal.
     if (text.endsWith("N")) {
       return new BigInteger(text.substring(0, text.length() - 1));
     }
@@ -222,7 +227,7 @@ public final class EdnReader {
         return parseFinite(text);
       }
     }
-    return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);
+    return text.length() <= LONG_DIGITS_MAX ? (Object) Long.parseLong(text) : new BigInteger(text);
   }
 
   private static Double decimal(String text) {
@@ -260,7 +265,13 @@ public final class EdnReader {
     };
   }
 
-  /** Skips blanks, comments, metadata and discarded forms, and returns the next character. */
+  private void discardForm() throws IOException, MalformedHistoryException {
+    increaseDepth();
+    readForm();
+    depth--;
+  }
+
+  /** Skips blanks, comments, {@code ^metadata} and {@code #_discarded} forms, and returns the next character. */
   private int skipAndPeek() throws IOException, MalformedHistoryException {
     while (true) {
       int c = in.peek();
@@ -271,14 +282,10 @@ public final class EdnReader {
       } else if (c == '#' && in.peekSecond() == '_') {
         in.read();
         in.read();
-        increaseDepth();
-        readForm();
-        depth--;
+        discardForm();
       } else if (c == '^') {
         in.read();
-        increaseDepth();
-        readForm();
-        depth--;
+        discardForm();
       } else if (c != END && EdnTokenizer.isBlank(c)) {
         in.read();
       } else if (!in.skipByteOrderMark()) {

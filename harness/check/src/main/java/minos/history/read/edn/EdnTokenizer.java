@@ -7,6 +7,7 @@ import minos.history.read.text.TextInput;
 
 /** Splits EDN into words and strings, which {@link EdnReader} interprets. */
 record EdnTokenizer(TextInput in) {
+  /** What error messages call a token. */
   private static final String TOKEN_KIND = "a word or text";
   private static final int END = TextInput.END;
 

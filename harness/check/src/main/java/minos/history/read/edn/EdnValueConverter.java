@@ -51,8 +51,10 @@ public final class EdnValueConverter {
    * occurred as both.
    */
   boolean recordOccurrence(int valueId, boolean isKeyword) {
-    (isKeyword ? keywords : strings).set(valueId);
-    return !(isKeyword ? strings : keywords).get(valueId);
+    BitSet sameKind = isKeyword ? keywords : strings;
+    BitSet otherKind = isKeyword ? strings : keywords;
+    sameKind.set(valueId);
+    return !otherKind.get(valueId);
   }
 
   /**

@@ -11,7 +11,7 @@ import minos.history.read.text.TextInput;
 
 /**
  * The fast path for common EDN ops: no extra fields, and only numbers, strings and lists as values.
- * {@link EdnHistoryReader} handles all other ops.
+ * {@link EdnHistoryReader} handles all other ops: anything unusual clears {@link FastScanner#isPlain}.
  */
 final class FastEdnParser {
 
@@ -19,6 +19,7 @@ final class FastEdnParser {
   private final FastScanner scanner;
   private final FastEdnValueReader valueReader;
 
+  /** The fields of the current op, one bit each. */
   private int seenFields;
 
   FastEdnParser(HistoryAssembler assembler, EdnValueConverter converter) {
@@ -56,7 +57,8 @@ final class FastEdnParser {
     valueReader.skipBlanks();
     while (scanner.isPlain && !scanner.nextIs('}')) {
       int field = readKey();
-      scanner.isPlain &= (seenFields & field) == 0;
+      boolean isDuplicate = (seenFields & field) != 0;
+      scanner.isPlain &= !isDuplicate;
       seenFields |= field;
       switch (field) {
         case FastScanner.INDEX ->
@@ -72,9 +74,8 @@ final class FastEdnParser {
       valueReader.skipBlanks();
     }
     scanner.expect('}');
-    if (!scanner.isPlain
-        || (seenFields & FastScanner.REQUIRED) != FastScanner.REQUIRED
-        || process > Integer.MAX_VALUE) {
+    boolean hasRequiredFields = (seenFields & FastScanner.REQUIRED) == FastScanner.REQUIRED;
+    if (!scanner.isPlain || !hasRequiredFields || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
     return assembler.add(
@@ -85,10 +86,10 @@ final class FastEdnParser {
         f,
         key,
         value,
-        Values.NIL);
+        /* extra= */ Values.NIL);
   }
 
-  /** Reads a key and the blanks after it; returns its bit, or 0 if it is unknown. */
+  /** Reads a field's name and the blanks after it; returns the field's bit, or 0 if it is unknown. */
   private int readKey() {
     scanner.expect(':');
     int field = scanner.readFieldBit();

@@ -7,7 +7,7 @@ import minos.history.read.text.FastScanner.Outcome;
 
 /**
  * Reads common EDN values: numbers, strings and lists. Reads keywords only inside lists or as
- * operation names.
+ * operation names. Anything else clears {@link FastScanner#isPlain}, so that the slow parser rereads the op.
  */
 public final class FastEdnValueReader {
   private final Values values;
@@ -119,7 +119,8 @@ public final class FastEdnValueReader {
    * an operation's error.
    */
   private int readKeyword(int depthLeft) {
-    in.isPlain &= depthLeft < FastScanner.DEPTH_MAX;
+    boolean isInList = depthLeft < FastScanner.DEPTH_MAX;
+    in.isPlain &= isInList;
     int valueId = readName();
     in.isPlain &= valueId >= 0 && converter.recordOccurrence(valueId, true);
     keywordCount++;

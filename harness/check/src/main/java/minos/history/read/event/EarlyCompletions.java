@@ -34,8 +34,12 @@ final class EarlyCompletions {
     for (int i = 0; i < processes.length; i++) {
       int recordedProcess = completions.get(i).process();
       int next = lastAssigned.getOrDefault(recordedProcess, recordedProcess);
-      while (lastAssigned.containsKey(recordedProcess) && !usedIds.add(next)) {
-        next = HistoryAssembler.nextProcess(next);
+      // The first operation of a process keeps the recorded number.
+      if (lastAssigned.containsKey(recordedProcess)) {
+        while (usedIds.contains(next)) {
+          next = HistoryAssembler.nextProcess(next);
+        }
+        usedIds.add(next);
       }
       lastAssigned.put(recordedProcess, next);
       processes[i] = next;

@@ -22,14 +22,18 @@ public final class EventFieldsParser {
   /** The bound below which a double represents every whole number exactly. */
   private static final double EXACT_INTEGER_LIMIT = 1L << 53;
 
+  /** The field name for a problem that concerns no single field. */
+  private static final String WHOLE_EVENT = "";
+
   private final FieldNames names;
   private final EventNumbering numbering;
 
   /**
-   * Whether any event has a key field or an alias of it. ({@link #hasValueField} does not count
-   * aliases.)
+   * Whether any event has a key field or an alias of it.
    */
   public boolean hasKeyField;
+
+  /** Whether any event has a field named exactly {@code value}; aliases do not count. */
 
   public boolean hasValueField;
   private final Map<Set<String>, Map<String, String>> mappingCache = new HashMap<>();
@@ -66,7 +70,7 @@ public final class EventFieldsParser {
   public void finish(InvalidInputHandler problems) throws MalformedHistoryException {
     String value = usedAliases.get("value");
     if (value != null && hasValueField) {
-      problems.report(1, 1, ambiguousValueMessage(value), MissingEventKind.UNREADABLE);
+      problems.report(/* line= */ 1, /* column= */ 1, ambiguousValueMessage(value), MissingEventKind.UNREADABLE);
     }
     if (usedResultField) {
       problems.warn(
@@ -92,6 +96,7 @@ public final class EventFieldsParser {
    *     expected
    */
   public Op toOp(Map<String, @Nullable Object> fields) {
+    // With standard names, which is the common case, the fields are used without copying.
     boolean isStandard = names.areStandard(fields.keySet());
     Map<String, String> mapping = isStandard ? Map.of() : fieldMapping(fields.keySet());
     Map<String, @Nullable Object> event = isStandard ? fields : new HashMap<>();
@@ -105,7 +110,7 @@ public final class EventFieldsParser {
               ? FieldNames.isEventField(name)
               : standardName != null && !event.containsKey(standardName);
       if (!isKnown) {
-        extra = extra.isEmpty() ? new TreeMap<>() : extra;
+        extra = mutable(extra);
         put(extra, name, field.getValue());
       } else if (!isStandard) {
         event.put(standardName, field.getValue());
@@ -113,11 +118,11 @@ public final class EventFieldsParser {
       }
     }
     hasKeyField |= event.containsKey("key");
-    hasValueField |=
-        event.containsKey("value") && recordedNames.getOrDefault("value", "value").equals("value");
+    boolean isValueRenamed = !recordedNames.getOrDefault("value", "value").equals("value");
+    hasValueField |= event.containsKey("value") && !isValueRenamed;
     Event parsed = new Event(event, recordedNames, fields.keySet());
     if (names.allowsProcessNames() && event.get("process") instanceof String name) {
-      extra = extra.isEmpty() ? new TreeMap<>() : extra;
+      extra = mutable(extra);
       extra.put(recordedNames.getOrDefault("process", "process"), name);
     }
     int process = parseProcess(parsed);
@@ -138,6 +143,11 @@ public final class EventFieldsParser {
         extra);
   }
 
+  /** Allocates the map on first use, since most events have no extra fields. */
+  private static Map<String, Object> mutable(Map<String, Object> extra) {
+    return extra.isEmpty() ? new TreeMap<>() : extra;
+  }
+
   /** Rejects an event whose value field is named differently than in earlier events. */
   private void rejectValueAlias(Map<String, Object> extra) {
     for (Map.Entry<String, Object> field : extra.entrySet()) {
@@ -154,11 +164,17 @@ public final class EventFieldsParser {
     Object value = event.get("value");
     boolean isMapped = names.customNames().containsKey(FieldNames.RESULT);
     Object result = isMapped ? event.get(FieldNames.RESULT) : extra.get(FieldNames.RESULT);
-    // A result such as "success" is a status, not a value.
-    if (result == null || (!isMapped && (value != null || names.parseType(result).isPresent()))) {
+    if (result == null) {
       return value;
     }
-    usedResultField |= !isMapped;
+    if (isMapped) {
+      return result;
+    }
+    // A result such as "success" is a status, not a value.
+    if (value != null || names.parseType(result).isPresent()) {
+      return value;
+    }
+    usedResultField = true;
     return result;
   }
 
@@ -167,23 +183,24 @@ public final class EventFieldsParser {
     extra.put(name, value);
   }
 
+  /** Maps recorded names to standard names, and notes the aliases among them. */
   private Map<String, String> fieldMapping(Set<String> fields) {
     Map<String, String> mapping = mappingCache.get(fields);
     if (mapping == null) {
       try {
         mapping = names.resolveFields(fields);
       } catch (IllegalArgumentException e) {
-        throw new MalformedFieldException("", String.valueOf(e.getMessage()));
+        throw new MalformedFieldException(WHOLE_EVENT, String.valueOf(e.getMessage()));
       }
       if (hasValueField && !names.customNames().containsKey("value")) {
+        // Earlier events had a field "value", so no alias may stand for it.
         mapping
             .entrySet()
             .removeIf(entry -> entry.getValue().equals("value") && !entry.getKey().equals("value"));
       }
       mapping.forEach((name, field) -> {
-        if (!name.equals(field)
-            && fields.contains(name)
-            && !names.customNames().containsKey(field)) {
+        boolean isAlias = !name.equals(field) && !names.customNames().containsKey(field);
+        if (isAlias && fields.contains(name)) {
           usedAliases.put(field, name);
         }
       });
@@ -211,7 +228,7 @@ public final class EventFieldsParser {
     @Nullable Object required(String name) {
       if (!values.containsKey(name)) {
         throw new MalformedFieldException(
-            "",
+            WHOLE_EVENT,
             "field \"%s\" is missing; name the field that has it with --fields %s=NAME (the event has %s)"
                 .formatted(name, name, String.join(", ", fields)));
       }
@@ -255,15 +272,12 @@ public final class EventFieldsParser {
       return processIds.computeIfAbsent(name, unused -> processIds.size());
     }
     boolean mayBeNumber = value instanceof Number || value instanceof String;
-    long process = mayBeNumber ? processOrDefault(event, Long.MAX_VALUE) : Long.MAX_VALUE;
+    long invalid = Long.MAX_VALUE;
+    long process = mayBeNumber ? processOrDefault(event, invalid) : invalid;
     if (process > Integer.MAX_VALUE) {
-      throw event.unexpected(
-          "process",
-          "a non-negative integer or \"nemesis\""
-              + (value instanceof String
-                  ? "; if it names clients, add --fields process="
-                      + event.recordedNames().getOrDefault("process", "process")
-                  : ""));
+      String field = event.recordedNames().getOrDefault("process", "process");
+      String hint = value instanceof String ? "; if it names clients, add --fields process=" + field : "";
+      throw event.unexpected("process", "a non-negative integer or \"nemesis\"" + hint);
     }
     return (int) process;
   }
@@ -289,11 +303,14 @@ public final class EventFieldsParser {
                         : "")));
   }
 
+  private boolean impliesTransaction(@Nullable Object value) {
+    return IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions);
+  }
+
   /** Returns {@code f}, which defaults to "txn" for transactions. */
   private String operationName(Event event) {
     Object value = event.values().get("value");
-    if (!event.values().containsKey("f")
-        && (IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions))) {
+    if (!event.values().containsKey("f") && impliesTransaction(value)) {
       hasNamelessTransactions = true;
       return "txn";
     }

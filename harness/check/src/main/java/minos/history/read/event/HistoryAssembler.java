@@ -13,7 +13,7 @@ import minos.history.read.text.FastScanner.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the events that a parser finds in a file. Unlike {@link ColumnsBuilder}, it can recover
+ * Collects the events that a parser finds in a file. Unlike {@link ColumnsBuilder}, this class can recover
  * from an event that contradicts earlier events, if {@link InvalidInputHandler} allows that.
  */
 public final class HistoryAssembler {
@@ -77,9 +77,10 @@ public final class HistoryAssembler {
   /** Adds an op; returns false if it contradicts earlier events. */
   boolean add(Op op) {
     Optional<String> problem =
-        op.isByNemesis()
-            ? builder.add(op)
-            : lateInvocationProblem(op.type()).or(() -> builder.add(withCurrentProcess(op)));
+        op.isByNemesis() ? Optional.empty() : lateInvocationProblem(op.type());
+    if (problem.isEmpty()) {
+      problem = builder.add(op.isByNemesis() ? op : withCurrentProcess(op));
+    }
     if (problem.isPresent()) {
       rejectedOp = op.isByNemesis() ? null : op;
       rejectReason = problem.get();
@@ -179,7 +180,8 @@ public final class HistoryAssembler {
    * @return the error kind to report if an invocation appears later; empty if the op was not saved
    */
   Optional<MissingEventKind> keepEarlyCompletion() {
-    if (builder.columns().size() > 0 || rejectedOp == null || rejectedOp.type() == Op.Type.INVOKE) {
+    boolean hasInvocations = builder.columns().size() > 0;
+    if (hasInvocations || rejectedOp == null || rejectedOp.type() == Op.Type.INVOKE) {
       return Optional.empty();
     }
     earlyCompletions.add(rejectedOp);
@@ -208,6 +210,7 @@ public final class HistoryAssembler {
     return !all.isEmpty();
   }
 
+  /** The number under which a recorded process continues, after any renumbering. */
   private int currentProcess(int process) {
     return renumbered.isEmpty() ? process : renumbered.getOrDefault(process, process);
   }

@@ -71,8 +71,9 @@ public final class InvalidInputHandler {
       throw malformed;
     }
     missingEvents.merge(lostKind, 1L, Long::sum);
-    skippedCompletions +=
-        lostKind == MissingEventKind.COMPLETION || lostKind == MissingEventKind.UNREADABLE ? 1 : 0;
+    if (lostKind == MissingEventKind.COMPLETION || lostKind == MissingEventKind.UNREADABLE) {
+      skippedCompletions++;
+    }
     skippedCount++;
     if (skippedCount <= SKIP_WARNINGS_MAX) {
       String prefix =
@@ -107,12 +108,14 @@ public final class InvalidInputHandler {
       return;
     }
     if (assembler.followsEarlyCompletions()) {
+      // The file has invocations after all, so the completions before them are errors.
       List<EarlyCompletion> orphans = List.copyOf(earlyCompletions);
       earlyCompletions.clear();
       for (EarlyCompletion orphan : orphans) {
         report(orphan.malformed(), orphan.lostKind());
       }
-      if (!assembler.dropEarlyCompletions()) {
+      boolean wasAdded = assembler.dropEarlyCompletions();
+      if (!wasAdded) {
         reportOutOfOrder(line, column, assembler);
       }
       return;
@@ -149,8 +152,7 @@ public final class InvalidInputHandler {
   }
 
   /**
-   * Reports an unexpected EOF, without counting a skipped line. Only warns if the file has events,
-   * since its writer was probably killed.
+   * Reports an unexpected EOF, without counting a skipped line. If the file has events, this is just a warning, since the file's writer was probably killed.
    */
   public void reportUnexpectedEof(MalformedHistoryException malformed, boolean hasEvents)
       throws MalformedHistoryException {

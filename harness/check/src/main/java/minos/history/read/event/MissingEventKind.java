@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import minos.history.Op;
 
-/** Kinds of events that a history lacks because a malformed line was skipped. */
+/** Kinds of events that a history lacks because a malformed line was skipped, the least severe first. */
 public enum MissingEventKind {
   /** No event was lost: the line was a duplicate, an {@code info} event, or not an event. */
   NOTHING("line without information", "lines without information"),
@@ -20,9 +20,10 @@ public enum MissingEventKind {
   /** The line cannot be read, so any event may be missing. */
   UNREADABLE("unreadable event", "unreadable events");
 
+  /** An op type in EDN or JSON, such as {@code :ok} or {@code "ok"}. */
   private static final Pattern TYPE = Pattern.compile("[:\"](invoke|ok|fail|info)(?![\\w-])");
 
-  /** Matches fragments that identify an unreadable line as an event. */
+  /** What identifies an unreadable line as an event: a brace, a keyword or a JSON field name. */
   private static final Pattern EVENT_FRAGMENT =
       Pattern.compile("[{}]|(^|\\s):\\w|\"(index|time|process|type|f|key|value)\"");
 

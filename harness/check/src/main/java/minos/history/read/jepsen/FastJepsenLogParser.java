@@ -44,6 +44,6 @@ final class FastJepsenLogParser {
     }
     long index = assembler.numbering().nextIndex();
     return valueReader.finishOp(
-        assembler.add(index, time, (int) process, type, f, Values.NIL, value, Values.NIL));
+        assembler.add(index, time, (int) process, type, f, /* key= */ Values.NIL, value, /* extra= */ Values.NIL));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Arrays;
  * It always ends with the name of the logger, which is {@code jepsen.print} in Jepsen 0.3.13.
  *
  * @param length the length in bytes; 0 if the line has no logger name
+ * @param nanos the date in the prefix, or {@link #UNDATED}
  */
 record JepsenLogPrefix(int length, long nanos) {
   /** The placeholder time of a line without a date. */
@@ -31,8 +32,9 @@ record JepsenLogPrefix(int length, long nanos) {
     while (at + logger.length < end && !matchesAt(bytes, at, logger)) {
       at++;
     }
-    if (at + logger.length >= end || isEvent(bytes, from, at)) {
-      return new JepsenLogPrefix(0, UNDATED);
+    boolean hasLogger = at + logger.length < end;
+    if (!hasLogger || isEvent(bytes, from, at)) {
+      return new JepsenLogPrefix(/* length= */ 0, UNDATED);
     }
     int after = at + logger.length;
     while (after < end && bytes[after] == ' ') {
@@ -58,7 +60,9 @@ record JepsenLogPrefix(int length, long nanos) {
     while (at < end && bytes[from] == '[' && (isDigit(bytes[at]) || isBlank(bytes[at]))) {
       at++;
     }
-    return at + 2 < end && bytes[at] == ']' && isEvent(bytes, at + 2, end) ? at + 2 : from;
+    int eventStart = at + "] ".length();
+    boolean hasTimestamp = eventStart < end && bytes[at] == ']' && isEvent(bytes, eventStart, end);
+    return hasTimestamp ? eventStart : from;
   }
 
   /**
@@ -78,7 +82,9 @@ record JepsenLogPrefix(int length, long nanos) {
     while (after < end && isBlank(bytes[after])) {
       after++;
     }
-    return at > from && after > at && after < end && bytes[after] == ':';
+    boolean hasProcess = at > from;
+    boolean hasBlanks = after > at;
+    return hasProcess && hasBlanks && after < end && bytes[after] == ':';
   }
 
   private static boolean matchesAt(byte[] bytes, int at, byte[] word) {
@@ -96,7 +102,7 @@ record JepsenLogPrefix(int length, long nanos) {
   private static long nanos(byte[] bytes, int from, int end) {
     for (int at = from; at + DATE_TEMPLATE.length() <= end; at++) {
       if (isDate(bytes, at)) {
-        return nanos(bytes, at, at + DATE_TEMPLATE.length(), end);
+        return parseDate(bytes, at, end);
       }
     }
     return UNDATED;
@@ -118,17 +124,19 @@ record JepsenLogPrefix(int length, long nanos) {
     return true;
   }
 
-  private static long nanos(byte[] bytes, int at, int after, int end) {
+  private static long parseDate(byte[] bytes, int at, int end) {
+    int after = at + DATE_TEMPLATE.length();
     try {
+      // The offsets and digit counts follow DATE_TEMPLATE.
       long day =
           LocalDate.of(
                   parseDigits(bytes, at, 4),
                   parseDigits(bytes, at + 5, 2),
                   parseDigits(bytes, at + 8, 2))
               .toEpochDay();
-      long seconds =
-          ((day * 24 + parseDigits(bytes, at + 11, 2)) * 60 + parseDigits(bytes, at + 14, 2)) * 60
-              + parseDigits(bytes, at + 17, 2);
+      long hours = 24 * day + parseDigits(bytes, at + 11, 2);
+      long minutes = 60 * hours + parseDigits(bytes, at + 14, 2);
+      long seconds = 60 * minutes + parseDigits(bytes, at + 17, 2);
       boolean hasMillis =
           after + 3 < end
               && (bytes[after] == ',' || bytes[after] == '.')

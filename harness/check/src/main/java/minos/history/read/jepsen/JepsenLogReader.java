@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * a {@link JepsenLogPrefix} and are mixed with other lines. Text before the first event is ignored.
  */
 public final class JepsenLogReader implements LineReader.LineConsumer {
+  private static final int FIRST_COLUMN = 1;
   private static final Pattern TYPE = Pattern.compile("^\\S+\\s+:(invoke|ok|fail|info)(\\s|$)");
   private static final Pattern LOG_LEVEL =
       Pattern.compile("(^|\\s)(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\\s");
@@ -36,7 +37,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       "unknown format; expected JSON lines, EDN of Jepsen or Knossos, a Jepsen log, or CSV"
           + " with columns process, type and f";
 
-  /** An event at the beginning of a line, or after the name of any logger, such as {@code a.b}. */
+  /** An event at the start of a line, or after any logger's name: {@code a.b - 3 :ok :read}. */
   private static final Pattern EVENT =
       Pattern.compile(
           "(?m)(?:^|(?<![\\w.-])(?<logger>[a-zA-Z][\\w-]*+\\.[\\w.]++)[ :-]*+)[ \t]*+"
@@ -49,6 +50,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern JEPSEN_LOGGER =
       Pattern.compile("\\sjepsen\\.(core|cli|store|db|os|control)\\b");
   private static final Pattern COMMENT = Pattern.compile("#|;|//");
+  private static final String WORD_THEN_KEYWORD = "\\S+\\s+:\\w.*";
+  private static final String NUMBER_THEN_KEYWORD = "\\d+\\s+:\\w.*";
 
   private final HistoryAssembler assembler = new HistoryAssembler();
   private final EdnValueConverter converter = new EdnValueConverter(assembler.values());
@@ -105,12 +108,12 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     if (log.firstNonEventLine > 0 && log.assembler.isEmpty()) {
       if (!log.isLog) {
         throw new MalformedHistoryException(
-            problems.file(), log.firstNonEventLine, 1, UNKNOWN_FORMAT);
+            problems.file(), log.firstNonEventLine, FIRST_COLUMN, UNKNOWN_FORMAT);
       }
       if (log.sawJepsenLogger) {
         problems.warn("Jepsen's test ended before its first operation; this log may say why");
       } else {
-        problems.report(log.firstNonEventLine, 1, NOT_AN_EVENT, MissingEventKind.NOTHING);
+        problems.report(log.firstNonEventLine, FIRST_COLUMN, NOT_AN_EVENT, MissingEventKind.NOTHING);
       }
     }
     if (log.quotedEventCount > 0) {
@@ -127,10 +130,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
    */
   public static boolean isLogFormat(String text) {
     Matcher ednOrJson = EDN_OR_JSON_EVENT.matcher(text);
-    return EVENT
-        .matcher(text)
-        .region(0, ednOrJson.find() ? ednOrJson.start() : text.length())
-        .find();
+    int searchEnd = ednOrJson.find() ? ednOrJson.start() : text.length();
+    return EVENT.matcher(text).region(0, searchEnd).find();
   }
 
   @Override
@@ -139,9 +140,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     mayBeTruncated = !assembler.isEmpty();
     long indexBefore = assembler.numbering().nextIndex();
     acceptLine(bytes, from, length);
-    if (mayBeTruncated
-        && assembler.numbering().nextIndex() > indexBefore
-        && !closesValue(bytes[from + length - 1])) {
+    boolean isEvent = assembler.numbering().nextIndex() > indexBefore;
+    if (mayBeTruncated && isEvent && !closesValue(bytes[from + length - 1])) {
       problems.warnPossiblyTruncated(line);
     }
   }
@@ -170,17 +170,19 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       }
     }
     JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length, logger);
-    isLog |=
-        prefix.length() > 0 && (prefix.nanos() != JepsenLogPrefix.UNDATED || firstNonEventLine > 0);
-    if (inReport && prefix.length() == 0) {
-      quotedEventCount +=
-          EVENT.matcher(new String(bytes, from, length, StandardCharsets.UTF_8)).find() ? 1 : 0;
+    boolean hasPrefix = prefix.length() > 0;
+    boolean isDated = prefix.nanos() != JepsenLogPrefix.UNDATED;
+    boolean followsOtherText = firstNonEventLine > 0;
+    isLog |= hasPrefix && (isDated || followsOtherText);
+    if (inReport && !hasPrefix) {
+      String text = new String(bytes, from, length, StandardCharsets.UTF_8);
+      quotedEventCount += EVENT.matcher(text).find() ? 1 : 0;
       return;
     }
     long indexBefore = assembler.numbering().nextIndex();
     parse(bytes, from, length, prefix);
     boolean isEvent = assembler.numbering().nextIndex() > indexBefore;
-    hadPrefix = isEvent ? prefix.length() > 0 : hadPrefix;
+    hadPrefix = isEvent ? hasPrefix : hadPrefix;
     inReport = !isEvent && hadPrefix && isLog;
   }
 
@@ -197,7 +199,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     switch (fastParser.parse(
         bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
       case ADDED -> hadError = false;
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, assembler);
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, FIRST_COLUMN, assembler);
       case NOT_PLAIN -> readSlowly(bytes, from, length, prefix);
     }
   }
@@ -213,15 +215,15 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     String wholeLine = new String(bytes, from, length, StandardCharsets.UTF_8);
     isLog |= (prefix.length() == 0 || assembler.isEmpty()) && LOG_LEVEL.matcher(wholeLine).find();
     sawJepsenLogger |= hasNoEventsYet() && JEPSEN_LOGGER.matcher(wholeLine).find();
-    // A log starts with Jepsen's test map, which has a :nemesis key.
+    // A log starts with Jepsen's test map, whose :nemesis key must not be taken for an event.
     boolean isInTestMap =
-        hasNoEventsYet() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));
+        hasNoEventsYet() && prefix.length() == 0 && (isLog || !text.matches(WORD_THEN_KEYWORD));
     boolean looksLikeEvent =
-        !isInTestMap && (text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*"));
+        !isInTestMap && (text.startsWith(":nemesis") || text.matches(NUMBER_THEN_KEYWORD));
     quotedEventCount += isLog && EVENT.matcher(text).find() ? 1 : 0;
-    if (looksLikeEvent
-        || !(isLog || hadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt())) {
-      reportMalformed(new MalformedHistoryException(problems.file(), line, 1, NOT_AN_EVENT), text);
+    boolean isIgnorable = isLog || hadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt();
+    if (looksLikeEvent || !isIgnorable) {
+      reportMalformed(notAnEvent(), text);
     } else if (firstNonEventLine == 0) {
       firstNonEventLine = line;
     }
@@ -238,14 +240,9 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
 
   private void readEvent(byte[] bytes, int from, int length, JepsenLogPrefix prefix, String text)
       throws IOException, MalformedHistoryException {
-    TextInput in =
-        new TextInput(
-            bytes,
-            from + prefix.length(),
-            length - prefix.length(),
-            problems.file(),
-            line,
-            1L + new String(bytes, from, prefix.length(), StandardCharsets.UTF_8).length());
+    int eventStart = from + prefix.length();
+    long column = 1L + new String(bytes, from, prefix.length(), StandardCharsets.UTF_8).length();
+    TextInput in = new TextInput(bytes, eventStart, length - prefix.length(), problems.file(), line, column);
     Op op;
     try {
       op = toOp(in, prefix);
@@ -254,7 +251,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       return;
     }
     hadError = op.extra().containsKey("error");
-    problems.addOrReport(line, 1, op, assembler);
+    problems.addOrReport(line, FIRST_COLUMN, op, assembler);
   }
 
   private Op toOp(TextInput in, JepsenLogPrefix prefix)
@@ -263,22 +260,23 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     Object processForm = edn.readForm();
     Op.Type type = type(edn.readForm());
     if (!edn.skipToNextForm()) {
-      throw malformed(1, NOT_AN_EVENT);
+      throw notAnEvent();
     }
     long column = in.column();
     Object f = readForm(edn, column);
     int process = parseProcess(processForm);
-    if (process != Op.NEMESIS && (!(f instanceof Word) || !edn.skipToNextForm())) {
-      throw malformed(1, NOT_AN_EVENT);
+    // A client's op needs a keyword as its name, followed by a value.
+    if (process != Op.NEMESIS && !(f instanceof Word && edn.skipToNextForm())) {
+      throw notAnEvent();
     }
     column = in.column();
     if (process == Op.NEMESIS) {
-      return toOp(prefix, process, type, f, nemesisValue(in.readRest().strip()), null);
+      return toOp(prefix, process, type, f, nemesisValue(in.readRest().strip()), /* error= */ null);
     }
     Object value = readValue(edn, type, column);
     column = in.column();
     String rest = in.readRest();
-    boolean isError = type != Op.Type.INVOKE && (type != Op.Type.OK || rest.startsWith("\t"));
+    boolean isError = type == Op.Type.OK ? rest.startsWith("\t") : type != Op.Type.INVOKE;
     if (!rest.isBlank() && !isError) {
       throw malformed(
           column + rest.length() - rest.stripLeading().length(),
@@ -302,7 +300,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
         f instanceof Word word
             ? names.operationName(word.name()).orElse(word.name())
             : String.valueOf(converter.convertLeniently(f)),
-        null,
+        /* key= */ null,
         value,
         error == null ? Map.of() : Map.of("error", error));
   }
@@ -328,7 +326,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   /** Parses a nemesis op's value; returns the raw text if it is not EDN. */
   private @Nullable Object nemesisValue(String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, 1));
+    EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, FIRST_COLUMN));
     try {
       return edn.skipToNextForm() ? converter.convertLeniently(edn.readForm()) : null;
     } catch (MalformedHistoryException e) {
@@ -357,7 +355,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
 
   private Op.Type type(@Nullable Object form) throws MalformedHistoryException {
     String word = form instanceof Word keyword ? keyword.name() : "";
-    return FieldNames.DEFAULT.parseType(word).orElseThrow(() -> malformed(1, NOT_AN_EVENT));
+    return FieldNames.DEFAULT.parseType(word).orElseThrow(this::notAnEvent);
   }
 
   private int parseProcess(@Nullable Object form) throws MalformedHistoryException {
@@ -367,7 +365,11 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     if (form instanceof Long number && number >= 0 && number <= Integer.MAX_VALUE) {
       return number.intValue();
     }
-    throw malformed(1, NOT_AN_EVENT);
+    throw notAnEvent();
+  }
+
+  private MalformedHistoryException notAnEvent() {
+    return malformed(FIRST_COLUMN, NOT_AN_EVENT);
   }
 
   private MalformedHistoryException malformed(long column, String problem) {

@@ -141,7 +141,8 @@ public record JepsenResults(
           && valid.equals(String.valueOf(nested.get(VALID)))) {
         int before = checkers.size();
         addCheckers(nested, valid, checkers);
-        if (checkers.size() == before) {
+        boolean isInnermost = checkers.size() == before;
+        if (isInnermost) {
           checkers.add(name.name());
         }
       }

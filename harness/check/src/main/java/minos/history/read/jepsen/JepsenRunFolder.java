@@ -26,6 +26,7 @@ public final class JepsenRunFolder {
   private static final List<String> OTHER_RUN_FILES =
       List.of("results.edn", "test.jepsen", "test.fressian", "independent");
 
+  /** A start time, such as {@code 20210226T233901.000Z}, or the name of a link to a run. */
   private static final Pattern RUN_NAME = Pattern.compile("\\d{8}T\\d{6}.*|latest|current");
 
   private JepsenRunFolder() {}
@@ -42,16 +43,21 @@ public final class JepsenRunFolder {
             && RUN_NAME
                 .matcher(String.valueOf(folder.toAbsolutePath().normalize().getFileName()))
                 .matches();
-    return knownFileCount < 2 && !isNamedLikeRun
-        ? Optional.empty()
-        : HISTORY_FILES.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst();
+    boolean isRunFolder = knownFileCount >= 2 || isNamedLikeRun;
+    return isRunFolder
+        ? HISTORY_FILES.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst()
+        : Optional.empty();
   }
 
   /** The verdict that Jepsen stored next to a history; empty if there is none or no checker ran. */
   public static Optional<JepsenResults> results(Path history) {
     return Optional.ofNullable(history.toAbsolutePath().getParent())
         .flatMap(folder -> JepsenResults.read(folder.resolve("results.edn")))
-        .filter(results -> !results.validity().equals("unknown") || !results.checkers().isEmpty());
+        .filter(results -> !ranNoChecker(results));
+  }
+
+  private static boolean ranNoChecker(JepsenResults results) {
+    return results.validity().equals("unknown") && results.checkers().isEmpty();
   }
 
   /** Whether a file is {@code test.jepsen}, or the {@code test.fressian} of older versions. */

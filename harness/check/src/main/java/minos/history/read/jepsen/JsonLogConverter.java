@@ -47,7 +47,7 @@ public final class JsonLogConverter extends InputStream {
         raw.write(next);
         next = in.read();
       }
-      String plain = toPlainLine(raw.toString(StandardCharsets.UTF_8), next < 0);
+      String plain = toPlainLine(raw.toString(StandardCharsets.UTF_8), /* isLast= */ next < 0);
       line = new ByteArrayInputStream(plain.getBytes(StandardCharsets.UTF_8));
     }
     return line;

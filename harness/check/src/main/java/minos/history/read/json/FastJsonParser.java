@@ -13,9 +13,10 @@ import minos.history.read.text.FastScanner.Outcome;
 
 /**
  * The fast path for common JSON lines: no escapes or fractions, and at most one extra field. {@link
- * JsonOpParser} handles all other lines.
+ * JsonOpParser} handles all other lines: anything unusual clears {@link FastScanner#isPlain}.
  */
 final class FastJsonParser {
+  /** The bit for any non-standard field; it follows the field bits of {@link FastScanner}. */
   private static final int EXTRA_FIELD = 128;
 
   private final HistoryAssembler assembler;
@@ -42,7 +43,8 @@ final class FastJsonParser {
 
   Outcome parse(byte[] bytes, int from, int length) {
     int end = from + length;
-    scanner.reset(bytes, from, length > 0 && bytes[end - 1] == '\r' ? end - 1 : end);
+    boolean endsWithCr = length > 0 && bytes[end - 1] == '\r';
+    scanner.reset(bytes, from, endsWithCr ? end - 1 : end);
     return parseFields();
   }
 
@@ -59,7 +61,8 @@ final class FastJsonParser {
     scanner.expect('{');
     do {
       int field = readFieldName();
-      scanner.isPlain &= (presentFields & field) == 0;
+      boolean isDuplicate = (presentFields & field) != 0;
+      scanner.isPlain &= !isDuplicate;
       presentFields |= field;
       switch (field) {
         case FastScanner.INDEX -> index = scanner.readUnsigned();
@@ -70,7 +73,7 @@ final class FastJsonParser {
         case FastScanner.F -> f = operationName();
         case FastScanner.KEY -> key = readValue(FastScanner.DEPTH_MAX);
         case FastScanner.VALUE -> value = readValue(FastScanner.DEPTH_MAX);
-        case EXTRA_FIELD -> extra = extraFieldMap();
+        case EXTRA_FIELD -> extra = readExtraField();
         default -> scanner.isPlain = false;
       }
     } while (scanner.isPlain && readCommaOrClose());
@@ -84,6 +87,7 @@ final class FastJsonParser {
     return assembler.add(index, time, (int) process, type, f, key, value, extra);
   }
 
+  /** Returns true after a comma, and false after the closing brace. */
   private boolean readCommaOrClose() {
     boolean more = tryComma();
     if (!more) {
@@ -108,8 +112,7 @@ final class FastJsonParser {
   }
 
   /**
-   * Reads the name of a standard field and returns its bit; consumes nothing if the field has
-   * another name.
+   * Reads the name of a standard field and returns its bit. For any other name, consumes nothing and returns {@link #EXTRA_FIELD}.
    */
   private int readFieldName() {
     if (!scanner.isPlain) {
@@ -129,10 +132,10 @@ final class FastJsonParser {
   }
 
   /** Reads an extra field; returns the value id of a single-entry map. */
-  private int extraFieldMap() {
+  private int readExtraField() {
     int name = scanner.readString();
     expectColon();
-    int value = scanner.isPlain ? readValue(0) : Values.NIL;
+    int value = scanner.isPlain ? readValue(/* depthLeft= */ 0) : Values.NIL;
     if (!scanner.isPlain || value == Values.NIL) {
       scanner.isPlain = false;
       return FastScanner.NOT_PLAIN;
@@ -147,9 +150,10 @@ final class FastJsonParser {
   private int extraFieldMap(int name, int value) {
     String text = String.valueOf(assembler.values().get(name));
     boolean isStandardField = FieldNames.isEventField(text) || FieldNames.isAlias(text);
-    return !isStandardField && !text.equals(FieldNames.RESULT)
-        ? assembler.values().of(Map.of(text, Objects.requireNonNull(assembler.values().get(value))))
-        : FastScanner.NOT_PLAIN;
+    if (isStandardField || text.equals(FieldNames.RESULT)) {
+      return FastScanner.NOT_PLAIN;
+    }
+    return assembler.values().of(Map.of(text, Objects.requireNonNull(assembler.values().get(value))));
   }
 
   private Op.Type readType() {
@@ -194,7 +198,8 @@ final class FastJsonParser {
   private int operationName() {
     int start = scanner.position;
     int valueId = scanner.readString();
-    scanner.isPlain &= scanner.position > start + 2 && scanner.bytes[start + 1] != ':';
+    boolean isEmpty = scanner.position <= start + 2; // only the two quotes
+    scanner.isPlain &= !isEmpty && scanner.bytes[start + 1] != ':';
     return valueId;
   }
 }

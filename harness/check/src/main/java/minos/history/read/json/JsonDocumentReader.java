@@ -1,5 +1,6 @@
 package minos.history.read.json;
 
+import minos.history.Op;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -56,18 +57,13 @@ public final class JsonDocumentReader {
     HistoryAssembler assembler = new HistoryAssembler();
     EventFieldsParser eventParser = new EventFieldsParser(names, assembler.numbering());
     JsonOpParser parser = new JsonOpParser(eventParser);
-    new JsonDocumentReader(
-            problems,
-            json -> {
-              JsonLocation location = json.currentTokenLocation();
-              Map<String, @Nullable Object> fields = parser.parseObject(json);
-              problems.addOrReport(
-                  location.getLineNr(),
-                  location.getColumnNr(),
-                  eventParser.toOp(fields),
-                  assembler);
-            })
-        .read(in, shape.containerField());
+    ElementReader eventReader =
+        json -> {
+          JsonLocation location = json.currentTokenLocation();
+          Op op = eventParser.toOp(parser.parseObject(json));
+          problems.addOrReport(location.getLineNr(), location.getColumnNr(), op, assembler);
+        };
+    new JsonDocumentReader(problems, eventReader).read(in, shape.containerField());
     assembler.noteKeyField(eventParser.hasKeyField);
     eventParser.finish(problems);
     return assembler;
@@ -96,8 +92,8 @@ public final class JsonDocumentReader {
             .orElseThrow(() ->
                 new MalformedHistoryException(
                     problems.file(),
-                    1,
-                    1,
+                    /* line= */ 1,
+                    /* column= */ 1,
                     "HTML page contains no history; only porcupine visualizations are supported"));
     long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
     OperationHistoryBuilder builder = new OperationHistoryBuilder();
@@ -113,10 +109,10 @@ public final class JsonDocumentReader {
       throw new MalformedHistoryException(
           problems.file(),
           line,
-          1,
+          /* column= */ 1,
           "the page's data is not valid JSON: " + JsonOpParser.describeError(e));
     } catch (IllegalArgumentException e) {
-      throw new MalformedHistoryException(problems.file(), line, 1, String.valueOf(e.getMessage()));
+      throw new MalformedHistoryException(problems.file(), line, /* column= */ 1, String.valueOf(e.getMessage()));
     }
     recordParser.finish(problems);
     return builder.build();

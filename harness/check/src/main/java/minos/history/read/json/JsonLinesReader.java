@@ -34,8 +34,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   private long line;
 
   /**
-   * Whether the first line is an event in the standard form. Avoids the cost of initializing
-   * Jackson.
+   * Whether the first line is an event in the standard form. Uses only the fast parser, because Jackson is slow to initialize.
    */
   public static boolean beginsWithEvent(byte[] firstBytes, FieldNames names) {
     int length = LineReader.findNewline(firstBytes, 0, firstBytes.length);
@@ -77,11 +76,11 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     if (LineReader.isBlank(bytes, from, length)) {
       return;
     }
-    switch (usesDefaultNames
-        ? fastParser.parse(bytes, from, length)
-        : FastScanner.Outcome.NOT_PLAIN) {
+    FastScanner.Outcome outcome =
+        usesDefaultNames ? fastParser.parse(bytes, from, length) : FastScanner.Outcome.NOT_PLAIN;
+    switch (outcome) {
       case ADDED -> {}
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, assembler);
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, /* column= */ 1, assembler);
       case NOT_PLAIN -> parseSlowly(bytes, from, length, false);
     }
   }
@@ -115,11 +114,13 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     try {
       eventParser.hasValueField |= fastParser.hasValues();
       Op op = parser.parse(bytes, from, length);
-      problems.addOrReport(line, 1, op, assembler);
+      problems.addOrReport(line, /* column= */ 1, op, assembler);
     } catch (JsonProcessingException e) {
-      if (isLast && isTruncated(e, length) && hasTrailingText(e, bytes[from])) {
+      boolean failsAtEndOfFile = isLast && isTruncated(e, length);
+      if (failsAtEndOfFile && hasTrailingText(e, bytes[from])) {
+        // Retry without the last byte.
         parseSlowly(bytes, from, length - 1, true);
-      } else if (isLast && isTruncated(e, length)) {
+      } else if (failsAtEndOfFile) {
         problems.warnTruncated(line);
       } else {
         reportInvalidJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));

@@ -93,7 +93,8 @@ public final class JsonOpParser {
       json.nextToken();
       int sizeBefore = fields.size();
       fields.put(name, parseValue(json));
-      if (fields.size() == sizeBefore) {
+      boolean isDuplicate = fields.size() == sizeBefore;
+      if (isDuplicate) {
         errorColumn = json.currentTokenLocation().getColumnNr();
         throw new IllegalArgumentException("field \"" + name + "\" occurs twice");
       }

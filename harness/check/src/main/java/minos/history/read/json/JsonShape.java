@@ -19,6 +19,7 @@ import minos.history.format.FieldNames;
  * @param containerField the top-level field that holds all events; empty if there is none
  */
 public record JsonShape(Kind kind, String containerField) {
+  private static final String NO_CONTAINER = "";
   private static final List<String> CONTAINER_FIELDS =
       List.of("history", "operations", "ops", "events", "data");
 
@@ -38,8 +39,8 @@ public record JsonShape(Kind kind, String containerField) {
     NONE
   }
 
-  private static final JsonShape LINES = new JsonShape(Kind.LINES, "");
-  private static final JsonShape NONE = new JsonShape(Kind.NONE, "");
+  private static final JsonShape LINES = new JsonShape(Kind.LINES, NO_CONTAINER);
+  private static final JsonShape NONE = new JsonShape(Kind.NONE, NO_CONTAINER);
 
   /**
    * Detects the shape of a file.
@@ -56,7 +57,7 @@ public record JsonShape(Kind kind, String containerField) {
       JsonToken first = json.nextToken();
       isArray = first == JsonToken.START_ARRAY;
       if (isArray) {
-        return ofArray(json, "", names);
+        return ofArray(json, NO_CONTAINER, names);
       }
       if (first != JsonToken.START_OBJECT) {
         return NONE;
@@ -71,6 +72,7 @@ public record JsonShape(Kind kind, String containerField) {
           if (arrayShape.kind != Kind.NONE) {
             return arrayShape;
           }
+          // Skip the rest of the array.
           while (json.getParsingContext().getNestingDepth() > depth) {
             json.nextToken();
           }
@@ -85,14 +87,15 @@ public record JsonShape(Kind kind, String containerField) {
     } catch (JsonProcessingException e) {
       // Only guess the shape here; the chosen reader reports the syntax error later.
       JsonLocation at = e.getLocation();
+      // If a one-line object is not closed, the parser fails at the start of the next line.
       boolean failsAtNextLine = at != null && at.getLineNr() == line + 1 && at.getColumnNr() <= 2;
       isSingleLine = at == null || at.getLineNr() <= line || failsAtNextLine;
-      return isSingleLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, "");
+      return isSingleLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, NO_CONTAINER);
     } catch (IOException e) {
       return LINES;
     }
     Kind kind = isSingleLine ? Kind.LINES : Kind.EVENTS;
-    return new JsonShape(names.hasCallTimes(fields) ? Kind.OPERATIONS : kind, "");
+    return new JsonShape(names.hasCallTimes(fields) ? Kind.OPERATIONS : kind, NO_CONTAINER);
   }
 
   /**
@@ -102,11 +105,12 @@ public record JsonShape(Kind kind, String containerField) {
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
       Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? readNames(json) : Set.of();
       Map<String, String> fieldByName = names.resolveFields(fields);
-      return fields.stream()
+      long requiredFieldCount =
+          fields.stream()
               .map(fieldByName::get)
               .filter(field -> "process".equals(field) || "f".equals(field) || "type".equals(field))
-              .count()
-          >= 2;
+              .count();
+      return requiredFieldCount >= 2;
     } catch (IOException | IllegalArgumentException e) {
       return false;
     }

@@ -42,6 +42,7 @@ final class EtcdRequestTranslator {
   Optional<RequestOutcome> translate(@Nullable Object input, @Nullable Object output) {
     Map<?, ?> request = asMap(input);
     Map<?, ?> response = asMap(output);
+    // With Persisted or PartialResponse, etcd's tests have no complete response to the request.
     boolean isOutcomeKnown =
         !response.isEmpty()
             && isBlank(response.get("Error"))
@@ -92,14 +93,10 @@ final class EtcdRequestTranslator {
     List<Object> conditions = new ArrayList<>();
     for (Object element : asList(txn.get("Conditions"))) {
       Map<?, ?> condition = asMap(element);
+      Object key = key(condition.get("Key"));
       long version = asLong(condition.get("ExpectedVersion"));
-      conditions.add(
-          version > 0
-              ? List.of(key(condition.get("Key")), "version", version)
-              : List.of(
-                  key(condition.get("Key")),
-                  "revision",
-                  asLong(condition.get("ExpectedRevision"))));
+      long revision = asLong(condition.get("ExpectedRevision"));
+      conditions.add(version > 0 ? List.of(key, "version", version) : List.of(key, "revision", revision));
     }
     Map<String, @Nullable Object> transaction = new TreeMap<>();
     putUnlessEmpty(transaction, "if", conditions);
@@ -163,13 +160,14 @@ final class EtcdRequestTranslator {
     List<?> answers = asList(response.get("Results"));
     List<@Nullable Object> results = new ArrayList<>();
     for (int i = 0; i < Math.min(steps.size(), answers.size()); i++) {
+      Map<?, ?> step = asMap(steps.get(i));
       Map<?, ?> answer = asMap(answers.get(i));
       results.add(
-          switch (String.valueOf(asMap(steps.get(i)).get("Type"))) {
+          switch (String.valueOf(step.get("Type"))) {
             case "delete-operation" -> asLong(answer.get("Deleted"));
             case "range-operation" ->
                 rangeResult(
-                    answer, isTrue(asMap(asMap(steps.get(i)).get("Range")).get("KeysOnly")));
+                    answer, isTrue(asMap(step.get("Range")).get("KeysOnly")));
             default -> null;
           });
     }

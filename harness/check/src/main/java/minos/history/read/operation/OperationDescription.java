@@ -15,15 +15,17 @@ import org.jspecify.annotations.Nullable;
  * user's model chooses the syntax; this class supports porcupine's examples and MIT 6.5840.
  */
 final class OperationDescription {
+  /** Matches {@code name(arguments)} or {@code name(arguments) -> result}. */
   private static final Pattern CALL =
-      Pattern.compile("(?s)\\s*(\\w[\\w-]*)\\((.*?)\\)(?:\\s*(?:->|→)\\s*(.*?))?\\s*");
+      Pattern.compile(
+          "(?s)\\s*(?<name>\\w[\\w-]*)\\((?<arguments>.*?)\\)(?:\\s*(?:->|→)\\s*(?<result>.*?))?\\s*");
 
   /**
-   * Quotes inside strings are not escaped, so a string ends only at a quote before a comma or the
+   * Matches {@code 'a',} or {@code "a",} or {@code 12,}. Quotes inside strings are not escaped, so a string ends only at a quote before a comma or the
    * end.
    */
   private static final Pattern LIST_ELEMENT =
-      Pattern.compile("(?s)\\s*(?:'(.*?)'|\"(.*?)\"|([^,'\"]*?))\\s*(,|\\z)");
+      Pattern.compile("(?s)\\s*(?:'(?<single>.*?)'|\"(?<double>.*?)\"|(?<unquoted>[^,'\"]*?))\\s*(,|\\z)");
 
   /** The number of arguments of each operation, not counting the key. */
   private static final Map<String, Integer> ARGUMENT_COUNTS =
@@ -44,19 +46,19 @@ final class OperationDescription {
     if (!call.matches()) {
       throw unexpected(text);
     }
-    String name = toStandardName.apply(call.group(1)).toLowerCase(Locale.ROOT);
-    List<@Nullable Object> arguments = parseList(call.group(2), text);
-    String resultText = call.group(3) == null ? "" : call.group(3);
+    String name = toStandardName.apply(call.group("name")).toLowerCase(Locale.ROOT);
+    List<@Nullable Object> arguments = parseList(call.group("arguments"), text);
+    String resultText = call.group("result") == null ? "" : call.group("result");
     boolean isTuple = resultText.startsWith("(") && resultText.endsWith(")");
     List<@Nullable Object> results =
         parseList(isTuple ? resultText.substring(1, resultText.length() - 1) : resultText, text);
     Map<String, @Nullable Object> input = new LinkedHashMap<>();
     Map<String, @Nullable Object> output = new LinkedHashMap<>();
+    // MIT 6.5840: get(key) -> (value, version, error) and put(key, value, version) -> (error).
     boolean hasVersion = isTuple && arguments.size() + results.size() == 4;
     if (hasVersion) {
-      input.put(
-          "Version",
-          name.equals("put") && !arguments.isEmpty() ? parseUnquoted(arguments.removeLast()) : 0L);
+      boolean isPut = name.equals("put") && !arguments.isEmpty();
+      input.put("Version", isPut ? parseUnquoted(arguments.removeLast()) : 0L);
       output.put("Err", results.isEmpty() ? null : results.removeLast());
       output.put("Version", results.size() == 2 ? parseUnquoted(results.removeLast()) : 0L);
     }
@@ -65,7 +67,8 @@ final class OperationDescription {
       throw unexpected(text);
     }
     input.put("Op", name);
-    input.put("Key", arguments.size() > arity ? arguments.removeFirst() : defaultKey);
+    boolean hasKey = arguments.size() > arity;
+    input.put("Key", hasKey ? arguments.removeFirst() : defaultKey);
     Object firstArgument = arguments.isEmpty() ? null : arguments.getFirst();
     input.put("Value", arguments.size() > 1 ? arguments : firstArgument);
     switch (resultText) {
@@ -83,8 +86,8 @@ final class OperationDescription {
       if (!element.region(at, list.length()).lookingAt()) {
         throw unexpected(text);
       }
-      String quoted = element.group(1) != null ? element.group(1) : element.group(2);
-      elements.add(quoted != null ? quoted : parseUnquoted(element.group(3)));
+      String quoted = element.group("single") != null ? element.group("single") : element.group("double");
+      elements.add(quoted != null ? quoted : parseUnquoted(element.group("unquoted")));
     }
     return elements;
   }

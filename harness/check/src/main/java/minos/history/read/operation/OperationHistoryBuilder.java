@@ -21,13 +21,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationHistoryBuilder {
   /**
-   * Times from here on mean "never returned"; recorders write about 2^63. In epoch nanoseconds,
-   * this is after the year 2250.
+   * This time and later ones mean "never returned"; recorders write about 2^63 for that. In epoch nanoseconds, this time is after the year 2250.
    */
   static final long NEVER_NANOS = 9_000_000_000_000_000_000L;
 
   /** The earliest allowed time; differences from earlier times could overflow. */
   private static final long TIME_MIN = NEVER_NANOS - Long.MAX_VALUE;
+
+  // The order of events with equal times; see eventOrder().
+  private static final int INVOCATION_RANK = -1;
+  private static final int CLIENT_ORDER_RANK = 0;
+  private static final int COMPLETION_RANK = 1;
 
   private final List<TimedOperation> operations = new ArrayList<>();
   private boolean keepsOriginalProcesses;
@@ -107,9 +111,9 @@ public final class OperationHistoryBuilder {
             original.process(),
             original.key(),
             new RequestOutcome(
-                original.request().f(), original.request().argument(), null, Op.Type.INFO),
+                original.request().f(), original.request().argument(), /* result= */ null, Op.Type.INFO),
             original.start(),
-            original.start(),
+            /* end= */ original.start(),
             original.extraFields()));
   }
 
@@ -146,18 +150,18 @@ public final class OperationHistoryBuilder {
     int[] processes = assignProcesses(events);
     for (Event event : events) {
       TimedOperation operation = operations.get(event.operation());
+      RequestOutcome request = operation.request();
+      int process = processes[event.operation()];
       assembler.addInOrder(
           new Op(
               assembler.numbering().nextIndex(),
               event.time() - startTime,
-              processes[event.operation()],
-              event.isCompletion() ? operation.request().type() : Op.Type.INVOKE,
-              operation.request().f(),
+              process,
+              event.isCompletion() ? request.type() : Op.Type.INVOKE,
+              request.f(),
               operation.key(),
-              event.isCompletion() ? operation.request().result() : operation.request().argument(),
-              event.isCompletion()
-                  ? Map.of()
-                  : extraFields(operation, processes[event.operation()])));
+              event.isCompletion() ? request.result() : request.argument(),
+              event.isCompletion() ? Map.of() : extraFields(operation, process)));
     }
     return assembler;
   }
@@ -171,19 +175,20 @@ public final class OperationHistoryBuilder {
     return extraFields;
   }
 
+  /** Orders events by time. At equal times, invocations come first and completions last, which makes their operations concurrent. Between them come the events that must keep their client's order. */
   private Comparator<Event> eventOrder() {
     TimestampTies ties = TimestampTies.of(operations);
     ToIntFunction<Event> tieRank =
         event -> {
           if (ties.keepsOrder(operations.get(event.operation()), event.time())) {
-            return 0;
+            return CLIENT_ORDER_RANK;
           }
-          return event.isCompletion() ? 1 : -1;
+          return event.isCompletion() ? COMPLETION_RANK : INVOCATION_RANK;
         };
     return Comparator.comparingLong(Event::time)
         .thenComparingInt(tieRank)
         .thenComparing((one, other) ->
-            tieRank.applyAsInt(one) == 0
+            tieRank.applyAsInt(one) == CLIENT_ORDER_RANK
                 ? TimestampTies.BY_TIME.compare(
                     operations.get(one.operation()), operations.get(other.operation()))
                 : 0)
@@ -215,9 +220,10 @@ public final class OperationHistoryBuilder {
           busyProcesses.contains(client)
               ? lastProcessByClient.getOrDefault(client, client)
               : client;
-      while (!busyProcesses.add(process)) {
+      while (busyProcesses.contains(process)) {
         process = HistoryAssembler.nextProcess(process);
       }
+      busyProcesses.add(process);
       lastProcessByClient.put(client, process);
       processes[event.operation()] = process;
     }

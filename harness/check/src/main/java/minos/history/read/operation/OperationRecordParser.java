@@ -120,17 +120,12 @@ public final class OperationRecordParser {
     long start = parseTime("call", knownFields.get("call"));
     long end = returnTime == null ? start : parseTime("return", returnTime);
     if (!EtcdRequestTranslator.isRequest(knownFields.get("input"))) {
-      Op.Type type = type(knownFields.get("type"), returnTime != null);
+      Op.Type type = type(knownFields.get("type"), /* hasEnd= */ returnTime != null);
       String f = operationName(knownFields.get("f"), record);
       RequestOutcome request = toRequestOutcome(f, knownFields, extraFields, type);
-      historyBuilder.add(
-          new TimedOperation(
-              process,
-              knownFields.get("key"),
-              request,
-              start,
-              end,
-              RecordedOutput.withoutZeros(extraFields)));
+      Object key = knownFields.get("key");
+      Map<String, Object> nonZeroFields = RecordedOutput.withoutZeros(extraFields);
+      historyBuilder.add(new TimedOperation(process, key, request, start, end, nonZeroFields));
       return;
     }
     etcd.translate(knownFields.get("input"), knownFields.get("output"))
@@ -140,7 +135,8 @@ public final class OperationRecordParser {
                     request.f(), request.argument(), request.result(), Op.Type.INFO)
                 : request)
         .ifPresent(request ->
-            historyBuilder.add(new TimedOperation(process, null, request, start, end, Map.of())));
+            historyBuilder.add(
+                new TimedOperation(process, /* key= */ null, request, start, end, Map.of())));
   }
 
   private String operationName(@Nullable Object f, Map<String, @Nullable Object> record) {
@@ -174,11 +170,10 @@ public final class OperationRecordParser {
         names.isForCustomModel() && hasExtraFields(knownFields.get("input"), extraFields);
     RecordedOutput output = RecordedOutput.of(knownFields.get("output"), outcomeFields);
     Object argument = extractArgument(f, knownFields.get("value"), extraFields);
-    Object result =
-        knownFields.containsKey("result")
-            ? knownFields.get("result")
-            : knownFields.containsKey("output") ? output.result() : argument;
+    Object fallback = knownFields.containsKey("output") ? output.result() : argument;
+    Object result = knownFields.containsKey("result") ? knownFields.get("result") : fallback;
     Op.Type type = recordedType == Op.Type.OK && output.isUnknown() ? Op.Type.INFO : recordedType;
+    // The versioned store of MIT 6.5840 has a version in its input and an "Err" in its output.
     boolean hasVersion =
         extraFields.containsKey("version")
             && (f.equals("put") || f.equals("get"))
@@ -190,9 +185,7 @@ public final class OperationRecordParser {
     boolean isDefinite =
         hasVersion
             ? VERSIONED_PUT_ERRORS.contains(output.error())
-            : output.error().isEmpty()
-                || (KEY_NOT_FOUND.matcher(output.error()).matches()
-                    && (f.equals("get") || f.equals("read")));
+            : output.error().isEmpty() || isReadOfMissingKey(f, output.error());
     if (type == Op.Type.OK && !isDefinite) {
       firstError = errorCount == 0 ? output.error() : firstError;
       errorCount++;
@@ -214,12 +207,12 @@ public final class OperationRecordParser {
       String status = output.error().isEmpty() ? "OK" : output.error();
       return f.equals("put")
           ? new RequestOutcome(f, Arrays.asList(expectedVersion, argument), status, type)
-          : new RequestOutcome(f, null, Arrays.asList(returnedVersion, result), type);
+          : new RequestOutcome(f, /* argument= */ null, Arrays.asList(returnedVersion, result), type);
     }
     if (f.equals("cas")) {
-      boolean isRefused = !output.successFlag().orElse(!Boolean.FALSE.equals(result));
-      return new RequestOutcome(
-          f, argument, argument, type == Op.Type.OK && isRefused ? Op.Type.FAIL : type);
+      boolean succeeded = output.successFlag().orElse(!Boolean.FALSE.equals(result));
+      Op.Type casType = type == Op.Type.OK && !succeeded ? Op.Type.FAIL : type;
+      return new RequestOutcome(f, argument, /* result= */ argument, casType);
     }
     if (type == Op.Type.OK && output.successFlag().isPresent()) {
       if (output.successFlag().get()) {
@@ -229,6 +222,10 @@ public final class OperationRecordParser {
       }
     }
     return new RequestOutcome(f, argument, result, type);
+  }
+
+  private static boolean isReadOfMissingKey(String f, String error) {
+    return KEY_NOT_FOUND.matcher(error).matches() && (f.equals("get") || f.equals("read"));
   }
 
   private static boolean hasExtraFields(
@@ -259,7 +256,8 @@ public final class OperationRecordParser {
         fields.putIfAbsent(name, value);
       }
     });
-    return fields.size() > 1 ? fields : fields.isEmpty() ? null : fields.values().iterator().next();
+    Object soleValue = fields.size() == 1 ? fields.values().iterator().next() : null;
+    return fields.size() > 1 ? fields : soleValue;
   }
 
   /** Returns the argument; a compare-and-set may have its argument in two fields. */

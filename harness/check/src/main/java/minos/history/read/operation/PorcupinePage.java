@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * operation's times and description, grouped by history partition.
  */
 public final class PorcupinePage {
+  /** Matches {@code const data =} if a JSON array or object follows. */
   private static final Pattern DATA = Pattern.compile("const\\s+data\\s*=\\s*(?=[\\[{])");
 
   private PorcupinePage() {}
@@ -40,7 +41,7 @@ public final class PorcupinePage {
         Map<String, @Nullable Object> record =
             OperationDescription.parse(
                 String.valueOf(field(operation, "Description")),
-                partitions.size() == 1 ? null : at,
+                /* defaultKey= */ partitions.size() == 1 ? null : at,
                 toStandardName);
         record.put("ClientId", field(operation, "ClientId"));
         record.put("Call", field(operation, "Start"));

@@ -58,7 +58,7 @@ record RecordedOutput(
     Optional<Boolean> successFlag = removeField(fields, SUCCESS_FIELDS, Boolean.class);
     boolean isUnknown = removeField(fields, UNKNOWN_OUTCOME_FIELDS, Boolean.class).orElse(false);
     boolean exists = removeField(fields, PRESENCE_FIELDS, Boolean.class).orElse(true);
-    // Go serializes most error values as {}.
+    // The error may have any type: Go serializes most error values as {}.
     String error =
         removeField(fields, ERROR_FIELDS, Object.class)
             .filter(value -> !isZero(value))

@@ -15,6 +15,7 @@ final class TimestampParser {
   static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private static final long SECONDS_MAX = 9_000_000_000L;
+  private static final double NANOS_MAX = 9e18;
 
   private boolean inSeconds;
 
@@ -35,7 +36,7 @@ final class TimestampParser {
     return switch (time) {
       case Integer number -> integerToNanos(number.longValue());
       case Long number -> integerToNanos(number);
-      case Double number when Math.abs(number) < (inSeconds ? SECONDS_MAX : 9e18) ->
+      case Double number when Math.abs(number) < (inSeconds ? SECONDS_MAX : NANOS_MAX) ->
           OptionalLong.of(Math.round(inSeconds ? number * NANOS_PER_SECOND : number));
       case String text when text.matches("-?[0-9]{1,18}") -> integerToNanos(Long.parseLong(text));
       case String text -> dateToNanos(text);

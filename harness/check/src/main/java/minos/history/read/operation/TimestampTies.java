@@ -36,14 +36,15 @@ record TimestampTies(Map<Long, Integer> orderedClientByTime, int unorderedPairs)
     Map<Long, Integer> orderedClientByTime = new HashMap<>();
     int unorderedPairs = 0;
     for (List<TimedOperation> clientOperations : byClient.values()) {
-      for (int at = isSequential(clientOperations) ? 1 : clientOperations.size();
-          at < clientOperations.size();
-          at++) {
+      if (!isSequential(clientOperations)) {
+        continue;
+      }
+      for (int at = 1; at < clientOperations.size(); at++) {
         TimedOperation next = clientOperations.get(at);
-        if (clientOperations.get(at - 1).end() == next.start()
-            && orderedClientByTime.computeIfAbsent(next.start(), time -> next.process())
-                != next.process()) {
-          unorderedPairs++;
+        boolean isTied = clientOperations.get(at - 1).end() == next.start();
+        if (isTied) {
+          int orderedClient = orderedClientByTime.computeIfAbsent(next.start(), time -> next.process());
+          unorderedPairs += orderedClient == next.process() ? 0 : 1;
         }
       }
     }

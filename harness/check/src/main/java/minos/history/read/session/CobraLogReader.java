@@ -15,7 +15,7 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads Cobra's per-client logs. A record is a letter followed by big-endian 64-bit numbers. {@code
+ * Reads the per-client logs of Cobra, a serializability checker. A record is a letter followed by big-endian 64-bit numbers. {@code
  * S} starts a transaction and {@code C} commits it. {@code W} is a write (write id, key, value).
  * {@code R} is a read (source transaction id, source write id, key, value). This reader uses the
  * unique write id as the written value.
@@ -44,7 +44,7 @@ public final class CobraLogReader {
     }
     CobraLogReader reader =
         new CobraLogReader(
-            new ByteArrayInputStream(firstBytes), new InvalidInputHandler("", false));
+            new ByteArrayInputStream(firstBytes), new InvalidInputHandler(/* file= */ "", false));
     try {
       reader.read();
     } catch (EOFException e) {
@@ -74,7 +74,7 @@ public final class CobraLogReader {
     for (int letter = in.readByte(); letter >= 0; letter = in.readByte()) {
       switch (letter) {
         case 'S' -> {
-          long unused = in.readLong();
+          long unused = in.readLong(); // the transaction id
           if (openTransaction != null) {
             throw malformed("a transaction begins within another");
           }
@@ -123,6 +123,6 @@ public final class CobraLogReader {
   }
 
   private MalformedHistoryException malformed(String problem) {
-    return new MalformedHistoryException(problems.file(), 1, in.offset() + 1, problem);
+    return new MalformedHistoryException(problems.file(), /* line= */ 1, /* column= */ in.offset() + 1, problem);
   }
 }

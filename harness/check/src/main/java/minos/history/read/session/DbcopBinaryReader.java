@@ -14,7 +14,7 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads dbcop's {@code history.bincode}. The header has five test parameters and three strings (the
+ * Reads the {@code history.bincode} of dbcop, a checker of transaction isolation. The header has five test parameters and three strings (the
  * database and two dates). Sessions of read-write transactions follow. All registers start at 0.
  * Lists and strings are length-prefixed; numbers are 64-bit little-endian.
  */
@@ -48,9 +48,9 @@ public final class DbcopBinaryReader {
         return false;
       }
     }
-    return tryReadString(in, "(?s).*")
-        && tryReadString(in, "\\d{4}-\\d\\d-.*")
-        && tryReadString(in, "\\d{4}-.*");
+    return tryReadString(in, "(?s).*") // the database's name
+        && tryReadString(in, "\\d{4}-\\d\\d-.*") // the first date
+        && tryReadString(in, "\\d{4}-.*"); // the second date
   }
 
   private static boolean tryReadString(BinaryInput in, String pattern) throws IOException {
@@ -69,8 +69,8 @@ public final class DbcopBinaryReader {
       problems.reportUnexpectedEof(
           new MalformedHistoryException(
               problems.file(),
-              1,
-              reader.in.offset() + 1,
+              /* line= */ 1,
+              /* column= */ reader.in.offset() + 1,
               "the file ends too early; its last transaction is left out if it is truncated"),
           reader.transactions.size() > 0);
     }
@@ -101,11 +101,13 @@ public final class DbcopBinaryReader {
       boolean isWrite = in.readBoolean();
       long register = in.readLong();
       long value = in.readLong();
-      if (in.readBoolean()) {
+      boolean succeeded = in.readBoolean();
+      if (succeeded) {
         steps.add(Arrays.asList(isWrite ? "w" : "r", register, value));
       }
     }
-    transactions.add(session, steps, in.readBoolean());
+    boolean isCommitted = in.readBoolean();
+    transactions.add(session, steps, isCommitted);
   }
 
   private long readLength() throws IOException, MalformedHistoryException {
@@ -118,6 +120,6 @@ public final class DbcopBinaryReader {
 
   private MalformedHistoryException malformed(String problem) {
     return new MalformedHistoryException(
-        problems.file(), 1, in.offset() + 1, problem + "; the file is damaged");
+        problems.file(), /* line= */ 1, /* column= */ in.offset() + 1, problem + "; the file is damaged");
   }
 }

@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  * the order across sessions is arbitrary.
  */
 public final class SessionHistoryBuilder {
+  // The positions within a step, such as ["w", "x", 3].
+  private static final int KIND = 0;
+  private static final int KEY = 1;
+  private static final int VALUE = 2;
+
   /** For each session, its transactions in order. */
   private final Map<Long, List<Transaction>> sessions = new TreeMap<>();
 
@@ -46,15 +51,15 @@ public final class SessionHistoryBuilder {
         sessions.values().stream()
             .flatMap(List::stream)
             .flatMap(txn -> txn.steps().stream())
-            .filter(step -> step.get(2) instanceof Number value && value.longValue() == 0)
+            .filter(step -> step.get(VALUE) instanceof Number value && value.longValue() == 0)
             .toList();
     Set<@Nullable Object> zeroedKeys = new HashSet<>();
     zeroSteps.stream()
-        .filter(step -> !"r".equals(step.get(0)))
-        .forEach(step -> zeroedKeys.add(step.get(1)));
+        .filter(step -> !"r".equals(step.get(KIND)))
+        .forEach(step -> zeroedKeys.add(step.get(KEY)));
     zeroSteps.stream()
-        .filter(step -> !zeroedKeys.contains(step.get(1)))
-        .forEach(step -> step.set(2, null));
+        .filter(step -> !zeroedKeys.contains(step.get(KEY)))
+        .forEach(step -> step.set(VALUE, null));
   }
 
   /** Number of transactions. */
@@ -89,8 +94,8 @@ public final class SessionHistoryBuilder {
             process,
             type,
             "txn",
-            null,
+            /* key= */ null,
             transaction.steps(),
-            Map.of()));
+            /* extra= */ Map.of()));
   }
 }

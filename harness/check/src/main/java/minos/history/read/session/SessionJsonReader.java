@@ -32,7 +32,8 @@ public final class SessionJsonReader {
       }
       List<List<@Nullable Object>> steps = new ArrayList<>();
       events.forEach(event -> steps.add(step(JsonValueNormalizer.canonical(event))));
-      transactions.add(this.sessionId, steps, !Boolean.FALSE.equals(transaction.get("committed")));
+      boolean isAborted = Boolean.FALSE.equals(transaction.get("committed"));
+      transactions.add(this.sessionId, steps, /* isCommitted= */ !isAborted);
     }
     this.sessionId++;
   }

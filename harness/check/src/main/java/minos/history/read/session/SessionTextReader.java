@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads two text formats in which recorders write sessions of transactions. PolySI has a line for
  * each access, {@code r(key,value,session,transaction)}. dbcop has transactions such as {@code
- * [x:=1 y==2 z==?]}, and dashes between sessions. All keys hold 0 at first.
+ * [x:=1 y==2 z==?]}, followed by {@code !} if aborted, and dashes between sessions. All keys hold 0 at first.
  */
 public final class SessionTextReader {
   private static final Pattern ACCESS =
-      Pattern.compile("([rw])\\((\\d{1,18}),(\\d{1,18}),(\\d{1,18}),(-1|\\d{1,18})\\)");
-  private static final Pattern TRANSACTION = Pattern.compile("\\[([^\\[\\]]+)\\](!?)");
-  private static final Pattern STEP = Pattern.compile("(\\w+)(:=|==)(\\d{1,18}|\\?)");
+      Pattern.compile("(?<kind>[rw])\\((?<key>\\d{1,18}),(?<value>\\d{1,18}),"
+              + "(?<session>\\d{1,18}),(?<transaction>-1|\\d{1,18})\\)");
+  private static final Pattern TRANSACTION = Pattern.compile("\\[(?<steps>[^\\[\\]]+)\\](?<abortMark>!?)");
+  private static final Pattern STEP = Pattern.compile("(?<key>\\w+)(?<operator>:=|==)(?<value>\\d{1,18}|\\?)");
 
   /** The id that the Plume checker gives to all aborted transactions. */
   private static final long ABORTED_ID = -1;
@@ -86,13 +87,13 @@ public final class SessionTextReader {
   }
 
   private void collectAccess(Matcher access) {
-    long key = Long.parseLong(access.group(2));
-    long value = Long.parseLong(access.group(3));
-    long transaction = Long.parseLong(access.group(5));
-    sessionByTransaction.put(transaction, Long.parseLong(access.group(4)));
+    long key = Long.parseLong(access.group("key"));
+    long value = Long.parseLong(access.group("value"));
+    long transaction = Long.parseLong(access.group("transaction"));
+    sessionByTransaction.put(transaction, Long.parseLong(access.group("session")));
     accesses
         .computeIfAbsent(transaction, unused -> new ArrayList<>())
-        .add(Arrays.asList(access.group(1), key, value));
+        .add(Arrays.asList(access.group("kind"), key, value));
   }
 
   /** Groups the accesses into transactions and adds them. */
@@ -100,7 +101,7 @@ public final class SessionTextReader {
     for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
       long id = transaction.getKey();
       transactions.add(
-          sessionByTransaction.getOrDefault(id, 0L), transaction.getValue(), id != ABORTED_ID);
+          sessionByTransaction.getOrDefault(id, 0L), transaction.getValue(), /* isCommitted= */ id != ABORTED_ID);
     }
   }
 
@@ -112,19 +113,19 @@ public final class SessionTextReader {
         throw malformed(lineNumber);
       }
       List<List<@Nullable Object>> steps = new ArrayList<>();
-      for (String text : transaction.group(1).strip().split("\\s+", -1)) {
+      for (String text : transaction.group("steps").strip().split("\\s+", -1)) {
         Matcher step = STEP.matcher(text);
         if (!step.matches()) {
           throw malformed(lineNumber);
         }
-        String value = step.group(3);
+        String value = step.group("value");
         steps.add(
             Arrays.asList(
-                step.group(2).equals(":=") ? "w" : "r",
-                step.group(1),
+                step.group("operator").equals(":=") ? "w" : "r",
+                step.group("key"),
                 value.equals("?") ? null : Long.valueOf(value)));
       }
-      transactions.add(session, steps, transaction.group(2).isEmpty());
+      transactions.add(session, steps, /* isCommitted= */ transaction.group("abortMark").isEmpty());
       at = transaction.end();
     }
   }
@@ -133,7 +134,7 @@ public final class SessionTextReader {
     return new MalformedHistoryException(
         problems.file(),
         line,
-        1,
+        /* column= */ 1,
         "expected an access such as r(key,value,session,transaction), or a transaction such as"
             + " [x:=1 y==2]");
   }

@@ -36,7 +36,7 @@ public final class FastScanner {
     ADDED,
     /** The op needs the slow parser and was not read. */
     NOT_PLAIN,
-    /** The op was read, but contradicts earlier ones. */
+    /** The op was read, but rejected, because it contradicts earlier ones. */
     OUT_OF_PLACE
   }
 
@@ -70,6 +70,7 @@ public final class FastScanner {
     return position < end && bytes[position] == expected;
   }
 
+  /** Consumes a byte; clears {@link #isPlain} unless it is the expected one. */
   public void expect(char expected) {
     isPlain &= nextIs(expected);
     position++;
@@ -146,7 +147,8 @@ public final class FastScanner {
     }
     position = next;
     int digits = next - start;
-    isPlain &= digits > 0 && digits <= DIGITS_MAX && (digits == 1 || bytes[start] != '0');
+    boolean hasLeadingZero = digits > 1 && bytes[start] == '0';
+    isPlain &= digits > 0 && digits <= DIGITS_MAX && !hasLeadingZero;
     return number;
   }
 
@@ -157,7 +159,7 @@ public final class FastScanner {
     }
     position++;
     long number = readUnsigned();
-    isPlain &= number > 0;
+    isPlain &= number > 0; // -0 is left to the slow parser
     return values.ofNumber(-number);
   }
 

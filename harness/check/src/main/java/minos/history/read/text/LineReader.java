@@ -75,14 +75,14 @@ public final class LineReader {
     return at;
   }
 
-  /** The length of the byte-order mark at a position; 0 if there is none. */
+  /** The length of the UTF-8 byte-order mark at a position; 0 if there is none. */
   public static int byteOrderMarkLength(byte[] bytes, int at, int end) {
-    return at + 2 < end
+    boolean hasMark =
+        at + 2 < end
             && bytes[at] == (byte) 0xef
             && bytes[at + 1] == (byte) 0xbb
-            && bytes[at + 2] == (byte) 0xbf
-        ? 3
-        : 0;
+            && bytes[at + 2] == (byte) 0xbf;
+    return hasMark ? 3 : 0;
   }
 
   /** Rejects a line that is too long for an event; the file is probably not a history. */
@@ -90,7 +90,7 @@ public final class LineReader {
       throws MalformedHistoryException {
     if (bytes > InputLimits.BYTES_MAX) {
       throw new MalformedHistoryException.LimitExceeded(
-          name, lines + 1, 1, InputLimits.exceededMessage("a line of more than 50 MB"));
+          name, lines + 1, /* column= */ 1, InputLimits.exceededMessage("a line of more than 50 MB"));
     }
   }
 

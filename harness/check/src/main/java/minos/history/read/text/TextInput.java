@@ -120,11 +120,15 @@ public final class TextInput {
   }
 
   public int peek() throws IOException {
-    return at < limit || fill() ? buffer[at] & 0xff : END;
+    boolean isAvailable = at < limit || fill();
+    return isAvailable ? buffer[at] & 0xff : END;
   }
 
   public int peekSecond() throws IOException {
-    return at + 1 < limit || (fill() && at + 1 < limit) ? buffer[at + 1] & 0xff : END;
+    if (at + 1 >= limit) {
+      fill();
+    }
+    return at + 1 < limit ? buffer[at + 1] & 0xff : END;
   }
 
   public int read() throws IOException {
@@ -134,11 +138,15 @@ public final class TextInput {
       if (c == '\n') {
         line++;
         lineStart = offset + at;
-      } else if ((c & 0xc0) == 0x80) {
-        lineStart++;
+      } else if (isUtf8Continuation(c)) {
+        lineStart++; // A character is one column, however many bytes it has.
       }
     }
     return c;
+  }
+
+  private static boolean isUtf8Continuation(int c) {
+    return (c & 0xc0) == 0x80;
   }
 
   /**
@@ -146,7 +154,9 @@ public final class TextInput {
    * the middle.
    */
   public boolean skipByteOrderMark() throws IOException {
-    if (peek() != 0xef || peekSecond() != 0xbb || (at + 2 >= limit && !fill())) {
+    boolean beginsLikeMark = peek() == 0xef && peekSecond() == 0xbb;
+    boolean mayBeMark = beginsLikeMark && (at + 2 < limit || fill());
+    if (!mayBeMark) {
       return false;
     }
     int length = LineReader.byteOrderMarkLength(buffer, at, limit);
