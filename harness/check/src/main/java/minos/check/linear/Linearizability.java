@@ -31,14 +31,14 @@ public final class Linearizability implements Checker {
    * How each object is checked.
    *
    * @param name the verdict's name; an object's verdict appends its key
-   * @param acceptsUnread whether an object that was never observed is valid instead of unknown
+   * @param acceptsUnread whether an object whose state no operation observed is valid instead of unknown
    * @param onlySearch whether to skip the specialized algorithms
    * @param brief whether to omit the counterexample
    */
   record Options(String name, boolean acceptsUnread, boolean onlySearch, boolean brief) {}
 
   public Linearizability(Model<?> model) {
-    this(model, new Options(NAME, false, false, false), 1);
+    this(model, new Options(NAME, false, false, false), /* threads= */ 1);
   }
 
   private Linearizability(Model<?> model, Options options, int threads) {
@@ -52,7 +52,7 @@ public final class Linearizability implements Checker {
    * of unknown. An empty history is still unknown.
    */
   public static Linearizability ofRecorded(Model<?> model) {
-    return new Linearizability(model, new Options(NAME, true, false, false), 1);
+    return new Linearizability(model, new Options(NAME, true, false, false), /* threads= */ 1);
   }
 
   /**
@@ -110,7 +110,8 @@ public final class Linearizability implements Checker {
   /** Checks each object separately, and returns one result for each. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
-    if (columns.keys() == 0 && options.acceptsUnread() && !columns.isEmpty()) {
+    boolean hasEventsButNoObjects = columns.keys() == 0 && !columns.isEmpty();
+    if (hasEventsButNoObjects && options.acceptsUnread()) {
       return Verdict.valid(name());
     }
     CallsByObject callsByObject = new CallsByObject(model, columns);
@@ -126,7 +127,7 @@ public final class Linearizability implements Checker {
   /**
    * Finds and verifies a linearization of one object; empty if time or memory ran out.
    *
-   * @param object its number in the columns
+   * @param object the object's number in the columns
    */
   public Optional<Witness> witness(Columns columns, int object, Budget budget) {
     SearchBudget searchBudget =

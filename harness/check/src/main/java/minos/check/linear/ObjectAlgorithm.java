@@ -25,20 +25,23 @@ import minos.model.OneValue;
  * witness (a linearization).
  */
 sealed interface ObjectAlgorithm {
-  /** For a register whose values are written once. */
+  /** For a register on which no value is written twice; see {@link ZoneCheck}. */
   record Zones(RegisterCalls registerCalls, ZoneCheck zones) implements ObjectAlgorithm {}
 
   /** For string appends that were converted to register calls. */
   record Appends(RegisterCalls registerCalls, Optional<ZoneCheck> zones)
       implements ObjectAlgorithm {}
 
-  /** Finds a linearization, but cannot explain a violation. */
+  /**
+   * For fenced locks and for registers with repeated values. Finds a linearization, but cannot
+   * explain a violation.
+   */
   record Scheduling(OrderFinder finder, SearchInput input) implements ObjectAlgorithm {}
 
   /** For a set: a search for each element. */
   record Elementwise(Calls calls, ElementwiseSetSearch search) implements ObjectAlgorithm {}
 
-  /** For etcd: a search that is guided by the revisions. */
+  /** For etcd: a search that orders the calls by the revisions that etcd returned. */
   record Revisions(SearchInput guidedInput) implements ObjectAlgorithm {}
 
   /** One of {@link SpecializedAlgorithms}. */
@@ -62,14 +65,14 @@ sealed interface ObjectAlgorithm {
               .or(() ->
                   callsByObject
                       .appendsAsRegisterCalls(key)
-                      .map(it -> new Appends(it, ZoneCheck.of(it))));
+                      .map(converted -> new Appends(converted, ZoneCheck.of(converted))));
       case Elements set -> {
-        Calls calls = callsByObject.withoutCrashedReads(key, "contains");
+        Calls calls = callsByObject.withoutCrashedReads(key, /* readName= */ "contains");
         yield ElementwiseSetSearch.of(calls).map(search -> new Elementwise(calls, search));
       }
       case EtcdStore store -> Optional.of(new Revisions(guidedInput(callsByObject, key)));
       case FencedLock lock ->
-          FencedLockAlgorithm.of(callsByObject.withoutCrashedReads(key, "read"))
+          FencedLockAlgorithm.of(callsByObject.withoutCrashedReads(key, /* readName= */ "read"))
               .map(finder -> new Scheduling(finder, callsByObject.searchInput(key)));
       default -> SpecializedAlgorithms.of(callsByObject, key).map(Specialized::new);
     };

@@ -49,9 +49,11 @@ record ObjectCheck(
     try {
       ObjectAlgorithm algorithm = ObjectAlgorithm.of(callsByObject, key, options.onlySearch());
       Verdict verdict = checkWith(algorithm);
-      return verdict.validity() == Validity.VALID
+      boolean isVacuouslyValid =
+          verdict.validity() == Validity.VALID
               && !options.acceptsUnread()
-              && !algorithm.observesState()
+              && !algorithm.observesState();
+      return isVacuouslyValid
           ? Verdict.unknown(name, "Not checked: no completed operation observed the state.")
           : verdict;
     } catch (IllegalArgumentException | ArithmeticException e) {
@@ -77,6 +79,7 @@ record ObjectCheck(
 
   private Verdict invalid(Counterexample counterexample) {
     Columns columns = callsByObject.columns();
+    // If a read returned a value that nobody wrote, add the value's likely origin.
     Counterexample withOrigin =
         counterexample.certificate() instanceof Certificate.Unfounded finding
             ? new Counterexample(
@@ -109,8 +112,10 @@ record ObjectCheck(
     }
     int event = FirstContradictionFinder.firstWhere(last, probe -> finder.order(probe).isEmpty());
     int op = finder.calls().op()[finder.calls().callAt(event)];
-    int refused = Arrays.binarySearch(input.calls().op(), op);
-    return invalid(refutation(input, new SearchResult.Refused(refused, List.of())).explain(budget));
+    int violatingCall = Arrays.binarySearch(input.calls().op(), op);
+    SearchResult.Refused refused =
+        new SearchResult.Refused(violatingCall, /* possibleStates= */ List.of());
+    return invalid(refutation(input, refused).explain(budget));
   }
 
   /**
@@ -143,7 +148,8 @@ record ObjectCheck(
   }
 
   /**
-   * Decides with a search guided by the revisions; only the plain search can explain a violation.
+   * Checks with a search that etcd's revisions guide. Only the general search can explain a
+   * violation.
    */
   private Verdict byRevisions(SearchInput input) {
     return switch (LinearizationSearch.search(input.calls(), input.transitions(), budget)) {
@@ -183,9 +189,9 @@ record ObjectCheck(
       Operation refused, String orderSource, List<Operation> core) {
     Reason evidence =
         Reason.of("%s, and %s does not fit it.")
-            .formatted(orderSource, Reason.ofOperation(refused, refused.f(), ""));
+            .formatted(orderSource, Reason.ofOperation(refused, refused.f(), /* remark= */ ""));
     return new Counterexample(
-        refused, List.of(), new Certificate.Told("no order", core, evidence, true));
+        refused, /* possible= */ List.of(), new Certificate.Told("no order", core, evidence, true));
   }
 
   private Verdict byElements(ElementwiseSetSearch search) {
@@ -219,8 +225,8 @@ record ObjectCheck(
   }
 
   /**
-   * Finds the first event that makes the history non-linearizable. The known contradiction's last
-   * return is the initial guess.
+   * Finds the first event that makes the history non-linearizable. The initial guess is the last
+   * return among the calls of the known contradiction.
    */
   private static int firstViolatingEvent(
       Calls calls,

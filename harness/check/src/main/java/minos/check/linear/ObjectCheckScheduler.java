@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class ObjectCheckScheduler {
   private static final int MEMORY_SHARES = 8;
 
-  /** Searches may use {@code heap / HEAP_DIVISOR}, since resizing a table takes twice its size. */
+  /**
+   * Searches may use only {@code heap / HEAP_DIVISOR}, since a hash table needs extra memory of twice
+   * its size while it grows.
+   */
   private static final int HEAP_DIVISOR = 4;
 
   private final Columns columns;
@@ -84,11 +87,11 @@ final class ObjectCheckScheduler {
 
   /**
    * Checks the shortest histories first. Each object gets a share of the remaining time, so that a
-   * hard object cannot starve the rest. Objects that run out are retried with the time left.
+   * hard object cannot starve the rest. Objects that exceed their share are retried with the time left.
    */
   private void checkAll() {
     if (columns.keys() == 1) {
-      check(0, remainingNanos(), memoryBytes);
+      check(/* object= */ 0, remainingNanos(), memoryBytes);
       return;
     }
     int[] objectsBySize = Indices.sorted(columns.keys(), callsByObject::eventCount);
@@ -97,11 +100,10 @@ final class ObjectCheckScheduler {
         objectsBySize.length,
         Math.min(threads, objectsBySize.length),
         at -> {
-          int remainingRounds = (objectsBySize.length - at + threads - 1) / threads;
-          check(
-              objectsBySize[at],
-              remainingNanos() / remainingRounds / 2,
-              memoryBytes / MEMORY_SHARES);
+          int remainingObjectsPerThread = Math.ceilDiv(objectsBySize.length - at, threads);
+          long fairShareNanos = remainingNanos() / remainingObjectsPerThread;
+          // Half of the share stays in reserve for retries.
+          check(objectsBySize[at], fairShareNanos / 2, memoryBytes / MEMORY_SHARES);
         });
     int[] retries = Arrays.stream(objectsBySize).filter(object -> needsRetry[object]).toArray();
     for (int at = 0; at < retries.length; at++) {

@@ -32,7 +32,7 @@ final class ObjectStateText {
         case "dequeue" -> elements.pollFirst();
         case "pop" -> elements.pollLast();
         case "read" -> {}
-        default -> {
+        default -> { // The call adds to the counter or collection.
           if (model instanceof Counter) {
             count += Counter.added(calls.f(call), argument).orElse(0L);
           } else if (argument != null) {

@@ -20,6 +20,8 @@ import minos.model.Stack;
 
 /** Chooses the fastest algorithm for a model and the calls on an object. */
 public final class SpecializedAlgorithms {
+  private static final String NO_READ_OPERATION = "";
+
   private SpecializedAlgorithms() {}
 
   /** Returns the algorithm; empty if there is none, or if the calls do not meet its conditions. */
@@ -38,22 +40,20 @@ public final class SpecializedAlgorithms {
 
   private static Optional<Factory> factory(Model<?> model) {
     return switch (model) {
-      case FifoQueue queue -> factory("", FifoQueueAlgorithm::of);
-      case Stack stack -> factory("", StackAlgorithm::of);
-      case PriorityQueue queue -> factory("", PriorityQueueAlgorithm::of);
-      case GrowOnlySet set -> factory("read", GrowingCollectionAlgorithm::ofSet);
-      case ListAppend list -> factory("read", GrowingCollectionAlgorithm::ofList);
+      case FifoQueue queue -> withoutCrashedReads(NO_READ_OPERATION, FifoQueueAlgorithm::of);
+      case Stack stack -> withoutCrashedReads(NO_READ_OPERATION, StackAlgorithm::of);
+      case PriorityQueue queue -> withoutCrashedReads(NO_READ_OPERATION, PriorityQueueAlgorithm::of);
+      case GrowOnlySet set -> withoutCrashedReads("read", GrowingCollectionAlgorithm::ofSet);
+      case ListAppend list -> withoutCrashedReads("read", GrowingCollectionAlgorithm::ofList);
       case Counter counter ->
-          factory(
+          withoutCrashedReads(
               "read", calls -> FixedIncrementCounterAlgorithm.of(calls, counter.initialCount()));
       default -> Optional.empty();
     };
   }
 
-  /**
-   * @param readName the name of the read operation, used to drop crashed reads; empty if none
-   */
-  private static Optional<Factory> factory(
+  /** A factory that gives the algorithm all calls except the reads of unknown outcome. */
+  private static Optional<Factory> withoutCrashedReads(
       String readName, Function<Calls, Optional<SpecializedAlgorithm>> algorithm) {
     return Optional.of(
         (callsByObject, key) -> algorithm.apply(callsByObject.withoutCrashedReads(key, readName)));

@@ -8,14 +8,17 @@ import java.util.function.BooleanSupplier;
 
 /** Runs user code on a separate thread, so that a slow or endless step cannot block the caller. */
 final class TimeLimitedTask {
-  /** Also the grace period after the limit, in which a search can report its progress. */
+  /**
+   * How often the time limit is checked. After the limit, the task gets one more interval to report
+   * its progress.
+   */
   private static final long POLL_MILLIS = 100;
 
   private TimeLimitedTask() {}
 
   /** Returns whether the task finished in time. A late task is interrupted and abandoned. */
   static boolean run(Runnable work, BooleanSupplier timeIsUp) {
-    FutureTask<Boolean> task = new FutureTask<>(work, true);
+    FutureTask<Boolean> task = new FutureTask<>(work, /* result= */ true);
     Thread.ofPlatform().daemon().name("check with a model of the user").start(task);
     try {
       while (!timeIsUp.getAsBoolean()) {

@@ -41,8 +41,8 @@ public record WitnessSearch(
       if (witness.isEmpty()) {
         return Optional.empty();
       }
-      // An operation can take effect as soon as it and all its predecessors in the order have
-      // begun.
+      // Place each operation at the earliest event at which it can take effect: the latest
+      // invocation among itself and its predecessors in the order.
       int effectPoint = 0;
       for (int op : witness.get().order()) {
         effectPoint = Math.max(effectPoint, columns.invoked(op));

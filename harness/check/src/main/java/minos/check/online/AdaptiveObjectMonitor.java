@@ -17,9 +17,11 @@ import minos.model.OneValue;
  * model has a specialized algorithm, otherwise to {@link SegmentedObjectMonitor}. Registers use
  * segments unless concurrency is so high that some operation is always open.
  *
- * <p>Elements added by discarded operations are stripped from later reads; see {@link
- * DiscardedOperationEffects}. The inherited fields hold only results that the current delegate
- * lacks, such as a previous delegate's event count. The getters combine both.
+ * <p>Operations are discarded once they are checked. The elements that they added are stripped from
+ * later reads; see {@link DiscardedOperationEffects}.
+ *
+ * <p>The inherited fields hold only results that the current delegate lacks, such as a previous
+ * delegate's event count. Each getter combines its field with the delegate's result.
  */
 final class AdaptiveObjectMonitor extends ObjectMonitor {
   private static final int HIGH_CONCURRENCY = 40;
@@ -61,7 +63,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
       return;
     }
     Optional<Op> stripped = discardedEffects.stripKnown(op);
-    if (stripped.isEmpty()) {
+    if (stripped.isEmpty()) { // The read lacks an element that an earlier read returned.
       reportViolation(new Operation(invocation, Optional.of(op)));
       return;
     }
@@ -78,6 +80,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     syncWithRechecking();
   }
 
+  /** Updates the open invocations, and returns the invocation that the event belongs to. */
   private Op trackInvocation(Op op) {
     if (op.type() == Op.Type.INVOKE) {
       openInvocations.put(op.process(), op);
@@ -91,7 +94,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   private void reportViolation(Operation read) {
     close();
     if (violation().isEmpty()) {
-      violation = Optional.of(new LinearizabilityViolation(read, List.of(), 0));
+      violation = Optional.of(new LinearizabilityViolation(read, /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
     }
   }
 
@@ -147,7 +150,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     return delegate instanceof SegmentedObjectMonitor<?> segmented ? segmented.postponedBytes() : 0;
   }
 
-  /** Stops checking the object, because its events need too much memory. */
+  /** Stops checking the object if it holds a postponed segment, to free that memory. */
   void giveUp() {
     if (delegate instanceof SegmentedObjectMonitor<?> segmented && segmented.postponedBytes() > 0) {
       segmented.giveUp();
@@ -166,10 +169,9 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   void evict() {
     isEvicted = true;
     discardedEffects = DiscardedOperationEffects.none(discardedEffects.model());
-    switchTo(new RecheckingObjectMonitor(discardedEffects, limits), List.of());
+    switchTo(new RecheckingObjectMonitor(discardedEffects, limits), /* events= */ List.of());
   }
 
-  /** Index of the last event. */
   long lastIndex() {
     return lastIndex;
   }
@@ -190,7 +192,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
         : new LinearizabilityViolation(
             new Operation(
                 refused.invocation(), refused.completion().map(discardedEffects::restoreKnown)),
-            List.of(),
+            /* possibleStates= */ List.of(),
             stripped.detectedNanos());
   }
 

@@ -36,10 +36,7 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
     if (model instanceof Counter && readResult instanceof Long count) {
       return Optional.of(none(new Counter(count)));
     }
-    boolean grows = isSet() || model instanceof ListAppend;
-    if (!(readResult instanceof List<?> newElements)
-        || !(newElements.isEmpty()
-            || (grows && newElements.stream().allMatch(Long.class::isInstance)))) {
+    if (!(readResult instanceof List<?> newElements) || !canSummarize(newElements)) {
       return Optional.empty();
     }
     LongStream all =
@@ -49,14 +46,20 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
         new DiscardedOperationEffects(model, (isSet() ? all.sorted() : all).toArray()));
   }
 
+  private boolean canSummarize(List<?> newElements) {
+    boolean isGrowOnly = isSet() || model instanceof ListAppend;
+    return newElements.isEmpty()
+        || (isGrowOnly && newElements.stream().allMatch(Long.class::isInstance));
+  }
+
   /** Whether the operation adds an element that a set already contains, and so changes nothing. */
   boolean isRedundantAdd(Op invocation) {
     return isSet() && invocation.f().equals("add") && indexInSet(invocation.value()) >= 0;
   }
 
   /**
-   * Strips the known elements from a read's result, so that the check can start from an empty
-   * object; empty if the read misses a known element.
+   * Strips {@link #elements} from a read's result, so that the check can start from an empty
+   * object. Returns empty if the read lacks one of them.
    */
   Optional<Op> stripKnown(Op op) {
     if (elements.length == 0 || !(readResult(op) instanceof List<?> all)) {
@@ -84,7 +87,8 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
 
   private Optional<List<?>> stripFromList(List<?> all) {
     for (int at = 0; at < elements.length; at++) {
-      if (at == all.size() || !(all.get(at) instanceof Long value) || value != elements[at]) {
+      boolean matches = at < all.size() && all.get(at) instanceof Long value && value == elements[at];
+      if (!matches) {
         return Optional.empty();
       }
     }

@@ -29,8 +29,12 @@ import minos.model.OneValue;
 
 /** A part of the history of one object that is checked separately while later operations arrive. */
 final class HistorySegment<S> {
-  /** With more start states, one search is as fast as a zone check per state. */
+  /** With more start states, one search is as fast as one {@link ZoneCheck} per state. */
   private static final int ZONE_CHECK_STARTS_MAX = 4;
+
+  /** The columns hold a single object. */
+  private static final int ONLY_OBJECT = 0;
+  
 
   private final Model<S> model;
   private final Columns columns;
@@ -51,6 +55,7 @@ final class HistorySegment<S> {
    */
   HistorySegment(Model<S> model, List<Op> carriedOver, List<Op> events, int length) {
     this.model = model;
+    // A builder needs a capacity of at least 2.
     ColumnsBuilder builder = new ColumnsBuilder(2 + carriedOver.size() + events.size());
     Set<Integer> open = new HashSet<>();
     carriedOver.forEach(op -> add(builder, op, open));
@@ -85,7 +90,7 @@ final class HistorySegment<S> {
   }
 
   /**
-   * Checks the segment in linear time. Requires unique written values and no open operations at
+   * Checks the segment in linear time. Requires a register, unique written values, and no open operations at
    * either end. Returns empty otherwise, and also on a violation, which a search must then locate.
    */
   private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> startStates) {
@@ -95,7 +100,7 @@ final class HistorySegment<S> {
     Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
     boolean observesState = false;
     for (SegmentBoundaryState<S> start : startStates) {
-      Optional<RegisterCalls> calls = callsStartingAt(start, registerModel).registerCalls(0);
+      Optional<RegisterCalls> calls = callsStartingAt(start, registerModel).registerCalls(ONLY_OBJECT);
       Optional<ZoneCheck> zones = calls.flatMap(ZoneCheck::of);
       if (zones.isEmpty()) {
         return Optional.empty();
@@ -108,7 +113,7 @@ final class HistorySegment<S> {
         for (int last : zones.get().possibleFinalValues().stream().toArray()) {
           ends.add(
               new SegmentBoundaryState<>(
-                  state(registerCalls, last, start), Set.of(), appliedCrashed));
+                  state(registerCalls, last, start), /* settled= */ Set.of(), appliedCrashed));
         }
       }
     }
@@ -116,7 +121,8 @@ final class HistorySegment<S> {
   }
 
   private boolean allowsZoneCheck(List<SegmentBoundaryState<S>> startStates) {
-    return eventCount == columns.events()
+    boolean hasLaterCompletions = eventCount != columns.events();
+    return !hasLaterCompletions
         && startStates.size() <= ZONE_CHECK_STARTS_MAX
         && startStates.stream()
             .allMatch(boundary -> boundary.settled().isEmpty() && boundary.linearized().isEmpty());
@@ -137,11 +143,16 @@ final class HistorySegment<S> {
       return Optional.empty();
     }
     return startStates.stream()
-        .flatMap(start -> callsStartingAt(start, registerModel).appendsAsRegisterCalls(0).stream())
+        .flatMap(start -> callsStartingAt(start, registerModel).appendsAsRegisterCalls(ONLY_OBJECT).stream())
         .filter(calls ->
             ZoneCheck.of(calls).filter(zones -> zones.contradiction().isEmpty()).isPresent())
         .findFirst()
-        .map(calls -> new SegmentResult.Passed<>(List.of(), Set.of(), calls.observesState()));
+        .map(calls -> passedWithoutEndStates(calls.observesState()));
+  }
+
+  private SegmentResult<S> passedWithoutEndStates(boolean observesState) {
+    return new SegmentResult.Passed<>(
+        /* endStates= */ List.of(), /* applied= */ Set.of(), observesState);
   }
 
   /** Converts a value id to the register model's state, an Optional. */
@@ -167,7 +178,7 @@ final class HistorySegment<S> {
                   segmentCalls.resumed.transitions(),
                   budget,
                   segmentCalls.resumeStates());
-          return segmentCalls.outcome(new SegmentSearchResult(result, List.of()), budget);
+          return segmentCalls.outcome(new SegmentSearchResult(result, /* endStates= */ List.of()), budget);
         });
   }
 
@@ -184,13 +195,13 @@ final class HistorySegment<S> {
   }
 
   /**
-   * Creates the result of a valid segment; discards indeterminate calls that took effect in all end
-   * states.
+   * Creates the result of a valid segment. An indeterminate call that took effect in every end state
+   * is removed from those states and reported as applied.
    */
   private SegmentResult<S> passedResult(Set<SegmentBoundaryState<S>> ends, boolean observesState) {
     Set<Long> applied = new HashSet<>(ends.iterator().next().linearized());
     ends.forEach(boundary -> applied.retainAll(boundary.linearized()));
-    applied.removeIf(index -> columns.isOk(Collections.binarySearch(invocationIndices, index)));
+    applied.removeIf(this::hasSucceeded);
     List<SegmentBoundaryState<S>> endStates =
         ends.stream()
             .map(boundary ->
@@ -199,6 +210,11 @@ final class HistorySegment<S> {
             .distinct()
             .toList();
     return new SegmentResult.Passed<>(endStates, applied, observesState);
+  }
+
+  private boolean hasSucceeded(Long invocationIndex) {
+    int op = Collections.binarySearch(invocationIndices, invocationIndex);
+    return columns.isOk(op);
   }
 
   private static Set<Long> without(Set<Long> all, Set<Long> excluded) {
@@ -222,7 +238,7 @@ final class HistorySegment<S> {
     SegmentCalls(List<SegmentBoundaryState<S>> startStates) {
       this.startStates = startStates;
       states = startStates.stream().map(SegmentBoundaryState::state).distinct().toList();
-      resumed = new CallsByObject(model, columns).callsAfterPrefix(model, 0, states);
+      resumed = new CallsByObject(model, columns).callsAfterPrefix(model, ONLY_OBJECT, states);
       calls = resumed.calls().upToEvent(eventCount);
       for (int call = 0; call < calls.size(); call++) {
         callOf.put(invocationIndices.get(calls.op()[call]), call);
@@ -258,13 +274,13 @@ final class HistorySegment<S> {
           boolean observesState =
               new CallsByObject.SearchInput(calls, resumed.transitions()).observesState();
           yield searchResult.endStates().isEmpty()
-              ? new SegmentResult.Passed<>(List.of(), Set.of(), observesState)
+              ? passedWithoutEndStates(observesState)
               : passedResult(ends(searchResult), observesState);
         }
         case SearchResult.Refused refused ->
             new SegmentResult.Violated<>(
                 new LinearizabilityViolation(
-                    calls.operation(refused.call()), refused.possibleStates(), 0));
+                    calls.operation(refused.call()), refused.possibleStates(), /* detectedNanos= */ 0));
         case SearchResult.Exhausted exhausted ->
             new SegmentResult.TooHard<>(
                 ObjectMonitor.notCheckedMessage(

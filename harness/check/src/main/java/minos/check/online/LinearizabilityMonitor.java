@@ -38,10 +38,13 @@ public final class LinearizabilityMonitor {
   /** The minimum batch size at which a specialized algorithm pays off. */
   private static final int EVENTS_MIN = 256;
 
-  /** Searches may use {@code heap / HEAP_DIVISOR}, since resizing a table takes twice its size. */
+  /**
+   * Searches may use only {@code heap / HEAP_DIVISOR}, since a hash table needs extra memory of twice
+   * its size while it grows.
+   */
   private static final int HEAP_DIVISOR = 8;
 
-  /** Elements of discarded operations may use this multiple of the search memory. */
+  /** All {@link DiscardedOperationEffects} together may use this multiple of the search memory. */
   private static final int EFFECT_MEMORY_FACTOR = 2;
 
   private final Model<?> model;
@@ -130,7 +133,7 @@ public final class LinearizabilityMonitor {
     }
   }
 
-  /** Evicts the least recently used objects until half of the memory is free. */
+  /** Evicts the least recently used objects until the effects use at most half of their limit. */
   private void evictOldest() {
     List<AdaptiveObjectMonitor> oldest =
         objects.values().stream()
@@ -150,7 +153,8 @@ public final class LinearizabilityMonitor {
     long effectBytesBefore = object.discardedEffectBytes();
     long postponedBefore = object.postponedBytes();
     step.run();
-    if (postponedBytes + object.postponedBytes() - postponedBefore > memoryBytes) {
+    long postponedGrowth = object.postponedBytes() - postponedBefore;
+    if (postponedBytes + postponedGrowth > memoryBytes) {
       object.giveUp();
     }
     checkedEvents += object.checkedEvents() - before;
@@ -164,8 +168,8 @@ public final class LinearizabilityMonitor {
   }
 
   /**
-   * Limits configurations with a fake clock that ticks on each query. Searches query it about every
-   * 1000 configurations.
+   * Creates a budget that limits search configurations instead of time. Its fake clock advances by
+   * one nanosecond per read, and searches read the clock about every 1000 configurations.
    */
   private Budget budget(long configurations) {
     long maxClockReads = 1 + configurations / 1000;
@@ -195,7 +199,8 @@ public final class LinearizabilityMonitor {
       runAndAccount(object, object::close);
       parts.add(verdict(NAME + key.map(name -> " key " + name).orElse(""), object));
     });
-    return parts.isEmpty() && acceptsUnread && !isEmpty
+    boolean hasOnlyNemesisEvents = parts.isEmpty() && !isEmpty;
+    return hasOnlyNemesisEvents && acceptsUnread
         ? Verdict.valid(NAME)
         : Verdicts.unknownIfModelFailed(model, Verdict.of(NAME, parts));
   }

@@ -9,8 +9,8 @@ import minos.check.search.SearchBudget;
  *
  * @param budgetFactory creates a budget that allows the given number of search configurations
  * @param memoryBytes the limit for retained events, and separately for a search
- * @param eventsMin the batch size for specialized algorithms; {@link ObjectMonitor#checkPending}
- *     ignores it
+ * @param eventsMin how many new events a specialized algorithm waits for; {@link
+ *     ObjectMonitor#checkPending} does not wait
  */
 record MonitorLimits(LongFunction<Budget> budgetFactory, long memoryBytes, int eventsMin) {
   SearchBudget searchBudget(long configurations) {

@@ -23,17 +23,17 @@ import minos.history.Operation;
  * small multiple of one check.
  *
  * <p>After each check, discards the calls that can no longer matter. For a grow-only set or list,
- * these are the additions already seen by a read.
+ * these are the additions that a read has already seen.
  */
 final class RecheckingObjectMonitor extends ObjectMonitor {
-  /** A recheck requires {@code new events >= kept events / this}. */
+  /** A recheck requires {@code new events >= kept events / GROWTH_DIVISOR}. */
   private static final int GROWTH_DIVISOR = 8;
 
   private static final long BYTES_PER_ELEMENT = 24;
 
   /**
-   * Calls whose effects cannot be summarized are kept up to {@code this * eventsMin} events, so
-   * that another monitor can still take over.
+   * Discarding calls whose effects cannot be summarized means that no other monitor can take over.
+   * Such calls are therefore kept until the kept events fill this many batches.
    */
   private static final int RETENTION_FACTOR = 4;
 
@@ -70,8 +70,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       return;
     }
     add(op);
-    if (keptEvents.size() - sizeAtLastCheck
-        >= Math.max(limits.eventsMin(), keptEvents.size() / GROWTH_DIVISOR)) {
+    if (newEventCount() >= Math.max(limits.eventsMin(), keptEvents.size() / GROWTH_DIVISOR)) {
       recheck();
     }
     if (bytes > limits.memoryBytes()) {
@@ -81,6 +80,10 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       uncheckedReason = Optional.of(notCheckedMessage(op.index(), why));
       keptEvents = List.of();
     }
+  }
+
+  private int newEventCount() {
+    return keptEvents.size() - sizeAtLastCheck;
   }
 
   private void add(Op op) {
@@ -100,7 +103,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
 
   @Override
   void checkPending() {
-    if (!isFinished() && keptEvents.size() - sizeAtLastCheck > keptEvents.size() / GROWTH_DIVISOR) {
+    if (!isFinished() && newEventCount() > keptEvents.size() / GROWTH_DIVISOR) {
       recheck();
     }
   }
@@ -110,7 +113,9 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     if (!isFinished()) {
       recheck();
       checkedEvents += keptEvents.size();
-      keptEvents = isUnsupported ? keptEvents : List.of();
+      if (!isUnsupported) {
+        keptEvents = List.of();
+      }
     }
   }
 
@@ -140,6 +145,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     CallsByObject callsByObject = new CallsByObject(discardedEffects.model(), columns);
     Optional<SpecializedAlgorithmResult> result = runAlgorithm(callsByObject);
     if (result.isEmpty()) {
+      // The algorithm does not apply. Another monitor can take over unless effects were lost.
       isUnsupported = hasAllEffects;
       String why = "a value was written again, which only a check of the whole history supports";
       uncheckedReason =
@@ -167,6 +173,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   private Columns columns() {
+    // A builder needs a capacity of at least 2.
     ColumnsBuilder builder = new ColumnsBuilder(2 + keptEvents.size());
     keptEvents.forEach(builder::addOrThrow);
     return builder.columns();
@@ -182,6 +189,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
         && keptEvents.get(firstOpenEvent).index() < oldestOpenIndex) {
       firstOpenEvent++;
     }
+    // Translate that position to a rank: a position among only the events of the calls.
     int rank = 0;
     while (rank < calls.events().length
         && calls.positionInColumns(calls.events()[rank]) < firstOpenEvent) {
@@ -208,8 +216,8 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   /**
-   * Keeps only the retained and open operations, and strips the discarded elements from their
-   * reads.
+   * Keeps only the retained and the open operations. Strips the elements of the discarded
+   * operations from the reads that remain.
    */
   private void retainOnly(Columns columns, BitSet retained, DiscardedOperationEffects newEffects) {
     List<Op> rest = new ArrayList<>();
@@ -229,7 +237,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   /**
-   * The first non-linearizable operation or, if that search is too slow, the last successful
+   * Finds the first non-linearizable operation. If that takes too long, blames the last successful
    * operation.
    */
   private LinearizabilityViolation findViolation(Columns columns) {
@@ -240,8 +248,8 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
         .parts()
         .getFirst()
         .counterexample()
-        .map(found -> new LinearizabilityViolation(found.refused(), found.possible(), 0))
-        .orElseGet(() -> new LinearizabilityViolation(lastSuccessful(columns), List.of(), 0));
+        .map(found -> new LinearizabilityViolation(found.refused(), found.possible(), /* detectedNanos= */ 0))
+        .orElseGet(() -> new LinearizabilityViolation(lastSuccessful(columns), /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
   }
 
   private static Operation lastSuccessful(Columns columns) {

@@ -44,6 +44,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   private static final long CONFIGURATIONS_PER_EVENT_IF_HARD = 25;
 
   private static final long SEARCH_CREDIT_MAX = 800_000;
+  private static final long SEARCH_CREDIT_INITIAL = SEARCH_CREDIT_MAX / 4;
 
   private final Model<S> model;
   private final UnresolvedOperations unresolved;
@@ -55,8 +56,8 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Events since the last cut. */
   private List<Op> events = new ArrayList<>();
 
-  /** Configurations left to spend. */
-  private long searchCredit = SEARCH_CREDIT_MAX / 4;
+  /** How many configurations the searches may still try. */
+  private long searchCredit = SEARCH_CREDIT_INITIAL;
 
   private int openCount;
   private int cutAtSize = EVENTS_MAX;
@@ -105,7 +106,9 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
       return;
     }
     checkCompletedPrefix();
-    if (!isFinished() && events.size() > provisionallyChecked && events.size() < EVENTS_MAX) {
+    // Check the remaining events provisionally, without cutting, to report a violation sooner.
+    boolean hasNewEvents = events.size() > provisionallyChecked;
+    if (!isFinished() && hasNewEvents && events.size() < EVENTS_MAX) {
       provisionallyChecked = events.size();
       recordOutcome(checkAsLastSegment());
     }
@@ -114,7 +117,9 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   @Override
   void close() {
     if (!isFinished() && !events.isEmpty()) {
-      searchCredit = wasTooHard ? searchCredit : Math.max(searchCredit, SEARCH_CREDIT_MAX / 4);
+      if (!wasTooHard) {
+        searchCredit = Math.max(searchCredit, SEARCH_CREDIT_INITIAL);
+      }
       SegmentResult<S> outcome = checkAsLastSegment();
       recordOutcome(outcome);
       if (outcome instanceof SegmentResult.Passed<S> passed) {
@@ -138,8 +143,9 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   /**
-   * Checks the events before the first still-open operation. Prefers a slightly earlier quiescent
-   * point, which is easier to check.
+   * Checks the events before the first still-open operation. Prefers to cut earlier, where no
+   * operation is open, if that keeps at least half of those events: such a segment is easier to
+   * check.
    */
   private void checkCompletedPrefix() {
     Map<Integer, Integer> openByProcess = new LinkedHashMap<>();
@@ -148,9 +154,13 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     for (int at = 0; at < events.size(); at++) {
       Op op = events.get(at);
       if (op.type() == Op.Type.INVOKE) {
-        lastQuiescent = openByProcess.isEmpty() && carried.isEmpty() ? at : lastQuiescent;
+        if (openByProcess.isEmpty() && carried.isEmpty()) {
+          lastQuiescent = at;
+        }
         openByProcess.put(op.process(), at);
-      } else if (openByProcess.remove(op.process()) == null) {
+      } else if (openByProcess.containsKey(op.process())) {
+        openByProcess.remove(op.process());
+      } else {
         carried.remove(op.process());
       }
     }
@@ -165,9 +175,10 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   private void checkAndCut(int length) {
-    SegmentResult<S> outcome = retryAtSize > 0 ? checkAsLastSegment() : checkSegment(length);
-    wasTooHard = retryAtSize > 0 && outcome instanceof SegmentResult.TooHard;
-    if (retryAtSize > 0 && outcome instanceof SegmentResult.Passed) {
+    // A retry first looks for one linearization, and only then for all end states.
+    SegmentResult<S> outcome = isPostponed() ? checkAsLastSegment() : checkSegment(length);
+    wasTooHard = isPostponed() && outcome instanceof SegmentResult.TooHard;
+    if (isPostponed() && outcome instanceof SegmentResult.Passed) {
       outcome = checkSegment(length);
     }
     recordOutcome(outcome);
@@ -179,7 +190,10 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
         cut(length, passed.applied());
         retryAtSize = 0;
       }
-      case SegmentResult.TooHard<S> hard -> retryAtSize = (wasTooHard ? 4 : 2) * events.size();
+      case SegmentResult.TooHard<S> hard -> {
+        int backoffFactor = wasTooHard ? 4 : 2;
+        retryAtSize = backoffFactor * events.size();
+      }
       case SegmentResult.Violated<S> refused -> events = List.of();
       case SegmentResult.NotChecked<S> notChecked -> events = List.of();
     }
@@ -207,7 +221,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
       return new SegmentResult.NotChecked<>("Not checked: %s.".formatted(e.getMessage()));
     } finally {
       long earned =
-          length * (retryAtSize > 0 ? CONFIGURATIONS_PER_EVENT_IF_HARD : CONFIGURATIONS_PER_EVENT);
+          length * (isPostponed() ? CONFIGURATIONS_PER_EVENT_IF_HARD : CONFIGURATIONS_PER_EVENT);
       long left = Math.max(0, searchCredit - budget.configurations());
       searchCredit = Math.min(SEARCH_CREDIT_MAX, left + earned);
     }
@@ -223,13 +237,18 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
   }
 
+  /** Whether the current segment exceeded its budget and waits for a retry. */
+  private boolean isPostponed() {
+    return retryAtSize > 0;
+  }
+
   private boolean isCheckDue() {
     return events.size() >= retryAtSize;
   }
 
   /** The estimated memory of a segment that was too hard to check. */
   long postponedBytes() {
-    return retryAtSize > 0 ? BYTES_PER_EVENT * events.size() : 0;
+    return isPostponed() ? BYTES_PER_EVENT * events.size() : 0;
   }
 
   /** Stops checking the object, and discards the segment that was too hard. */
@@ -240,6 +259,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   private HistorySegment<S> segment(int length) {
+    // Indeterminate operations that have taken effect in some start state must be carried over.
     Set<Long> ambiguous = new HashSet<>();
     startStates.forEach(start -> ambiguous.addAll(start.linearized()));
     ambiguous.retainAll(unresolved.indices());
@@ -266,19 +286,19 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
         calls.add(
             new Call(op.f(), invocation.value(), true, op.value()).forModel(model, invocation));
       } else if (invocation != null && op.type() == Op.Type.INFO) {
-        openByProcess.put(op.process(), invocation);
+        openByProcess.put(op.process(), invocation); // An indeterminate call stays open.
       }
     }
     openByProcess
         .values()
-        .forEach(op -> calls.add(new Call(op.f(), op.value(), false, null).forModel(model, op)));
+        .forEach(op -> calls.add(new Call(op.f(), op.value(), false, /* result= */ null).forModel(model, op)));
     return calls;
   }
 
   /**
    * Discards the events of a checked segment.
    *
-   * @param applied operations of unknown outcome that took effect
+   * @param applied the invocation indices of indeterminate operations that took effect
    */
   private void cut(int length, Set<Long> applied) {
     Map<Integer, Op> openByProcess = new HashMap<>();
@@ -295,10 +315,10 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     for (Op op : events.subList(length, events.size())) {
       Op invocation = op.type() == Op.Type.INVOKE ? null : openByProcess.remove(op.process());
       keepIfUnknown(op, invocation);
-      if (invocation == null || op.type() == Op.Type.OK) {
+      if (invocation == null) { // The operation began after the cut.
         rest.add(op);
-      }
-      if (invocation != null && op.type() == Op.Type.OK) {
+      } else if (op.type() == Op.Type.OK) {
+        rest.add(op);
         openAtCut.add(invocation);
       }
     }

@@ -27,17 +27,20 @@ record SpecializedAlgorithmResult(
     boolean observesState,
     IntFunction<SpecializedAlgorithm.Discardable> discardable) {
 
+  /** The columns hold a single object. */
+  private static final int ONLY_OBJECT = 0;
+
   /** Runs the algorithm; empty if there is none for this object and its operations. */
   static Optional<SpecializedAlgorithmResult> of(CallsByObject callsByObject, SearchBudget budget) {
     return switch (callsByObject.model()) {
       case OneValue register ->
-          callsByObject.registerCalls(0).flatMap(SpecializedAlgorithmResult::byZones);
+          callsByObject.registerCalls(ONLY_OBJECT).flatMap(SpecializedAlgorithmResult::byZones);
       case Elements set -> {
-        Calls calls = callsByObject.withoutCrashedReads(0, "contains");
+        Calls calls = callsByObject.withoutCrashedReads(ONLY_OBJECT, /* readName= */ "contains");
         yield ElementwiseSetSearch.of(calls).flatMap(search -> byElements(calls, search, budget));
       }
       default ->
-          SpecializedAlgorithms.of(callsByObject, 0).map(SpecializedAlgorithmResult::bySpecialized);
+          SpecializedAlgorithms.of(callsByObject, ONLY_OBJECT).map(SpecializedAlgorithmResult::bySpecialized);
     };
   }
 
@@ -50,13 +53,14 @@ record SpecializedAlgorithmResult(
                 values.observesState(),
                 rank ->
                     new SpecializedAlgorithm.Discardable(
-                        zones.discardable(rank), Optional.empty())));
+                        zones.discardable(rank), /* resultingState= */ Optional.empty())));
   }
 
   private static Optional<SpecializedAlgorithmResult> byElements(
       Calls calls, ElementwiseSetSearch search, SearchBudget budget) {
     ElementwiseSetSearch.Result answer = search.check(budget);
-    return answer.counterexample().isEmpty() && answer.unknownReason().isPresent()
+    boolean isUndecided = answer.counterexample().isEmpty() && answer.unknownReason().isPresent();
+    return isUndecided
         ? Optional.empty()
         : Optional.of(
             new SpecializedAlgorithmResult(

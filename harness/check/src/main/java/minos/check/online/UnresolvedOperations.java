@@ -25,7 +25,7 @@ final class UnresolvedOperations {
   private final Model<?> model;
   private final TreeMap<Long, Op> invocations = new TreeMap<>();
 
-  /** The writers of each value, if the model reports written values. */
+  /** The invocation indices of each value's writers, if the model reports written values. */
   private final Map<Optional<Object>, TreeSet<Long>> byWrittenValue = new HashMap<>();
 
   private int unindexedCount;
@@ -93,6 +93,7 @@ final class UnresolvedOperations {
     if (unindexedCount > 0 || all.stream().anyMatch(call -> model.access(call).isEmpty())) {
       return invocations.values();
     }
+    // A needed writer may itself expect a value, as a compare-and-set does, so follow the chain.
     Deque<Optional<Object>> pendingValues = new ArrayDeque<>();
     all.forEach(call -> addReadValue(call, pendingValues));
     TreeSet<Long> needed = new TreeSet<>(required);
@@ -125,6 +126,6 @@ final class UnresolvedOperations {
   }
 
   private Call call(Op invocation) {
-    return new Call(invocation.f(), invocation.value(), false, null).forModel(model, invocation);
+    return new Call(invocation.f(), invocation.value(), false, /* result= */ null).forModel(model, invocation);
   }
 }

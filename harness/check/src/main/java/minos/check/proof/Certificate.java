@@ -28,7 +28,7 @@ public sealed interface Certificate {
    * An operation read a value that no operation had written by then.
    *
    * @param value the value or element read; null is nil
-   * @param puts the likely source, if any: a failed write, a later write, or a look-alike such as
+   * @param puts the likely source, if any: a failed write, a later write, or a write of a similar value, such as
    *     "1" for 1
    */
   record Unfounded(Operation finder, @Nullable Object value, List<Operation> puts)
@@ -73,7 +73,7 @@ public sealed interface Certificate {
 
     /**
      * Upgrades the evidence to {@link Evidence#LOST_WRITE} if every node's last read is stale,
-     * which lag cannot explain.
+     * which replication lag cannot explain.
      *
      * @param history all operations on the object; their completions name the node that answered
      */
@@ -81,13 +81,15 @@ public sealed interface Certificate {
       long writeCompletion = since.completion().map(Op::index).orElse(Long.MAX_VALUE);
       long readCompletion = finder.completion().map(Op::index).orElse(Long.MAX_VALUE);
       boolean isConfirmed = false;
+      // Whether each node's last read is stale; null if it served no read after the write.
       Map<Object, @Nullable Boolean> isStaleByNode = new HashMap<>();
       for (Operation operation : history) {
         Object node = operation.completion().map(op -> op.extra().get("node")).orElse(null);
         if (node == null || !operation.isOk()) {
           continue;
         }
-        if (operation.f().equals(finder.f()) && operation.invocation().index() > writeCompletion) {
+        boolean isRead = operation.f().equals(finder.f());
+        if (isRead && operation.invocation().index() > writeCompletion) {
           isStaleByNode.put(
               node, Objects.equals(operation.completion().orElseThrow().value(), value));
           isConfirmed |= operation.invocation().index() > readCompletion;
@@ -95,12 +97,13 @@ public sealed interface Certificate {
           isStaleByNode.putIfAbsent(node, null);
         }
       }
+      boolean allLastReadsAreStale =
+          isStaleByNode.containsValue(true) && !isStaleByNode.containsValue(false);
+      boolean everyNodeWasRead = !isStaleByNode.containsValue(null);
       // If only the leader answers, the node that accepted the write may never answer again.
+      // So a read after the stale one is accepted in place of a read from every node.
       boolean isLost =
-          evidence != Evidence.READ
-              && isStaleByNode.containsValue(true)
-              && !isStaleByNode.containsValue(false)
-              && (isConfirmed || !isStaleByNode.containsValue(null));
+          evidence != Evidence.READ && allLastReadsAreStale && (everyNodeWasRead || isConfirmed);
       return isLost ? new Overwritten(finder, value, sources, since, Evidence.LOST_WRITE) : this;
     }
   }
@@ -109,7 +112,7 @@ public sealed interface Certificate {
    * A value reappeared: it was read, replaced, and read again, but written only once.
    *
    * @param source the only possible writer; empty for the initial value
-   * @param seen a read of the value before {@code since} began, or {@code since} itself
+   * @param seen a read of the value before {@code intervening} began, or {@code intervening} itself
    * @param since a write or read of another value before the stale read began
    */
   record CameBack(
@@ -146,7 +149,7 @@ public sealed interface Certificate {
    */
   record TakenTwice(@Nullable Object value, List<Operation> sources, List<Operation> receivers)
       implements Certificate {
-    /** The non-linearizable removal. */
+    /** The removal that is one too many. */
     Operation last() {
       return receivers.getLast();
     }
@@ -200,8 +203,8 @@ public sealed interface Certificate {
 
   /**
    * A value was popped while another value was above it. The stack was never empty between the
-   * first push's return and the last pop's invocation. Some value must have stayed at the bottom
-   * throughout, but none could have.
+   * first push's return and the last pop's invocation, so one value must have stayed at the bottom
+   * throughout. But none of the values was in the stack for that whole time.
    *
    * @param pushes in return order; each value was still present when the next push returned
    * @param pops the known pops of these values
@@ -282,7 +285,7 @@ public sealed interface Certificate {
   /**
    * A counter read is outside the bounds that the additions allow.
    *
-   * @param since an earlier read as the baseline; empty for the initial value
+   * @param since an earlier read from which the additions are counted; empty to count from the initial value
    * @param count the violated lower or upper bound on the number of additions; -1 if no number of
    *     additions gives the result
    * @param isTooMany whether the read is too high rather than too low

@@ -109,7 +109,8 @@ final class CertificateExplainer {
   }
 
   private static List<Reason> takenTwice(Certificate.TakenTwice certificate) {
-    if (certificate.receivers().getLast().f().equals("acquire")) {
+    boolean isAboutLock = certificate.receivers().getLast().f().equals("acquire");
+    if (isAboutLock) {
       return List.of(
           Reason.of("The lock was acquired %d times: %s.")
               .formatted(certificate.receivers().size(), list(certificate.receivers())),
@@ -158,7 +159,7 @@ final class CertificateExplainer {
                 capitalize(phrase(removal)),
                 OperationFormatter.containerName(removal),
                 at(invokedAt(removal)),
-                new Reference.Moment(completedAt(removal), "")),
+                new Reference.Moment(completedAt(removal), /* prefix= */ "")),
         Reason.of(
                 "But it always held some value that had been put in before and was taken out later"
                     + " or never: %s.")
@@ -261,7 +262,8 @@ final class CertificateExplainer {
     certificate.since().map(CertificateExplainer::describe).ifPresent(lines::add);
     lines.add(describe(certificate.read()));
     String since = certificate.since().isPresent() ? " since that read" : "";
-    if (certificate.count() < 0) {
+    boolean isUnreachableCount = certificate.count() < 0;
+    if (isUnreachableCount) {
       lines.add(Reason.of("No number of additions gives that count."));
     } else if (certificate.isTooMany()) {
       lines.add(

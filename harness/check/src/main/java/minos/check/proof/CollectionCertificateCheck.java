@@ -12,7 +12,7 @@ import minos.model.GrowOnlySet;
 import minos.model.ListAppend;
 import org.jspecify.annotations.Nullable;
 
-/** Checks certificates about sets and lists. */
+/** Verifies certificates about sets and lists. Each check returns why the certificate is wrong, or empty. */
 record CollectionCertificateCheck(OperationEffects effects, List<Operation> history) {
 
   Optional<String> check(Certificate.Lost certificate) {
@@ -25,6 +25,7 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
         "The read found the element, or the element may have been removed.");
   }
 
+  /** Whether the operation may have removed the element between the add and the read. */
   private static boolean mayRemoveBetween(Operation operation, Certificate.Lost certificate) {
     return operation.f().equals("remove")
         && !operation.isFailed()
@@ -69,6 +70,7 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
         readShowsMisorder && addsAreOrdered, "The read may have the elements in the right order.");
   }
 
+  /** Whether the read lacks {@code first} or, in a list, has it after {@code second}. */
   private boolean isMissingBefore(Operation read, @Nullable Object first, Object second) {
     List<?> found = OperationEffects.resultList(read);
     return !found.contains(first)

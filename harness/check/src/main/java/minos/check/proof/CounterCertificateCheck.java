@@ -11,11 +11,11 @@ import minos.history.Operation;
 import minos.model.Counter;
 import minos.model.Model;
 
-/** Checks certificates about counters that only increase, or only decrease. */
+/** Verifies certificates about counters that only increase, or only decrease. Returns why a certificate is wrong, or empty. */
 record CounterCertificateCheck(Model<?> model, List<Operation> history) {
 
   Optional<String> check(Certificate.Miscounted certificate) {
-    if (!(model instanceof Counter counter) || (hasSign(1) && hasSign(-1))) {
+    if (!(model instanceof Counter counter) || (hasIncrements() && hasDecrements())) {
       return Optional.of("The counter both increases and decreases.");
     }
     OptionalLong count = count(certificate.read());
@@ -31,14 +31,19 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
         && !precedes(certificate.since().get(), certificate.read())) {
       return Optional.of("The reads may have happened the other way round.");
     }
-    long sign = hasSign(-1) ? -1 : 1;
+    // The sign turns a decreasing counter into an increasing one.
+    long sign = hasDecrements() ? -1 : 1;
     long observedChange = sign * Math.subtractExact(count.getAsLong(), base.getAsLong());
-    boolean isImpossible =
-        certificate.isTooMany()
-            ? observedChange > sign * sum(possibleAdditions(certificate))
-                || (certificate.since().isEmpty() && observedChange < 0)
-                || isNotMultiple(observedChange)
-            : observedChange < sign * sum(certainAdditions(certificate));
+    boolean isImpossible;
+    if (certificate.isTooMany()) {
+      long maxChange = sign * sum(possibleAdditions(certificate));
+      boolean isBelowInitialCount = certificate.since().isEmpty() && observedChange < 0;
+      isImpossible =
+          observedChange > maxChange || isBelowInitialCount || isNotMultiple(observedChange);
+    } else {
+      long minChange = sign * sum(certainAdditions(certificate));
+      isImpossible = observedChange < minChange;
+    }
     return errorUnless(isImpossible, "The additions may explain the count.");
   }
 
@@ -60,8 +65,12 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
     return deltas.size() == 1 && deltas.getFirst() != 0 && difference % deltas.getFirst() != 0;
   }
 
-  private boolean hasSign(int sign) {
-    return additions().anyMatch(add -> Long.signum(delta(add)) == sign);
+  private boolean hasIncrements() {
+    return additions().anyMatch(add -> delta(add) > 0);
+  }
+
+  private boolean hasDecrements() {
+    return additions().anyMatch(add -> delta(add) < 0);
   }
 
   private Stream<Operation> additions() {

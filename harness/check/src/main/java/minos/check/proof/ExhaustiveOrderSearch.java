@@ -21,7 +21,7 @@ final class ExhaustiveOrderSearch<S> {
   private final long[] completionIndices;
   private final long maxConfigurations;
 
-  /** For each operation, whether it counts towards the length of a prefix. */
+  /** For each operation, whether it adds to {@link #prefixLength}; see {@link Outcome}. */
   private final boolean[] isCounted;
 
   private final Set<Configuration<S>> tried = new HashSet<>();
@@ -76,7 +76,7 @@ final class ExhaustiveOrderSearch<S> {
 
   private Outcome outcome() {
     if (operations.size() > DEPTH_MAX) {
-      return new Outcome(Optional.empty(), 0, List.of());
+      return new Outcome(/* hasLegalOrder= */ Optional.empty(), /* configurations= */ 0, /* longestPrefixes= */ List.of());
     }
     boolean found = searchFrom(model.initial());
     boolean isDecided = found || tried.size() < maxConfigurations;
@@ -87,8 +87,11 @@ final class ExhaustiveOrderSearch<S> {
   }
 
   private boolean searchFrom(S state) {
-    if (tried.size() >= maxConfigurations
-        || !tried.add(new Configuration<>((BitSet) placed.clone(), state))) {
+    if (tried.size() >= maxConfigurations) {
+      return false;
+    }
+    boolean isNew = tried.add(new Configuration<>((BitSet) placed.clone(), state));
+    if (!isNew) {
       return false;
     }
     long firstEnd = RealTimeOrder.NEVER;
@@ -98,7 +101,7 @@ final class ExhaustiveOrderSearch<S> {
       firstEnd = Math.min(firstEnd, completionIndices[i]);
     }
     if (firstEnd == RealTimeOrder.NEVER) {
-      return true;
+      return true; // Only optional operations are left.
     }
     recordIfLongest(state);
     for (int i = placed.nextClearBit(0);
@@ -106,7 +109,7 @@ final class ExhaustiveOrderSearch<S> {
         i = placed.nextClearBit(i + 1)) {
       if (RealTimeOrder.invokedAt(operations.get(i)) < firstEnd) {
         Optional<S> next = model.step(state, calls.get(i));
-        if (next.isPresent() && searchFrom(i, next.get())) {
+        if (next.isPresent() && placeAndSearch(i, next.get())) {
           return true;
         }
       }
@@ -114,7 +117,7 @@ final class ExhaustiveOrderSearch<S> {
     return false;
   }
 
-  private boolean searchFrom(int next, S state) {
+  private boolean placeAndSearch(int next, S state) {
     int increment = isCounted[next] ? 1 : 0;
     placed.set(next);
     order.add(next);

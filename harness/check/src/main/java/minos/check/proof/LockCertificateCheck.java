@@ -10,7 +10,7 @@ import minos.history.Operation;
 import minos.model.FencedLock;
 import minos.model.Model;
 
-/** Checks certificates about locks with fencing tokens. */
+/** Verifies certificates about locks with fencing tokens. Each check returns why the certificate is wrong, or empty. */
 record LockCertificateCheck(Model<?> model, List<Operation> history) {
 
   Optional<String> check(Certificate.HeldTwice certificate) {
@@ -41,11 +41,10 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
     boolean decreased = earlier.getAsLong() > later.getAsLong();
     boolean same = earlier.getAsLong() == later.getAsLong();
     boolean isOrdered = precedes(certificate.earlier(), certificate.later());
-    return errorUnless(
-        isOrdered
-            ? decreased || (same && isAcquire(certificate.later()))
-            : same && isAcquire(certificate.earlier()) && isAcquire(certificate.later()),
-        "The token may have increased.");
+    boolean reusedByAcquire = same && isAcquire(certificate.later());
+    boolean grantedTwice = reusedByAcquire && isAcquire(certificate.earlier());
+    boolean isViolation = isOrdered ? decreased || reusedByAcquire : grantedTwice;
+    return errorUnless(isViolation, "The token may have increased.");
   }
 
   private boolean isAcquire(Operation operation) {

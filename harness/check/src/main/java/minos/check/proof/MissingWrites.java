@@ -18,7 +18,7 @@ public final class MissingWrites {
   private MissingWrites() {}
 
   /**
-   * Returns the core plus the writes that it read from, in invocation order.
+   * Returns the core plus the writes that it read from, directly or through a chain of compare-and-sets, in invocation order.
    *
    * @param core the operations that contradict each other
    * @param objectHistory all operations on the same object

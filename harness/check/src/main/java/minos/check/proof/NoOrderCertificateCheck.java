@@ -1,5 +1,6 @@
 package minos.check.proof;
 
+import java.util.stream.Stream;
 import static minos.check.proof.RealTimeOrder.completedAt;
 import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
@@ -29,7 +30,12 @@ import org.jspecify.annotations.Nullable;
 record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private static final int CONFIGURATIONS_MAX = 200_000;
 
-  /** What a call reads and writes at one location of the object. */
+  private static final String WHOLE_OBJECT = "";
+
+  /**
+   * What a call reads and writes at one location. A register has one location. In a set, each
+   * element is a location whose value says whether the element is present.
+   */
   private record LocatedAccess(Object location, Access access) {}
 
   Optional<String> check(Certificate.NoOrder certificate) {
@@ -75,10 +81,9 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     };
   }
 
-  /** Whether the operation shares no value with the listed operations. */
+  /** Whether a queue or stack operation cannot have added or removed a value of the listed ones. */
   private static boolean usesOtherValues(Operation operation, List<Operation> listed, long until) {
-    boolean isRemoval = operation.invocation().value() == null;
-    if (isRemoval && completedAt(operation) > until && areAllRemoved(listed, until)) {
+    if (!isAddition(operation) && completedAt(operation) > until && areAllRemoved(listed, until)) {
       return true;
     }
     Object value = value(operation);
@@ -88,20 +93,27 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
             .noneMatch(other -> Objects.equals(value(other), value));
   }
 
-  /** Whether the listed operations had removed all their added values by index {@code until}. */
+  /** Whether the listed operations had removed all their added values by the violation. */
   private static boolean areAllRemoved(List<Operation> listed, long until) {
     return listed.stream()
-        .filter(put -> put.invocation().value() != null)
-        .allMatch(put -> count(listed, put, true, until) <= count(listed, put, false, until));
+        .filter(NoOrderCertificateCheck::isAddition)
+        .allMatch(add -> {
+          long additions = withSameValue(listed, add).filter(other -> isAddition(other)).count();
+          long removals =
+              withSameValue(listed, add)
+                  .filter(other -> !isAddition(other) && completedAt(other) <= until)
+                  .count();
+          return additions <= removals;
+        });
   }
 
-  private static long count(
-      List<Operation> listed, Operation sameValueOp, boolean countsAdditions, long until) {
-    return listed.stream()
-        .filter(operation -> (operation.invocation().value() != null) == countsAdditions)
-        .filter(operation -> countsAdditions || completedAt(operation) <= until)
-        .filter(operation -> Objects.equals(value(operation), value(sameValueOp)))
-        .count();
+  private static Stream<Operation> withSameValue(List<Operation> listed, Operation operation) {
+    return listed.stream().filter(other -> Objects.equals(value(other), value(operation)));
+  }
+
+  /** In a queue or stack, only additions have an argument. */
+  private static boolean isAddition(Operation operation) {
+    return operation.invocation().value() != null;
   }
 
   /** The value that an operation added or removed; null if unknown. */
@@ -110,6 +122,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     return argument == null && operation.isOk() ? operation.result() : argument;
   }
 
+  /** Whether no listed operation can have read what this operation wrote. */
   private boolean cannotBeSource(Operation operation, List<Operation> listed, long until) {
     Optional<LocatedAccess> write = locatedAccess(operation);
     if (write.isEmpty()) {
@@ -135,12 +148,16 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
         && write.access().leaves()
         && Objects.equals(write.access().left(), access.found())
         && invokedAt(source) < completedAt(reader)
-        && history.stream()
-            .filter(between -> precedes(source, between))
-            .filter(between -> precedes(between, reader))
-            .flatMap(between -> locatedAccess(between).stream())
-            .filter(between -> between.location().equals(read.location()))
-            .noneMatch(between -> provesReplacement(between.access(), access.found()));
+        && !isReplacedBetween(source, reader, read);
+  }
+
+  private boolean isReplacedBetween(Operation source, Operation reader, LocatedAccess read) {
+    return history.stream()
+        .filter(between -> precedes(source, between))
+        .filter(between -> precedes(between, reader))
+        .flatMap(between -> locatedAccess(between).stream())
+        .filter(between -> between.location().equals(read.location()))
+        .anyMatch(between -> provesReplacement(between.access(), read.access().found()));
   }
 
   private static boolean provesReplacement(Access between, @Nullable Object value) {
@@ -150,7 +167,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private Optional<LocatedAccess> locatedAccess(Operation operation) {
     Call call = Call.forModel(model, operation);
     if (!(model instanceof Elements)) {
-      return model.access(call).map(access -> new LocatedAccess("", access));
+      return model.access(call).map(access -> new LocatedAccess(WHOLE_OBJECT, access));
     }
     Object element = call.argument();
     if (element == null || call.f().equals("read")) {
@@ -158,10 +175,11 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     }
     boolean adds = call.f().equals("add");
     Optional<Boolean> wasPresent = OperationEffects.wasPresent(operation);
-    boolean changes =
-        !call.f().equals("contains") && wasPresent.map(present -> adds != present).orElse(true);
+    boolean isKnownNoOp = wasPresent.isPresent() && wasPresent.get() == adds;
+    boolean writes = !call.f().equals("contains") && !isKnownNoOp;
+    boolean readsPresence = wasPresent.isPresent();
     return Optional.of(
         new LocatedAccess(
-            element, new Access(wasPresent.isPresent(), wasPresent.orElse(null), changes, adds)));
+            element, new Access(readsPresence, wasPresent.orElse(null), writes, adds)));
   }
 }

@@ -15,8 +15,9 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Anomalies of single objects, such as a stale read, each with the sentence that explains it. The
- * first one that applies to a certificate is reported.
+ * Anomalies of single objects, such as a stale read. Each constant gives a title, a certificate
+ * class, an optional condition on the certificate, and the sentence that explains the anomaly. The
+ * first constant that matches a certificate is reported.
  */
 @SuppressWarnings("ImmutableEnumChecker") // its functions are pure
 enum ObjectAnomalyType {

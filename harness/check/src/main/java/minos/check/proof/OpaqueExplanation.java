@@ -10,6 +10,7 @@ import minos.history.Operation;
 /**
  * Explains a violation of a user-defined model, without assuming what its operations mean.
  *
+ * @param refused the non-linearizable operation
  * @param possibleStates the last states in which the non-linearizable operation was tried
  * @param isConfirmed whether a second, exhaustive search confirmed the violation
  */
@@ -55,10 +56,11 @@ public record OpaqueExplanation(
     List<Reason> lines =
         new ArrayList<>(List.of(Reason.of("Cause: " + RULE + "." + describeOmitted())));
     for (Step step : order) {
+      boolean isFirstStep = lines.size() == 1;
       lines.add(
           Reason.of("%s %s; the state is then %s.")
               .formatted(
-                  lines.size() == 1 ? "In one legal order," : "Next,",
+                  isFirstStep ? "In one legal order," : "Next,",
                   OperationFormatter.genericPhrase(step.operation()),
                   OperationFormatter.truncate(step.state())));
     }

@@ -28,6 +28,7 @@ record OperationEffects(Model<?> model) {
     if (access.isPresent()) {
       return access.get().leaves() && Objects.equals(access.get().left(), value);
     }
+    // A register operation without an access, such as a string append, may produce any value.
     return model instanceof OneValue
         || (ADD_NAMES.contains(operation.f())
             && Objects.equals(operation.invocation().value(), value));
@@ -105,7 +106,7 @@ record OperationEffects(Model<?> model) {
     }
     return operation.f().equals("read")
         ? operation.result() instanceof List<?> elements && !elements.contains(value)
-        : targetsElement(operation, value) && !wasPresent(operation).orElse(true);
+        : targetsElement(operation, value) && wasPresent(operation).equals(Optional.of(false));
   }
 
   private boolean targetsElement(Operation operation, @Nullable Object element) {
@@ -115,10 +116,12 @@ record OperationEffects(Model<?> model) {
   /** Whether the set contained the operation's element; empty if the result does not show that. */
   static Optional<Boolean> wasPresent(Operation operation) {
     Object element = operation.invocation().value();
-    return element == null || !operation.isOk()
-        ? Optional.empty()
-        : Elements.truth(operation.f(), element, operation.result())
-            .map(result -> operation.f().equals("add") != result);
+    if (element == null || !operation.isOk()) {
+      return Optional.empty();
+    }
+    // An add returns true if the element was absent; remove and contains, if it was present.
+    return Elements.truth(operation.f(), element, operation.result())
+        .map(result -> operation.f().equals("add") ? !result : result);
   }
 
   /** Whether the operation removed or replaced the value. */

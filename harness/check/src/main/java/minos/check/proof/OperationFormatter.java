@@ -15,7 +15,7 @@ public final class OperationFormatter {
   private static final int ELEMENTS_MAX = 24;
   private static final int LENGTH_MAX = 200;
 
-  /** Strings that need no quotation marks. */
+  /** Strings that need no quotation marks, such as {@code node-1} or {@code a/b.txt}. */
   private static final Pattern UNQUOTED_STRING = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_./:@-]*");
 
   private static final Set<String> RESERVED_WORDS = Set.of("nil", "null", "true", "false");
@@ -158,6 +158,7 @@ public final class OperationFormatter {
     return returnedFalse(operation) ? ", " + suffix : "";
   }
 
+  /** Whether the result is {@code false} or {@code [element, false]}. */
   private static boolean returnedFalse(Operation operation) {
     Object result = operation.result();
     return operation.isOk()
@@ -167,6 +168,7 @@ public final class OperationFormatter {
                 && Objects.equals(pair.get(1), false)));
   }
 
+  /** Names the count that an addition returned, unless the result just echoes the argument. */
   private static String countSuffix(Operation addition) {
     return addition.isOk()
             && addition.result() instanceof Long count
@@ -183,7 +185,8 @@ public final class OperationFormatter {
 
   /** The verb for adding a value to the object, such as {@code written}. */
   static String verbForWrite(Certificate.Unfounded it) {
-    return switch (it.puts().isEmpty() ? it.finder().f() : it.puts().getFirst().f()) {
+    Operation example = it.puts().isEmpty() ? it.finder() : it.puts().getFirst();
+    return switch (example.f()) {
       case "dequeue", "enqueue" -> "enqueued";
       case "pop", "push" -> "pushed";
       case "append" -> "appended";
@@ -193,6 +196,7 @@ public final class OperationFormatter {
     };
   }
 
+  /** "in which 3" if the value is one element of the read's result, otherwise "which". */
   static String whichClause(Certificate.Unfounded it) {
     return it.finder().result() instanceof List<?> elements && elements.contains(it.value())
         ? "in which " + value(it.value())

@@ -18,7 +18,7 @@ import minos.model.PriorityQueue;
 import minos.model.Stack;
 
 /**
- * Checks certificates about queues and stacks with unique values. A value is definitely present
+ * Verifies certificates about queues and stacks with unique values. Each check returns why the certificate is wrong, or empty. A value is definitely present
  * from the return of its add until its earliest possible removal begins.
  */
 record QueueCertificateCheck(OperationEffects effects, List<Operation> history) {
@@ -41,7 +41,9 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
       if (remover.isPresent() && invokedAt(remover.get()) > end) {
         return CONFIRMED;
       }
-      neverDequeued += remover.isPresent() ? 0 : 1;
+      if (remover.isEmpty()) {
+        neverDequeued++;
+      }
     }
     long unknownDequeues =
         removals().filter(dequeue -> !dequeue.isOk() && invokedAt(dequeue) < end).count();
@@ -98,11 +100,13 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
       return Optional.of("The stack may have been empty for a moment.");
     }
     return errorUnless(
-        certificate.pushes().stream()
-            .noneMatch(push ->
-                invokedAt(push) < from
-                    && remover(value(push)).map(pop -> completedAt(pop) > to).orElse(true)),
+        certificate.pushes().stream().noneMatch(push -> mayBePresentThroughout(push, from, to)),
         "One of the values may have been at the bottom all the time.");
+  }
+
+  private boolean mayBePresentThroughout(Operation push, long from, long to) {
+    return invokedAt(push) < from
+        && remover(value(push)).map(pop -> completedAt(pop) > to).orElse(true);
   }
 
   /** All removals that did not fail. */

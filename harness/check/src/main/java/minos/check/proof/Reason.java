@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * in stored verdicts, and as times in reports.
  */
 public final class Reason {
+  /** A format specifier, such as {@code %s}, {@code %,d} or {@code %%}. */
   private static final Pattern SPECIFIER = Pattern.compile("%[^a-zA-Z%]*[a-zA-Z%]");
 
   /** Strings and references; no two strings are adjacent. */
@@ -32,13 +33,15 @@ public final class Reason {
     Reason reason = new Reason();
     Matcher specifier = SPECIFIER.matcher(format);
     int end = 0;
-    for (int next = 0; specifier.find(); end = specifier.end()) {
-      Object argument = specifier.group().equals("%%") ? null : arguments[next++];
+    int nextArgument = 0;
+    while (specifier.find()) {
+      Object argument = specifier.group().equals("%%") ? null : arguments[nextArgument++];
       reason.add(format.substring(end, specifier.start()));
       reason.add(
           argument instanceof Reason || argument instanceof Reference
               ? argument
               : specifier.group().formatted(argument));
+      end = specifier.end();
     }
     reason.add(format.substring(end));
     return reason;

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * The sentences of a verdict or an explanation, as strings that name operations by index. Also
- * keeps the {@link Reason} behind each string. Copying the list loses the reasons.
+ * keeps the {@link Reason} behind each string. A plain copy of the list loses the reasons, so use
+ * the methods here to transform it.
  */
 public final class Reasons extends AbstractList<String> {
   private final List<Reason> reasons;

@@ -4,7 +4,7 @@ import java.util.OptionalLong;
 import minos.history.Op;
 import minos.history.Operation;
 
-/** A place in a history that a {@link Reason} refers to. */
+/** An event or operation of a history that a {@link Reason} refers to. */
 public sealed interface Reference {
   /** The index of the event; for a whole operation, the index of its invocation. */
   long index();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Checks certificates about values that one operation writes and another reads. */
+/** Verifies certificates about values that one operation writes and another reads. Each check returns why the certificate is wrong, or empty. */
 record ValueCertificateCheck(OperationEffects effects, List<Operation> history) {
 
   Optional<String> check(Certificate.Unfounded certificate) {
@@ -40,10 +40,9 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
   }
 
   Optional<String> check(Certificate.CameBack certificate) {
-    boolean hasOneSource =
-        sources(certificate.value(), certificate.finder()).size()
-                + (effects.fitsInitialState(certificate.finder()) ? 1 : 0)
-            <= 1;
+    int writeCount = sources(certificate.value(), certificate.finder()).size();
+    boolean isInitialValue = effects.fitsInitialState(certificate.finder());
+    boolean hasOneSource = writeCount + (isInitialValue ? 1 : 0) <= 1;
     return errorUnless(
         effects.observed(certificate.finder(), certificate.value())
             && effects.observed(certificate.seen(), certificate.value())
@@ -84,14 +83,14 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
             .filter(operation -> effects.mayHaveAdded(operation, certificate.value()))
             .filter(operation -> invokedAt(operation) < end)
             .toList();
-    int timesAdded =
-        puts.size()
-            + (certificate.receivers().stream().anyMatch(effects::fitsInitialState) ? 1 : 0);
+    boolean isInitialValue = certificate.receivers().stream().anyMatch(effects::fitsInitialState);
+    int timesAdded = puts.size() + (isInitialValue ? 1 : 0);
     boolean wasPutBefore =
         puts.stream()
             .allMatch(put -> removals.stream().allMatch(removal -> precedes(put, removal)));
-    return removals.size() > timesAdded
-            || (removals.size() > 1 && wasPutBefore && effects.isOneValue())
+    // A register holds one copy of a value, however often it was written before the removals.
+    boolean removesOneCopyTwice = removals.size() > 1 && wasPutBefore && effects.isOneValue();
+    return removals.size() > timesAdded || removesOneCopyTwice
         ? CONFIRMED
         : Optional.of(
             "The value was taken %d times, and had been added %d times."

@@ -17,7 +17,7 @@ public final class ViolationExplainer {
   private ViolationExplainer() {}
 
   public static Reason sentence(Certificate certificate) {
-    return sentence(certificate, null);
+    return sentence(certificate, /* key= */ null);
   }
 
   /** The sentence with the key of the object, if it has one: {@code stale read on key 3: ...}. */
@@ -48,7 +48,7 @@ public final class ViolationExplainer {
     return lines;
   }
 
-  /** Refines the certificate's anomaly name, using the whole history. */
+  /** Turns a stale read into a lost write if the whole history shows that the write was lost. */
   public static Certificate refine(Certificate certificate, Supplier<List<Operation>> history) {
     return certificate instanceof Certificate.Overwritten overwritten
         ? overwritten.markedIfLost(history.get())
@@ -86,7 +86,8 @@ public final class ViolationExplainer {
                 outcome.configurations() == 1 ? "" : "s"));
     for (List<Step> prefix : outcome.longestPrefixes()) {
       if (!prefix.isEmpty()) {
-        lines.add(describePrefix(prefix, operations, lines.size() == 1));
+        boolean isFirstPrefix = lines.size() == 1;
+        lines.add(describePrefix(prefix, operations, isFirstPrefix));
       }
     }
     return lines;
@@ -104,7 +105,8 @@ public final class ViolationExplainer {
     ExhaustiveOrderSearch.Outcome outcome =
         ExhaustiveOrderSearch.of(
             model, operations, RealTimeOrder.completedAt(refused), CONFIGURATIONS_MAX);
-    return outcome.hasLegalOrder().orElse(true) ? Optional.empty() : Optional.of(outcome);
+    boolean mayHaveLegalOrder = outcome.hasLegalOrder().orElse(true);
+    return mayHaveLegalOrder ? Optional.empty() : Optional.of(outcome);
   }
 
   private static List<Operation> nonFailedOperations(Certificate certificate) {

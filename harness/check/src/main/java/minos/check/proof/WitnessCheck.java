@@ -9,7 +9,7 @@ import minos.model.Call;
 import minos.model.Model;
 
 /**
- * Replays a witness against the model and the history, by the definition of linearizability
+ * Replays a witness (a claimed linearization) against the model and the history, by the definition of linearizability
  * (Herlihy and Wing 1990).
  */
 public record WitnessCheck(Model<?> model, Columns columns) {

@@ -13,15 +13,15 @@ import minos.check.search.SearchResult;
 
 /**
  * Shrinks a non-linearizable set of calls to a small core. Removes halves, then quarters, and so on
- * (Zeller's delta debugging).
+ * (Zeller's delta debugging). The refused call, the first one that cannot be linearized, always stays.
  *
  * <p>Removal must not create a false contradiction, such as a read of 2 without the write of 2. For
  * registers, a reader is therefore kept only with all its possible writers. A writer is ruled out
  * if it began after the reader ended, or if a kept call proves it was overwritten before the reader
  * began. For other objects, only reads are removed.
  *
- * <p>Any linearization of all calls is then also valid for the core, so the core's contradiction is
- * real.
+ * <p>With these rules, any linearization of all calls would also be one of the core. So if the core
+ * has none, the whole history has none.
  */
 public final class ContradictionShrinker {
   private final Calls calls;
@@ -81,6 +81,7 @@ public final class ContradictionShrinker {
       return;
     }
     int value = register.expected(calls.kind()[refused]);
+    // Keep only the last preceding write of another value, and the writers of the value read.
     BitSet kept = new BitSet();
     core.stream()
         .filter(call -> register.written(calls.kind()[call]) != RegisterTransitions.ANY)
@@ -105,12 +106,11 @@ public final class ContradictionShrinker {
     return shrunk;
   }
 
+  /** Removes the calls from the core if it stays contradictory; returns whether the core shrank. */
   private boolean tryWithout(int[] removed) {
     BitSet candidate = (BitSet) core.clone();
     for (int call : removed) {
-      if (call != refused
-          && (transitions instanceof RegisterTransitions
-              || transitions.onlyReads(calls.kind()[call]))) {
+      if (isRemovable(call)) {
         candidate.clear(call);
       }
     }
@@ -122,6 +122,11 @@ public final class ContradictionShrinker {
     }
     core = candidate;
     return true;
+  }
+
+  private boolean isRemovable(int call) {
+    return call != refused
+        && (transitions instanceof RegisterTransitions || transitions.onlyReads(calls.kind()[call]));
   }
 
   private boolean isContradictory(BitSet candidate) {
@@ -157,12 +162,13 @@ public final class ContradictionShrinker {
     boolean hasKeptSource = readValue == register.initial();
     boolean hasAnyWriter = false;
     for (int writer : writersByValue[readValue]) {
-      if (writer != reader && calls.invoked()[writer] < calls.returned()[reader]) {
+      boolean beganInTime = calls.invoked()[writer] < calls.returned()[reader];
+      if (writer != reader && beganInTime) {
         hasAnyWriter = true;
         if (candidate.get(writer)) {
           hasKeptSource = true;
         } else if (replacements.replacedAt(writer) >= calls.invoked()[reader]) {
-          return false;
+          return false; // The reader may have read from this removed writer.
         }
       }
     }

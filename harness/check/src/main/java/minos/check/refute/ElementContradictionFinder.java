@@ -10,7 +10,7 @@ import minos.check.proof.Certificate;
 import minos.history.Operation;
 import minos.model.Elements;
 
-/** Looks for common contradictions in sets, queues and stacks, such as a lost element. */
+/** Looks for common contradictions in sets, queues and stacks, such as a lost element, around the refused (non-linearizable) call. */
 final class ElementContradictionFinder {
   private static final Set<String> ADD_NAMES = Set.of("add", "push", "enqueue");
 
@@ -36,7 +36,7 @@ final class ElementContradictionFinder {
       int[] puts = puts(element).filter(put -> put != refusedCall).toArray();
       if (IntStream.of(puts)
           .allMatch(put -> calls.invoked()[put] > calls.returned()[refusedCall])) {
-        return Optional.of(new Certificate.Unfounded(refused, element, List.of()));
+        return Optional.of(new Certificate.Unfounded(refused, element, /* puts= */ List.of()));
       }
     }
     return Optional.empty();
@@ -71,14 +71,15 @@ final class ElementContradictionFinder {
    * since.
    */
   private Optional<Certificate> lostElement() {
-    return isSet
-        ? IntStream.range(0, calls.size())
+    if (!isSet) {
+      return Optional.empty();
+    }
+    return IntStream.range(0, calls.size())
             .filter(add -> calls.precedes(add, refusedCall))
             .filter(add -> calls.operation(add).f().equals("add"))
             .filter(add -> observedAbsent(argument(add)) && !mayBeRemovedAfter(add))
             .mapToObj(add -> (Certificate) new Certificate.Lost(calls.operation(add), refused))
-            .reduce((one, later) -> later)
-        : Optional.empty();
+            .reduce((earlier, later) -> later);
   }
 
   private boolean mayBeRemovedAfter(int add) {
@@ -104,19 +105,21 @@ final class ElementContradictionFinder {
   private boolean observedAbsent(Object element) {
     return refused.f().equals("read")
         ? refused.result() instanceof List<?> elements && !elements.contains(element)
-        : argument(refusedCall).equals(element) && !wasPresent().orElse(true);
+        : argument(refusedCall).equals(element) && wasPresent().equals(Optional.of(false));
   }
 
+  /** Whether the set contained the refused call's element; empty if the result does not show that. */
   private Optional<Boolean> wasPresent() {
+    // An add returns true if the element was absent; remove and contains, if it was present.
     return Elements.truth(refused.f(), argument(refusedCall), refused.result())
-        .map(result -> refused.f().equals("add") != result);
+        .map(result -> refused.f().equals("add") ? !result : result);
   }
 
   private IntStream puts(Object element) {
-    return IntStream.range(0, calls.size()).filter(call -> puts(calls.operation(call), element));
+    return IntStream.range(0, calls.size()).filter(call -> isAddOf(calls.operation(call), element));
   }
 
-  private static boolean puts(Operation operation, Object element) {
+  private static boolean isAddOf(Operation operation, Object element) {
     return ADD_NAMES.contains(operation.f()) && element.equals(operation.invocation().value());
   }
 

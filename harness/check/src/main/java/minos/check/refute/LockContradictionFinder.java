@@ -26,8 +26,8 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
             .map(release -> calls.returned()[release])
             .max()
             .orElse(-1);
-    if (!calls.f(refusedCall).equals("acquire")
-        || lastReleaseReturn > calls.invoked()[refusedCall]) {
+    boolean overlapsRelease = lastReleaseReturn > calls.invoked()[refusedCall];
+    if (!calls.f(refusedCall).equals("acquire") || overlapsRelease) {
       return Optional.empty();
     }
     return callsNamed("acquire")
@@ -66,6 +66,7 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
     if (calls.precedes(call, refusedCall)) {
       return token.get() > refusedToken || reusesToken;
     }
+    // Concurrent calls conflict only if two acquires got the same token.
     return reusesToken
         && calls.f(call).equals("acquire")
         && calls.returned()[call] < calls.returned()[refusedCall];

@@ -24,7 +24,10 @@ import minos.history.Operation;
  * refused (non-linearizable) call. Earlier calls are summarized by their possible end states.
  */
 public final class OpaqueRefutation {
-  /** Leaves room for earlier crashed calls that take effect in the window, within a total of 20. */
+  /**
+   * An explanation should list about 20 calls at most. The remainder is for earlier crashed calls
+   * that take effect in the window.
+   */
   private static final int WINDOW_CALLS = 16;
 
   private final CallsByObject.SearchInput input;
@@ -48,35 +51,29 @@ public final class OpaqueRefutation {
 
   public Counterexample explain() {
     int first = windowStart();
+    // Start the window where the object has the fewest possible states.
     Optional<Cut> cut =
         LinearizationSearch.narrowestCut(
             calls, transitions, budget, first, Math.max(first, calls.invoked()[refused.call()]));
     int from = cut.map(Cut::position).orElse(first);
     List<ResumeState> starts = cut.map(Cut::starts).orElse(List.of());
     BitSet window =
-        callsWhere(call ->
-            calls.returned()[call] >= from
-                && (starts.isEmpty()
-                    || starts.stream().anyMatch(it -> !it.linearized().get(call))));
+        callsWhere(call -> calls.returned()[call] >= from && mayBePending(call, starts));
     window.set(refused.call());
-    Optional<WindowOrders> orders = cut.flatMap(any -> refute(window, window, starts));
+    Optional<WindowOrders> orders = cut.isPresent() ? refute(window, window, starts) : Optional.empty();
     BitSet core = orders.isPresent() ? withoutReads(window, starts) : window;
+    // List a crashed call from before the window only if the longest order uses it.
     BitSet listed =
         callsWhere(
             call -> core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= from));
     List<WindowOrders.OrderedCall> longest =
         orders.map(WindowOrders::longestOrder).orElse(List.of());
     longest.stream().map(WindowOrders.OrderedCall::call).filter(core::get).forEach(listed::set);
+    int omittedCount =
+        callsWhere(call -> calls.invoked()[call] < from && !window.get(call)).cardinality();
+    int unlistedCrashedCount = core.cardinality() - listed.cardinality();
     OpaqueExplanation.OmittedPrefix omitted =
-        new OpaqueExplanation.OmittedPrefix(
-            callsWhere(call -> calls.invoked()[call] < from && !window.get(call)).cardinality(),
-            starts.stream()
-                .map(ResumeState::state)
-                .distinct()
-                .flatMap(transitions::describeAlternatives)
-                .distinct()
-                .toList(),
-            core.cardinality() - listed.cardinality());
+        new OpaqueExplanation.OmittedPrefix(omittedCount, describe(starts), unlistedCrashedCount);
     Operation refusedOperation = calls.operation(refused.call());
     OpaqueExplanation explanation =
         new OpaqueExplanation(
@@ -85,7 +82,7 @@ public final class OpaqueRefutation {
             refusedOperation,
             refused.possibleStates(),
             orders.flatMap(this::modelRejection),
-            orders.isPresent());
+            /* isConfirmed= */ orders.isPresent());
     List<Step> order =
         longest.stream()
             .filter(it -> listed.get(it.call()))
@@ -99,6 +96,20 @@ public final class OpaqueRefutation {
         () -> order);
   }
 
+  /** Whether some start state has not linearized the call yet; true if no start state is known. */
+  private static boolean mayBePending(int call, List<ResumeState> starts) {
+    return starts.isEmpty() || starts.stream().anyMatch(start -> !start.linearized().get(call));
+  }
+
+  private List<String> describe(List<ResumeState> starts) {
+    return starts.stream()
+        .map(ResumeState::state)
+        .distinct()
+        .flatMap(transitions::describeAlternatives)
+        .distinct()
+        .toList();
+  }
+
   /**
    * The earliest start for a window of {@link #WINDOW_CALLS} calls. Calls open at its end are
    * included even beyond that limit.
@@ -109,9 +120,12 @@ public final class OpaqueRefutation {
             .cardinality();
     for (int at = refusedReturn - 1; at >= 0; at--) {
       int event = calls.events()[at];
-      if ((Calls.isReturn(event) || calls.isCrashed(Calls.callOf(event)))
-          && ++listed > WINDOW_CALLS) {
-        return at + 1;
+      boolean isLastEventOfCall = Calls.isReturn(event) || calls.isCrashed(Calls.callOf(event));
+      if (isLastEventOfCall) {
+        listed++;
+        if (listed > WINDOW_CALLS) {
+          return at + 1;
+        }
       }
     }
     return 0;
@@ -126,11 +140,13 @@ public final class OpaqueRefutation {
     return found;
   }
 
+  /** Drops each call that changes no state and that the contradiction does not need. */
   private BitSet withoutReads(BitSet window, List<ResumeState> starts) {
     BitSet core = (BitSet) window.clone();
     for (int call : window.stream().filter(it -> it != refused.call()).toArray()) {
       core.clear(call);
-      core.set(call, refute(core, window, starts).isEmpty());
+      boolean isNeeded = refute(core, window, starts).isEmpty();
+      core.set(call, isNeeded);
     }
     return core;
   }

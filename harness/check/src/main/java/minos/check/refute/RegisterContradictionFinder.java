@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for common register anomalies, such as a stale read, around the refused (non-linearizable)
- * call.
+ * call. {@code ANY} means that a call expects no particular value, or writes none.
  */
 final class RegisterContradictionFinder {
   private static final int CANDIDATES_MAX = 100;
@@ -30,6 +30,7 @@ final class RegisterContradictionFinder {
   private final RegisterTransitions register;
   private final BitSet core;
   private final int refusedCall;
+  /** The value that the refused call read, as a number of {@link #register}. */
   private final int value;
 
   /** The other calls that write the value read by the refused call. */
@@ -78,7 +79,7 @@ final class RegisterContradictionFinder {
     return timesWritten() > 0
         ? Optional.empty()
         : Optional.of(
-            new Certificate.Unfounded(calls.operation(refusedCall), readValue(), List.of()));
+            new Certificate.Unfounded(calls.operation(refusedCall), readValue(), /* puts= */ List.of()));
   }
 
   /** How often the value may have been set before the refused call returned. */
@@ -86,7 +87,7 @@ final class RegisterContradictionFinder {
     return possibleSources().count() + (value == register.initial() ? 1 : 0);
   }
 
-  /** The value that the refused call found. */
+  /** The value that the refused call read, as it appears in the history. */
   private @Nullable Object readValue() {
     return model
         .access(Call.forModel(model, calls.operation(refusedCall)))
@@ -117,6 +118,7 @@ final class RegisterContradictionFinder {
         .map(call -> lostUpdateBy(call));
   }
 
+  /** Looks for more compare-and-sets from the value than there were writes of it. */
   private Optional<Certificate> replacedTooOften() {
     int[] earlier =
         IntStream.range(0, calls.size())
@@ -157,9 +159,9 @@ final class RegisterContradictionFinder {
                 call -> call != refusedCall && replaces(call) && calls.precedes(call, refusedCall))
             .boxed()
             .findFirst()
-            .map(call -> cameBack(call, call));
+            .map(cas -> cameBack(cas, cas));
     if (swapped.isPresent()) {
-      return swapped;
+      return swapped; // One compare-and-set both read the value and replaced it.
     }
     OptionalInt earlierRead =
         core.stream()

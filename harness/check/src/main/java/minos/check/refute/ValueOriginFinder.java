@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the likely origin of a value that was read before it was written. Candidates are a failed
- * write, a later write, or a look-alike such as "1" for 1.
+ * write, a later write, or a write of a similar value, such as "1" for 1, in this order.
  */
 public final class ValueOriginFinder {
   private static final Set<String> WRITE_NAMES =
@@ -52,21 +52,20 @@ public final class ValueOriginFinder {
     Operation lateWrite = null;
     Operation similar = null;
     for (int operation : operations.toArray()) {
-      if (WRITE_NAMES.contains(columns.fAt(columns.f(operation)))) {
-        int writtenValue = writtenValue(operation);
-        if (writtenValue == readValueId
-            && columns.isFailed(operation)
-            && beganBeforeReadEnded(operation)) {
+      if (!WRITE_NAMES.contains(columns.fAt(columns.f(operation)))) {
+        continue;
+      }
+      int writtenValue = writtenValue(operation);
+      if (columns.isFailed(operation)) {
+        if (writtenValue == readValueId && beganBeforeReadEnded(operation)) {
           return Optional.of(columns.operation(operation));
         }
-        if (writtenValue == readValueId && lateWrite == null && !columns.isFailed(operation)) {
-          lateWrite = columns.operation(operation);
-        } else if (similar == null
-            && !columns.isFailed(operation)
-            && isAlikeCache.computeIfAbsent(writtenValue, this::isAlike)
-            && beganBeforeReadEnded(operation)) {
-          similar = columns.operation(operation);
-        }
+      } else if (writtenValue == readValueId && lateWrite == null) {
+        lateWrite = columns.operation(operation);
+      } else if (similar == null
+          && isAlikeCache.computeIfAbsent(writtenValue, this::isAlike)
+          && beganBeforeReadEnded(operation)) {
+        similar = columns.operation(operation);
       }
     }
     return Optional.ofNullable(lateWrite == null ? similar : lateWrite);

@@ -8,22 +8,27 @@ import minos.check.calls.RegisterTransitions;
 /**
  * Finds the event by which a written value must have been overwritten. Any later successful write
  * proves this, as does a read of a different value. The earliest return of such a call is the
- * answer.
+ * answer. Events are identified by rank: their position in the object's history.
  */
 final class ValueReplacementFinder {
   /**
-   * The sentinel read value of a write. It matches no value, since any write proves an overwrite.
+   * Recorded for a write in place of a read value. It differs from every value, since any write proves an overwrite.
    */
   private static final int ANY_WRITE = -2;
 
   private final Calls calls;
   private final int[] written;
+  /** For each rank, the earliest return among the calls invoked from that rank on. */
   private final int[] firstReturn;
+
+  /** The value that the call of {@link #firstReturn} read. */
   private final int[] firstReadValue;
+
+  /** Like {@link #firstReturn}, among the calls with another value than {@link #firstReadValue}. */
   private final int[] otherValueReturn;
 
   /**
-   * Indexes the returns of the witnesses.
+   * Indexes the returns of the given calls.
    *
    * @param witnesses the calls that may serve as evidence
    */
@@ -56,10 +61,6 @@ final class ValueReplacementFinder {
     }
   }
 
-  /**
-   * Tracks the earliest return among calls invoked from this rank on, and the earliest return with
-   * a different value.
-   */
   private void recordReturn(int rank, int returned, int readValue) {
     if (returned < firstReturn[rank]) {
       if (readValue != firstReadValue[rank]) {
@@ -72,7 +73,7 @@ final class ValueReplacementFinder {
     }
   }
 
-  /** The rank at which the value was certainly replaced; {@link Calls#NEVER} if it was not. */
+  /** The rank by which the writer's value was certainly replaced; {@link Calls#NEVER} if it was not. */
   int replacedAt(int writer) {
     if (calls.isCrashed(writer)) {
       return Calls.NEVER;

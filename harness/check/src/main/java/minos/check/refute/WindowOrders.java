@@ -13,7 +13,7 @@ import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 
 /**
- * Tries all orders of a few calls, from each possible start state. Uses none of the main search's
+ * Tries all orders of a few calls (the window), from each possible start state. Uses none of the main search's
  * optimizations, so it confirms the result independently.
  */
 final class WindowOrders {
@@ -38,7 +38,7 @@ final class WindowOrders {
   /**
    * Creates a search over the window.
    *
-   * @param refused the call at whose return the window ends; calls that return later need not be
+   * @param refused the non-linearizable call, at whose return the window ends; calls that return later need not be
    *     placed
    */
   WindowOrders(CallsByObject.SearchInput input, BitSet members, int refused, SearchBudget budget) {
@@ -88,22 +88,23 @@ final class WindowOrders {
     return longestOrder;
   }
 
+  /** Whether the order can be extended past the refused call; also true if a limit is hit. */
   private boolean mayComplete(ResumeState start, BitSet placed, int state) {
     if (!tried.add(new Configuration(placed, state))) {
       return false;
     }
     int deadline = firstReturn(placed);
-    if (deadline > calls.returned()[refused]
+    boolean isComplete = deadline > calls.returned()[refused];
+    if (isComplete
         || tried.size() > CONFIGURATIONS_MAX
         || budget.timeIsUp()) {
       return true;
     }
     visitedStates.set(state);
     if (deadline == calls.returned()[refused]) {
-      longestOrder =
-          statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longestOrder)
-              ? List.copyOf(order)
-              : longestOrder;
+      if (statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longestOrder)) {
+        longestOrder = List.copyOf(order);
+      }
       statesAtRefusal.add(state);
     }
     for (int i = placed.nextClearBit(0);
@@ -112,7 +113,7 @@ final class WindowOrders {
       int call = members[i];
       BitSet nextPlaced = (BitSet) placed.clone();
       nextPlaced.set(i);
-      // The call may have taken effect before the window, without changing the state.
+      // A settled call may have taken effect before the window, without changing the state.
       if (start.settled().get(call)
           && calls.returned()[call] == deadline
           && mayComplete(start, nextPlaced, state)) {

@@ -3,13 +3,19 @@ package minos.check.search;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** The choice points of a depth-first search, each with its untried choices. */
+/**
+ * The choice points of a depth-first search, each with its configuration, its position in the
+ * history, and its untried choices. A choice packs a call's kind and a move into one long.
+ */
 final class BacktrackStack {
   /** The choice to let a call of unknown outcome take effect. */
   static final int CRASHED = -1;
 
   /** The choice to let the next call return. */
   static final int RETURN = -2;
+
+  /** Added to a move so that it is not negative when packed. */
+  private static final int MOVE_BIAS = -RETURN;
 
   private final int stride;
   private long[] configurations = new long[16];
@@ -59,7 +65,11 @@ final class BacktrackStack {
     if (end == choices.length) {
       choices = Arrays.copyOf(choices, 2 * end);
     }
-    choices[end] = (long) kind << 32 | (move + 2);
+    choices[end] = (long) kind << 32 | (move + MOVE_BIAS);
+  }
+
+  void addReturnChoice() {
+    addChoice(/* kind= */ 0, RETURN);
   }
 
   /** Swaps the current point's first choice with a random later choice. */
@@ -83,7 +93,7 @@ final class BacktrackStack {
   }
 
   static int move(long choice) {
-    return (int) choice - 2;
+    return (int) choice - MOVE_BIAS;
   }
 
   boolean isEmpty() {
@@ -111,6 +121,8 @@ final class BacktrackStack {
   }
 
   long bytes() {
-    return 8L * configurations.length + 12L * positions.length + 8L * choices.length;
+    long ints = (long) positions.length + ends.length + cursors.length;
+    long longs = (long) configurations.length + choices.length;
+    return Integer.BYTES * ints + Long.BYTES * longs;
   }
 }

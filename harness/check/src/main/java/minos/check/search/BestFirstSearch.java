@@ -10,7 +10,7 @@ import minos.check.calls.StateTransitions;
 
 /**
  * Searches for a linearization under a user-defined model. Unlike {@link GoalDirectedSearch}, it
- * has no register values to guide it.
+ * has no register values to guide it. See {@link SearchMoves} for configurations.
  *
  * <p>Crashed calls (unknown outcome) stay available to the end, so plain DFS would try all their
  * subsets at each dead end. This search instead expands the configuration with the best score: its
@@ -18,13 +18,16 @@ import minos.check.calls.StateTransitions;
  * calls, then tries one crashed call, then two.
  */
 final class BestFirstSearch {
-  /** Penalties, in events. Most calls that time out take effect soon or never. */
+  /**
+   * Penalties, measured in events. A recent crash costs less than an old one, because most calls that
+   * time out take effect soon or never.
+   */
   private static final int RECENT_CRASH_PENALTY = 8;
 
   private static final int OLD_CRASH_PENALTY = 48;
 
   /**
-   * The penalty per overtaken open call. It makes the search try single swaps at recent returns
+   * The penalty for each open call that the search skips in favor of one that returns later. It makes the search try single swaps at recent returns
    * before all permutations at the last return.
    */
   private static final int REORDER_PENALTY = 8;
@@ -69,14 +72,19 @@ final class BestFirstSearch {
    * @param from the index of the first call to try
    * @param score the position minus all crash penalties, including the penalty for this choice
    * @param reorderCost the reorder penalties since the search last made progress
+   * @param serial breaks ties: the newest task goes first
    */
   private record Task(
       int entry, int position, Choice choice, int from, int score, int reorderCost, int serial)
       implements Comparable<Task> {
     @Override
     public int compareTo(Task other) {
-      int byPriority = Integer.compare(other.score - other.reorderCost, score - reorderCost);
+      int byPriority = Integer.compare(other.priority(), priority());
       return byPriority != 0 ? byPriority : Integer.compare(other.serial, serial);
+    }
+
+    private int priority() {
+      return score - reorderCost;
     }
   }
 
@@ -94,8 +102,8 @@ final class BestFirstSearch {
     SearchMoves moves =
         new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL);
     BestFirstSearch search = new BestFirstSearch(moves, budget);
-    return search.searchFrom(List.of(ResumeState.quiescent(transitions.initial())))
-            instanceof SearchResult.Linearizable
+    SearchResult result = search.searchFrom(List.of(ResumeState.quiescent(transitions.initial())));
+    return result instanceof SearchResult.Linearizable
         ? Optional.of(moves.order(search.current))
         : Optional.empty();
   }
@@ -108,7 +116,7 @@ final class BestFirstSearch {
     int firstReturn = nextReturn(0);
     for (long[] start : first) {
       System.arraycopy(start, 0, current, 0, current.length);
-      if (advance(firstReturn, 0, 0)) {
+      if (advance(firstReturn, /* crashPenalty= */ 0, /* reorderCost= */ 0)) {
         return new SearchResult.Linearizable();
       }
     }
@@ -120,9 +128,12 @@ final class BestFirstSearch {
         return new SearchResult.Exhausted(calls.callAt(furthestReturn), returned);
       }
       Task task = tasks.remove();
-      if (seen.isLive(task.entry())
-          && tryNextChoice(task)
-          && advance(position, task.position() - task.score(), task.reorderCost())) {
+      if (!seen.isLive(task.entry())) {
+        continue; // A better configuration has replaced this one.
+      }
+      boolean hasMoved = tryNextChoice(task);
+      int crashPenalty = task.position() - task.score();
+      if (hasMoved && advance(position, crashPenalty, task.reorderCost())) {
         return new SearchResult.Linearizable();
       }
     }
@@ -147,18 +158,13 @@ final class BestFirstSearch {
       boolean mayReturn = moves.mayReturn(current);
       if (!mayReturn || moves.mayStillApply(current)) {
         int entry = seen.addAt(current, at);
-        if (entry < 0) {
+        if (entry == SearchConfigurationSet.DOMINATED) {
           return false;
         }
-        tasks.add(
-            new Task(
-                entry,
-                at,
-                Choice.OPEN,
-                0,
-                at - crashPenalty,
-                at > furthestReturn ? 0 : reorderCost,
-                nextSerial++));
+        int score = at - crashPenalty;
+        boolean isProgress = at > furthestReturn;
+        int cost = isProgress ? 0 : reorderCost;
+        tasks.add(new Task(entry, at, Choice.OPEN, /* from= */ 0, score, cost, nextSerial++));
       }
       if (!mayReturn) {
         noteDeadEnd();
@@ -186,11 +192,14 @@ final class BestFirstSearch {
   private boolean tryNextChoice(Task task) {
     goTo(task.position());
     seen.copyTo(task.entry(), current);
-    current[0] = seen.state(task.entry());
+    current[0] = seen.state(task.entry()); // Drops the position that addAt packed into this word.
     Choice choice = task.choice();
     int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().candidateCount();
     for (int i = task.from(); i < count; i++) {
-      if (choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice)) {
+      // Crashed calls are tried from the last candidate to the first.
+      boolean isLinearized =
+          choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice);
+      if (isLinearized) {
         int reorderCost = task.reorderCost() + (choice == Choice.OPEN ? REORDER_PENALTY : 0);
         tasks.add(
             new Task(
@@ -200,13 +209,14 @@ final class BestFirstSearch {
     }
     if (choice != Choice.LONG_CRASHED && moves.crashed().candidateCount() > 0) {
       Choice next = choice == Choice.OPEN ? Choice.RECENTLY_CRASHED : Choice.LONG_CRASHED;
+      int score = task.score() + choice.penalty - next.penalty;
       tasks.add(
           new Task(
               task.entry(),
               position,
               next,
-              0,
-              task.score() + choice.penalty - next.penalty,
+              /* from= */ 0,
+              score,
               task.reorderCost(),
               nextSerial++));
     }
@@ -219,16 +229,18 @@ final class BestFirstSearch {
       return false;
     }
     int state = transitions.step(SearchMoves.state(current), kind);
-    if (state != StateTransitions.ILLEGAL) {
-      moves.linearize(current, i, state);
+    if (state == StateTransitions.ILLEGAL) {
+      return false;
     }
-    return state != StateTransitions.ILLEGAL;
+    moves.linearize(current, i, state);
+    return true;
   }
 
   private boolean tryCrashedCall(int i, Choice choice) {
     int kind = moves.crashed().candidateKind(i);
-    int age = moves.open().returned(0) - calls.invoked()[moves.crashed().lastInvoked(kind)];
-    if ((age <= RECENT_EVENTS) != (choice == Choice.RECENTLY_CRASHED)
+    int age = moves.open().returned(OpenCalls.RETURNING) - calls.invoked()[moves.crashed().lastInvoked(kind)];
+    Choice group = age <= RECENT_EVENTS ? Choice.RECENTLY_CRASHED : Choice.LONG_CRASHED;
+    if (group != choice
         || !moves.isNextCrashed(current, kind)) {
       return false;
     }

@@ -13,6 +13,9 @@ import minos.check.calls.StateTransitions;
  * <p>On a register, each write supplies its value only once, and a compare-and-set consumes its
  * expected value. The search therefore avoids wasting values. For example, in state 1 it tries
  * cas(1, 2) before write(3). See also {@link #shouldApplyWrite}.
+ *
+ * <p>Calls that the model cannot tell apart have the same <em>kind</em>. See {@link SearchMoves} for
+ * configurations and settled calls.
  */
 final class ChoiceOrder {
   private static final int LOOKAHEAD_EVENTS = 64;
@@ -23,7 +26,8 @@ final class ChoiceOrder {
   private final SearchMoves moves;
   private final OpenCalls open;
   private final BacktrackStack branches;
-  private final Style style;
+  /** Whether the goal is the next value read, instead of the value the returning call expects. */
+  private final boolean looksAhead;
 
   /** The register value that the search needs next; {@code ANY} if it needs no particular one. */
   private int goalValue = ANY;
@@ -53,10 +57,10 @@ final class ChoiceOrder {
     this.moves = moves;
     open = moves.open();
     this.branches = branches;
-    this.style = style;
+    looksAhead = style == Style.AS_FOUND;
     distance =
         new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
-    prefersCas = style == Style.IN_TIME && transitions instanceof RegisterTransitions;
+    prefersCas = !looksAhead && transitions instanceof RegisterTransitions;
   }
 
   boolean hasPruned() {
@@ -71,14 +75,14 @@ final class ChoiceOrder {
   void addChoices(long[] configuration, int position) {
     int call = calls.callAt(position);
     goalValue =
-        style == Style.AS_FOUND
+        looksAhead
             ? nextNeededValue(configuration, position)
             : expected(calls.kind()[call]);
     hasDistances = false;
     boolean mayReturn = moves.mayReturn(configuration);
-    boolean returnsFirst = prefersCas ? !shouldApplyWrite(configuration) : returnsFirst();
+    boolean returnsFirst = shouldTryReturnFirst(configuration);
     if (mayReturn && returnsFirst) {
-      branches.addChoice(0, BacktrackStack.RETURN);
+      branches.addReturnChoice();
     }
     if (prefersCas) {
       addCasChoices(configuration);
@@ -86,14 +90,17 @@ final class ChoiceOrder {
     addOpenChoices(configuration, true);
     addCrashedChoices(configuration, true);
     if (mayReturn && !returnsFirst) {
-      branches.addChoice(0, BacktrackStack.RETURN);
+      branches.addReturnChoice();
     }
     addOpenChoices(configuration, false);
     addCrashedChoices(configuration, false);
   }
 
-  private boolean returnsFirst() {
-    return style == Style.AS_FOUND && !writesGoal(open.kind(0));
+  private boolean shouldTryReturnFirst(long[] configuration) {
+    if (prefersCas) {
+      return !shouldApplyWrite(configuration);
+    }
+    return looksAhead && !writesGoal(open.kind(OpenCalls.RETURNING));
   }
 
   /**
@@ -106,8 +113,9 @@ final class ChoiceOrder {
     for (int i = 0; i < open.size(); i++) {
       if (moves.isPending(configuration, i)) {
         int kind = open.kind(i);
-        isNeeded |= expected(kind) == written(open.kind(0));
-        isRestorable |= i > 0 && isWrite(kind) && written(kind) == SearchMoves.state(configuration);
+        isNeeded |= expected(kind) == written(open.kind(OpenCalls.RETURNING));
+        boolean isOtherWrite = i != OpenCalls.RETURNING && isWrite(kind);
+        isRestorable |= isOtherWrite && written(kind) == SearchMoves.state(configuration);
       }
     }
     return isNeeded && isRestorable;
@@ -145,7 +153,8 @@ final class ChoiceOrder {
   }
 
   private boolean isSettled(long[] configuration, int call) {
-    return calls.invoked()[call] < calls.returned()[open.call(0)]
+    boolean isOpen = calls.invoked()[call] < calls.returned()[open.call(OpenCalls.RETURNING)];
+    return isOpen
         && moves.isSettled(configuration, open.slotOfCall(call));
   }
 
@@ -167,13 +176,14 @@ final class ChoiceOrder {
   private void addOpenChoices(long[] configuration, boolean goalWriters) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      boolean writesGoal = writesGoal(kind) || (i == 0 && goalValue == ANY);
+      // Without a goal value, the returning call itself is the most promising choice.
+      boolean writesGoal = writesGoal(kind) || (i == OpenCalls.RETURNING && goalValue == ANY);
       boolean isAlreadyAdded = prefersCas && expected(kind) != ANY;
       if (writesGoal == goalWriters
           && !isAlreadyAdded
           && !moves.isEager(kind)
           && moves.isNextOfKind(configuration, i)
-          && transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL) {
+          && isLegal(configuration, kind)) {
         branches.addChoice(kind, i);
       }
     }
@@ -185,7 +195,7 @@ final class ChoiceOrder {
     for (int i = 0; i < crashed.candidateCount(); i++) {
       int kind = crashed.candidateKind(i);
       if (writesGoal(kind) == goalWriters
-          && transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL
+          && isLegal(configuration, kind)
           && moves.isNextCrashed(configuration, kind)) {
         if (approachesGoal(SearchMoves.state(configuration), kind)) {
           branches.addChoice(kind, BacktrackStack.CRASHED);
@@ -194,6 +204,10 @@ final class ChoiceOrder {
         }
       }
     }
+  }
+
+  private boolean isLegal(long[] configuration, int kind) {
+    return transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL;
   }
 
   private boolean writesGoal(int kind) {

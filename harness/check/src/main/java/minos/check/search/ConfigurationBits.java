@@ -2,7 +2,7 @@ package minos.check.search;
 
 import java.util.Arrays;
 
-/** Bit sets within a configuration; each starts at {@code configuration[base]}. */
+/** Bit sets within a search configuration (see {@link SearchMoves}); each starts at {@code configuration[base]}. */
 final class ConfigurationBits {
   private ConfigurationBits() {}
 

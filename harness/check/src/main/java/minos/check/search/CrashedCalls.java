@@ -17,6 +17,7 @@ import minos.history.Indices;
  */
 final class CrashedCalls {
   private final boolean prunes;
+  /** For each call, its "used" bit; -1 if it has none. */
   private final int[] bitOf;
   private final int[] callOf;
   private final int[] firstBit;
@@ -27,8 +28,13 @@ final class CrashedCalls {
 
   private final int[] retiresAt;
   private final long[] retiredMask;
+  /** Kinds that have an invoked call and are not retired. */
   private final int[] active;
+
   private final int[] candidates;
+
+  // Each selectCandidates is one round. An entry counts as set if it equals the current round,
+  // so these arrays never need clearing.
   private final int[] chosenInRound;
   private final int[] wantedInRound;
   private int retiredCount;
@@ -37,7 +43,7 @@ final class CrashedCalls {
   private int round;
 
   /**
-   * Assigns a bit to each crashed call. By default, every call stays relevant until the end.
+   * Assigns a bit to each crashed call that a later call may need.
    *
    * @param prunes whether to drop calls whose value is never needed
    * @param hasLaterCalls whether the history continues, so that any call may still be needed
@@ -45,7 +51,7 @@ final class CrashedCalls {
   CrashedCalls(Calls calls, StateTransitions transitions, boolean prunes, boolean hasLaterCalls) {
     int kinds = calls.kindCount();
     this.prunes = prunes;
-    int[] lastUse = lastUse(calls, transitions, prunes && !hasLaterCalls);
+    int[] lastUse = lastUse(calls, transitions, /* mayRetire= */ prunes && !hasLaterCalls);
     bitOf = new int[calls.size()];
     IntPredicate mayHelp =
         call ->
@@ -69,9 +75,13 @@ final class CrashedCalls {
     retiresAt = lastUse;
     int[] withBits = Indices.where(kinds, kind -> firstBit[kind] < firstBit[kind + 1]);
     retirementOrder = Indices.sorted(withBits, kind -> lastUse[kind]);
-    retiredMask = new long[(callOf.length + 63) >> 6];
+    retiredMask = new long[Math.ceilDiv(callOf.length, Long.SIZE)];
   }
 
+  /**
+   * For each kind, the last event at which a call may need its written value. Only a register's kinds can
+   * retire; all others get {@link Calls#NEVER}.
+   */
   private static int[] lastUse(Calls calls, StateTransitions transitions, boolean mayRetire) {
     int[] lastUse = new int[calls.kindCount()];
     Arrays.fill(lastUse, Calls.NEVER);
@@ -105,7 +115,11 @@ final class CrashedCalls {
   }
 
   void invoke(int call, int kind) {
-    if (bitOf[call] >= 0 && invokedByKind[kind]++ == 0) {
+    if (bitOf[call] < 0) {
+      return;
+    }
+    invokedByKind[kind]++;
+    if (invokedByKind[kind] == 1) {
       active[activeCount++] = kind;
     }
   }
@@ -117,7 +131,7 @@ final class CrashedCalls {
         && retiresAt[retirementOrder[retiredCount]] < rank) {
       int kind = retirementOrder[retiredCount++];
       for (int bit = firstBit[kind]; bit < firstBit[kind + 1]; bit++) {
-        retiredMask[bit >> 6] |= 1L << bit;
+        ConfigurationBits.set(retiredMask, /* base= */ 0, bit);
       }
       changed = true;
     }
@@ -134,7 +148,11 @@ final class CrashedCalls {
 
   /** Undoes the invocation of a call. */
   void undoInvoke(int call, int kind) {
-    if (bitOf[call] >= 0 && --invokedByKind[kind] == 0) {
+    if (bitOf[call] < 0) {
+      return;
+    }
+    invokedByKind[kind]--;
+    if (invokedByKind[kind] == 0) {
       int kept = 0;
       for (int i = 0; i < activeCount; i++) {
         if (active[i] != kind) {
@@ -145,12 +163,12 @@ final class CrashedCalls {
     }
   }
 
-  /** Undoes the retirements made after this rank. */
+  /** Undoes the retirements made after this event. */
   void rewind(int rank) {
     while (retiredCount > 0 && retiresAt[retirementOrder[retiredCount - 1]] >= rank) {
       int kind = retirementOrder[--retiredCount];
       for (int bit = firstBit[kind]; bit < firstBit[kind + 1]; bit++) {
-        retiredMask[bit >> 6] &= ~(1L << bit);
+        ConfigurationBits.clear(retiredMask, /* base= */ 0, bit);
       }
       if (invokedByKind[kind] > 0) {
         active[activeCount++] = kind;
@@ -184,7 +202,8 @@ final class CrashedCalls {
       changed = false;
       for (int i = 0; i < activeCount; i++) {
         int kind = active[i];
-        if (wantedInRound[register.written(kind)] == round && chosenInRound[kind] != round) {
+        boolean writesWantedValue = wantedInRound[register.written(kind)] == round;
+        if (writesWantedValue && chosenInRound[kind] != round) {
           chosenInRound[kind] = round;
           candidates[candidateCount++] = kind;
           markWanted(register.expected(kind));
@@ -221,7 +240,7 @@ final class CrashedCalls {
   int nextUnusedBit(int kind, long[] configuration, int base) {
     int end = firstBit[kind] + invokedByKind[kind];
     for (int bit = firstBit[kind]; bit < end; bit++) {
-      if ((configuration[base + (bit >> 6)] & (1L << bit)) == 0) {
+      if (!ConfigurationBits.isSet(configuration, base, bit)) {
         return bit;
       }
     }

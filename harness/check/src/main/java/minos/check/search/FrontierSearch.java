@@ -10,7 +10,7 @@ import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 
 /**
- * Breadth-first search: carries all possible configurations from event to event, which reveals the
+ * Breadth-first search: carries all possible configurations (the frontier) from event to event, which reveals the
  * first non-linearizable event. See {@link SearchMoves} for configurations.
  */
 final class FrontierSearch {
@@ -23,6 +23,7 @@ final class FrontierSearch {
   private final long[] current;
   private final long[] successor;
   private final SearchConfigurationSet seen;
+  /** Entries of {@link #seen} to expand, by how many writes and crashed calls they have used. */
   private final List<ArrayDeque<Integer>> queuesByUseCount = new ArrayList<>();
   private SearchConfigurationSet frontier;
   private SearchConfigurationSet nextFrontier;
@@ -55,7 +56,7 @@ final class FrontierSearch {
       List<ResumeState> starts,
       long maxConfigurations) {
     FrontierSearch search =
-        new FrontierSearch(budget, new SearchMoves(calls, transitions, null, reductions));
+        new FrontierSearch(budget, new SearchMoves(calls, transitions, /* paths= */ null, reductions));
     search.remainingConfigurations = maxConfigurations;
     return search.searchFrom(starts);
   }
@@ -66,8 +67,8 @@ final class FrontierSearch {
         new FrontierSearch(
             budget,
             new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL));
-    if (!(search.searchFrom(List.of(ResumeState.quiescent(transitions.initial())))
-        instanceof SearchResult.Linearizable)) {
+    SearchResult result = search.searchFrom(List.of(ResumeState.quiescent(transitions.initial())));
+    if (!(result instanceof SearchResult.Linearizable)) {
       return Optional.empty();
     }
     return search.frontier.stream().findFirst().map(search.moves::order);
@@ -80,7 +81,7 @@ final class FrontierSearch {
    */
   static SegmentSearchResult searchSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
-    SearchMoves moves = new SearchMoves(calls, transitions, null, SearchOptimizations.ALL, true);
+    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL, true);
     FrontierSearch search = new FrontierSearch(budget, moves);
     SearchResult result = search.searchFrom(starts);
     return new SegmentSearchResult(
@@ -90,24 +91,25 @@ final class FrontierSearch {
   /** See {@link LinearizationSearch#narrowestCut}. */
   static Optional<LinearizationSearch.Cut> narrowestCut(
       Calls calls, StateTransitions transitions, SearchBudget budget, int first, int last) {
-    SearchMoves moves = new SearchMoves(calls, transitions, null, SearchOptimizations.ALL);
+    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL);
     FrontierSearch search = new FrontierSearch(budget, moves);
     search.frontier.add(moves.initial());
     LinearizationSearch.Cut best = null;
     for (int at = 0; at <= last; at++) {
-      if (at >= first && (best == null || search.frontier.size() < best.starts().size())) {
+      boolean isNarrowest = best == null || search.frontier.size() < best.starts().size();
+      if (at >= first && isNarrowest) {
         best =
             new LinearizationSearch.Cut(
                 at, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
       }
-      if (best == null) {
+      if (best == null) { // A recorded cut refers to states, which must not be evicted.
         search.evictOldStates();
       }
       int event = calls.events()[at];
       if (!Calls.isReturn(event)) {
         moves.invoke(Calls.callOf(event));
       } else if (at < last && !search.advanceOverReturn(Calls.callOf(event))) {
-        break;
+        break; // Out of time or memory.
       }
     }
     return Optional.ofNullable(best);
@@ -116,7 +118,7 @@ final class FrontierSearch {
   /**
    * Explores all successors of one configuration over a few events.
    *
-   * @param moves must be at {@code from}; is left at the result's position
+   * @param moves must have processed the events before {@code from}; this method advances it to the result's position
    * @param from the position of the starting return event
    * @param to the end position, exclusive
    * @param maxConfigurations the maximum number of configurations to examine
@@ -136,9 +138,9 @@ final class FrontierSearch {
       if (!Calls.isReturn(event)) {
         moves.invoke(Calls.callOf(event));
       } else if (!search.advanceOverReturn(Calls.callOf(event))) {
-        return new Window(at, Optional.empty(), true);
+        return new Window(at, /* end= */ Optional.empty(), true);
       } else if (search.frontier.size() == 0) {
-        return new Window(at + 1, Optional.empty(), false);
+        return new Window(at + 1, /* end= */ Optional.empty(), false);
       }
     }
     return new Window(
@@ -252,13 +254,13 @@ final class FrontierSearch {
         if (state != StateTransitions.ILLEGAL) {
           System.arraycopy(current, 0, successor, 0, current.length);
           moves.linearize(successor, i, state);
-          addConfiguration(successor, i == 0 || enablesReturn());
+          addConfiguration(successor, i == OpenCalls.RETURNING || enablesReturn());
         }
       }
     }
   }
 
-  /** Whether the move from current to successor allows the call to return. */
+  /** Whether the move from {@link #current} to {@link #successor} allows the call to return. */
   private boolean enablesReturn() {
     return moves.mayReturn(successor) && !moves.mayReturn(current);
   }
@@ -286,17 +288,23 @@ final class FrontierSearch {
    */
   private void addConfiguration(long[] configuration, boolean isReady) {
     boolean needsExpansion = !moves.mayReturn(configuration) || moves.mayStillApply(configuration);
-    int entry = needsExpansion ? seen.add(configuration) : -1;
-    if (entry >= 0) {
+    if (needsExpansion) {
+      enqueueUnlessDominated(configuration);
+    }
+    if (isReady) {
+      moves.applyReturn(configuration);
+      nextFrontier.add(configuration);
+    }
+  }
+
+  private void enqueueUnlessDominated(long[] configuration) {
+    int entry = seen.add(configuration);
+    if (entry != SearchConfigurationSet.DOMINATED) {
       int useCount = moves.useCount(configuration);
       while (queuesByUseCount.size() <= useCount) {
         queuesByUseCount.add(new ArrayDeque<>());
       }
       queuesByUseCount.get(useCount).addLast(entry);
-    }
-    if (isReady) {
-      moves.applyReturn(configuration);
-      nextFrontier.add(configuration);
     }
   }
 

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches depth-first for one linearization, trying choices in {@link ChoiceOrder}. Skips known
- * dead ends and the configurations that they dominate.
+ * dead ends and the configurations that they dominate. See {@link SearchMoves} for configurations.
  *
  * <p>A wrong choice may surface hundreds of events later, and backtracking through every choice in
- * between is too slow. When the search stalls, it therefore goes back a few events and runs
+ * between is too slow. When the search stalls (makes no progress for many steps), it therefore goes back a few events and runs
  * breadth-first past the stall. If that fails, {@link SingleValueRefutation} may prove a violation.
  *
  * <p>The search has a step limit, since it may examine far more configurations than {@link
@@ -50,7 +50,7 @@ final class GoalDirectedSearch {
   private final SplittableRandom random = new SplittableRandom(1);
   private int position;
 
-  /** Position of the last return that was reached. */
+  /** The position of the furthest return that the search has reached. */
   private int furthestReturn = -1;
 
   /** The states that were possible before the return at {@link #furthestReturn}. */
@@ -101,7 +101,7 @@ final class GoalDirectedSearch {
       Style style,
       SearchOptimizations reductions,
       StallLimits stallLimits) {
-    SearchMoves moves = new SearchMoves(calls, transitions, null, reductions);
+    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, reductions);
     return new GoalDirectedSearch(budget, style, moves, moves.initial(), stallLimits).run();
   }
 
@@ -115,12 +115,11 @@ final class GoalDirectedSearch {
     List<SearchResult.Refused> refused = new ArrayList<>();
     boolean gaveUp = false;
     for (ResumeState start : starts) {
+      // A start state may yield several configurations, and each search needs its own moves.
       int variantCount =
-          new SearchResumption(new SearchMoves(calls, transitions, null, SearchOptimizations.ALL))
-              .configurationsOf(start)
-              .size();
+          new SearchResumption(newMoves(calls, transitions)).configurationsOf(start).size();
       for (int variant = 0; variant < variantCount; variant++) {
-        SearchMoves moves = new SearchMoves(calls, transitions, null, SearchOptimizations.ALL);
+        SearchMoves moves = newMoves(calls, transitions);
         long[] first = new SearchResumption(moves).configurationsOf(start).get(variant);
         GoalDirectedSearch search =
             new GoalDirectedSearch(budget, style, moves, first, StallLimits.DEFAULT);
@@ -136,7 +135,11 @@ final class GoalDirectedSearch {
     }
     Comparator<SearchResult.Refused> byReturn =
         Comparator.comparingInt(refusal -> calls.returned()[refusal.call()]);
-    return gaveUp ? Optional.empty() : refused.stream().max(byReturn).map(last -> last);
+    return gaveUp ? Optional.empty() : refused.stream().max(byReturn).map(SearchResult.class::cast);
+  }
+
+  private static SearchMoves newMoves(Calls calls, StateTransitions transitions) {
+    return new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL);
   }
 
   /** Returns the order that was found; empty if there is none, or if the search gave up. */
@@ -163,9 +166,12 @@ final class GoalDirectedSearch {
         best = furthestReturn;
         stalledSteps = 0;
         doublings = 0;
-      } else if (stalledSteps++ > (long) stallLimits.steps() << doublings) {
+      } else if (stalledSteps <= (long) stallLimits.steps() << doublings) {
+        stalledSteps++;
+      } else {
         stalledSteps = 0;
-        Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << doublings++);
+        Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << doublings);
+        doublings++;
         if (refuted.isPresent()) {
           return refuted;
         }
@@ -173,13 +179,13 @@ final class GoalDirectedSearch {
         continue;
       }
       if (!backtrack()) {
-        return hasPruned || choiceOrder.hasPruned()
-            ? Optional.empty()
-            : Optional.of(refused(possibleStates()));
+        boolean wasExhaustive = !hasPruned && !choiceOrder.hasPruned();
+        return wasExhaustive ? Optional.of(refused(possibleStates())) : Optional.empty();
       }
-      if (trials-- == 0 || !budget.spendStep() || !budget.checkMemory(bytes())) {
+      if (trials == 0 || !budget.spendStep() || !budget.checkMemory(bytes())) {
         return Optional.empty();
       }
+      trials--;
       applyChoice(branches.next());
       advance();
     }
@@ -209,9 +215,10 @@ final class GoalDirectedSearch {
       }
       rewind(from);
       if (isRefuted(furthestReturn - REFUTATION_WINDOW_FACTOR * eventsBack)) {
-        return Optional.of(refused(List.of()));
+        return Optional.of(refused(/* possible= */ List.of()));
       }
-      if (window.hitLimit() || branches.size() == 1) {
+      boolean cannotGoFurtherBack = branches.size() == 1;
+      if (window.hitLimit() || cannotGoFurtherBack) {
         branches.pop();
         return Optional.empty();
       }
@@ -252,8 +259,8 @@ final class GoalDirectedSearch {
   }
 
   /**
-   * Advances to the next return that offers a choice. A settled write whose value is never needed
-   * is assumed to be overwritten. Its value is then missing from the possible states.
+   * Advances to the next return that offers a choice. If a write may return without being linearized and no later call needs its value,
+   * the search assumes that it was overwritten. Its value is then missing from the possible states.
    */
   private void advance() {
     for (; position < calls.events().length; position++) {
@@ -291,7 +298,8 @@ final class GoalDirectedSearch {
       hasPruned = true;
       return;
     }
-    if (seen.addAt(current, position) >= 0) {
+    int entry = seen.addAt(current, position);
+    if (entry != SearchConfigurationSet.DOMINATED) {
       branches.push(current, position);
       choiceOrder.addChoices(current, position);
       if (stallCount > 0 && random.nextInt(SHUFFLE_ONE_IN) == 0) {

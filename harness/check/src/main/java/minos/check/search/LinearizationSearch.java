@@ -15,13 +15,13 @@ import minos.check.search.GoalDirectedSearch.StallLimits;
  * <p>The search processes events in order. A configuration holds the object's state and which open
  * calls are linearized. Calls are linearized just in time: at a call's return, the search tries the
  * sequences of open calls that end with that call (Lowe, Testing for Linearizability, 2017). These
- * reductions prune configurations without changing the answer:
+ * optimizations prune configurations without changing the answer:
  *
  * <ul>
  *   <li>A read is linearized as soon as it is legal, since waiting gains nothing.
  *   <li>Identical calls are linearized in return order.
- *   <li>A write directly before another write is never read; see {@link SearchMoves}.
- *   <li>A configuration dominates another if it has linearized more reads, and fewer writes and
+ *   <li>A write need not be linearized if a concurrent write can have overwritten it unread; see {@link SearchMoves}.
+ *   <li>A configuration is dropped if another one dominates it, that is, has linearized more reads, and fewer writes and
  *       crashed calls; see {@link SearchConfigurationSet}.
  *   <li>Unneeded crashed calls are skipped; see {@link CrashedCalls}.
  * </ul>
@@ -36,13 +36,13 @@ public final class LinearizationSearch {
 
   private LinearizationSearch() {}
 
-  /** Searches with all reductions. */
+  /** Searches with all optimizations. */
   public static SearchResult search(
       Calls calls, StateTransitions transitions, SearchBudget budget) {
     return search(calls, transitions, budget, SearchOptimizations.ALL);
   }
 
-  /** Searches with these reductions only. */
+  /** Searches with these optimizations only. */
   public static SearchResult search(
       Calls calls,
       StateTransitions transitions,
@@ -103,7 +103,7 @@ public final class LinearizationSearch {
       SearchOptimizations reductions,
       List<ResumeState> starts) {
     SearchResult first =
-        new BestFirstSearch(new SearchMoves(calls, transitions, null, reductions), budget)
+        new BestFirstSearch(new SearchMoves(calls, transitions, /* paths= */ null, reductions), budget)
             .searchFrom(starts);
     if (!(first instanceof SearchResult.Exhausted) || budget.timeIsUp()) {
       return first;
@@ -122,7 +122,7 @@ public final class LinearizationSearch {
     return FrontierSearch.narrowestCut(calls, transitions, budget, first, last);
   }
 
-  /** A position in the history, with all states that are possible there. */
+  /** A position in the history, with all states from which a search can resume there. */
   public record Cut(int position, List<ResumeState> starts) {}
 
   /**
@@ -139,10 +139,12 @@ public final class LinearizationSearch {
         return result;
       }
     }
-    for (Style style : reductions.depthFirst() ? Style.values() : new Style[0]) {
-      Optional<SearchResult> result = depthFirst.apply(style);
-      if (result.isPresent()) {
-        return result.get();
+    if (reductions.depthFirst()) {
+      for (Style style : Style.values()) {
+        Optional<SearchResult> result = depthFirst.apply(style);
+        if (result.isPresent()) {
+          return result.get();
+        }
       }
     }
     return breadthFirst.apply(Long.MAX_VALUE);

@@ -5,14 +5,19 @@ import minos.check.calls.Calls;
 /**
  * The open calls, excluding crashed calls, in return order. Each has a slot: its bit index in a
  * search configuration. Calls of one kind are identical, so they are linearized in return order.
+ * A parameter {@code i} is an index into the open calls.
  */
 final class OpenCalls {
+  /** The index of the open call that returns next. */
+  static final int RETURNING = 0;
+
   private final int[] kindOf;
   private final int[] returned;
   private final int[] slotOf;
   private final int[] calls;
   private final int[] previousOfKind;
   private final int[] latestOfKind;
+  /** For each kind, the {@link #round} in which {@link #latestOfKind} was set; older is stale. */
   private final int[] latestRound;
   private final long[] exactMask;
   private final boolean[] needsExactMatch;
@@ -35,9 +40,10 @@ final class OpenCalls {
     int slots = assignSlots(allCalls);
     calls = new int[slots];
     previousOfKind = new int[slots];
-    exactMask = new long[(slots + 63) >> 6];
+    exactMask = new long[Math.ceilDiv(slots, Long.SIZE)];
   }
 
+  /** Reuses the slot of a call once it has returned. Returns the number of slots. */
   private int assignSlots(Calls allCalls) {
     int[] slotPool = new int[allCalls.size()];
     int poolSize = 0;
@@ -59,8 +65,8 @@ final class OpenCalls {
   }
 
   /**
-   * The slots of calls that are neither reads nor writes, such as compare-and-sets. Dominance
-   * requires equal bits in these slots. In other slots, a set bit dominates.
+   * The slots of calls that are neither reads nor writes, such as compare-and-sets. One configuration can replace
+   * another only if their bits in these slots are equal; see {@link SearchConfigurationSet}. In other slots, a set bit is better.
    */
   long[] exactMask() {
     return exactMask;
@@ -69,8 +75,11 @@ final class OpenCalls {
   /** Updates the exact mask for the call's slot. Call this before comparing configurations. */
   void prepareSlot(int call) {
     int slot = slotOf[call];
-    exactMask[slot >> 6] &= ~(1L << slot);
-    exactMask[slot >> 6] |= needsExactMatch[kindOf[call]] ? 1L << slot : 0;
+    if (needsExactMatch[kindOf[call]]) {
+      ConfigurationBits.set(exactMask, /* base= */ 0, slot);
+    } else {
+      ConfigurationBits.clear(exactMask, /* base= */ 0, slot);
+    }
   }
 
   void add(int call) {
@@ -90,7 +99,8 @@ final class OpenCalls {
     while (calls[at] != call) {
       at++;
     }
-    System.arraycopy(calls, at + 1, calls, at, --size - at);
+    size--;
+    System.arraycopy(calls, at + 1, calls, at, size - at);
     areKindsLinked = false;
   }
 

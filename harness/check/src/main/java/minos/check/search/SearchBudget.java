@@ -9,6 +9,9 @@ import minos.check.Budget;
 public final class SearchBudget {
   private static final int STEPS_PER_CLOCK_READ = 1024;
 
+  /** A cache may use one part in this many of the memory. */
+  private static final int CACHE_MEMORY_DIVISOR = 8;
+
   private final long nanos;
   private final Budget budget;
   private final long startNanos;
@@ -62,9 +65,10 @@ public final class SearchBudget {
 
   /** Whether a cache of this size leaves too little memory for the search itself. */
   boolean isCacheTooLarge(long bytes) {
-    return bytes > memoryBytes / 8;
+    return bytes > memoryBytes / CACHE_MEMORY_DIVISOR;
   }
 
+  /** Whether this much memory is within the limit; if not, remembers that memory ran out. */
   boolean checkMemory(long bytes) {
     isOutOfMemory |= bytes > memoryBytes;
     return bytes <= memoryBytes;

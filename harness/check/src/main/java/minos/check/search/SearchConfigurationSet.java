@@ -14,10 +14,16 @@ import java.util.stream.Stream;
  *   <li>every write or crashed call used in A is used in B.
  * </ul>
  *
- * <p>Each configuration takes {@code stride} longs. The first is the state, or -1 after removal.
+ * <p>Each configuration takes {@code stride} longs. The first is the state, or {@link #REMOVED}.
  */
 final class SearchConfigurationSet {
+  /** What {@link #add} returns if an existing entry dominates the new configuration. */
+  static final int DOMINATED = -1;
+
+  private static final long REMOVED = -1;
   private static final int CAPACITY_MIN = 16;
+  private static final int SHRINK_ABOVE_CAPACITY = 1024;
+  private static final long GOLDEN_RATIO_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   private final long[] exactMask;
   private final int usedOffset;
@@ -25,6 +31,7 @@ final class SearchConfigurationSet {
   private final int stride;
   private long[] cells;
   private int[] hashes;
+  // The hash chains store entry + 1, so that 0 ends a chain.
   private int[] nextInBucket;
   private int[] bucketHeads;
   private int end;
@@ -78,12 +85,14 @@ final class SearchConfigurationSet {
   }
 
   long bytes() {
-    return 8L * cells.length + 8L * nextInBucket.length + 4L * bucketHeads.length;
+    long ints = (long) hashes.length + nextInBucket.length + bucketHeads.length;
+    return (long) Long.BYTES * cells.length + Integer.BYTES * ints;
   }
 
   /** Removes all configurations, and frees memory if far more was allocated than used. */
   void clear() {
-    if (nextInBucket.length > 1024 && nextInBucket.length > 8 * end) {
+    boolean isMostlyUnused = nextInBucket.length > 8 * end;
+    if (nextInBucket.length > SHRINK_ABOVE_CAPACITY && isMostlyUnused) {
       int capacity = Math.max(CAPACITY_MIN, Integer.highestOneBit(end + 1) << 1);
       cells = new long[capacity * stride];
       nextInBucket = new int[capacity];
@@ -99,7 +108,7 @@ final class SearchConfigurationSet {
   /**
    * Adds a configuration unless it is dominated, and removes the entries that it dominates.
    *
-   * @return its index, or -1 if dominated
+   * @return the new entry's index, or {@link #DOMINATED}
    */
   int add(long[] configuration) {
     int hash = hash(configuration);
@@ -111,10 +120,10 @@ final class SearchConfigurationSet {
           && cells[base] == configuration[0]
           && matchesExactBits(base, configuration)) {
         if (dominates(cells, base, configuration, 0)) {
-          return -1;
+          return DOMINATED;
         }
         if (dominates(configuration, 0, cells, base)) {
-          cells[base] = -1;
+          cells[base] = REMOVED;
           size--;
         }
       }
@@ -157,6 +166,7 @@ final class SearchConfigurationSet {
   }
 
   private boolean dominates(long[] one, int oneBase, long[] other, int otherBase) {
+    // One must have every "may return" bit of the other, and no "used" bit that the other lacks.
     for (int word = 1; word < usedOffset; word++) {
       if ((other[otherBase + word] & ~one[oneBase + word]) != 0) {
         return false;
@@ -171,10 +181,10 @@ final class SearchConfigurationSet {
   }
 
   private int hash(long[] configuration) {
-    long hash = configuration[0] * 0x9E3779B97F4A7C15L;
+    long hash = configuration[0] * GOLDEN_RATIO_MULTIPLIER;
     hash ^= hash >>> 32;
     for (int word = 0; word < exactMask.length; word++) {
-      hash = (hash ^ (configuration[1 + word] & exactMask[word])) * 0x9E3779B97F4A7C15L;
+      hash = (hash ^ (configuration[1 + word] & exactMask[word])) * GOLDEN_RATIO_MULTIPLIER;
       hash ^= hash >>> 32;
     }
     return (int) hash;

@@ -21,17 +21,19 @@ import org.jspecify.annotations.Nullable;
  *   <li>a bit per used crashed call.
  * </ul>
  *
- * <p>Linearizing a write settles all open writes, since each could have happened just before it,
- * unread. A settled write can still be linearized until it returns.
+ * <p>Linearizing a write settles all other open writes, since each could have taken effect just
+ * before that write and been overwritten unread. A settled write can still be linearized until it returns.
  *
  * <p>A user-defined model does not declare its reads, so a likely read is settled once it would
  * leave the state unchanged. It too can still be linearized later: put(1) is a no-op in state 1,
  * but not in state 2.
  *
- * <p>This file is long because it hides the bit layout, and most moves change several parts at
- * once.
+ * <p>Identical calls form a <em>kind</em>. A parameter {@code i} is an index into {@link
+ * OpenCalls}. This file is long because it hides the bit layout.
  */
 final class SearchMoves {
+  /** The word offset of the bits of settled calls. */
+  private static final int SETTLED_OFFSET = 1;
 
   private final Calls calls;
   private final StateTransitions transitions;
@@ -105,7 +107,7 @@ final class SearchMoves {
       needsExactMatch[kind] = !mayApplyAfterSettling[kind] && !transitions.onlyReads(kind);
     }
     open = new OpenCalls(calls, needsExactMatch);
-    usedWritesOffset = 1 + open.wordCount();
+    usedWritesOffset = SETTLED_OFFSET + open.wordCount();
     usedCrashesOffset = needsUsedBits ? usedWritesOffset + open.wordCount() : usedWritesOffset;
     wordCount = usedCrashesOffset + crashed.wordCount();
     this.paths = paths;
@@ -115,7 +117,7 @@ final class SearchMoves {
     int extraWords = paths == null ? 0 : 1;
     return reductions.dominance()
         ? new SearchConfigurationSet(open.exactMask(), wordCount - usedWritesOffset, extraWords)
-        : new SearchConfigurationSet(allOnes(wordCount - 1), 0, extraWords);
+        : new SearchConfigurationSet(allOnes(wordCount - 1), /* usedWords= */ 0, extraWords);
   }
 
   boolean isWrite(int call) {
@@ -124,8 +126,8 @@ final class SearchMoves {
 
   /** Returns the calls that led to a configuration, in order. */
   int[] order(long[] configuration) {
-    SearchPaths known = Objects.requireNonNull(paths);
-    return known.order(configuration[wordCount], calls, this::isWrite);
+    long pathNode = configuration[wordCount];
+    return Objects.requireNonNull(paths).order(pathNode, calls, this::isWrite);
   }
 
   long bytes() {
@@ -161,7 +163,7 @@ final class SearchMoves {
   }
 
   void markSettled(long[] configuration, int call) {
-    set(configuration, 1, open.slotOfCall(call));
+    set(configuration, SETTLED_OFFSET, open.slotOfCall(call));
   }
 
   /** Whether a call may still take effect once it is settled. */
@@ -236,9 +238,10 @@ final class SearchMoves {
 
   /** Whether a call is legal and leaves the state unchanged. */
   private boolean actsAsRead(int state, int kind) {
-    return isEager(kind)
-        ? transitions.step(state, kind) != StateTransitions.ILLEGAL
-        : mayApplyAfterSettling[kind]
+    if (isEager(kind)) {
+      return transitions.step(state, kind) != StateTransitions.ILLEGAL;
+    }
+    return mayApplyAfterSettling[kind]
             && transitions.isLikelyRead(kind)
             && transitions.step(state, kind) == state;
   }
@@ -271,9 +274,9 @@ final class SearchMoves {
     for (int i = 0; i < open.size(); i++) {
       int slot = open.slot(i);
       if (!isWriteKind[open.kind(i)]
-          && !isSet(configuration, 1, slot)
+          && !isSettled(configuration, slot)
           && actsAsRead(state(configuration), open.kind(i))) {
-        set(configuration, 1, slot);
+        set(configuration, SETTLED_OFFSET, slot);
         extendPath(configuration, open.call(i));
       }
     }
@@ -281,47 +284,51 @@ final class SearchMoves {
 
   /** Whether the returning call is settled. */
   boolean mayReturn(long[] configuration) {
-    return isSet(configuration, 1, open.slot(0));
+    return isSettled(configuration, open.slot(OpenCalls.RETURNING));
   }
 
   boolean isSettled(long[] configuration, int slot) {
-    return isSet(configuration, 1, slot);
+    return isSet(configuration, SETTLED_OFFSET, slot);
   }
 
   /** Whether the returning call is a write that can still be linearized. */
   boolean mayStillApply(long[] configuration) {
-    return mayApplyAfterSettling[open.kind(0)]
-        && !isSet(configuration, usedWritesOffset, open.slot(0));
+    return mayApplyAfterSettling[open.kind(OpenCalls.RETURNING)]
+        && !isSet(configuration, usedWritesOffset, open.slot(OpenCalls.RETURNING));
   }
 
   /** Whether a later call may read the returning write's value. */
   boolean isWriteNeeded() {
     return !(transitions instanceof RegisterTransitions values)
-        || lastNeeded[values.written(open.kind(0))] > rank;
+        || lastNeeded[values.written(open.kind(OpenCalls.RETURNING))] > rank;
   }
 
   /** Clears the returning call's bits, which frees its slot. */
   void applyReturn(long[] configuration) {
-    int slot = open.slot(0);
-    clear(configuration, 1, slot);
-    if (usedCrashesOffset > usedWritesOffset) {
+    int slot = open.slot(OpenCalls.RETURNING);
+    clear(configuration, SETTLED_OFFSET, slot);
+    boolean hasUsedWriteBits = usedCrashesOffset > usedWritesOffset;
+    if (hasUsedWriteBits) {
       clear(configuration, usedWritesOffset, slot);
     }
   }
 
   /** Whether the open call has not taken effect yet. */
   boolean isPending(long[] configuration, int i) {
-    return !isSet(
-        configuration, mayApplyAfterSettling[open.kind(i)] ? usedWritesOffset : 1, open.slot(i));
+    int offset = mayApplyAfterSettling[open.kind(i)] ? usedWritesOffset : SETTLED_OFFSET;
+    return !isSet(configuration, offset, open.slot(i));
   }
 
   /** Whether the open call is the next of its kind to take effect. */
   boolean isNextOfKind(long[] configuration, int i) {
     int previousOfKind = reductions.symmetry() ? open.previousOfKind(i) : -1;
-    return isPending(configuration, i)
-        && (previousOfKind < 0
-            || isSet(
-                configuration, isWriteKind[open.kind(i)] ? usedWritesOffset : 1, previousOfKind));
+    return isPending(configuration, i) && isAbsentOrDone(configuration, open.kind(i), previousOfKind);
+  }
+
+  /** Whether there is no slot (-1), or the call in it has taken effect. */
+  private boolean isAbsentOrDone(long[] configuration, int kind, int slot) {
+    int offset = isWriteKind[kind] ? usedWritesOffset : SETTLED_OFFSET;
+    return slot < 0 || isSet(configuration, offset, slot);
   }
 
   boolean hasUnusedCrashed(long[] configuration, int kind) {
@@ -334,9 +341,8 @@ final class SearchMoves {
    */
   boolean isNextCrashed(long[] configuration, int kind) {
     int previousOfKind = reductions.symmetry() ? open.lastOfKind(kind) : -1;
-    return (previousOfKind < 0
-            || isSet(configuration, isWriteKind[kind] ? usedWritesOffset : 1, previousOfKind))
-        && crashed.nextUnusedBit(kind, configuration, usedCrashesOffset) >= 0;
+    return isAbsentOrDone(configuration, kind, previousOfKind)
+        && hasUnusedCrashed(configuration, kind);
   }
 
   /** Linearizes the open call, which leads to the given state. */
@@ -351,8 +357,8 @@ final class SearchMoves {
   }
 
   void markLinearized(long[] configuration, int call) {
-    set(configuration, 1, open.slotOfCall(call));
-    if (mayApplyAfterSettling[calls.kind()[call]]) {
+    markSettled(configuration, call);
+    if (mayApplyAfterSettling(call)) {
       set(configuration, usedWritesOffset, open.slotOfCall(call));
     }
   }
@@ -372,7 +378,7 @@ final class SearchMoves {
   private void settleWrites(long[] configuration) {
     for (int i = 0; i < open.size(); i++) {
       if (isWriteKind[open.kind(i)]) {
-        set(configuration, 1, open.slot(i));
+        set(configuration, SETTLED_OFFSET, open.slot(i));
       }
     }
   }

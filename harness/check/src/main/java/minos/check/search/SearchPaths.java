@@ -18,7 +18,7 @@ final class SearchPaths {
   private int[] parent = new int[INITIAL_CAPACITY];
   private int[] call = new int[INITIAL_CAPACITY];
 
-  /** For each call in the tree, the rank of the first return after its linearization. */
+  /** For each node, the event position of the first return after its call was linearized. */
   private int[] rank = new int[INITIAL_CAPACITY];
 
   private int size = 1;
@@ -57,13 +57,12 @@ final class SearchPaths {
     int overwritten = 0;
     for (int at : path) {
       if (isWrite.test(call[at])) {
-        for (;
-            overwritten < calls.size() && calls.invoked()[overwritten] < rank[at];
-            overwritten++) {
-          boolean unseen = !onPath.get(overwritten) && !calls.isCrashed(overwritten);
-          if (unseen && isWrite.test(overwritten)) {
+        while (overwritten < calls.size() && calls.invoked()[overwritten] < rank[at]) {
+          boolean returnedUnlinearized = !onPath.get(overwritten) && !calls.isCrashed(overwritten);
+          if (returnedUnlinearized && isWrite.test(overwritten)) {
             order[count++] = overwritten;
           }
+          overwritten++;
         }
       }
       order[count++] = call[at];
@@ -72,6 +71,6 @@ final class SearchPaths {
   }
 
   long bytes() {
-    return 12L * parent.length;
+    return Integer.BYTES * ((long) parent.length + call.length + rank.length);
   }
 }

@@ -13,9 +13,9 @@ record SearchResumption(SearchMoves moves) {
   private static final int CONFIGURATIONS_MAX = 1 << 10;
 
   /**
-   * Converts a resume state to start configurations, usually just one. This search may be unable to
-   * represent a write that is settled but not linearized. Each such write then doubles the
-   * configurations: applied or not.
+   * Converts a resume state to start configurations, usually just one. A write may be settled (free to
+   * return) without being linearized. If this search cannot represent that, each such write doubles the
+   * configurations: one in which it is linearized, and one in which it is not.
    *
    * @throws IllegalArgumentException if there are too many
    */
@@ -31,10 +31,10 @@ record SearchResumption(SearchMoves moves) {
         .filter(call -> !calls.isCrashed(call))
         .forEach(moves.open()::prepareSlot);
     for (int call : resumed.linearized().stream().toArray()) {
-      if (!calls.isCrashed(call)) {
-        moves.markLinearized(first, call);
-      } else {
+      if (calls.isCrashed(call)) {
         moves.markCrashedUsed(first, call);
+      } else {
+        moves.markLinearized(first, call);
       }
     }
     BitSet onlySettled = (BitSet) resumed.settled().clone();
@@ -66,7 +66,9 @@ record SearchResumption(SearchMoves moves) {
     }
     for (int call = 0; call < moves.calls().size(); call++) {
 
-      linearized.set(call, linearized.get(call) || moves.isCrashedUsed(configuration, call));
+      if (moves.isCrashedUsed(configuration, call)) {
+        linearized.set(call);
+      }
     }
     return new ResumeState(SearchMoves.state(configuration), settled, linearized);
   }

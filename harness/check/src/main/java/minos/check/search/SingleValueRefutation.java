@@ -15,6 +15,7 @@ import minos.check.calls.StateTransitions;
  * identical, so an exhaustive search is fast. The search starts a few events back, from every
  * possible state. If the reduced history is non-linearizable, so is the original.
  *
+ * @param isWholeHistory whether the calls begin at the start of the history, in the initial state
  * @param openAtStart the calls that were open before the first event
  */
 record SingleValueRefutation(
@@ -32,7 +33,7 @@ record SingleValueRefutation(
    * Whether some value proves the calls non-linearizable.
    *
    * @param from the position of the first event to examine
-   * @param suspectCall the suspect call; its value is examined first
+   * @param suspectCall the call that the search could not linearize; its value is examined first
    */
   static boolean refutes(
       Calls calls,
@@ -47,14 +48,15 @@ record SingleValueRefutation(
     for (int call = 0; call < calls.size(); call++) {
       if (calls.returned()[call] >= since
           && calls.invoked()[call] < calls.returned()[suspectCall]) {
-        openAtStart.set(
-            kept.cardinality(), calls.invoked()[call] < since && !calls.isCrashed(call));
+        int callInSubset = kept.cardinality();
+        openAtStart.set(callInSubset, calls.invoked()[call] < since && !calls.isCrashed(call));
         kept.set(call);
       }
     }
-    Calls keptCalls = calls.subset(kept).upToReturnOf(kept.get(0, suspectCall).cardinality());
+    int suspectInSubset = kept.get(0, suspectCall).cardinality();
+    Calls keptCalls = calls.subset(kept).upToReturnOf(suspectInSubset);
     SingleValueRefutation refutation =
-        new SingleValueRefutation(keptCalls, transitions, from == 0, openAtStart);
+        new SingleValueRefutation(keptCalls, transitions, /* isWholeHistory= */ from == 0, openAtStart);
     int value = transitions.expected(calls.kind()[suspectCall]);
     return (value != RegisterTransitions.ANY && refutation.isRefutedBy(value, budget))
         || IntStream.range(0, transitions.valueCount())
@@ -68,11 +70,12 @@ record SingleValueRefutation(
     for (int call = 0; call < expected.length; call++) {
       expected[call] = reduce(transitions.expected(calls.kind()[call]), value);
       int writtenValue = reduce(transitions.written(calls.kind()[call]), value);
-      written[call] = writtenValue == expected[call] ? RegisterTransitions.ANY : writtenValue;
+      boolean changesNothing = writtenValue == expected[call];
+      written[call] = changesNothing ? RegisterTransitions.ANY : writtenValue;
     }
     int initial = reduce(transitions.initial(), value);
     CallsByObject.SearchInput reduced =
-        new RegisterTransitions(expected, written, 2, String::valueOf, initial).searchInput(calls);
+        new RegisterTransitions(expected, written, /* valueCount= */ 2, String::valueOf, initial).searchInput(calls);
     List<ResumeState> starts =
         isWholeHistory
             ? List.of(ResumeState.quiescent(initial))
@@ -87,7 +90,7 @@ record SingleValueRefutation(
             budget,
             SearchOptimizations.ALL,
             starts,
-            Long.MAX_VALUE);
+            /* maxConfigurations= */ Long.MAX_VALUE);
     return result instanceof SearchResult.Refused;
   }
 

@@ -18,9 +18,10 @@ final class ValueReachabilityCheck {
   /** The invocation ranks of all writes, grouped by value. */
   private final int[] writeInvocations;
 
+  /** For each value, where its group starts in {@link #writeInvocations}. */
   private final int[] starts;
 
-  /** For each value, the last round in which it was available. */
+  /** For each value, the last round (call of {@link #areAllReachable}) in which it was available. */
   private final int[] availableInRound;
 
   private int round;
@@ -37,13 +38,13 @@ final class ValueReachabilityCheck {
   /**
    * Whether every open call that has not taken effect may still find its value.
    *
-   * @param rank the rank of the next event
+   * @param rank the position of the next event in the history
    */
   boolean areAllReachable(long[] configuration, int rank) {
     OpenCalls open = moves.open();
     CrashedCalls crashed = moves.crashed();
     round++;
-    availableInRound[(int) configuration[0]] = round;
+    availableInRound[SearchMoves.state(configuration)] = round;
     for (int i = 0; i < open.size(); i++) {
       int written = register.written(open.kind(i));
       if (written != RegisterTransitions.ANY && moves.isPending(configuration, i)) {

@@ -8,8 +8,8 @@ public final class CallSorting {
   private CallSorting() {}
 
   /**
-   * Inserts calls into an existing order, as early as real time allows. Each ordered call takes
-   * effect at max(its invocation, its predecessor's effect).
+   * Inserts calls into an existing order, as early as real time allows. Each call in that order takes
+   * effect at its invocation, or when its predecessor takes effect if that is later.
    *
    * @param order an order that agrees with real time
    * @param others the calls to insert
@@ -18,6 +18,7 @@ public final class CallSorting {
    */
   public static int[] insert(Calls calls, int[] order, int[] others, int[] after) {
     int[] moment = new int[calls.size()];
+    // Each key has the moment in its high half, and an index into order + others in its low half.
     long[] keys = new long[order.length + others.length];
     int latest = 0;
     for (int i = 0; i < order.length; i++) {

@@ -15,7 +15,7 @@ import minos.history.Operation;
 import minos.history.Values;
 
 /**
- * The calls on a queue or stack with unique values, which are numbered. A put is an enqueue or
+ * The calls on a queue or stack with unique values. Values are identified by numbers from 0. A put is an enqueue or
  * push; a take is a dequeue or pop.
  *
  * @param value each call's value; {@link SpecializedAlgorithm#NO_CALL} for an empty or crashed take
@@ -76,7 +76,7 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
    * The calls before the last point at which the object was empty and idle, and thus equivalent to
    * a new object.
    *
-   * @param rank an event rank; all calls invoked earlier have returned or crashed
+   * @param rank the position of an event; all calls invoked earlier have returned or crashed
    */
   public SpecializedAlgorithm.Discardable discardable(int rank) {
     int open = 0;
@@ -96,7 +96,9 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
         } else if (value[call] != NONE) {
           size--;
         }
-        lastEmptyRank = open == 0 && size == 0 ? at : lastEmptyRank;
+        if (open == 0 && size == 0) {
+          lastEmptyRank = at;
+        }
       }
     }
     BitSet done = new BitSet();
@@ -105,7 +107,7 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
     }
     return done.isEmpty()
         ? SpecializedAlgorithm.Discardable.NONE
-        : new SpecializedAlgorithm.Discardable(done, Optional.of(List.of()));
+        : new SpecializedAlgorithm.Discardable(done, /* resultingState= */ Optional.of(List.of()));
   }
 
   public Contradiction takenBeforePut(int take) {

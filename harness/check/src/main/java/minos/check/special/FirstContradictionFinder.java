@@ -6,12 +6,13 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import minos.check.calls.Calls;
 
-/** Finds the shortest non-linearizable prefix of a history, given a test for prefixes. */
+/** Finds the shortest non-linearizable prefix of a history, given a test for prefixes. A rank is the position of an event. */
 public final class FirstContradictionFinder {
   private FirstContradictionFinder() {}
 
   /**
-   * Gallops backward from a known contradiction.
+   * Returns the rank at which the shortest such prefix ends. Steps backward from a known contradiction
+   * in doubling strides, then bisects.
    *
    * @param knownRank the end of a non-linearizable prefix
    * @param contradictionAt tests the prefix ending at a rank. Returns empty if it is linearizable;
@@ -25,13 +26,17 @@ public final class FirstContradictionFinder {
       OptionalInt sooner = contradictionAt.apply(probe);
       if (sooner.isPresent()) {
         high = sooner.getAsInt();
-        stride = Math.min(2 * stride, Math.max(1, (high - low + 1) / 2));
+        stride = Math.min(2 * stride, halfOfRange(low, high));
       } else {
         low = probe + 1;
-        stride = Math.max(1, (high - low + 1) / 2);
+        stride = halfOfRange(low, high);
       }
     }
     return high;
+  }
+
+  private static int halfOfRange(int low, int high) {
+    return Math.max(1, (high - low + 1) / 2);
   }
 
   /** Like {@link #of}, with a boolean test. */
@@ -40,7 +45,7 @@ public final class FirstContradictionFinder {
         knownRank, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());
   }
 
-  /** Returns min(last return among the calls, event). */
+  /** The rank of the last return among the calls of the core, but no more than the limit. */
   public static int lastReturn(Calls calls, BitSet core, int event) {
     int last = core.stream().map(call -> calls.returned()[call]).max().orElseThrow();
     return Math.min(last, event);

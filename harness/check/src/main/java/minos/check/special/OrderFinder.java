@@ -14,7 +14,7 @@ public interface OrderFinder {
    * <p>Calls still open at that rank may or may not have happened. Their results may later
    * invalidate the returned order.
    *
-   * @param lastRank the rank of the last event
+   * @param lastRank the position of the prefix's last event among the object's events
    */
   Optional<int[]> order(int lastRank);
 }

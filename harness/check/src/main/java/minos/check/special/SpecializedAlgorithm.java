@@ -9,6 +9,7 @@ import minos.check.proof.Certificate;
 
 /**
  * A fast algorithm for one kind of object, which works only if the calls meet certain conditions.
+ * An event's rank is its position among the object's events.
  */
 public interface SpecializedAlgorithm {
 
@@ -36,7 +37,7 @@ public interface SpecializedAlgorithm {
       return new Contradiction(
           core,
           new Certificate.NoOrder(
-              calls.operations(core), calls.operation(refused), List.of(), false));
+              calls.operations(core), calls.operation(refused), /* possible= */ List.of(), false));
     }
   }
 

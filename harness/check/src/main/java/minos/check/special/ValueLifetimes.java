@@ -10,8 +10,8 @@ import minos.check.special.SpecializedAlgorithm.Contradiction;
 import minos.history.Indices;
 
 /**
- * When each value of a queue or stack was put (added) and taken (removed). Only a prefix of the
- * events is visible. Moment n lies between events n and n + 1.
+ * When each value of a queue or stack was put (added) and taken (removed). Only the events up to {@code lastRank}
+ * are visible; a rank is the position of an event. Moment n lies between events n and n + 1.
  *
  * <p>A value is certainly present from its put's return to its take's invocation. If the take is
  * invoked first, that interval is empty.
@@ -55,7 +55,7 @@ public final class ValueLifetimes {
   public ValueLifetimes addLaterTakes() {
     for (int call = 0; call < valueCalls.value().length; call++) {
       int value = valueCalls.value()[call];
-      if (value != NONE && !valueCalls.putCalls().get(call) && takeByValue[value] != call) {
+      if (tookValue(call) && takeByValue[value] != call) {
         if (takeByValue[value] != NONE) {
           duplicateTakes.set(takeByValue[value]);
           duplicateTakes.set(call);
@@ -64,6 +64,10 @@ public final class ValueLifetimes {
       }
     }
     return this;
+  }
+
+  private boolean tookValue(int call) {
+    return valueCalls.value()[call] != NONE && !valueCalls.putCalls().get(call);
   }
 
   private int firstToReturn(int known, int call) {
@@ -75,8 +79,8 @@ public final class ValueLifetimes {
         call < valueCalls.value().length && calls.invoked()[call] <= lastRank;
         call++) {
       int value = valueCalls.value()[call];
-      if (value != NONE && !valueCalls.putCalls().get(call) && returnedAt(call) != Calls.NEVER) {
-        if (valueCalls.putByValue()[value] == NONE || putBegan(value) > returnedAt(call)) {
+      if (tookValue(call) && returnedAt(call) != Calls.NEVER) {
+        if (putCall(value) == NONE || putBegan(value) > returnedAt(call)) {
           return Optional.of(valueCalls.takenBeforePut(call));
         }
         if (takeByValue[value] != NONE) {
@@ -146,6 +150,7 @@ public final class ValueLifetimes {
       changes[putEnded(value)]++;
       changes[Math.min(end(), takeBegan(value))]--;
     }
+    // Prefix sums turn the changes into counts.
     for (int moment = 1; moment < changes.length; moment++) {
       changes[moment] += changes[moment - 1];
     }
@@ -224,7 +229,7 @@ public final class ValueLifetimes {
         .orElse(Calls.NEVER);
   }
 
-  /** Returns a call and, if it took a value, that value's put. */
+  /** Returns a call and, if it has a value, the put and the takes of that value. */
   public BitSet callAndItsPut(int call) {
     int value = valueCalls.value()[call];
     BitSet both = value == NONE ? new BitSet() : calls(new int[] {value});

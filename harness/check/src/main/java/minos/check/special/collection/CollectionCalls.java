@@ -1,5 +1,6 @@
 package minos.check.special.collection;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -18,7 +19,8 @@ import minos.history.Operation;
 import minos.history.Values;
 
 /**
- * The adds and reads of a grow-only set or list.
+ * The adds and reads of a grow-only set or list. Elements are identified by numbers from 0. A rank is
+ * the position of an event.
  *
  * @param element the element that each call added; {@link #NONE} for a read
  * @param readResults the elements that each completed read returned, in order; empty for other
@@ -68,7 +70,7 @@ record CollectionCalls(
     int[] found = new int[list.size()];
     for (int i = 0; i < found.length; i++) {
       int value = values.find(list.get(i));
-      // Values that were never interned get negative keys, which match no id.
+      // A value that is unknown to the columns gets a negative key, so that it matches no add.
       found[i] = numbers.intern(value == Values.NONE ? -1L - i : value);
     }
     return found;
@@ -149,9 +151,12 @@ record CollectionCalls(
               ? found.get(element[call])
               : readResults[call].length <= readResults[longest].length);
     }
+    return new Discardable(discarded, Optional.ofNullable(resultOf(longest)));
+  }
+
+  private @Nullable Object resultOf(int call) {
     Columns columns = calls.columns();
-    Object resultingState = columns.values().get(columns.result(calls.op()[longest]));
-    return new Discardable(discarded, Optional.ofNullable(resultingState));
+    return columns.values().get(columns.result(calls.op()[call]));
   }
 
   /** The contradiction for a read of an element whose add had not begun. */
@@ -160,11 +165,7 @@ record CollectionCalls(
     int[] addCalls = adders[readResults[call][index]];
     int late = addCalls.length == 0 ? SpecializedAlgorithm.NO_CALL : addCalls[0];
 
-    Object value =
-        calls.columns().values().get(calls.columns().result(calls.op()[call]))
-                instanceof List<?> found
-            ? found.get(index)
-            : null;
+    Object value = resultOf(call) instanceof List<?> found ? found.get(index) : null;
     return Contradiction.of(
         new Certificate.Unfounded(
             calls.operation(call),
@@ -193,19 +194,22 @@ record CollectionCalls(
    * @param witness the read that shows the order, if both calls are adds
    */
   Contradiction inversionContradiction(RealTimeOrderCheck.Inversion inversion, int witness) {
+    // In real time, first precedes second. The reads show them the other way round.
     int early = inversion.earlierCall();
     int late = inversion.laterCall();
     Operation first = calls.operation(late);
     Operation second = calls.operation(early);
-    if (element[early] == NONE) {
+    boolean firstIsRead = element[late] == NONE;
+    boolean secondIsRead = element[early] == NONE;
+    if (secondIsRead) {
       return Contradiction.of(
-          element[late] == NONE
+          firstIsRead
               ? new Certificate.Shrunk(first, second)
               : new Certificate.Lost(first, second),
           early,
           late);
     }
-    if (element[late] == NONE) {
+    if (firstIsRead) {
       BitSet core = new BitSet();
       core.set(late);
       IntStream.of(adders[element[early]]).forEach(core::set);

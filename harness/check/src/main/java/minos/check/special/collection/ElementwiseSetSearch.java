@@ -28,13 +28,16 @@ public final class ElementwiseSetSearch {
   private static final int ABSENT = 0;
   private static final int PRESENT = 1;
 
-  /** The number of (expected, written) pairs; each side is absent, present or any. */
-  private static final int KINDS = 9;
+  /** A call expects, and writes, one of: ANY (-1), ABSENT or PRESENT. */
+  private static final int OPTIONS = 3;
+
+  /** A call's kind encodes its (expected, written) pair as a two-digit number in base OPTIONS. */
+  private static final int KINDS = OPTIONS * OPTIONS;
 
   private final Calls calls;
   private final int[] kind;
 
-  /** For each element, its calls and the ranks of their events. */
+  /** For each element, its calls and the positions of their events. */
   private final int[][] callsOf;
 
   private final int[][] ranks;
@@ -65,7 +68,7 @@ public final class ElementwiseSetSearch {
       }
       element[call] = numbers.intern(columns.argument(op));
       try {
-        Optional<Integer> known = kind(calls, call);
+        Optional<Integer> known = kindOfCall(calls, call);
         if (known.isEmpty()) {
           return Optional.empty();
         }
@@ -77,7 +80,7 @@ public final class ElementwiseSetSearch {
     return Optional.of(new ElementwiseSetSearch(calls, element, kind, numbers.size()));
   }
 
-  private static Optional<Integer> kind(Calls calls, int call) {
+  private static Optional<Integer> kindOfCall(Calls calls, int call) {
     Columns columns = calls.columns();
     int op = calls.op()[call];
     String f = calls.f(call);
@@ -95,7 +98,7 @@ public final class ElementwiseSetSearch {
     };
   }
 
-  /** Like {@link Elements#truth}, but without creating an object for the most common form. */
+  /** Like {@link Elements#truth}, but without creating an object for the most common result, {@code [element, boolean]}. */
   private static Optional<Boolean> booleanResult(Columns columns, String f, int op) {
     Values values = columns.values();
     int result = columns.result(op);
@@ -119,15 +122,15 @@ public final class ElementwiseSetSearch {
   }
 
   private static int kind(int expected, int written) {
-    return 3 * (expected + 1) + written + 1;
+    return OPTIONS * (expected + 1) + (written + 1);
   }
 
   private static int expectedOf(int kind) {
-    return kind / 3 - 1;
+    return kind / OPTIONS - 1;
   }
 
   private static int writtenOf(int kind) {
-    return kind % 3 - 1;
+    return kind % OPTIONS - 1;
   }
 
   public boolean observesState() {
@@ -169,6 +172,8 @@ public final class ElementwiseSetSearch {
   /** Returns a linearization; empty if time or memory ran out. The calls must be linearizable. */
   public Optional<int[]> order(SearchBudget budget) {
     List<Integer> linearized = new ArrayList<>();
+    // To merge the orders, each key has a call's earliest effect in its high half,
+    // and the call's index in linearized in its low half.
     List<Long> moments = new ArrayList<>();
     for (int element = 0; element < ranks.length; element++) {
       int[] members = callsOf[element];
@@ -188,7 +193,7 @@ public final class ElementwiseSetSearch {
     return Optional.of(
         moments.stream()
             .sorted()
-            .mapToInt(moment -> linearized.get((int) (long) moment))
+            .mapToInt(moment -> linearized.get(moment.intValue()))
             .toArray());
   }
 
@@ -208,7 +213,8 @@ public final class ElementwiseSetSearch {
     int[] events = new int[ranks[element].length];
     for (int at = 0; at < events.length; at++) {
       int event = calls.events()[ranks[element][at]];
-      events[at] = 2 * indexInElement[Calls.callOf(event)] + (event & 1);
+      // Encode the event as Calls does, with the call's new number.
+      events[at] = 2 * indexInElement[Calls.callOf(event)] + (Calls.isReturn(event) ? 1 : 0);
     }
     Calls elementCalls = Calls.ranked(calls.columns(), op, kinds, KINDS, events);
     return new CallsByObject.SearchInput(elementCalls, transitions(elementCalls));
@@ -226,8 +232,8 @@ public final class ElementwiseSetSearch {
     return new RegisterTransitions(
         expected,
         written,
-        2,
+        /* valueCount= */ 2,
         state -> (state == PRESENT ? "a set with " : "a set without ") + element,
-        ABSENT);
+        /* initial= */ ABSENT);
   }
 }

@@ -63,8 +63,8 @@ public record GrowingCollectionAlgorithm(
       }
     }
     int[] position = positions(reads);
-    RealTimeOrderCheck realTimeCheck =
-        new RealTimeOrderCheck(calls, unreadPosition(reads) + 1, lastRank);
+    int positionCount = unreadPosition(reads) + 1;
+    RealTimeOrderCheck realTimeCheck = new RealTimeOrderCheck(calls, positionCount, lastRank);
     for (int call = 0; call < position.length; call++) {
       if (position[call] != NO_CALL) {
         realTimeCheck.recordReturn(call, position[call]);
@@ -89,7 +89,9 @@ public record GrowingCollectionAlgorithm(
     for (int call = 0; call < position.length; call++) {
       boolean hasReturned = calls.returned()[call] <= lastRank;
       boolean isUnread = position[call] == unreadPosition(reads);
-      boolean isPlaced = isUnread ? hasReturned : position[call] != NO_CALL && !isRepeatedAdd(call);
+      // An add that no read found belongs in the order only if it has returned.
+      boolean isPlaced =
+          isUnread ? hasReturned : (position[call] != NO_CALL && !isRepeatedAdd(call));
       if (isPlaced) {
         placed.add(call);
       } else if (hasReturned && isRepeatedAdd(call)) {
@@ -99,10 +101,8 @@ public record GrowingCollectionAlgorithm(
     int[] others = repeatedAdds.build().toArray();
     int[] after = IntStream.of(others).map(this::firstAdder).toArray();
     int[] order = Indices.sorted(placed.build().toArray(), call -> position[call]);
-    return CallSorting.insert(
-        calls,
-        CallSorting.insert(calls, order, others, after),
-        collectionCalls.readsWithoutResult(lastRank));
+    int[] withRepeatedAdds = CallSorting.insert(calls, order, others, after);
+    return CallSorting.insert(calls, withRepeatedAdds, collectionCalls.readsWithoutResult(lastRank));
   }
 
   private boolean isContainedIn(int shorter, int longer) {
@@ -143,9 +143,9 @@ public record GrowingCollectionAlgorithm(
 
   /** The last position, which holds the additions that no read found. */
   private int unreadPosition(int[] reads) {
-    return reads.length == 0
-        ? 1
-        : 2 * collectionCalls.readResults()[reads[reads.length - 1]].length + 1;
+    int longestReadSize =
+        reads.length == 0 ? 0 : collectionCalls.readResults()[reads[reads.length - 1]].length;
+    return 2 * longestReadSize + 1;
   }
 
   /**

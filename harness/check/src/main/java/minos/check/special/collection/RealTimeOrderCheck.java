@@ -23,7 +23,7 @@ final class RealTimeOrderCheck {
   /**
    * Creates a check without calls.
    *
-   * @param lastRank the rank of the last visible event
+   * @param lastRank the index of the last event to consider; later returns are ignored
    */
   RealTimeOrderCheck(Calls calls, int positionCount, int lastRank) {
     this.calls = calls;
@@ -34,7 +34,7 @@ final class RealTimeOrderCheck {
     Arrays.fill(returnedFirst, NONE);
   }
 
-  /** Requires that no call at a later position returned before this call began. */
+  /** Adds the constraint that no call at a later position returned before this call began. */
   void recordInvocation(int call, int position) {
     if (invokedLast[position] == NONE
         || calls.invoked()[call] > calls.invoked()[invokedLast[position]]) {
@@ -42,7 +42,7 @@ final class RealTimeOrderCheck {
     }
   }
 
-  /** Requires that no call at an earlier position began after this call returned. */
+  /** Adds the constraint that no call at an earlier position began after this call returned. */
   void recordReturn(int call, int position) {
     boolean returned = calls.returned()[call] <= lastRank;
     if (returned

@@ -24,7 +24,7 @@ import minos.model.Counter;
  * Additions are interchangeable, so the pass picks the earliest to return, and crashed additions
  * last. A read that fails in this order fails in every order.
  *
- * @param observedAdds for each read, the number of additions observed; -1 for an addition
+ * @param observedAdds for each read, the number of additions that its result implies, or {@link #NO_RESULT} or {@link #IMPOSSIBLE}; {@link #ADDITION} for an addition
  * @param increment the amount of each addition
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
@@ -34,6 +34,9 @@ public record FixedIncrementCounterAlgorithm(
   private static final int LISTED_MAX = 32;
   private static final long ADDITION = -1;
   private static final long NO_RESULT = -2;
+
+  /** The bound in a certificate if no number of additions gives the result. */
+  private static final long NO_BOUND = -1;
 
   /** Marks a result that is not {@code initial + n * increment}. */
   private static final long IMPOSSIBLE = Long.MAX_VALUE;
@@ -47,7 +50,8 @@ public record FixedIncrementCounterAlgorithm(
       int op = calls.op()[call];
       Optional<Long> added = added(columns, op);
       if (added.isPresent()) {
-        if (added.get() == 0 || (increment != 0 && increment != added.get())) {
+        boolean differsFromEarlier = increment != 0 && increment != added.get();
+        if (added.get() == 0 || differsFromEarlier) {
           return Optional.empty();
         }
         increment = added.get();
@@ -76,7 +80,7 @@ public record FixedIncrementCounterAlgorithm(
     try {
       return Counter.added(columns.fAt(columns.f(op)), columns.values().get(columns.argument(op)));
     } catch (IllegalArgumentException | ArithmeticException e) {
-      return Optional.of(0L);
+      return Optional.of(0L); // An amount of 0 makes the caller reject the history.
     }
   }
 
@@ -85,10 +89,13 @@ public record FixedIncrementCounterAlgorithm(
     if (difference == 0) {
       return 0;
     }
+    // The overflow test of Math.subtractExact, without the exception.
     boolean overflows = ((count ^ initial) & (count ^ difference)) < 0;
-    return increment != 0 && !overflows && difference % increment == 0 && difference / increment > 0
-        ? difference / increment
-        : IMPOSSIBLE;
+    if (increment == 0 || overflows || difference % increment != 0) {
+      return IMPOSSIBLE;
+    }
+    long additions = difference / increment;
+    return additions > 0 ? additions : IMPOSSIBLE;
   }
 
   @Override
@@ -114,8 +121,8 @@ public record FixedIncrementCounterAlgorithm(
     long appliedCount = pass.incrementRanks.size();
     BitSet discarded = (BitSet) pass.appliedAdds.clone();
     for (int call = 0; call < observedAdds.length && calls.invoked()[call] < rank; call++) {
-      if (observedAdds[call] != ADDITION
-          && (calls.returned()[call] < rank || observedAdds[call] <= appliedCount)) {
+      boolean isRead = observedAdds[call] != ADDITION;
+      if (isRead && (calls.returned()[call] < rank || observedAdds[call] <= appliedCount)) {
         discarded.set(call);
       }
     }
@@ -134,6 +141,7 @@ public record FixedIncrementCounterAlgorithm(
     if (pass.findContradiction().isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }
+    // The n-th addition gets position 2n - 1, and a read that saw n additions gets position 2n.
     int[] position = new int[calls.size()];
     BitSet readsWithoutResult = new BitSet();
     BitSet placed = new BitSet();
@@ -159,11 +167,12 @@ public record FixedIncrementCounterAlgorithm(
   private final class GreedyPass {
     private final int lastRank;
     private final BitSet appliedAdds = new BitSet();
+    /** The earliest to return comes first: the high half is the return, the low half the call. */
     private final PriorityQueue<Long> openAdds = new PriorityQueue<>();
 
     private final List<Integer> order = new ArrayList<>();
 
-    /** For each count, the rank of the event at which the counter moved past it. */
+    /** Entry n is the rank (position) of the event at which addition n + 1 was applied. */
     private final List<Integer> incrementRanks = new ArrayList<>();
 
     GreedyPass(int lastRank) {
@@ -180,9 +189,12 @@ public record FixedIncrementCounterAlgorithm(
           } else if (!appliedAdds.get(call)) {
             applyAddition(call, rank);
           }
-        } else if (isReturn && observedAdds[call] != NO_RESULT && !trySatisfyRead(call, rank)) {
-          return Optional.of(
-              observedAdds[call] > incrementRanks.size() ? readTooHigh(call) : readTooLow(call));
+        } else if (isReturn && observedAdds[call] != NO_RESULT) {
+          applyAdditionsNeededBy(call, rank);
+          if (!heldCountDuring(call)) {
+            boolean isTooHigh = observedAdds[call] > incrementRanks.size();
+            return Optional.of(isTooHigh ? readTooHigh(call) : readTooLow(call));
+          }
         }
       }
       return Optional.empty();
@@ -194,17 +206,17 @@ public record FixedIncrementCounterAlgorithm(
       incrementRanks.add(rank);
     }
 
-    /**
-     * Applies the additions that a read needs. Returns whether the counter held the read's value at
-     * some point during the read.
-     */
-    private boolean trySatisfyRead(int read, int rank) {
+    private void applyAdditionsNeededBy(int read, int rank) {
       while (incrementRanks.size() < observedAdds[read] && !openAdds.isEmpty()) {
-        int next = (int) (long) openAdds.poll();
+        int next = openAdds.remove().intValue();
         if (!appliedAdds.get(next)) {
           applyAddition(next, rank);
         }
       }
+      }
+
+    /** Whether the counter held the read's result at some point during the read. */
+    private boolean heldCountDuring(int read) {
       return incrementRanks.size() == observedAdds[read]
           || (incrementRanks.size() > observedAdds[read]
               && incrementRanks.get((int) observedAdds[read]) > calls.invoked()[read]);
@@ -213,7 +225,8 @@ public record FixedIncrementCounterAlgorithm(
     private Contradiction readTooHigh(int read) {
       int begun = appliedAdds.cardinality();
       BitSet named = begun <= LISTED_MAX ? (BitSet) appliedAdds.clone() : new BitSet();
-      return miscounted(read, observedAdds[read] == IMPOSSIBLE ? -1 : begun, true, named);
+      long bound = observedAdds[read] == IMPOSSIBLE ? NO_BOUND : begun;
+      return miscounted(read, bound, true, named);
     }
 
     private Contradiction readTooLow(int read) {
@@ -233,7 +246,7 @@ public record FixedIncrementCounterAlgorithm(
       return new Contradiction(
           core,
           new Certificate.Miscounted(
-              calls.operation(read), Optional.empty(), count, isTooMany, named));
+              calls.operation(read), /* since= */ Optional.empty(), count, isTooMany, named));
     }
 
     private Optional<Contradiction> earlierHigherRead(int read) {
@@ -244,9 +257,9 @@ public record FixedIncrementCounterAlgorithm(
                   new Certificate.Miscounted(
                       calls.operation(read),
                       Optional.of(calls.operation(other)),
-                      0,
+                      /* count= */ 0,
                       false,
-                      List.of()),
+                      /* additions= */ List.of()),
                   other,
                   read));
         }

@@ -23,9 +23,13 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
     return FencedLockCalls.of(calls)
         .map(FencedLockAlgorithm::new)
         .filter(FencedLockAlgorithm::isConclusive)
-        .map(algorithm -> algorithm);
+        .map(OrderFinder.class::cast);
   }
 
+  /**
+   * The strict schedule may miss a valid order, and the relaxed one may find an invalid order. So the
+   * result is certain if the strict one succeeds or the relaxed one fails.
+   */
   private boolean isConclusive() {
     int last = calls().events().length - 1;
     return FencedLockSchedule.order(lockCalls, last, false).isPresent()

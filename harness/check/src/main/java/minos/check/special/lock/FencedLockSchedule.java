@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each observed token identifies one hold (an acquire-release period), and holds occur in token
  * order. The algorithm scans the events and changes the lock only when a call must return.
  *
- * <p>A tokenless release can end any hold. These releases are used in return order, crashed
- * releases last. If no known hold fits a returning release, it is paired with a crashed acquire.
+ * <p>A release that passes no token can end any hold. These releases are used in return order, crashed
+ * releases last. A call counts as crashed if it has not returned by the last event. If a returning release fits no known hold, it is paired with a crashed acquire.
  * This is a last resort, since that acquire may be needed later.
  *
  * <p>Reads may prove that a token is held throughout an interval. Other calls that return in the
@@ -58,8 +58,8 @@ final class FencedLockSchedule {
   private int unknownAcquireCount;
 
   /**
-   * The applied crashed releases that have a token. Maps each position in {@link #order} to the
-   * event at which it was applied.
+   * The crashed releases with a token that were used to end a hold; a tokenless release can take the
+   * place of one later. Maps its position in {@link #order} to the event at which it was used.
    */
   private final TreeMap<Integer, Integer> replaceable = new TreeMap<>();
 
@@ -81,7 +81,7 @@ final class FencedLockSchedule {
   /**
    * Returns a linearization; empty if there is none.
    *
-   * @param lastRank the rank of the last visible event
+   * @param lastRank the position of the last event to consider
    * @param isRelaxed whether to return a possibly wrong order in inconclusive cases
    */
   static Optional<int[]> order(FencedLockCalls lockCalls, int lastRank, boolean isRelaxed) {
@@ -95,16 +95,21 @@ final class FencedLockSchedule {
       if (calls.isInvocationAt(at)) {
         onInvoke(call);
       } else {
-        at = onReturn(call, at);
-        if (at == NONE) {
+        int lastProcessed = onReturn(call, at);
+        if (lastProcessed == NONE) {
           return Optional.empty();
         }
+        at = lastProcessed;
       }
     }
     if (isHeld) {
-      order.addAll(tokens.reads.get(tokens.heldTokens[currentHold]));
+      order.addAll(tokens.reads.get(currentToken()));
     }
     return Optional.of(order.stream().mapToInt(call -> call).toArray());
+  }
+
+  private int currentToken() {
+    return tokens.heldTokens[currentHold];
   }
 
   private int returned(int call) {
@@ -160,7 +165,7 @@ final class FencedLockSchedule {
     if (linearized.get(call)) {
       return at;
     }
-    if (token == NONE) {
+    if (token == NONE) { // A read that found the lock free, or a tokenless release.
       boolean isDone =
           lockCalls.role()[call] == Role.READ ? tryRelease(at) : useTokenlessRelease(call, at);
       return isDone ? at : NONE;
@@ -168,25 +173,33 @@ final class FencedLockSchedule {
     boolean isRelease = lockCalls.role()[call] == Role.RELEASE;
     int to = at;
     if (tokens.heldIndex[token] > currentHold) {
+      // The token's hold must begin now, and last until the last call with that token has begun.
       to = Math.max(at, tokens.lastInvocation[token]);
-      if ((isRelease && to > at)
+      boolean endsHoldTooEarly = isRelease && to > at;
+      if (endsHoldTooEarly
           || !useReleasesEarly(at, to)
-          || !advance(tokens.heldIndex[token], at)) {
+          || !advance(tokens.heldIndex[token], at)
+          || !tryProcessWhileHeld(at + 1, to)) {
         return NONE;
-      }
-      for (int skipped = at + 1; skipped <= to; skipped++) {
-        int other = calls.callAt(skipped);
-        if (calls.isInvocationAt(skipped)) {
-          onInvoke(other);
-        } else if (!linearized.get(other) && !isPartOfHold(other)) {
-          return NONE;
-        }
       }
     }
     if (!isRelease || linearized.get(call)) {
       return to;
     }
     return tokens.heldIndex[token] == currentHold && tryRelease(to) ? to : NONE;
+  }
+
+  /** Processes the events in {@code [from, to]}; false if a return there needs the lock to change. */
+  private boolean tryProcessWhileHeld(int from, int to) {
+    for (int at = from; at <= to; at++) {
+      int call = calls.callAt(at);
+      if (calls.isInvocationAt(at)) {
+        onInvoke(call);
+      } else if (!linearized.get(call) && !isPartOfHold(call)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether a call is an acquire or read of the current token or an earlier one. */
@@ -198,7 +211,8 @@ final class FencedLockSchedule {
   }
 
   /**
-   * Applies the releases that return in {@code (at, to]} now, since the lock is held throughout.
+   * The lock will be held throughout {@code (at, to]}, so tokenless releases that return there must
+   * take effect now; false if one cannot.
    */
   private boolean useReleasesEarly(int at, int to) {
     for (int skipped = at + 1; skipped <= to; skipped++) {
@@ -215,14 +229,17 @@ final class FencedLockSchedule {
     return true;
   }
 
-  /** Completes all earlier holds and starts hold {@code to}; false if that is impossible. */
+  /** Completes all earlier holds and starts the target hold; false if that is impossible. */
   private boolean advance(int to, int now) {
     if (tokens.unacquiredCounts[to] > unknownAcquireCount) {
       return false;
     }
     while (currentHold < to) {
-      if ((isHeld && !tryRelease(now))
-          || (currentHold + 1 < to && !mayHoldEnd(currentHold + 1, now))) {
+      if (!tryRelease(now)) {
+        return false;
+      }
+      boolean nextHoldMustEnd = currentHold + 1 < to;
+      if (nextHoldMustEnd && !mayHoldEnd(currentHold + 1, now)) {
         return false;
       }
       if (!acquireNext(now)) {
@@ -239,8 +256,9 @@ final class FencedLockSchedule {
 
   private boolean acquireNext(int now) {
     int call = tokens.acquire[tokens.heldTokens[currentHold + 1]];
+    // A token that no completed acquire returned must have gone to a crashed acquire.
     boolean canAcquire =
-        call == NONE ? isRelaxed || !unknownAcquires.isEmpty() : calls.invoked()[call] <= now;
+        call == NONE ? (isRelaxed || !unknownAcquires.isEmpty()) : calls.invoked()[call] <= now;
     if (!canAcquire) {
       return false;
     }
@@ -274,12 +292,12 @@ final class FencedLockSchedule {
 
   /** Frees the lock with a release that carries the current token; false if there is none. */
   private boolean tryReleaseByToken(int now) {
-    int tokenRelease = tokens.release[tokens.heldTokens[currentHold]];
+    int tokenRelease = tokens.release[currentToken()];
     boolean hasBegun = tokenRelease != NONE && calls.invoked()[tokenRelease] <= now;
     if (hasBegun) {
       if (isUnknown(tokenRelease)) {
-        replaceable.put(
-            order.size() + tokens.reads.get(tokens.heldTokens[currentHold]).size(), now);
+        int positionAfterReads = order.size() + tokens.reads.get(currentToken()).size();
+        replaceable.put(positionAfterReads, now);
       }
       releaseWith(tokenRelease);
     }
@@ -287,7 +305,7 @@ final class FencedLockSchedule {
   }
 
   private void releaseWith(int call) {
-    order.addAll(tokens.reads.get(tokens.heldTokens[currentHold]));
+    order.addAll(tokens.reads.get(currentToken()));
     linearize(call);
     isHeld = false;
     applyUnlockedReads();
@@ -295,14 +313,18 @@ final class FencedLockSchedule {
 
   /** Linearizes a returning tokenless release; false if that is impossible. */
   private boolean useTokenlessRelease(int call, int now) {
+    // Go through the holds that can end now, until one has no release of its own.
     boolean mayUseUnknownAcquire = true;
     while (isHeld || (canCompleteNextHold(now, mayUseUnknownAcquire) && acquireNext(now))) {
-      mayUseUnknownAcquire &= tokens.acquire[tokens.heldTokens[currentHold]] != NONE;
+      if (tokens.acquire[currentToken()] == NONE) {
+        mayUseUnknownAcquire = false;
+      }
       if (!tryReleaseByToken(now)) {
         releaseWith(call);
         return true;
       }
     }
+    // No known hold is left. Replace a crashed release, or else end a crashed acquire's hold.
     Map.@Nullable Entry<Integer, Integer> other = firstReplaceable(call);
     if (other != null) {
       order.set(other.getKey(), call);
@@ -318,8 +340,8 @@ final class FencedLockSchedule {
   }
 
   /**
-   * Whether the next known hold can start and end now. Returns false if that would use more crashed
-   * acquires than assuming an unobserved hold.
+   * Whether the next known hold can start and end now. Also false if it is cheaper, in crashed
+   * acquires, to pair the release with a hold that nobody observed.
    */
   private boolean canCompleteNextHold(int now, boolean mayUseUnknownAcquire) {
     if (currentHold + 1 == tokens.heldCount || !mayHoldEnd(currentHold + 1, now)) {

@@ -10,13 +10,14 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls;
 import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
 
-/** Indexes a lock's calls by fencing token, up to an event. */
+/** Indexes a lock's calls by fencing token, up to an event. Tokens are numbered from 0 in ascending order. */
 final class LockTokens {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
-  /** For each token, its acquire, and the release that passes the token. */
+  /** For each token, the completed acquire that returned it. */
   final int[] acquire;
 
+  /** For each token, the release that has it as its argument; preferably a completed one. */
   final int[] release;
 
   /** For each token, the latest invocation among its completed calls; -1 if none. */
@@ -52,7 +53,7 @@ final class LockTokens {
   /**
    * Collects the tokens; empty if two calls acquired or released the same one.
    *
-   * @param lastRank the rank of the last visible event
+   * @param lastRank the position of the last event to consider
    */
   static Optional<LockTokens> of(FencedLockCalls lockCalls, int lastRank) {
     LockTokens tokens = new LockTokens(lockCalls.tokenCount());
@@ -68,7 +69,11 @@ final class LockTokens {
     Calls calls = lockCalls.calls();
     for (int call = 0; call < calls.size() && calls.invoked()[call] <= lastRank; call++) {
       int token = lockCalls.token()[call];
-      if (token != NONE && calls.returned()[call] <= lastRank) {
+      if (token == NONE) {
+        continue;
+      }
+      boolean hasReturned = calls.returned()[call] <= lastRank;
+      if (hasReturned) {
         lastInvocation[token] = calls.invoked()[call];
         switch (lockCalls.role()[call]) {
           case READ -> reads.get(token).add(call);
@@ -85,8 +90,7 @@ final class LockTokens {
             release[token] = call;
           }
         }
-      } else if (token != NONE
-          && lockCalls.role()[call] == Role.RELEASE
+      } else if (lockCalls.role()[call] == Role.RELEASE
           && release[token] == NONE) {
         release[token] = call;
       }

@@ -9,8 +9,8 @@ import minos.check.special.ValueLifetimes;
  * Finds the calls on a FIFO queue that an online check can discard. {@link FifoQueueAlgorithm} must
  * have found no contradiction.
  *
- * <p>A value enqueued and dequeued before a cutoff cannot affect later calls. A value that was
- * overtaken but never returned must have gone to a crashed dequeue. It is discarded together with
+ * <p>A value enqueued and dequeued before a cutoff cannot affect later calls. A value that no dequeue returned, although a
+ * later value has left the queue, was overtaken: it must have gone to a crashed dequeue. It is discarded together with
  * the earliest such dequeue.
  *
  * <p>If crashed dequeues remain, the cutoff moves back to the enqueue of the first value they could
@@ -26,12 +26,13 @@ record DiscardableFifoCalls(
   /**
    * Returns the calls that can be discarded.
    *
-   * @param rank the first rank at which future calls may begin or return
+   * @param rank the first event position at which future calls may begin or return
    */
   BitSet before(int rank) {
     int overtakenCount = overtakenCount(rank);
     int cutoff = rank;
-    for (int earlierCutoff = earlierCutoff(cutoff, overtakenCount); earlierCutoff < cutoff; ) {
+    int earlierCutoff = earlierCutoff(cutoff, overtakenCount);
+    while (earlierCutoff < cutoff) {
       cutoff = earlierCutoff;
       earlierCutoff = earlierCutoff(cutoff, overtakenCount);
     }
@@ -68,6 +69,7 @@ record DiscardableFifoCalls(
     return overtakenCount;
   }
 
+  /** Moves the cutoff back once, by the rules in the class comment; unchanged if none applies. */
   private int earlierCutoff(int cutoff, int overtakenCount) {
     int earlierCutoff = cutoff;
     boolean hasSpareDequeue =

@@ -22,6 +22,8 @@ import minos.check.special.ValueLifetimes;
  *       dequeued by then go before it, the rest after it.
  *   <li>Let each call take effect as early as this order and real time allow.
  * </ol>
+ *
+ * <p>As in {@link ValueLifetimes}, a put is an enqueue and a take is a dequeue.
  */
 final class FifoLinearization {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -82,9 +84,13 @@ final class FifoLinearization {
         takenAt[i] = lastTakeAt;
       }
     }
+    // Merge the puts and the takes by time.
+    int in = 0;
     int out = 0;
-    for (int in = 0; in < queueOrder.length || out < dequeued.length; ) {
-      if (in < queueOrder.length && (out == dequeued.length || putAt[in] <= takenAt[out])) {
+    while (in < queueOrder.length || out < dequeued.length) {
+      boolean isPutNext =
+          in < queueOrder.length && (out == dequeued.length || putAt[in] <= takenAt[out]);
+      if (isPutNext) {
         order[size++] = lifetimes.putCall(queueOrder[in++]);
       } else {
         order[size++] = lifetimes.takeCall(queueOrder[out++]);
@@ -93,8 +99,8 @@ final class FifoLinearization {
   }
 
   /**
-   * Sorts values into dequeue order. A crashed enqueue needs no end bound here, since the dequeue
-   * order already implies it.
+   * Sorts values into dequeue order. A value may come next if its put and its take both began before any remaining value's put and take ended, respectively.
+   * A crashed put must end before its take does, but the order of the takes already implies that.
    */
   private int[] dequeueOrder(int[] values) {
     int[] puts = sorted(values, lifetimes::putBegan);
@@ -105,26 +111,18 @@ final class FifoLinearization {
     boolean[] isHalfReady = new boolean[match.valueCalls().putByValue().length];
     Deque<Integer> ready = new ArrayDeque<>();
     int[] ordered = new int[values.length];
-    int[] cursors = new int[4];
+    int nextPutEnd = 0;
+    int nextTakeEnd = 0;
+    int nextPut = 0;
+    int nextTake = 0;
     for (int i = 0; i < ordered.length; i++) {
-      cursors[0] = skipDone(putEnds, cursors[0], done);
-      cursors[1] = skipDone(takeEnds, cursors[1], done);
-      cursors[2] =
-          markReady(
-              puts,
-              cursors[2],
-              lifetimes::putBegan,
-              lifetimes.putEnded(putEnds[cursors[0]]),
-              isHalfReady,
-              ready);
-      cursors[3] =
-          markReady(
-              takes,
-              cursors[3],
-              lifetimes::earliestTake,
-              lifetimes.takeEnded(takeEnds[cursors[1]]),
-              isHalfReady,
-              ready);
+      nextPutEnd = skipDone(putEnds, nextPutEnd, done);
+      nextTakeEnd = skipDone(takeEnds, nextTakeEnd, done);
+      int firstPutEnd = lifetimes.putEnded(putEnds[nextPutEnd]);
+      int firstTakeEnd = lifetimes.takeEnded(takeEnds[nextTakeEnd]);
+      nextPut = markReady(puts, nextPut, lifetimes::putBegan, firstPutEnd, isHalfReady, ready);
+      nextTake =
+          markReady(takes, nextTake, lifetimes::earliestTake, firstTakeEnd, isHalfReady, ready);
       ordered[i] = ready.removeFirst();
       done[ordered[i]] = true;
     }
@@ -141,7 +139,7 @@ final class FifoLinearization {
 
   /**
    * Marks the values whose call began by {@code firstEnd}. A value is ready once both its enqueue
-   * and its dequeue are marked.
+   * and its dequeue are marked. Returns the index of the first value that is still unmarked.
    */
   private static int markReady(
       int[] values,

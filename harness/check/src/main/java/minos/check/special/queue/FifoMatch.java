@@ -15,7 +15,7 @@ import minos.history.Operation;
 
 /**
  * Matches a FIFO queue's crashed dequeues with values, up to an event, and finds contradictions.
- * See {@link FifoQueueAlgorithm} for the rules.
+ * See {@link FifoQueueAlgorithm} for the rules. A put is an enqueue, and a take is a dequeue.
  *
  * @param unreturnedValues values that no dequeue returned, sorted by enqueue return
  * @param unknownDequeues the crashed dequeues, in invocation order
@@ -32,7 +32,7 @@ record FifoMatch(
   /**
    * Matches the dequeues of unknown outcome with values.
    *
-   * @param lastRank the rank of the last visible event
+   * @param lastRank the position of the last event to consider
    */
   static FifoMatch of(DistinctValueCalls valueCalls, int lastRank) {
     Calls calls = valueCalls.calls();
@@ -52,7 +52,8 @@ record FifoMatch(
   }
 
   FifoMatch upTo(int lastRank) {
-    return lastRank + 1 == lifetimes.end() ? this : of(valueCalls, lastRank);
+    boolean coversSameEvents = lastRank + 1 == lifetimes.end();
+    return coversSameEvents ? this : of(valueCalls, lastRank);
   }
 
   Optional<Contradiction> contradiction() {
@@ -66,7 +67,9 @@ record FifoMatch(
     int[] lastEmpty = new int[inside.length];
     int emptyMoment = NONE;
     for (int moment = 0; moment < inside.length; moment++) {
-      emptyMoment = inside[moment] == 0 ? moment : emptyMoment;
+      if (inside[moment] == 0) {
+        emptyMoment = moment;
+      }
       lastEmpty[moment] = emptyMoment;
     }
     return lastEmpty;
@@ -133,6 +136,8 @@ record FifoMatch(
       core.set(lifetimes.takeCall(value));
       return;
     }
+    // No dequeue returned the value. Add the crashed dequeues that may have taken it,
+    // and the older values that would have used them up first.
     for (int i = 0;
         i < unknownDequeues.length && calls.invoked()[unknownDequeues[i]] < until;
         i++) {
@@ -162,8 +167,10 @@ record FifoMatch(
     }
     List<Operation> inside = calls.operations(core);
     core.set(call);
-    if (unknownDequeues.length == 0
-        || calls.invoked()[unknownDequeues[0]] > lifetimes.returnedAt(call)) {
+    boolean involvesCrashedDequeue =
+        unknownDequeues.length > 0
+            && calls.invoked()[unknownDequeues[0]] <= lifetimes.returnedAt(call);
+    if (!involvesCrashedDequeue) {
       return new Contradiction(core, new Certificate.NeverEmpty(calls.operation(call), inside));
     }
     int lastReturn =

@@ -26,7 +26,7 @@ import minos.check.special.SpecializedAlgorithm;
  * as an ordinary dequeue that never returns. This matching is optimal:
  *
  * <ul>
- *   <li>An untaken value stays forever, and older values block more, so the oldest should be taken.
+ *   <li>A value that is not taken blocks all later values forever, so the oldest should be taken first.
  *   <li>A value taken earlier blocks for less time, so the earliest dequeues should be used.
  *   <li>Matching in order never keeps the queue non-empty for longer. It also meets deadlines best:
  *       a value must leave before it is overtaken, and older values are overtaken first.
@@ -60,7 +60,7 @@ public record FifoQueueAlgorithm(FifoMatch fullMatch) implements SpecializedAlgo
 
   @Override
   public Discardable discardable(int rank) {
-    return new Discardable(new DiscardableFifoCalls(fullMatch).before(rank), Optional.empty());
+    return new Discardable(new DiscardableFifoCalls(fullMatch).before(rank), /* resultingState= */ Optional.empty());
   }
 
   @Override

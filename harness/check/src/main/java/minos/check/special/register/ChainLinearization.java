@@ -28,8 +28,8 @@ final class ChainLinearization {
   /**
    * The calls of one chain, in order.
    *
-   * @param firstReturn rank of the first return
-   * @param lastInvocation rank of the last invocation
+   * @param firstReturn the position of the first return among the events
+   * @param lastInvocation the position of the last invocation
    */
   private record ChainCalls(int firstReturn, int lastInvocation, List<Integer> calls) {
     /**
@@ -45,7 +45,7 @@ final class ChainLinearization {
    * Groups the reads by value.
    *
    * @param valueCount the number of values
-   * @param lastRank the rank of the last visible event
+   * @param lastRank the position of the last event to consider
    */
   ChainLinearization(Calls calls, int[] expected, int[] written, int valueCount, int lastRank) {
     this.calls = calls;

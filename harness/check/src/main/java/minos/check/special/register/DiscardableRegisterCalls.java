@@ -19,14 +19,15 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
   /**
    * Returns the calls that can be discarded.
    *
-   * @param rank the first rank at which future calls may begin or return
+   * @param rank the first event position at which future calls may begin or return
    */
   BitSet before(int rank) {
     Calls calls = readsFrom.calls;
     int[] chainOf = chainOfEachCall();
     boolean[] endedChains = endedChains(rank);
     for (int call = 0; call < calls.size(); call++) {
-      if (chainOf[call] != NONE && !calls.isCrashed(call) && calls.returned()[call] >= rank) {
+      boolean returnsLater = !calls.isCrashed(call) && calls.returned()[call] >= rank;
+      if (chainOf[call] != NONE && returnsLater) {
         endedChains[chainOf[call]] = false;
       }
     }
@@ -43,9 +44,9 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
   }
 
   /**
-   * For each chain, whether it was overwritten before the given rank. Discarding such a chain loses
-   * no violation. A call that extends it would contradict the latest chain, which is kept. The
-   * latest chain cannot conflict with it, since that chain begins after its first return.
+   * For each chain, whether it was overwritten before the given rank. Discarding an overwritten chain loses
+   * no violation: a later call that reads from it would contradict the latest chain, which is kept.
+   * Nor can the two chains conflict, since the latest chain's last invocation follows the overwritten chain's first return.
    */
   private boolean[] endedChains(int rank) {
     List<ValueChain> all = chains.all();
@@ -56,7 +57,8 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
             .reduce(ValueChain.BEFORE_ALL, Math::max);
     boolean[] endedChains = new boolean[all.size()];
     for (int i = 0; i < endedChains.length; i++) {
-      endedChains[i] = all.get(i).lastInvocation() != latest && latest > all.get(i).firstReturn();
+      boolean isLatestChain = all.get(i).lastInvocation() == latest;
+      endedChains[i] = !isLatestChain && all.get(i).firstReturn() < latest;
     }
     return endedChains;
   }
@@ -75,8 +77,8 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
     int[] chainByCall = new int[readsFrom.calls.size()];
     for (int call = 0; call < chainByCall.length; call++) {
       int written = readsFrom.written[call];
-      int value =
-          written != ANY && chainByValue[written] != NONE ? written : readsFrom.expected[call];
+      boolean wasWriteApplied = written != ANY && chainByValue[written] != NONE;
+      int value = wasWriteApplied ? written : readsFrom.expected[call];
       chainByCall[call] = value == ANY ? NONE : chainByValue[value];
     }
     return chainByCall;

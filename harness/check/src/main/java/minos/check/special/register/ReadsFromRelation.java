@@ -41,7 +41,7 @@ final class ReadsFromRelation {
   /** For each value, the pure read that was invoked last. */
   final int[] lastReader;
 
-  /** The rank of the last visible event. */
+  /** The position of the last event to consider; a call that returns later counts as crashed. */
   int lastRank;
 
   private ReadsFromRelation(RegisterCalls registerCalls, int[] writer) {
@@ -97,7 +97,7 @@ final class ReadsFromRelation {
   /**
    * Indexes the readers of each value, and looks for a read of a not yet written value.
    *
-   * @param last the rank of the last visible event
+   * @param last the new {@link #lastRank}
    * @return such a read with its dependencies, if any
    */
   Optional<BitSet> resolveReads(int last) {
@@ -118,8 +118,8 @@ final class ReadsFromRelation {
   }
 
   /**
-   * Records a read, following any chain of crashed CAS calls behind it. Returns the reader if that
-   * leads to an unwritten value.
+   * Records a read. If a crashed compare-and-set wrote the value, the read proves that it took effect, so
+   * its own read is recorded too, and so on. Returns the reader if that leads to an unwritten value.
    */
   private OptionalInt recordRead(int reader, int invokedCount) {
     int call = reader;
@@ -127,13 +127,18 @@ final class ReadsFromRelation {
       int value = expected[call];
       if (written[call] == RegisterTransitions.ANY) {
         int first = firstReader[value];
-        firstReader[value] = first == NONE || returned(call) < returned(first) ? call : first;
+        if (first == NONE || returned(call) < returned(first)) {
+          firstReader[value] = call;
+        }
         lastReader[value] = call;
       }
       boolean wasProven = provingRead[value] != NONE;
-      provingRead[value] = wasProven ? provingRead[value] : call;
+      if (!wasProven) {
+        provingRead[value] = call;
+      }
       int source = writer[value];
-      if (value != initial && (source == NONE || source >= invokedCount)) {
+      boolean hasWriteBegun = source != NONE && source < invokedCount;
+      if (value != initial && !hasWriteBegun) {
         return OptionalInt.of(reader);
       }
       boolean provesUnknownCas =
@@ -169,7 +174,8 @@ final class ReadsFromRelation {
       closure.set(call);
       int value = expected[call];
       int source = value == RegisterTransitions.ANY ? NONE : writer[value];
-      call = source == NONE || calls.invoked()[source] > lastRank ? NONE : source;
+      boolean hasWriteBegun = source != NONE && calls.invoked()[source] <= lastRank;
+      call = hasWriteBegun ? source : NONE;
     }
     int call = root;
     while (call != NONE && calls.returned()[call] > lastRank) {

@@ -1,5 +1,6 @@
 package minos.check.special.register;
 
+import java.util.BitSet;
 import java.util.Arrays;
 import java.util.Optional;
 import minos.check.calls.Calls;
@@ -52,7 +53,11 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     writes[registerCalls.initial()]++;
     int repeated = ANY;
     for (int value : written) {
-      if (value != ANY && ++writes[value] > 1) {
+      if (value == ANY) {
+        continue;
+      }
+      writes[value]++;
+      if (writes[value] > 1) {
         if (repeated != ANY && repeated != value) {
           return Optional.empty();
         }
@@ -73,6 +78,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
         .map(values -> new RepeatedValueAlgorithm(registerCalls, repeatedValue, values));
   }
 
+  /** See {@link #readsFrom}. Fresh values get the numbers from the original value count on. */
   private static RegisterCalls withoutRepeated(RegisterCalls registerCalls, int repeated) {
     int[] expected = registerCalls.expected().clone();
     int[] written = registerCalls.written().clone();
@@ -97,7 +103,8 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
 
   @Override
   public Optional<int[]> order(int last) {
-    if (readsFrom.resolveReads(last).isPresent() || chains.buildAndCheck().isPresent()) {
+    Optional<BitSet> contradiction = readsFrom.resolveReads(last).or(chains::buildAndCheck);
+    if (contradiction.isPresent()) {
       return Optional.empty();
     }
     RepeatedValueTimeline timeline =
@@ -117,10 +124,11 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
   private void addChain(RepeatedValueTimeline timeline, int number) {
     ValueChain chain = chains.all().get(number);
     if (chain.head() == readsFrom.initial && registerCalls.initial() == repeated) {
-      return;
+      return; // This chain holds only the fresh stand-in for the initial value.
     }
     int writer = readsFrom.writer[chain.head()];
     boolean needsValue = writer != NONE && registerCalls.expected()[writer] == repeated;
+    // A fresh value at the tail stands for the repeated value.
     boolean endsWithValue = chain.tail() >= registerCalls.valueCount();
     int end = chain.firstReturn();
     timeline.add(
@@ -137,7 +145,8 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
             || (needsValue && registerCalls.written()[call] == ANY);
     boolean isInChain = readsFrom.written[call] != ANY && readsFrom.tookEffect(call);
     int end = readsFrom.returned(call);
-    if (endsWithValue && !isInChain && (!needsValue || end != Calls.NEVER)) {
+    boolean isCrashedRead = needsValue && end == Calls.NEVER;
+    if (endsWithValue && !isInChain && !isCrashedRead) {
       timeline.add(new Task(call, needsValue, true, end), calls.invoked()[call], end);
     }
   }
@@ -154,6 +163,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
             readsFrom.writer.length,
             readsFrom.lastRank);
     for (int position = 0; position < tasks.length; position++) {
+      // The tasks are in order already, so the position serves as both ends of the chain's zone.
       order.startChain(position, position);
       if (tasks[position] < calls.size()) {
         order.add(tasks[position]);

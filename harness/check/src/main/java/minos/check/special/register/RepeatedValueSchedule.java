@@ -9,7 +9,7 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Greedily schedules tasks (calls or chains) on a register with one repeated value. Each task has
+ * Greedily schedules tasks (calls, or {@linkplain ValueChain chains} of them) on a register on which only one value is written repeatedly. Each task has
  * an earliest moment and a deadline.
  *
  * <p>Each write can restore the repeated value only once. The value is therefore restored only when
@@ -25,7 +25,7 @@ final class RepeatedValueSchedule {
    *
    * @param needsValue whether it reads the repeated value
    * @param endsWithValue whether the register holds that value afterward
-   * @param deadline the event rank by which it must run; {@code Integer.MAX_VALUE} if optional
+   * @param deadline the event position by which it must run; {@code Integer.MAX_VALUE} if optional
    */
   record Task(int number, boolean needsValue, boolean endsWithValue, int deadline) {
     static final Comparator<Task> BY_DEADLINE = Comparator.comparingInt(Task::deadline);
@@ -66,7 +66,7 @@ final class RepeatedValueSchedule {
     } else if (task.endsWithValue() && !task.needsValue()) {
       restorers.add(task);
     } else if (task.needsValue() == isPresent) {
-      perform(task);
+      perform(task); // Harmless: a read of the present value, or an overwrite while it is absent.
     } else {
       (task.needsValue() ? reads : writes).add(task);
     }
@@ -132,7 +132,9 @@ final class RepeatedValueSchedule {
 
   private void perform(Task task) {
     done.set(task.number());
-    order = size == order.length ? Arrays.copyOf(order, 2 * size) : order;
+    if (size == order.length) {
+      order = Arrays.copyOf(order, 2 * size);
+    }
     order[size++] = task.number();
   }
 

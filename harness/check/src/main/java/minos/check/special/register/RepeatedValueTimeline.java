@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The events at which the tasks of a {@link RepeatedValueSchedule} become enabled and due.
  *
- * <p>Each task is one call or a whole chain. Let L be its first return, and E its last invocation.
+ * <p>Each task is one call or a whole {@link ValueChain}. Let L be its first return (the latest that it can start), and E its last invocation (the earliest that it can end).
  * If L &lt; E, the register holds the chain's values throughout [L, E], and nothing else can take
  * effect there. So tasks due in [L, E] must precede L, tasks enabled there must follow E, and the
  * chain counts as one event. Otherwise all calls of the task are open in [E, L] and can take effect
@@ -26,12 +26,14 @@ final class RepeatedValueTimeline {
   /**
    * Creates an empty timeline.
    *
-   * @param last the rank of the last event
+   * @param last the position of the last event
    */
   RepeatedValueTimeline(int last) {
-    enabledTasks = new Task[last + 2];
-    dueTasks = new Task[last + 2];
-    heldUntil = new int[last + 2];
+    // Event n has slot n + 1; slot 0 is the time before all events.
+    int slotCount = last + 2;
+    enabledTasks = new Task[slotCount];
+    dueTasks = new Task[slotCount];
+    heldUntil = new int[slotCount];
   }
 
   /**
@@ -56,7 +58,8 @@ final class RepeatedValueTimeline {
     for (int at = 0; at < enabledTasks.length; at++) {
       int end = Math.max(at, heldUntil[at]);
       Task task = enabledTasks[at];
-      if (end > at && task != null) {
+      boolean startsHeldInterval = end > at;
+      if (startsHeldInterval && task != null) {
         if (!finishDueTasks(schedule, at + 1, end) || !schedule.tryPerformNow(task)) {
           return false;
         }

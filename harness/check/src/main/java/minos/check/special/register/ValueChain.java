@@ -8,8 +8,8 @@ package minos.check.special.register;
  * @param firstReturnedCall the call with the first return; {@code NO_CALL} if the chain begins with
  *     the initial value
  * @param lastInvokedCall the call that was invoked last; {@code NO_CALL} if there is none
- * @param firstReturn the rank of that return, or {@link #BEFORE_ALL}
- * @param lastInvocation the rank of that invocation, or {@link #BEFORE_ALL}
+ * @param firstReturn the position of the first return among the events, or {@link #BEFORE_ALL}
+ * @param lastInvocation the position of the last invocation, or {@link #BEFORE_ALL}
  */
 record ValueChain(
     int head,

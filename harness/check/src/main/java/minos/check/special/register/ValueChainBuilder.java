@@ -12,8 +12,8 @@ import minos.check.special.SpecializedAlgorithm;
 /**
  * Arranges a register's unique values in chains linked by compare-and-set (CAS). For example,
  * write(1), cas(1, 2), cas(2, 3) form the chain 1, 2, 3. Each chain starts with a write or the
- * initial value. Its calls are adjacent in any linearization, since an overwritten value never
- * returns.
+ * initial value. Its calls are adjacent in any linearization, since an overwritten value is never
+ * written again.
  *
  * <p>Let {@code t(i)} be the moment when value i is written. It lies within the writer's interval,
  * after all readers of value i - 1 begin, and before any reader of value i returns. The {@code
@@ -78,13 +78,18 @@ final class ValueChainBuilder {
     return tails;
   }
 
+  private boolean isAppliedCas(int call) {
+    return written[call] != RegisterTransitions.ANY
+        && expected[call] != RegisterTransitions.ANY
+        && readsFrom.tookEffect(call);
+  }
+
+  /** Fills {@link #casByValue}; returns a contradiction if two calls replaced the same value. */
   private Optional<BitSet> linkCasCalls() {
     Arrays.fill(casByValue, NONE);
     int invokedCount = readsFrom.invokedCount();
     for (int call = 0; call < invokedCount; call++) {
-      if (written[call] != RegisterTransitions.ANY
-          && expected[call] != RegisterTransitions.ANY
-          && readsFrom.tookEffect(call)) {
+      if (isAppliedCas(call)) {
         int other = casByValue[expected[call]];
         if (other != NONE) {
           return Optional.of(readsFrom.withDependencies(other, call));
@@ -100,7 +105,7 @@ final class ValueChainBuilder {
     int invokedCount = readsFrom.invokedCount();
     chainedCasCount = 0;
     int casCount = 0;
-    Optional<BitSet> contradiction = buildChain(readsFrom.initial, NONE);
+    Optional<BitSet> contradiction = buildChain(readsFrom.initial, /* headWriter= */ NONE);
     for (int call = 0; call < invokedCount && contradiction.isEmpty(); call++) {
       if (written[call] != RegisterTransitions.ANY && readsFrom.tookEffect(call)) {
         if (expected[call] == RegisterTransitions.ANY) {
@@ -110,7 +115,8 @@ final class ValueChainBuilder {
         }
       }
     }
-    return contradiction.isEmpty() && casCount > chainedCasCount
+    boolean hasUnchainedCas = casCount > chainedCasCount;
+    return contradiction.isEmpty() && hasUnchainedCas
         ? Optional.of(findCycle())
         : contradiction;
   }
@@ -128,8 +134,10 @@ final class ValueChainBuilder {
       if (reader != NONE && last != NONE && readsFrom.returned(reader) < invoked(last)) {
         return Optional.of(readsFrom.withDependencies(last, reader));
       }
-      first = writer == NONE ? first : firstReturned(first, writer, headWriter);
-      first = reader == NONE ? first : firstReturned(first, reader, headWriter);
+      if (headWriter != NONE) { // The initial value's chain precedes all returns.
+        first = firstReturned(first, writer);
+        first = firstReturned(first, reader);
+      }
       last = lastInvoked(last, readsFrom.lastReader[value]);
       if (casByValue[value] == NONE) {
         break;
@@ -144,9 +152,8 @@ final class ValueChainBuilder {
     return Optional.empty();
   }
 
-  /** Whichever call returned first; stays NONE for the initial value's chain. */
-  private int firstReturned(int first, int call, int headWriter) {
-    return headWriter != NONE && readsFrom.returned(call) < readsFrom.returned(first)
+  private int firstReturned(int first, int call) {
+    return call != NONE && readsFrom.returned(call) < readsFrom.returned(first)
         ? call
         : first;
   }
@@ -169,10 +176,7 @@ final class ValueChainBuilder {
       casCalls(chain).forEach(chained::set);
     }
     int call = 0;
-    while (expected[call] == RegisterTransitions.ANY
-        || written[call] == RegisterTransitions.ANY
-        || !readsFrom.tookEffect(call)
-        || chained.get(call)) {
+    while (!isAppliedCas(call) || chained.get(call)) {
       call++;
     }
     return readsFrom.withDependencies(call);

@@ -52,13 +52,14 @@ public final class ZoneCheck {
 
   /** Returns calls that contradict each other; empty if the calls are linearizable. */
   public Optional<BitSet> contradiction() {
+    // After all events, but before the "return" of a crashed call.
     return contradiction(Calls.NEVER - 1);
   }
 
   /**
-   * Returns calls that contradict each other up to an event; later events are not visible.
+   * Returns calls that contradict each other up to an event; later events are ignored.
    *
-   * @param lastRank the rank of the event
+   * @param lastRank the event's position (rank) among the object's events
    */
   Optional<BitSet> contradiction(int lastRank) {
     return readsFrom.resolveReads(lastRank).or(chains::buildAndCheck).or(this::findZoneConflict);
@@ -70,14 +71,16 @@ public final class ZoneCheck {
     for (int i = 1; i < all.size(); i++) {
       zoneAt[Math.min(all.get(i).firstReturn(), all.get(i).lastInvocation())] = i;
     }
+    // Sweep through time. The initial value's chain is the first forward zone.
     ValueChain forward = all.getFirst();
     for (int rank = 0; rank < zoneAt.length; rank++) {
       if (zoneAt[rank] != NONE) {
         ValueChain chain = all.get(zoneAt[rank]);
-        int begin = chain.firstReturn();
-        int end = forward.lastInvocation();
-        boolean isForward = begin < chain.lastInvocation();
-        if (rank < end && (isForward || begin < end)) {
+        int forwardEnd = forward.lastInvocation();
+        boolean isForward = chain.firstReturn() < chain.lastInvocation();
+        boolean beginsInside = rank < forwardEnd;
+        boolean isBackwardEndingInside = !isForward && chain.firstReturn() < forwardEnd;
+        if (beginsInside && (isForward || isBackwardEndingInside)) {
           return Optional.of(
               readsFrom.withDependencies(
                   forward.firstReturnedCall(),
@@ -161,6 +164,7 @@ public final class ZoneCheck {
     return new DiscardableRegisterCalls(readsFrom, chains).before(rank);
   }
 
+  /** Adds the values that open calls, other than the returning one, could write next. */
   private void addOpenWrites(BitSet possible, int refused) {
     int[] expected = readsFrom.expected;
     int[] written = readsFrom.written;
@@ -168,17 +172,22 @@ public final class ZoneCheck {
     for (boolean changed = true; changed; ) {
       changed = false;
       for (int call = 0; call < invokedCount; call++) {
-        if (written[call] != RegisterTransitions.ANY
-            && call != refused
-            && readsFrom.returned(call) == Calls.NEVER
-            && !readsFrom.calls.isCrashed(call)
-            && !possible.get(written[call])
-            && readsFrom.provingRead[written[call]] == NONE
-            && (expected[call] == RegisterTransitions.ANY || possible.get(expected[call]))) {
+        if (call == refused || !isOpenUnreadWrite(call)) {
+          continue;
+        }
+        boolean canApply =
+            expected[call] == RegisterTransitions.ANY || possible.get(expected[call]);
+        if (canApply && !possible.get(written[call])) {
           possible.set(written[call]);
           changed = true;
         }
       }
     }
+  }
+
+  private boolean isOpenUnreadWrite(int call) {
+    int value = readsFrom.written[call];
+    boolean isOpen = readsFrom.returned(call) == Calls.NEVER && !readsFrom.calls.isCrashed(call);
+    return value != RegisterTransitions.ANY && isOpen && readsFrom.provingRead[value] == NONE;
   }
 }

@@ -22,7 +22,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
   /**
    * The earliest contradiction.
    *
-   * @param core calls that contradict each other, including the refused call
+   * @param core calls that contradict each other, including the first non-linearizable call
    */
   public record Refuted(SearchResult.Refused refused, BitSet core) {}
 
@@ -40,9 +40,10 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
   }
 
   private Refuted findEarliest(BitSet contradiction, SearchBudget budget) {
+    int knownFailingEvent = lastReturn(contradiction, calls.events().length - 1).getAsInt();
     int event =
         FirstContradictionFinder.of(
-            lastReturn(contradiction, calls.events().length - 1).getAsInt(),
+            knownFailingEvent,
             probe ->
                 zones
                     .contradiction(probe)
@@ -58,7 +59,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
     return new Refuted(new SearchResult.Refused(call, possible), shrinkCore(core, call, budget));
   }
 
-  /** The event by which all calls of a contradiction have returned. */
+  /** The event by which all calls of a contradiction have returned, but no later than the limit. */
   private OptionalInt lastReturn(BitSet core, int event) {
     return OptionalInt.of(FirstContradictionFinder.lastReturn(calls, core, event));
   }
@@ -68,9 +69,10 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
       return core;
     }
     int[] members = core.stream().toArray();
+    int refusedInSubset = core.get(0, refused).cardinality();
     BitSet kept =
         ContradictionShrinker.findCore(
-            calls.subset(core).reranked(), register, core.get(0, refused).cardinality(), budget);
+            calls.subset(core).reranked(), register, refusedInSubset, budget);
     BitSet smaller = new BitSet();
     kept.stream().forEach(member -> smaller.set(members[member]));
     return smaller;
