@@ -3,11 +3,13 @@ package minos.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register call's expected value ({@code found}) and written value ({@code left}). Knowing them
- * makes checkers much faster.
+ * The value that a register call expects and the value that it writes. Knowing them makes checkers
+ * much faster.
  *
  * @param finds whether the call requires the expected value, like a read or cas
+ * @param found the expected value: what the call finds in the register
  * @param leaves whether the call writes, like a write or cas
+ * @param left the written value: what the call leaves in the register
  */
 public record Access(boolean finds, @Nullable Object found, boolean leaves, @Nullable Object left) {
 

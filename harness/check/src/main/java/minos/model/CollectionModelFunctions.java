@@ -27,7 +27,8 @@ final class CollectionModelFunctions {
   /** Removes the element at an index; empty if the call returned a different value. */
   static Optional<List<Object>> removeAt(List<Object> elements, int index, Call call) {
     if (elements.isEmpty()) {
-      return call.known() && call.result() != null ? Optional.empty() : Optional.of(elements);
+      boolean returnedElement = call.known() && call.result() != null;
+      return returnedElement ? Optional.empty() : Optional.of(elements);
     }
     if (call.known() && !elements.get(index).equals(call.result())) {
       return Optional.empty();

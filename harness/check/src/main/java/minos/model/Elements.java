@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set with {@code add}, {@code remove}, {@code contains} and {@code read}. The first three may
- * return {@code [element, boolean]}, with the boolean as in {@code java.util.Set}. Other results of
+ * return {@code [element, boolean]}, where the boolean is what {@code java.util.Set} would return. Other results of
  * add and remove are not checked. {@code read} returns each element once, in any order; a null read
  * matches any state.
  */
@@ -109,7 +109,8 @@ public record Elements() implements Model<Set<Object>> {
 
   private boolean reportsNoChange(Call call) {
     Object element = CollectionModelFunctions.requireElement(this, call);
-    return !truth(call.f(), element, call.result()).orElse(true);
+    boolean mayHaveChanged = truth(call.f(), element, call.result()).orElse(true);
+    return !mayHaveChanged;
   }
 
   @Override

@@ -36,7 +36,7 @@ public final class EtcdCalls {
   public static boolean isFullyCheckable(Call call) {
     Object result = Objects.requireNonNullElse(call.result(), Map.of());
     return switch (call.f()) {
-      case "range" -> result instanceof Map<?, ?> range && isFullyCheckable(range);
+      case "range" -> result instanceof Map<?, ?> range && isRangeFullyCheckable(range);
       case "txn" -> result instanceof Map<?, ?> txn && isTransactionFullyCheckable(txn);
       default -> true;
     };
@@ -46,10 +46,10 @@ public final class EtcdCalls {
     return Set.of("revision", "succeeded", "results").containsAll(txn.keySet())
         && Objects.requireNonNullElse(txn.get("results"), List.of()) instanceof List<?> results
         && results.stream()
-            .allMatch(it -> !(it instanceof Map<?, ?> range) || isFullyCheckable(range));
+            .allMatch(result -> !(result instanceof Map<?, ?> range) || isRangeFullyCheckable(range));
   }
 
-  private static boolean isFullyCheckable(Map<?, ?> range) {
+  private static boolean isRangeFullyCheckable(Map<?, ?> range) {
     return Set.of("revision", "at", "count", "found").containsAll(range.keySet())
         && (range.get("count") != null || range.get("found") != null);
   }
@@ -78,6 +78,7 @@ public final class EtcdCalls {
     return possibleSteps(call, "delete").map(step -> string(elementAt(step, 1))).toList();
   }
 
+  /** The steps of one kind in both branches. A step is {@code [kind, key, ...]}. */
   private static Stream<List<?>> possibleSteps(Call call, String kind) {
     return Stream.of("then", "else")
         .flatMap(branch -> list(map(call.argument()).get(branch)).stream())
@@ -91,15 +92,20 @@ public final class EtcdCalls {
     List<?> steps = executedSteps(call);
     for (int i = 0; i < steps.size(); i++) {
       List<?> step = list(steps.get(i));
-      // Skip puts with a lease (a fourth element): they do nothing if the lease has ended.
+      // A put is ["put", key, value]. Skip one with a lease as its fourth element: it does nothing
+      // if the lease has ended.
       if ("put".equals(elementAt(step, 0)) && step.size() == 3) {
         changes.put(string(step.get(1)), step.get(2));
-      } else if ("delete".equals(elementAt(step, 0))
-          && Objects.equals(elementAt(list(result(call).get("results")), i), 1L)) {
+      } else if ("delete".equals(elementAt(step, 0)) && deletedOneKey(call, i)) {
         changes.put(string(elementAt(step, 1)), null);
       }
     }
     return changes;
+  }
+
+  private static boolean deletedOneKey(Call txn, int stepIndex) {
+    Object deletedCount = elementAt(list(result(txn).get("results")), stepIndex);
+    return Objects.equals(deletedCount, 1L);
   }
 
   /**
@@ -113,6 +119,7 @@ public final class EtcdCalls {
     if (call.f().equals("range")) {
       return observedKeys(result(call), readRevision(call).orElseThrow()).toList();
     }
+    // The transaction may have created this revision, so its reads hold only up to the one before.
     return list(result(call).get("results")).stream()
         .flatMap(reported ->
             reported instanceof Map<?, ?> range
@@ -123,6 +130,7 @@ public final class EtcdCalls {
   }
 
   private static Stream<ObservedKey> observedKeys(Map<?, ?> range, long unchangedUntil) {
+    // An entry begins with [key, value, mod revision].
     return list(range.get("found")).stream()
         .map(EtcdCalls::list)
         .filter(entry -> elementAt(entry, 2) != null)

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * {@code "revision"} field checked.
  */
 public final class EtcdStore implements Model<EtcdStore.State> {
+  private static final long NO_LEASE = 0;
 
   /**
    * The state of the store.
@@ -61,7 +62,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
 
   @Override
   public State initial() {
-    return new State(1, Map.of(), Set.of());
+    return new State(/* revision= */ 1, /* entries= */ Map.of(), /* leases= */ Set.of());
   }
 
   @Override
@@ -117,14 +118,14 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     }
     Map<String, Entry> entries = new TreeMap<>();
     for (Object each : list(result(call).get("found"))) {
-      List<?> reported = list(each);
+      List<?> reported = list(each); // [key, value, mod revision, version]
       entries.put(
           string(elementAt(reported, 0)),
           new Entry(
               Objects.requireNonNullElse(elementAt(reported, 1), ""),
               number(elementAt(reported, 2)),
               number(elementAt(reported, 3)),
-              0));
+              NO_LEASE));
     }
     return Optional.of(entries);
   }
@@ -143,10 +144,11 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     if (!call.known()) {
       return Optional.of(state);
     }
+    boolean readsEarlierRevision = readRevision < state.revision();
     boolean isLegal =
         readRevision <= state.revision()
             && matchesIfReported(result.get("revision"), state.revision())
-            && (readRevision < state.revision() || rangeMatches(state.entries(), range, result));
+            && (readsEarlierRevision || rangeMatches(state.entries(), range, result));
     return isLegal ? Optional.of(state) : Optional.empty();
   }
 
@@ -180,6 +182,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
         && (range.get("to") == null || key.compareTo(string(range.get("to"))) < 0);
   }
 
+  /** Whether a reported {@code [key, value, mod revision, version]} matches the actual entry. */
   private static boolean entryMatches(List<?> reported, Map.Entry<String, Entry> actual) {
     Entry entry = actual.getValue();
     Object value = elementAt(reported, 1);
@@ -208,8 +211,9 @@ public final class EtcdStore implements Model<EtcdStore.State> {
       Object reported = elementAt(results, i);
       switch (String.valueOf(step.getFirst())) {
         case "put" -> {
-          long lease = step.size() < 4 ? 0 : number(step.get(3));
-          if (lease == 0 || state.leases().contains(lease)) {
+          // The step is ["put", key, value] or ["put", key, value, lease].
+          long lease = step.size() < 4 ? NO_LEASE : number(step.get(3));
+          if (lease == NO_LEASE || state.leases().contains(lease)) {
             put(
                 entries,
                 string(step.get(1)),
@@ -222,7 +226,8 @@ public final class EtcdStore implements Model<EtcdStore.State> {
         case "delete" -> {
           boolean existed = entries.remove(string(step.get(1))) != null;
           hasChanged |= existed;
-          if (!matchesIfReported(reported, existed ? 1 : 0)) {
+          int deletedCount = existed ? 1 : 0;
+          if (!matchesIfReported(reported, deletedCount)) {
             return Optional.empty();
           }
         }
@@ -241,7 +246,8 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   private static void put(
       Map<String, Entry> entries, String key, Object value, long revision, long lease) {
     Entry before = entries.get(key);
-    entries.put(key, new Entry(value, revision, before == null ? 1 : before.version() + 1, lease));
+    long version = before == null ? 1 : before.version() + 1;
+    entries.put(key, new Entry(value, revision, version, lease));
   }
 
   /**

@@ -27,7 +27,7 @@ public record FencedLock() implements Model<FencedLock.State> {
   /** The lock is initially free, and its next token can be any number. */
   @Override
   public State initial() {
-    return new State(false, false, Long.MIN_VALUE);
+    return free(Long.MIN_VALUE);
   }
 
   @Override
@@ -48,21 +48,18 @@ public record FencedLock() implements Model<FencedLock.State> {
       throw new IllegalArgumentException("acquire returns a whole number, not " + call.result());
     }
     return !state.held() && token > state.last()
-        ? Optional.of(new State(true, true, token))
+        ? Optional.of(heldWith(token))
         : Optional.empty();
   }
 
   private static Optional<State> release(State state, Call call) {
     if (call.argument() == null) {
-      return state.held() ? Optional.of(new State(false, false, state.last())) : Optional.empty();
+      return state.held() ? Optional.of(free(state.last())) : Optional.empty();
     }
     if (!(call.argument() instanceof Long token)) {
       throw new IllegalArgumentException("release takes a whole number, not " + call.argument());
     }
-    boolean tokenMatches = state.known() ? token == state.last() : token > state.last();
-    return state.held() && tokenMatches
-        ? Optional.of(new State(false, false, token))
-        : Optional.empty();
+    return mayBeHeldWith(state, token) ? Optional.of(free(token)) : Optional.empty();
   }
 
   private static Optional<State> read(State state, Call call) {
@@ -75,10 +72,21 @@ public record FencedLock() implements Model<FencedLock.State> {
     if (!(call.result() instanceof Long token)) {
       throw new IllegalArgumentException("read returns a whole number, not " + call.result());
     }
+    return mayBeHeldWith(state, token) ? Optional.of(heldWith(token)) : Optional.empty();
+  }
+
+  /** If the holder's token is unknown, it can be any token greater than the earlier ones. */
+  private static boolean mayBeHeldWith(State state, long token) {
     boolean tokenMatches = state.known() ? token == state.last() : token > state.last();
-    return state.held() && tokenMatches
-        ? Optional.of(new State(true, true, token))
-        : Optional.empty();
+    return state.held() && tokenMatches;
+  }
+
+  private static State free(long lastToken) {
+    return new State(false, false, lastToken);
+  }
+
+  private static State heldWith(long token) {
+    return new State(true, true, token);
   }
 
   @Override

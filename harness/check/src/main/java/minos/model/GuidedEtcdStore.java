@@ -51,12 +51,15 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
         EtcdCalls.revision(call).ifPresent(acknowledgedRevisions::add);
       }
       // Skip reads at earlier revisions: the model does not check their results.
-      if (call.f().equals("txn")
-          || (call.f().equals("range")
-              && EtcdCalls.readRevision(call).equals(EtcdCalls.revision(call)))) {
+      if (call.f().equals("txn") || isRangeAtCurrentRevision(call)) {
         EtcdCalls.observedKeys(call).forEach(this::recordObservation);
       }
     }
+  }
+
+  private static boolean isRangeAtCurrentRevision(Call call) {
+    return call.f().equals("range")
+        && EtcdCalls.readRevision(call).equals(EtcdCalls.revision(call));
   }
 
   private void recordObservation(EtcdCalls.ObservedKey observed) {
@@ -79,13 +82,15 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
     // An indeterminate call that changes nothing can be treated as never executed.
     return call.known()
         ? after
-        : after.filter(it ->
-            !it.equals(state)
-                && (it.revision() == state.revision() || fitsObservations(state, it)));
+        : after.filter(next -> !next.equals(state) && fitsObservations(state, next));
   }
 
+  /** Whether the history's results allow an indeterminate call to cause this change of state. */
   private boolean fitsObservations(EtcdStore.State before, EtcdStore.State after) {
     long revision = after.revision();
+    if (revision == before.revision()) {
+      return true; // Only the leases have changed.
+    }
     return !acknowledgedRevisions.contains(revision)
         && observedByRevision.getOrDefault(revision, List.of()).stream()
             .allMatch(observed -> isPresentIn(observed, after))
@@ -104,13 +109,15 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   private boolean mayChange(String key, EtcdStore.@Nullable Entry newEntry, long revision) {
     Map.Entry<Long, Long> previousRange =
         unchangedUntil.getOrDefault(key, Collections.emptyNavigableMap()).lowerEntry(revision);
-    if (previousRange != null && previousRange.getValue() >= revision) {
+    boolean olderValueWasStillSeen = previousRange != null && previousRange.getValue() >= revision;
+    if (olderValueWasStillSeen) {
       return false;
     }
     if (newEntry == null) {
       return true;
     }
     Map.Entry<String, Object> put = Map.entry(key, newEntry.value());
+    // If only one call puts this value, a read of the value shows the revision of that put.
     return putCounts.getOrDefault(put, 0) > 1
         || observedPutRevisions.getOrDefault(put, revision) == revision;
   }

@@ -73,8 +73,7 @@ public interface Model<S> {
    *
    * @param call a successful call with its result; or a call of unknown outcome, which may have any
    *     result
-   * @throws IllegalArgumentException if the model has no such operation, or the value is invalid in
-   *     every state
+   * @throws IllegalArgumentException if the model has no such operation, or the call's argument or result is malformed
    */
   Optional<S> step(S state, Call call);
 
@@ -114,6 +113,7 @@ public interface Model<S> {
    * Returning false is always safe, but slower.
    */
   default boolean onlyReads(Call call) {
-    return access(call).map(access -> !access.leaves()).orElse(false);
+    boolean mayWrite = access(call).map(Access::leaves).orElse(true);
+    return !mayWrite;
   }
 }

@@ -17,11 +17,11 @@ public final class Models {
 
   /** All models, the simplest first. */
   public static List<Model<?>> all() {
-    return all(null, NilReads.ABSENT);
+    return all(/* initial= */ null, NilReads.ABSENT);
   }
 
   public static Optional<Model<?>> named(String name) {
-    return named(name, null, NilReads.ABSENT);
+    return named(name, /* initial= */ null, NilReads.ABSENT);
   }
 
   /**
@@ -43,7 +43,7 @@ public final class Models {
   /** A description of each model, by its name. */
   public static Map<String, String> summaries() {
     Map<String, String> summaries = new LinkedHashMap<>();
-    allWithSummaries(null, NilReads.ABSENT)
+    allWithSummaries(/* initial= */ null, NilReads.ABSENT)
         .forEach(each -> summaries.put(each.model().name(), each.summary()));
     return summaries;
   }

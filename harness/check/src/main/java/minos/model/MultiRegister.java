@@ -84,8 +84,9 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     return initial instanceof Map<?, ?> byName ? byName.get(register) : initial;
   }
 
-  private boolean constrainsState(Step step, Call call) {
-    return call.known() && (step.value() != null || nilReads == NilReads.ABSENT);
+  private boolean constrainsState(Step read, Call call) {
+    boolean matchesAnyValue = read.value() == null && nilReads != NilReads.ABSENT;
+    return call.known() && !matchesAnyValue;
   }
 
   @Override
@@ -94,24 +95,28 @@ public final class MultiRegister implements Model<Map<String, Object>> {
   }
 
   private static List<Step> steps(Call call) {
-    if (!((call.known() ? call.result() : call.argument()) instanceof List<?> recorded)) {
+    Object transaction = call.known() ? call.result() : call.argument();
+    if (!(transaction instanceof List<?> recorded)) {
       throw new IllegalArgumentException(
           "multi-register takes transactions (lists of reads and writes), not " + call.f());
     }
     List<Step> steps = new ArrayList<>(recorded.size());
     for (Object recordedStep : recorded) {
-      // A read whose result is unknown may be ["r", name].
-      if (call.known()
-          || !(recordedStep instanceof List<?> parts
-              && parts.size() == 2
-              && String.valueOf(parts.getFirst()).matches("r|read"))) {
-        steps.add(step(recordedStep));
+      if (call.known() || !isReadWithoutValue(recordedStep)) {
+        steps.add(parseStep(recordedStep));
       }
     }
     return steps;
   }
 
-  private static Step step(@Nullable Object recorded) {
+  /** Whether the step is {@code ["r", name]}, which a call of unknown outcome may contain. */
+  private static boolean isReadWithoutValue(@Nullable Object recorded) {
+    return recorded instanceof List<?> parts
+        && parts.size() == 2
+        && String.valueOf(parts.getFirst()).matches("r|read");
+  }
+
+  private static Step parseStep(@Nullable Object recorded) {
     if (recorded instanceof List<?> parts && parts.size() == 3) {
       String register = String.valueOf(parts.get(1));
       String verb = String.valueOf(parts.get(0));

@@ -38,9 +38,8 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
                 .step(state, call)
                 .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
     boolean returnsValue = call.known() && (kind == OneValue.Deed.READ || kind == returning);
-    return returnsValue && !emptyStringAsNil(call.result()).equals(state)
-        ? Optional.empty()
-        : after;
+    boolean returnedWrongValue = returnsValue && !emptyStringAsNil(call.result()).equals(state);
+    return returnedWrongValue ? Optional.empty() : after;
   }
 
   static Optional<Object> emptyStringAsNil(@Nullable Object value) {

@@ -75,10 +75,13 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
     if (access == null) {
       return applyAppend(state, call);
     }
-    if (access.finds() && !Objects.equals(access.found(), state.orElse(null))) {
+    boolean expectsOtherValue =
+        access.finds() && !Objects.equals(access.found(), state.orElse(null));
+    if (expectsOtherValue) {
       return Optional.empty();
     }
-    return Optional.of(access.leaves() ? Optional.ofNullable(access.left()) : state);
+    boolean writes = access.leaves();
+    return Optional.of(writes ? Optional.ofNullable(access.left()) : state);
   }
 
   private static Optional<Optional<Object>> applyAppend(Optional<Object> state, Call call) {

@@ -58,17 +58,18 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
     if (value instanceof List<?> pair
         && pair.size() == 2
         && pair.getFirst() instanceof Long version) {
+      // The labs are in Go, where "" stands for nil.
       return new VersionedRegister.State(version, OldValueStore.emptyStringAsNil(pair.getLast()));
     }
     throw new IllegalArgumentException(
-        "%s with a version has [version, value], not %s".formatted(call.f(), value));
+        "%s: expected [version, value], got %s".formatted(call.f(), value));
   }
 
   @Override
   public boolean onlyReads(Call call) {
-    return call.f().equals("get")
-        || (call.known()
-            && ("ErrVersion".equals(call.result()) || "ErrNoKey".equals(call.result())));
+    boolean wasRejected =
+        call.known() && ("ErrVersion".equals(call.result()) || "ErrNoKey".equals(call.result()));
+    return call.f().equals("get") || wasRejected;
   }
 
   @Override

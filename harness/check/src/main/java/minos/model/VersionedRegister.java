@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A null version is not checked. A read of {@code [null, null]} means that nothing was written yet.
  */
 public record VersionedRegister() implements Model<VersionedRegister.State> {
+  private static final int VERSION_INDEX = 0;
+  private static final int VALUE_INDEX = 1;
   /**
    * The number of changes so far, and the current value; the value is empty before the first write.
    */
@@ -29,7 +31,7 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
   @Override
   public Optional<State> step(State state, Call call) {
     return switch (call.f()) {
-      case "write" -> afterWrite(state, call, pairElement(call, call.argument(), 1));
+      case "write" -> afterWrite(state, call, pairElement(call, call.argument(), VALUE_INDEX));
       case "cas" -> cas(state, call);
       case "read" ->
           !call.known() || readMatches(state, call) ? Optional.of(state) : Optional.empty();
@@ -38,7 +40,8 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
   }
 
   private static Optional<State> cas(State state, Call call) {
-    if (!(pairElement(call, call.argument(), 1) instanceof List<?> pair) || pair.size() != 2) {
+    Object oldAndNew = pairElement(call, call.argument(), VALUE_INDEX);
+    if (!(oldAndNew instanceof List<?> pair) || pair.size() != 2) {
       throw new IllegalArgumentException("cas takes [version, [old, new]], not " + call.argument());
     }
     return Objects.equals(pair.getFirst(), state.value().orElse(null))
@@ -49,21 +52,21 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
   /** The state after a write; empty if the store returned a different version. */
   private static Optional<State> afterWrite(State state, Call call, @Nullable Object value) {
     long next = state.version() + 1;
-    Object version = call.known() ? version(call) : null;
+    Object version = call.known() ? returnedVersion(call) : null;
     return version == null || version.equals(next)
         ? Optional.of(new State(next, Optional.ofNullable(value)))
         : Optional.empty();
   }
 
   private static boolean readMatches(State state, Call call) {
-    Object version = call.result() == null ? null : version(call);
-    Object value = call.result() == null ? null : pairElement(call, call.result(), 1);
+    Object version = call.result() == null ? null : returnedVersion(call);
+    Object value = call.result() == null ? null : pairElement(call, call.result(), VALUE_INDEX);
     boolean versionMatches = version == null || version.equals(state.version());
     return versionMatches && Objects.equals(value, state.value().orElse(null));
   }
 
-  private static @Nullable Object version(Call call) {
-    Object version = pairElement(call, call.result(), 0);
+  private static @Nullable Object returnedVersion(Call call) {
+    Object version = pairElement(call, call.result(), VERSION_INDEX);
     if (version != null && !(version instanceof Long)) {
       throw new IllegalArgumentException("a version is a whole number, not " + version);
     }

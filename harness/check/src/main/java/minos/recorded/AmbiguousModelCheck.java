@@ -42,8 +42,8 @@ public final class AmbiguousModelCheck {
     ChosenChecker first = choices.getFirst();
     List<Result> results = new ArrayList<>(List.of(new Result(first, runner.check(first), true)));
     // Assume that queues are FIFO; try other orders only if FIFO is violated.
-    if (first.model().name().equals(new FifoQueue().name())
-        && validity(results.getFirst()) == Validity.VALID) {
+    boolean isFifoQueue = first.model().name().equals(new FifoQueue().name());
+    if (isFifoQueue && validity(results.getFirst()) == Validity.VALID) {
       return downgradeIfDoubtful(results.getFirst(), columns, List.of(first));
     }
     for (ChosenChecker other : choices.subList(1, choices.size())) {
@@ -52,8 +52,9 @@ public final class AmbiguousModelCheck {
       }
       results.add(new Result(other, runner.check(other.withoutExplanations()), true));
     }
-    Validity validity = validity(results.getFirst());
-    return results.stream().allMatch(result -> validity(result) == validity)
+    Validity firstValidity = validity(results.getFirst());
+    boolean modelsAgree = results.stream().allMatch(result -> validity(result) == firstValidity);
+    return modelsAgree
         ? downgradeIfDoubtful(results.getFirst(), columns, choices)
         : ambiguousResult(results, choices);
   }
@@ -78,6 +79,7 @@ public final class AmbiguousModelCheck {
     return new Result(result.choice(), Verdict.unknown(result.verdict().checker(), reason), false);
   }
 
+  /** Why a pass with an inferred model cannot be trusted; empty if it can. */
   private static Optional<String> passDoubt(
       AssumedModel model, IgnoredResults ignored, List<ChosenChecker> choices) {
     return switch (model.source()) {
@@ -100,9 +102,14 @@ public final class AmbiguousModelCheck {
 
   private static Optional<String> violationDoubt(Result result, IgnoredResults ignored) {
     AssumedModel model = result.choice().model();
-    return validity(result) == Validity.INVALID && model.source() == AssumedModel.Source.OPERATIONS
-        ? ignored.findRefusedCas().filter(message -> ignored.findForModel(model.name()).isPresent())
-        : Optional.empty();
+    boolean isInferred = model.source() == AssumedModel.Source.OPERATIONS;
+    if (validity(result) != Validity.INVALID || !isInferred) {
+      return Optional.empty();
+    }
+    Optional<String> refusedCas = ignored.findRefusedCas();
+    boolean modelIgnoresRefusal =
+        refusedCas.isPresent() && ignored.findForModel(model.name()).isPresent();
+    return modelIgnoresRefusal ? refusedCas : Optional.empty();
   }
 
   private static Validity validity(Result result) {

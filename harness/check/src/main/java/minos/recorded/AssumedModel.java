@@ -14,6 +14,7 @@ public record AssumedModel(String name, @Nullable Object initial, Source source)
 
   /** How the model was chosen. */
   public enum Source {
+    /** The user chose it. */
     ASKED,
     /** The operations fit the model. */
     OPERATIONS,
@@ -21,10 +22,12 @@ public record AssumedModel(String name, @Nullable Object initial, Source source)
     WORKLOAD,
     /** The isolation level comes from Jepsen's log. */
     JEPSEN,
+    /** It comes from the {@code run.json} of a Minos run. */
     RUN;
 
     public String label() {
-      return (this == WORKLOAD ? OPERATIONS : this).name().toLowerCase(Locale.ROOT);
+      Source reportedAs = this == WORKLOAD ? OPERATIONS : this;
+      return reportedAs.name().toLowerCase(Locale.ROOT);
     }
   }
 

@@ -34,7 +34,7 @@ public record CheckerChoice(
   private static final String MULTI_REGISTER = new MultiRegister().name();
 
   /**
-   * With more register transactions than this, cycle detection beats the linearizability search.
+   * In a multi-register history with more transactions than this, cycle detection is faster than the linearizability search.
    */
   private static final int SEARCH_TRANSACTIONS_MAX = 500;
 
@@ -51,7 +51,7 @@ public record CheckerChoice(
 
   public static CheckerChoice defaults() {
     return new CheckerChoice(
-        null, NilReads.ABSENT, Algorithm.AUTO, Runtime.getRuntime().availableProcessors());
+        /* initial= */ null, NilReads.ABSENT, Algorithm.AUTO, Runtime.getRuntime().availableProcessors());
   }
 
   /**
@@ -67,7 +67,8 @@ public record CheckerChoice(
     Optional<Isolation> level = ModelInference.isolation(columns, test);
     if (level.isPresent()) {
       Checker checker = new IsolationChecker(level.get(), txnInitialValue(columns), nilReads);
-      return List.of(ChosenChecker.ofTransactions(checker, level.equals(test.isolation())));
+      boolean isLevelFromJepsen = level.equals(test.isolation());
+      return List.of(ChosenChecker.ofTransactions(checker, isLevelFromJepsen));
     }
     List<ChosenChecker> choices = new ArrayList<>();
     for (AssumedModel assumed : inferredModels(columns)) {
@@ -88,8 +89,8 @@ public record CheckerChoice(
     }
     List<Model<?>> compatibleModels =
         fitting.stream().filter(each -> Models.begins(each, initialValue(each.name()))).toList();
-    return (compatibleModels.isEmpty() ? fitting : compatibleModels)
-        .stream()
+    List<Model<?>> models = compatibleModels.isEmpty() ? fitting : compatibleModels;
+    return models.stream()
             .map(each -> assumedModel(each.name(), columns, AssumedModel.Source.OPERATIONS))
             .toList();
   }
@@ -123,7 +124,7 @@ public record CheckerChoice(
     if (algorithm == Algorithm.AUTO
         && columns.size() > SEARCH_TRANSACTIONS_MAX
         && base.model() instanceof MultiRegister registers) {
-      // Takes linear time if each value was written once.
+      // Cycle detection takes linear time if each value was written once.
       Checker txnChecker =
           new IsolationChecker(
               Isolation.STRICT_SERIALIZABLE, registers.initialValue(), registers.nilReads());
@@ -133,8 +134,7 @@ public record CheckerChoice(
   }
 
   /**
-   * Returns the initial value for transaction checks. For formats without timestamps, 0 becomes
-   * nil, since their readers convert reads of 0 the same way.
+   * Returns the initial value for transaction checks. For formats without timestamps, 0 becomes nil, since the parsers of those formats also convert a read of 0 to nil.
    */
   public @Nullable Object txnInitialValue(Columns columns) {
     boolean isAlreadyNil = !columns.hasRealTime() && "0".equals(initial);

@@ -22,15 +22,17 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
   static List<ChosenChecker> ofAggregate(String check, JepsenTest test) {
     // Jepsen counts an element as lost even if an indeterminate dequeue may have taken it.
     boolean includesAtLeastOnce = check.equals("total-queue") && test.results().isEmpty();
-    return Stream.of(check, check + ":strict", "at-least-once")
-        .limit(includesAtLeastOnce ? 3 : 2)
+    String strict = check + ":strict";
+    Stream<String> names =
+        includesAtLeastOnce ? Stream.of(check, strict, "at-least-once") : Stream.of(check, strict);
+    return names
         .flatMap(name ->
             AggregateChecks.named(name).stream()
                 .map(checker ->
                     new ChosenChecker(
                         checker,
-                        new AssumedModel(name, null, AssumedModel.Source.WORKLOAD),
-                        "valid")))
+                        new AssumedModel(name, /* initial= */ null, AssumedModel.Source.WORKLOAD),
+                        /* property= */ "valid")))
         .toList();
   }
 
@@ -43,7 +45,7 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
     AssumedModel.Source source =
         isLevelFromJepsen ? AssumedModel.Source.JEPSEN : AssumedModel.Source.OPERATIONS;
     return new ChosenChecker(
-        checker, new AssumedModel(AssumedModel.TRANSACTIONS, null, source), checker.name());
+        checker, new AssumedModel(AssumedModel.TRANSACTIONS, /* initial= */ null, source), checker.name());
   }
 
   /** The same checker without explanations of violations. */

@@ -40,9 +40,9 @@ public final class HistoryTrustCheck {
   public static Verdict checkSkippedLines(
       MissingEventCounts missingEvents, Verdict verdict, boolean needsCompletions) {
     boolean isInvalid = verdict.validity() == Validity.INVALID;
-    boolean toleratesMissingCompletions = isInvalid && !needsCompletions;
+    boolean isViolationDespiteMissingCompletions = isInvalid && !needsCompletions;
     boolean uncertain =
-        toleratesMissingCompletions
+        isViolationDespiteMissingCompletions
             ? missingEvents.mayCauseFalseAlarm()
             : missingEvents.mayHideViolation();
     if (!uncertain) {

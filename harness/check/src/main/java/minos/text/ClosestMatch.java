@@ -54,8 +54,11 @@ public final class ClosestMatch {
       row[0] = i;
       for (int j = 1; j <= b.length(); j++) {
         int replaced = previousRow[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        row[j] = Math.min(replaced, Math.min(previousRow[j], row[j - 1]) + 1);
-        if (i > 1 && j > 1 && b.startsWith("" + a.charAt(i - 1) + a.charAt(i - 2), j - 2)) {
+        int insertedOrDeleted = Math.min(previousRow[j], row[j - 1]) + 1;
+        row[j] = Math.min(replaced, insertedOrDeleted);
+        boolean areSwapped =
+            i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
+        if (areSwapped) {
           row[j] = Math.min(row[j], secondPreviousRow[j - 2] + 1);
         }
       }

@@ -84,8 +84,7 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
-   * @param reason never truncated, since the cut point, and so the crash fingerprint, would vary
-   *     with paths and numbers
+   * @param reason the full reason. A truncated one would end at a different word for each length of its paths and numbers, which would change the fingerprint of the crash.
    * @param report the crash report, including its stack trace
    * @param laterOutput the output after the report
    */
@@ -117,16 +116,20 @@ public final class CrashReasonFinder {
     return Stream.concat(last.stream().filter(ERROR_LINE), last.stream()).findFirst();
   }
 
+  /** The crash report that ends last; empty if another error follows it. */
   private static Optional<Crash> lastCrash(String output) {
     String text = sanitize(output);
+    Predicate<String> isNewError = ERROR_LINE.and(NOISE_LINE.negate());
     return CRASH_PATTERNS.stream()
         .flatMap(pattern -> pattern.matcher(text).results())
         .reduce((one, other) -> other.end() >= one.end() ? other : one)
-        .map(match ->
-            new Crash(
-                reason(match.group(), match.group(1)), match.group(), text.substring(match.end())))
+        .map(match -> {
+          String report = match.group();
+          String message = match.group(1);
+          return new Crash(withRootCause(message, report), report, text.substring(match.end()));
+        })
         .filter(
-            crash -> crash.laterOutput().lines().noneMatch(ERROR_LINE.and(NOISE_LINE.negate())));
+            crash -> crash.laterOutput().lines().noneMatch(isNewError));
   }
 
   /**
@@ -140,7 +143,7 @@ public final class CrashReasonFinder {
   }
 
   /** Appends the root cause: Java's last "Caused by" line. */
-  private static String reason(String report, String message) {
+  private static String withRootCause(String message, String report) {
     Matcher cause = CAUSE.matcher(report);
     String rootCause = "";
     while (cause.find()) {
@@ -152,13 +155,13 @@ public final class CrashReasonFinder {
   private static String lastLines(String text) {
     List<String> lines = text.lines().filter(HAS_ALPHANUMERIC).toList();
     int tailStart = Math.max(0, lines.size() - TAIL_LINES);
-    // A server that fails at each restart repeats its last line.
+    // Drop duplicates: a server that fails at each restart repeats its last line.
     List<String> last = lines.reversed().stream().limit(TAIL_LINES).distinct().toList().reversed();
-    Stream<String> reason =
+    Stream<String> earlierError =
         last.stream().anyMatch(ERROR_LINE)
             ? Stream.empty()
             : lines.subList(0, tailStart).stream().filter(ERROR_LINE).limit(1);
-    return Stream.concat(reason, last.stream())
+    return Stream.concat(earlierError, last.stream())
         .map(String::strip)
         .map(CrashReasonFinder::truncate)
         .collect(Collectors.joining(" | "));

@@ -16,6 +16,8 @@ public final class KeywordFilter implements Predicate<String> {
 
   private static final Pattern CHARACTER_CLASS = Pattern.compile("\\[[^\\[\\]]+]");
   private static final Pattern GROUP = Pattern.compile("\\([^()]*\\)");
+
+  /** Matches a character with a quantifier that may allow zero repetitions, such as {@code s?}. */
   private static final Pattern OPTIONAL_ATOM = Pattern.compile("[^|](?:[?*]|\\{[^}]*})+");
   private static final Pattern NON_LITERAL = Pattern.compile("[^\\w :=-]");
 
@@ -61,25 +63,27 @@ public final class KeywordFilter implements Predicate<String> {
 
   /**
    * Returns the longest required literal of each top-level alternative, ignoring groups; "" if
-   * unknown.
+   * unknown. Example: {@code disk (is )?full|panic} gives "disk " and "panic".
    */
   private static List<String> keywords(Pattern pattern) {
+    // Replace everything that is not a required literal with a dot.
     String simplified = ESCAPE.matcher(pattern.pattern()).replaceAll(".");
     boolean hasOtherEscape = simplified.contains("\\");
     simplified = CHARACTER_CLASS.matcher(simplified).replaceAll(".");
-    if (hasOtherEscape
-        || UNSUPPORTED_SYNTAX.matcher(simplified).find()
-        || (pattern.flags() & ~Pattern.CASE_INSENSITIVE) != 0) {
+    boolean hasOtherFlag = (pattern.flags() & ~Pattern.CASE_INSENSITIVE) != 0;
+    if (hasOtherEscape || UNSUPPORTED_SYNTAX.matcher(simplified).find() || hasOtherFlag) {
       return List.of("");
     }
     while (GROUP.matcher(simplified).find()) {
       simplified = GROUP.matcher(simplified).replaceAll(".");
     }
+    simplified = OPTIONAL_ATOM.matcher(simplified).replaceAll(".");
     List<String> words = new ArrayList<>();
-    for (String alternative : OPTIONAL_ATOM.matcher(simplified).replaceAll(".").split("\\|", -1)) {
+    for (String alternative : simplified.split("\\|", -1)) {
+      boolean hasUnparsedQuantifier = alternative.contains("{");
       words.add(
           NON_LITERAL
-              .splitAsStream(alternative.contains("{") ? "" : alternative)
+              .splitAsStream(hasUnparsedQuantifier ? "" : alternative)
               .max(Comparator.comparingInt(String::length))
               .orElse(""));
     }
@@ -92,9 +96,11 @@ public final class KeywordFilter implements Predicate<String> {
 
   @Override
   public boolean test(String line) {
-    int length = words.length == 0 ? 0 : line.length();
+    if (words.length == 0) {
+      return false;
+    }
     char previous = 0;
-    for (int at = 0; at < length; at++) {
+    for (int at = 0; at < line.length(); at++) {
       char next = line.charAt(at);
       if (keywordPrefixes[pairIndex(previous, next)] && hasWordAt(line, at - 1)) {
         return true;

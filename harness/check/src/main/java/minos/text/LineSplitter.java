@@ -18,10 +18,11 @@ public final class LineSplitter {
   public void add(byte[] bytes) {
     int from = 0;
     for (int at = 0; at <= bytes.length; at++) {
-      if (at == bytes.length || bytes[at] == '\n') {
+      boolean isEndOfChunk = at == bytes.length;
+      if (isEndOfChunk || bytes[at] == '\n') {
         line.write(bytes, from, Math.min(at - from, LINE_BYTES_MAX - line.size()));
         from = at + 1;
-        if (at < bytes.length) {
+        if (!isEndOfChunk) {
           listener.accept(line.toString(StandardCharsets.UTF_8));
           line.reset();
         }

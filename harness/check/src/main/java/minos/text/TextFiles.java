@@ -33,8 +33,9 @@ public final class TextFiles {
         charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
     String text = decoded.flip().toString();
     if (isMalformed) {
-      throw new EncodingException(
-          file, 1 + text.chars().filter(each -> each == '\n').count(), charset);
+      // Decoding has stopped at the malformed byte.
+      long line = 1 + text.chars().filter(each -> each == '\n').count();
+      throw new EncodingException(file, line, charset);
     }
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
@@ -51,6 +52,7 @@ public final class TextFiles {
     if (first == 0xFEFF || bytes[0] == 0) {
       return StandardCharsets.UTF_16BE;
     }
-    return first == 0xFFFE || bytes[1] == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+    boolean isLittleEndian = first == 0xFFFE || bytes[1] == 0;
+    return isLittleEndian ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
   }
 }

@@ -30,12 +30,11 @@ public final class TextTable {
         IntStream.range(0, rows.getFirst().size())
             .filter(column -> rows.stream().skip(1).anyMatch(row -> !row.get(column).isEmpty()))
             .toArray();
-    TextTable table =
-        new TextTable(
-            IntStream.of(keptColumns)
-                .map(column ->
-                    rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))
-                .toArray());
+    int[] keptWidths =
+        IntStream.of(keptColumns)
+            .map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))
+            .toArray();
+    TextTable table = new TextTable(keptWidths);
     return rows.stream()
         .map(row -> table.formatRow(IntStream.of(keptColumns).mapToObj(row::get).toArray()))
         .toList();
@@ -47,7 +46,8 @@ public final class TextTable {
     for (int column = 0; column < cells.length; column++) {
       String cell = cells[column].toString();
       String padding = " ".repeat(Math.max(0, Math.abs(widths[column]) - cell.length()));
-      line.add(widths[column] < 0 ? padding + cell : cell + padding);
+      boolean isRightAligned = widths[column] < 0;
+      line.add(isRightAligned ? padding + cell : cell + padding);
     }
     return line.toString().stripTrailing();
   }

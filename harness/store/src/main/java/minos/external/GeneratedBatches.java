@@ -24,6 +24,7 @@ import minos.run.Workload;
  */
 final class GeneratedBatches {
   private static final int BATCH_SIZE = 1_000;
+  private static final int OPERATIONS_MAX = 10 * BATCH_SIZE;
   private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(10);
 
   private final String workload;
@@ -46,7 +47,7 @@ final class GeneratedBatches {
    */
   Generator loadGenerator() {
     Batch first = awaitBatch(0);
-    return generatorAt(0, first.load, 0);
+    return generatorAt(/* batchNumber= */ 0, first.load, /* position= */ 0);
   }
 
   List<Invocation> finalReads() {
@@ -56,10 +57,12 @@ final class GeneratedBatches {
   private Generator generatorAt(long batchNumber, List<Invocation> load, int position) {
     return context -> {
       if (position == load.size()) {
+        // Batch 0 stays, since it has the final reads.
         recentBatches.keySet().removeIf(old -> old > 0 && old < batchNumber);
         return generatorAt(batchNumber + 1, awaitBatch(batchNumber + 1).load, 0).next(context);
       }
-      if (position == load.size() / 2) { // The event loop must not wait for the program.
+      if (position == load.size() / 2) {
+        // Prefetch the next batch, so that the event loop does not wait for the program.
         CompletableFuture<Batch> unused = startBatch(batchNumber + 1);
       }
       return new Generator.Next.Invoke(
@@ -119,16 +122,15 @@ final class GeneratedBatches {
     try {
       running.writeLine(request);
       running.closeStdin();
-    } catch (
-        IOException
-            e) { // The program exited without reading; its exit code shows whether it failed.
+    } catch (IOException e) {
+      // The program exited without reading; its exit code shows whether it failed.
     }
     for (Optional<String> line = running.readLine(); line.isPresent(); line = running.readLine()) {
       JsonNode fields = program.parseJson(line.get());
       if (!fields.path("f").isTextual()) {
         throw program.badLineError(line.get(), "which has no \"f\", the name of the operation");
       }
-      if (batch.load.size() + batch.finalReads.size() > 10 * BATCH_SIZE) {
+      if (batch.load.size() + batch.finalReads.size() > OPERATIONS_MAX) {
         throw program.failure(
             "wrote far more than the requested \"count\" operations; it must exit after writing"
                 + " them");

@@ -27,7 +27,7 @@ final class ModelProcess<T> {
   private boolean hasAnswered;
   private boolean supportsBatches = true;
 
-  /** Cached, since a hanging program would otherwise cost one timeout per object. */
+  /** Why the program has failed. Later queries fail at once, instead of each awaiting a timeout. */
   private @Nullable String failure;
 
   /**
@@ -56,8 +56,9 @@ final class ModelProcess<T> {
       try {
         answers.addAll(exchange(batch));
       } catch (IllegalArgumentException e) {
-        // Retry without batching: some programs assume one request per read() call.
-        failure = batch.size() == 1 ? e.getMessage() : null;
+        // Retry a batch one request at a time: some programs assume one request per read() call.
+        boolean canRetry = batch.size() > 1;
+        failure = canRetry ? null : e.getMessage();
         supportsBatches = false;
         kill();
       }
@@ -125,8 +126,7 @@ final class ModelProcess<T> {
   }
 
   /**
-   * Stops the program, and returns an error if its answers cannot be trusted. Answers have no
-   * request id, so a stray line misaligns them, which shows only at EOF.
+   * Stops the program, and returns an error if its answers cannot be trusted. Answers have no request id, so after a stray line each answer is taken for that of the next request. Only the leftover output at the end reveals this.
    */
   synchronized Optional<String> finish() {
     if (process != null && process.hasOutputAfterEof(ANSWER_TIMEOUT)) {

@@ -23,24 +23,23 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
   @Override
   public Verdict check(Columns history, Budget budget) {
     try (RunningUserProgram running = program.start()) {
-      return parseVerdict(
-          history,
-          running.exchangeWithin(
-              budget.time(),
-              "the history",
-              it -> {
-                send(history, it);
-                String line = it.readAnswer();
-                Optional<String> extraLine = it.readLine();
-                if (extraLine.isPresent()) {
-                  throw program.badLineError(extraLine.get(), "after its verdict; write one line");
-                }
-                it.awaitSuccess();
-                return line;
-              }));
+      String answer =
+          running.exchangeWithin(budget.time(), "the history", it -> requestVerdict(history, it));
+      return parseVerdict(history, answer);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: " + e.getMessage() + ".");
     }
+  }
+
+  private String requestVerdict(Columns history, RunningUserProgram running) throws IOException {
+    send(history, running);
+    String line = running.readAnswer();
+    Optional<String> extraLine = running.readLine();
+    if (extraLine.isPresent()) {
+      throw program.badLineError(extraLine.get(), "after its verdict; write one line");
+    }
+    running.awaitSuccess();
+    return line;
   }
 
   /**
@@ -90,8 +89,11 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
             .filter(JsonNode::isIntegralNumber)
             .map(JsonNode::longValue)
             .collect(Collectors.toSet());
+    if (indices.isEmpty()) {
+      return Verdict.invalid(name, reason);
+    }
     List<Operation> involvedOps =
-        IntStream.range(0, indices.isEmpty() ? 0 : history.size())
+        IntStream.range(0, history.size())
             .mapToObj(history::operation)
             .filter(it ->
                 indices.contains(it.invocation().index())
@@ -103,7 +105,7 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
             name,
             new Counterexample(
                 involvedOps.getLast(),
-                List.of(),
-                new Certificate.Told("violation", involvedOps, reason)));
+                /* possible= */ List.of(),
+                new Certificate.Told(/* rule= */ "violation", involvedOps, reason)));
   }
 }

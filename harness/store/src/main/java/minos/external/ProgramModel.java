@@ -87,6 +87,7 @@ public final class ProgramModel
     return answers;
   }
 
+  /** Builds a request line: {@code {"state":1,"process":0,"f":"read","value":null,"result":1}}. */
   private String request(String state, Call call) {
     if (cachedCharacters > CACHED_CHARACTERS_MAX) {
       List.of(stepsByRequest, stepsByAnswer, jsonByCall).forEach(Map::clear);
@@ -95,12 +96,13 @@ public final class ProgramModel
     return "{\"state\":" + state + jsonByCall.computeIfAbsent(call, this::serialize);
   }
 
+  /** Returns the part of a request after the state. */
   private String serialize(Call call) {
-    // Operations of the dry run have no process yet.
+    // The calls that ProgramWorkload tries before a run have no process.
     Call.ByProcess byProcess =
         call.argument() instanceof Call.ByProcess wrapped
             ? wrapped
-            : new Call.ByProcess(0, call.argument());
+            : new Call.ByProcess(/* process= */ 0, call.argument());
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("process", (long) byProcess.process());
     fields.put("f", call.f());
@@ -108,7 +110,7 @@ public final class ProgramModel
     if (call.known()) {
       fields.put("result", call.result());
     }
-    String json = "," + JsonLines.toJson(fields).substring(1);
+    String json = "," + JsonLines.toJson(fields).substring("{".length());
     cachedCharacters += json.length();
     return json;
   }
@@ -116,7 +118,7 @@ public final class ProgramModel
   private Next<String> parse(String line) {
     Object answer = program.toValue(line);
     if (IMPOSSIBLE.equals(answer)) {
-      return Next.impossible("");
+      return Next.impossible(/* reason= */ "");
     }
     Map<?, ?> field = answer instanceof Map<?, ?> map && map.size() == 1 ? map : Map.of();
     if (field.containsKey("state")) {

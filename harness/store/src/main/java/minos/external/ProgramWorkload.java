@@ -63,14 +63,14 @@ public final class ProgramWorkload implements Workload {
 
   private static <S> void dryRun(Model<S> model, Generator operations) {
     Generator current = operations;
-    for (int tried = 0;
-        tried < DRY_RUN_OPS
-            && current.next(new Generator.Context(0, 0))
-                instanceof Generator.Next.Invoke(Generator.Invocation invocation, Generator rest);
-        tried++) {
+    for (int tried = 0; tried < DRY_RUN_OPS; tried++) {
+      Generator.Next next = current.next(new Generator.Context(/* nanos= */ 0, /* process= */ 0));
+      if (!(next instanceof Generator.Next.Invoke(Generator.Invocation invocation, Generator rest))) {
+        break;
+      }
       try {
-        Optional<S> unused =
-            model.step(model.initial(), new Call(invocation.f(), invocation.value(), false, null));
+        Call call = new Call(invocation.f(), invocation.value(), false, /* result= */ null);
+        Optional<S> unused = model.step(model.initial(), call);
       } catch (IllegalArgumentException e) {
         throw new ClientContractViolationException(String.valueOf(e.getMessage()));
       }

@@ -32,8 +32,8 @@ final class RunningUserProgram implements AutoCloseable {
   private final CompletableFuture<String> stderrTail = new CompletableFuture<>();
 
   /**
-   * Watchdog ticks until the current request times out. A timer per request would cost more than
-   * most requests.
+   * The number of watchdog ticks left before the current request times out. Counting ticks is
+   * cheaper than a timer per request, which would cost more than most requests.
    */
   private final AtomicLong ticksLeft = new AtomicLong(Long.MAX_VALUE);
 
@@ -148,17 +148,20 @@ final class RunningUserProgram implements AutoCloseable {
       while (bufferPosition < bufferLimit && buffer[bufferPosition] != '\n') {
         bufferPosition++;
       }
-      if (line.append(buffer, from, bufferPosition - from).length() > LINE_CHARS_MAX) {
+      line.append(buffer, from, bufferPosition - from);
+      if (line.length() > LINE_CHARS_MAX) {
         throw program.failure("wrote a line of more than 16 MB");
       }
-      if (bufferPosition < bufferLimit) {
+      boolean isAtNewline = bufferPosition < bufferLimit;
+      if (isAtNewline) {
         bufferPosition++;
         if (!line.toString().isBlank()) {
           break;
         }
       }
     }
-    return Optional.of(line.toString().strip()).filter(text -> !text.isEmpty());
+    String text = line.toString().strip();
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
   /** Waits until the buffer has a character; false at the end of the output. */
@@ -197,7 +200,7 @@ final class RunningUserProgram implements AutoCloseable {
   /** Waits for the program to exit, and throws unless its exit code is 0. */
   void awaitSuccess() throws IOException {
     if (process.onExit().join().exitValue() != 0) {
-      throw new EOFException();
+      throw new EOFException(); // exchangeWithin reports it with the exit code and standard error.
     }
   }
 

@@ -54,6 +54,7 @@ public record UserProgram(String title, LocalProgram command) {
     return failure("wrote '%s', %s".formatted(abbreviate(line), why));
   }
 
+  /** Cuts a line off after 150 characters. */
   public static String abbreviate(String line) {
     return line.replaceFirst("(?s)(.{150}).+", "$1...");
   }

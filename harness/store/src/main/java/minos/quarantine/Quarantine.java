@@ -37,7 +37,7 @@ public record Quarantine(
 
   public static List<Quarantine> parseFromSuite(YamlFields root) {
     return root.sections(KEY).stream()
-        .map(entry -> entry.has(CASES) ? ofCases(entry) : ofFinding(entry, Optional.empty()))
+        .map(entry -> entry.has(CASES) ? ofCases(entry) : ofFinding(entry, /* store= */ Optional.empty()))
         .toList();
   }
 
@@ -50,23 +50,23 @@ public record Quarantine(
       throw entry.error(CASES, "cannot be combined with 'finding'; drop it");
     }
     entry.requireKnownKeys(CASES, "owner", "reason", "expires");
-    return parse(entry, new Cases(entry.requiredString(CASES, "'*.lock *'")));
+    return parse(entry, new Cases(entry.requiredString(CASES, /* example= */ "'*.lock *'")));
   }
 
   private static Quarantine ofFinding(YamlFields entry, Optional<String> store) {
     entry.requireKnownKeys(FINDING, "owner", "reason", "expires");
     entry.stringMatching(
         FINDING, "[0-9a-f]{8}", "expected the eight hex digits that a suite prints");
-    return parse(entry, new OneFinding(entry.requiredString(FINDING, "03bcd4a4"), store));
+    return parse(entry, new OneFinding(entry.requiredString(FINDING, /* example= */ "03bcd4a4"), store));
   }
 
   private static Quarantine parse(YamlFields entry, Target target) {
-    String expires = entry.requiredString("expires", "2027-01-31");
+    String expires = entry.requiredString("expires", /* example= */ "2027-01-31");
     try {
       return new Quarantine(
           target,
-          entry.requiredString("owner", "storage"),
-          entry.requiredString("reason", "'#123: leases'"),
+          entry.requiredString("owner", /* example= */ "storage"),
+          entry.requiredString("reason", /* example= */ "'#123: leases'"),
           LocalDate.parse(expires),
           entry.location());
     } catch (DateTimeParseException e) {
@@ -91,7 +91,7 @@ public record Quarantine(
   public boolean covers(String store, String fingerprint) {
     return target instanceof OneFinding finding
         && finding.fingerprint().equals(fingerprint)
-        && finding.store().orElse(store).equals(store);
+        && (finding.store().isEmpty() || finding.store().get().equals(store));
   }
 
   public boolean isExpired(LocalDate today) {

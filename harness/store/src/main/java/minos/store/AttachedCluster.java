@@ -38,7 +38,7 @@ final class AttachedCluster extends ServerCluster {
     this.keys = keys;
   }
 
-  /** Opens new connections, since the run's connections may be broken. */
+  /** Removes the data over new connections, since the run's connections may be broken. */
   @Override
   public Optional<String> removeOwnData() {
     Optional<BuiltInClientDescription> builtIn = placeholders.store().clients().driver();
@@ -69,7 +69,8 @@ final class AttachedCluster extends ServerCluster {
     if (!placeholders.store().clients().operations().contains("delete")) {
       return leftoverMessage + "; add the operation 'delete' to remove them";
     }
-    Optional<String> obstacle = placeholders.store().whyUnsafe(RunKeys.deleteOp(0));
+    Op sampleDelete = RunKeys.deleteOp(0);
+    Optional<String> obstacle = placeholders.store().whyUnsafe(sampleDelete);
     if (obstacle.isPresent()) {
       return leftoverMessage + "; " + obstacle.get();
     }
@@ -86,8 +87,11 @@ final class AttachedCluster extends ServerCluster {
       return;
     }
     try (StoreTrialClient client = StoreTrialClient.of(placeholders, server, keys.prefix())) {
-      while (!pendingRemovals.isEmpty()
-          && client.perform(pendingRemovals.getFirst()).completion().type() == Op.Type.OK) {
+      while (!pendingRemovals.isEmpty()) {
+        Op.Type outcome = client.perform(pendingRemovals.getFirst()).completion().type();
+        if (outcome != Op.Type.OK) {
+          break;
+        }
         pendingRemovals.removeFirst();
       }
     } catch (ClusterFailed e) {

@@ -21,6 +21,7 @@ record DescribedFaultLimits(StoreDescription store) {
    * supports it.
    */
   Map<Capability, String> adjustForStore(Map<Capability, String> missing) {
+    // These capabilities depend on the description, not on the world.
     List.of(
             Capability.MEMBERSHIP,
             Capability.MEMBER_ROLES,
@@ -35,7 +36,9 @@ record DescribedFaultLimits(StoreDescription store) {
     missingByRole
         .getFirst()
         .forEach((capability, why) -> {
-          if (missingByRole.stream().allMatch(each -> each.containsKey(capability))) {
+          boolean allRolesLackIt =
+              missingByRole.stream().allMatch(each -> each.containsKey(capability));
+          if (allRolesLackIt) {
             missing.putIfAbsent(capability, why);
           }
         });
@@ -67,12 +70,12 @@ record DescribedFaultLimits(StoreDescription store) {
     String subject =
         store.source().file() + (store.hasRoles() ? ", in the role " + role.name() + "," : "");
     Optional<MembershipRequests> members = role.requests().members();
-    if (members.map(MembershipRequests::isAutoJoin).orElse(true)) {
+    if (members.isEmpty() || members.get().isAutoJoin()) {
       missing.put(Capability.MEMBERSHIP, subject + " defines no requests in 'members'");
     }
     Map.of(Change.ADD_LEARNER, Capability.LEARNERS, Change.TRANSFER, Capability.TRANSFER)
         .forEach((change, capability) -> {
-          if (members.filter(it -> it.has(change)).isEmpty()) {
+          if (members.isEmpty() || !members.get().has(change)) {
             missing.put(
                 capability, "%s defines no '%s' in 'members'".formatted(subject, change.label()));
           }
@@ -83,7 +86,8 @@ record DescribedFaultLimits(StoreDescription store) {
           subject + " does not define in 'members' how a server that lost its disk rejoins");
     }
 
-    if (store.nodesAndSpares(role).size() == role.nodes().size()) {
+    boolean hasSpares = store.nodesAndSpares(role).size() != role.nodes().size();
+    if (!hasSpares) {
       missing.put(
           Capability.SPARES, subject + " has no spare nodes; a role with 'joins' defines them");
     }

@@ -53,7 +53,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
    */
   public static DescribedStoreSystem fromDescription(String file, String text) {
     return new DescribedStoreSystem(
-        StoreDescriptionParser.read(file, text, Path.of(""), StoreChoices.NONE));
+        StoreDescriptionParser.read(file, text, /* folder= */ Path.of(""), StoreChoices.NONE));
   }
 
   @Override
@@ -85,15 +85,17 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
       return BallastLimits.none("the description has no registers");
     }
-    // No background writes: a watch would see them, and a custom workload may redefine 'write'.
-    if ((clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD))
-        || new StoreWorkloads(store).userDefined(workload).isPresent()) {
+    // Ballast means background writes. A watch would see them, and a custom workload may give
+    // 'write' another meaning.
+    boolean watchesByRequests =
+        clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD);
+    if (watchesByRequests || new StoreWorkloads(store).userDefined(workload).isPresent()) {
       return BallastLimits.none("it could disturb the workload " + workload);
     }
     OptionalInt bytes = test.clients().settings().ballastBytes();
     return bytes.isEmpty()
         ? BallastLimits.OFF
-        : new BallastLimits(bytes, clients.supportsOnRegister("delete"), Optional.empty());
+        : new BallastLimits(bytes, clients.supportsOnRegister("delete"), /* reductionReason= */ Optional.empty());
   }
 
   @Override
@@ -104,6 +106,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   @Override
   public Optional<String> refuses(String workload) {
     StoreWorkloads storeWorkloads = new StoreWorkloads(store);
+    // The reason begins with the workloads that the store can run instead.
     return storeWorkloads.canRun(workload)
         ? Optional.empty()
         : Optional.of(
@@ -141,11 +144,10 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Map<String, String> defaultOptions() {
-    boolean allowsNoFaults =
-        store.attachment().isPresent()
-            && store.promises().faults().equals(List.of(Fault.Family.CUSTOM.label()))
-            && customFaults().isEmpty();
-    return allowsNoFaults ? Map.of("faults", "none") : super.defaultOptions();
+    boolean allowsOnlyCustomFaults =
+        store.attachment().isPresent() && store.promises().faults().equals(List.of(Fault.Family.CUSTOM.label()));
+    boolean hasNoUsableFault = allowsOnlyCustomFaults && customFaults().isEmpty();
+    return hasNoUsableFault ? Map.of("faults", "none") : super.defaultOptions();
   }
 
   @Override
@@ -172,11 +174,11 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   /** The number of nodes, if a compose file or {@code attach} defines them. */
   @Override
   public OptionalInt definedNodes() {
-    int services =
-        store.hasRoles()
-            ? 0
-            : store.attachment().map(Attachment::count).orElse(store.mainRole().services().size());
-    return services == 0 ? OptionalInt.empty() : OptionalInt.of(services);
+    if (store.hasRoles()) {
+      return OptionalInt.empty();
+    }
+    int count = store.attachment().map(Attachment::count).orElse(store.mainRole().services().size());
+    return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
   }
 
   @Override
@@ -254,10 +256,10 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   public Cluster start(Setup setup, Time time) throws ClusterFailed {
     return DescribedClusterStarter.start(
         store,
-        store.clients().program().isPresent(),
+        /* runsClientPrograms= */ store.clients().program().isPresent(),
         new RunKeys(store),
         setup,
         time,
-        servers -> {});
+        /* addressListener= */ placeholders -> {});
   }
 }

@@ -38,6 +38,7 @@ public class ExecSystem implements SystemUnderTest {
     return "your store, described in the --program file; in docker if that names an image";
   }
 
+  /** Returns the store that the {@code --program} file describes. */
   @Override
   public SystemUnderTest bringing(List<String> program) {
     if (program.isEmpty()) {
@@ -73,14 +74,16 @@ public class ExecSystem implements SystemUnderTest {
         worlds().contains(World.PROCESS)
             ? !lacks(World.PROCESS).containsKey(Capability.PARTITION)
             : hasPeers();
+    Stream<String> families =
+        canPartition ? Stream.of("partition", "kill", "pause") : Stream.of("kill", "pause");
     String promised =
-        Stream.of("partition", "kill", "pause")
-            .skip(canPartition ? 0 : 1)
+        families
             .filter(family -> promisesNothingUnder(family).isEmpty())
             .collect(Collectors.joining(","));
     return Optional.of(promised.isEmpty() ? "none" : promised);
   }
 
+  /** How this world injects each kind of fault. */
   @Override
   public Map<Capability, String> means(World world) {
     return StoreWorld.of(world).faultMechanisms();
@@ -115,7 +118,7 @@ public class ExecSystem implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    return lacks(world, Optional.empty());
+    return lacks(world, /* store= */ Optional.empty());
   }
 
   static Map<Capability, String> lacks(World world, Optional<StoreDescription> store) {

@@ -135,12 +135,13 @@ public record StoreTrial(StoreDescription store) {
     if (store.hasRoles()) {
       return store.nodeRoles().nodeCount();
     }
-    OptionalInt limit = new DescribedStoreSystem(store).definedNodes();
-    int count = options.get(RunOptions.NODES).getOrDefault("", 1);
+    OptionalInt definedCount = new DescribedStoreSystem(store).definedNodes();
+    String noRole = "";
+    int optionCount = options.get(RunOptions.NODES).getOrDefault(noRole, 1);
     int defaultCount =
-        store.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(count) : 1;
-    int nodes = options.has(RunOptions.NODES) ? count : limit.orElse(defaultCount);
-    int defined = limit.orElse(0);
+        store.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(optionCount) : 1;
+    int nodes = options.has(RunOptions.NODES) ? optionCount : definedCount.orElse(defaultCount);
+    int defined = definedCount.orElse(0);
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
     }
@@ -178,17 +179,17 @@ public record StoreTrial(StoreDescription store) {
   private boolean tryAll(World world, int nodes, List<String> hosts, Listener listener)
       throws ClusterFailed {
     Deployment deployment =
-        new Deployment("exec", world, nodes, List.of(), "")
+        new Deployment("exec", world, nodes, /* flaws= */ List.of(), /* image= */ "")
             .running(List.of(store.source().file()))
             .on(hosts);
     Setup setup =
-        new Setup("try-" + ProcessHandle.current().pid(), deployment, 1).telling(listener);
+        new Setup("try-" + ProcessHandle.current().pid(), deployment, /* seed= */ 1).telling(listener);
     List<StoreTrialStep> steps = StoreTrialStep.of(new StoreWorkloads(store));
-    store
-        .clients()
-        .customWorkloads()
-        .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // dry-runs the model
-    NotTestedText.sentences(store.unusedParts()).forEach(line -> listener.at(line, ""));
+    // Creating the checker of a custom workload tries its model on a few operations.
+    Workload.Options minimal =
+        new Workload.Options(/* keys= */ 1, /* concurrency= */ 1, /* seed= */ 1);
+    store.clients().customWorkloads().forEach(workload -> workload.checker(minimal));
+    NotTestedText.sentences(store.unusedParts()).forEach(line -> listener.at(line, /* progress= */ ""));
     new StoreWorkloads(store).unsafeReasons().forEach(why -> listener.notice("not tried: " + why));
     AtomicReference<ClusterPlaceholders> placeholdersRef = new AtomicReference<>();
     RunKeys keys = new RunKeys(store);
@@ -202,7 +203,8 @@ public record StoreTrial(StoreDescription store) {
           .forEach(node -> reportStarted(listener, placeholders, node));
       List<String> clientNodes = new ArrayList<>(cluster.roles().clientNodes());
       Optional<String> leader = cluster.leader().filter(clientNodes::contains);
-      clientNodes.sort(Comparator.comparing(node -> !leader.equals(Optional.of(node))));
+      Comparator<String> leaderFirst = Comparator.comparing(node -> !leader.equals(Optional.of(node)));
+      clientNodes.sort(leaderFirst);
       StoreTrialSender sender =
           new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
       Optional<StoreTrialStep> probe = StoreTrialStep.probe(steps);
@@ -210,20 +212,18 @@ public record StoreTrial(StoreDescription store) {
           probe.isEmpty() ? Optional.empty() : sender.findServingNode(clientNodes, probe.get());
       String targetNode = servingNode.orElse(clientNodes.getFirst());
       boolean asExpected = sender.tryAll(targetNode, steps);
-      if (asExpected
-          && servingNode.isPresent()
-          && store.hasPeers()
-          && probe.orElseThrow().op().f().equals("write")) {
+      boolean wroteProbeKey = servingNode.isPresent() && probe.orElseThrow().op().f().equals("write");
+      if (asExpected && wroteProbeKey && store.hasPeers()) {
         asExpected = sender.isReplicated(clientNodes);
       }
-      cluster.removeOwnData().ifPresent(line -> listener.at(line, ""));
+      cluster.removeOwnData().ifPresent(line -> listener.at(line, /* progress= */ ""));
       List<String> deaths = new ArrayList<>(cluster.deaths());
       if (!deaths.isEmpty()) {
         throw new ClusterFailed(deaths.getFirst());
       }
       if (!asExpected) {
-        listener.onServerLog(
-            targetNode, masked(cluster.nodes().get(setup.nodes().indexOf(targetNode)).lastWords()));
+        String lastOutput = cluster.nodes().get(setup.nodes().indexOf(targetNode)).lastWords();
+        listener.onServerLog(targetNode, masked(lastOutput));
       }
       return asExpected;
     }
@@ -231,13 +231,14 @@ public record StoreTrial(StoreDescription store) {
 
   private void reportStarted(Listener listener, ClusterPlaceholders placeholders, String node) {
     RoleDescription role = placeholders.store().roleOf(node);
+    String imageNote = role.hasImage() && !role.hasCommand() ? "started by its image " : "";
+    String command =
+        role.initialVersion(node).server().argv(placeholders.ofServer(node)).stream()
+            .map(argument -> argument.isEmpty() ? "''" : argument)
+            .collect(Collectors.joining(" "));
     listener.onStarted(
         store.hasRoles() ? node + " (" + role.name() + ")" : node,
-        (role.hasImage() && !role.hasCommand() ? "started by its image " : "")
-            + masked(
-                role.initialVersion(node).server().argv(placeholders.ofServer(node)).stream()
-                    .map(argument -> argument.isEmpty() ? "''" : argument)
-                    .collect(Collectors.joining(" "))),
+        imageNote + masked(command),
         addresses(placeholders.external(node)));
   }
 

@@ -94,10 +94,9 @@ interface StoreTrialClient extends AutoCloseable {
       RequestResult result =
           sender.sendAndVerify(
               call, values, store.clients().connection().timeout().orElse(TIMEOUT), log);
-      return new Exchange(
-          log.entries().getFirst(),
-          log.entries().stream().skip(1).collect(Collectors.joining("\n")),
-          call.completion(op, result, server.node()));
+      String request = log.entries().getFirst();
+      String answer = log.entries().stream().skip(1).collect(Collectors.joining("\n"));
+      return new Exchange(request, answer, call.completion(op, result, server.node()));
     }
 
     @Override
@@ -122,7 +121,7 @@ interface StoreTrialClient extends AutoCloseable {
         String prefix) {
       this.name = description.protocol().label();
       this.driver = description.connect(cluster, List.of(server), prefix, time);
-      this.client = driver.open(0);
+      this.client = driver.open(/* process= */ 0);
     }
 
     @Override
@@ -186,12 +185,13 @@ interface StoreTrialClient extends AutoCloseable {
     @Override
     public void onExit(String reason) {
       exitReason = reason;
-      lines.add("");
+      lines.add(""); // Wakes up awaitLine.
     }
 
     @Override
     public Exchange perform(Op op) throws ClusterFailed {
-      String request = ClientProgramProtocol.encodeRequest(++lastId, op);
+      lastId++;
+      String request = ClientProgramProtocol.encodeRequest(lastId, op);
       program.send(request);
       String line = awaitLine();
       if (line.isEmpty() && !exitReason.isEmpty()) {
@@ -216,6 +216,7 @@ interface StoreTrialClient extends AutoCloseable {
       }
     }
 
+    /** The program's next line; "" after a timeout, or if the program has exited. */
     private String awaitLine() {
       try {
         String line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -24,7 +24,7 @@ record StoreTrialSender(
 
   /** Finds a node that accepts changes; in many stores only the leader does. */
   Optional<String> findServingNode(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
-    listener.at("waiting for the first successful " + probe.op().f(), "");
+    listener.at("waiting for the first successful " + probe.op().f(), /* progress= */ "");
     List<String> serving = new ArrayList<>();
     boolean unused =
         Polling.untilWithBackoff(
@@ -32,7 +32,8 @@ record StoreTrialSender(
             () -> {
               for (String node : nodes) {
                 if (attemptAt(node, probe).problem().isEmpty()) {
-                  return serving.add(node);
+                  serving.add(node);
+                  return true;
                 }
               }
               return false;
@@ -40,12 +41,14 @@ record StoreTrialSender(
     return serving.stream().findFirst();
   }
 
+  /** Performs the steps at one node, and returns whether all had the expected result. */
   boolean tryAll(String node, List<StoreTrialStep> steps) throws ClusterFailed {
     boolean asExpected = true;
     try (StoreTrialClient client = open(node)) {
       for (StoreTrialStep step : steps) {
         Step result = attempt(client, step);
-        if (asExpected && !result.problem().isEmpty() && step.op().f().equals("read")) {
+        boolean isFirstProblem = asExpected && !result.problem().isEmpty();
+        if (isFirstProblem && step.op().f().equals("read")) {
           result = retryRead(client, step).orElse(result);
         }
         listener.onStep(result);
@@ -69,12 +72,13 @@ record StoreTrialSender(
               retries.add(attempt(client, read));
               return retries.getLast().problem().isEmpty();
             });
-    Optional<Step> correctRead = isRight ? Optional.of(retries.getLast()) : Optional.empty();
-    correctRead.ifPresent(any ->
-        listener.notice(
-            "the following read was correct only on retry; a run reports stale reads as"
-                + " violations, unless the file has promises: {reads: stale}"));
-    return correctRead;
+    if (!isRight) {
+      return Optional.empty();
+    }
+    listener.notice(
+        "the following read was correct only on retry; a run reports stale reads as"
+            + " violations, unless the file has promises: {reads: stale}");
+    return Optional.of(retries.getLast());
   }
 
   /**

@@ -28,21 +28,44 @@ import org.jspecify.annotations.Nullable;
 record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object expectedValue) {
   private static final Object ANY = new Object();
 
+  /** Operations on a plain register name no kind of object. */
+  private static final String PLAIN = "";
+
+  private static final long REGISTER_KEY = 1;
+  private static final long SET_KEY = 2;
+  private static final long LIST_KEY = 3;
+  private static final long QUEUE_KEY = 4;
+
   /** A key that no other step uses. */
   private static final long PROBE_KEY = 9;
 
-  static final StoreTrialStep PROBE_READ = expectOk("", "read", PROBE_KEY, null, ANY);
+  static final StoreTrialStep PROBE_READ = expectResult(PLAIN, "read", PROBE_KEY, ANY);
 
   /** Returns a write to {@link #PROBE_KEY}, which can be retried until the cluster is ready. */
   static Optional<StoreTrialStep> probe(List<StoreTrialStep> steps) {
     return steps.stream()
-        .filter(step ->
-            !ANY.equals(step.expectedValue) && step.op.key() != null && step.op.value() != null)
+        .filter(StoreTrialStep::isBuiltInWrite)
         .map(StoreTrialStep::op)
         .map(op ->
             expectOk(
-                (String) op.extra().getOrDefault("object", ""), op.f(), PROBE_KEY, op.value(), ANY))
+                (String) op.extra().getOrDefault("object", PLAIN), op.f(), PROBE_KEY, op.value(), ANY))
         .findFirst();
+  }
+
+  /** Whether this step writes to one key, and is not a sample of a workload's operations. */
+  private boolean isBuiltInWrite() {
+    return !ANY.equals(expectedValue) && op.key() != null && op.value() != null;
+  }
+
+  /** An operation that must succeed, and returns nothing. */
+  private static StoreTrialStep update(String object, String f, long key, @Nullable Object value) {
+    return expectOk(object, f, key, value, /* expectedValue= */ null);
+  }
+
+  /** An operation without an argument that must return this value. */
+  private static StoreTrialStep expectResult(
+      String object, String f, long key, @Nullable Object expectedValue) {
+    return expectOk(object, f, key, /* value= */ null, expectedValue);
   }
 
   private static StoreTrialStep expectOk(
@@ -52,7 +75,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
 
   private static Op op(String object, String f, long key, @Nullable Object value) {
     Map<String, Object> extra = object.isEmpty() ? Map.of() : Map.of("object", object);
-    return new Invocation(f, f.equals("txn") ? null : key, value, extra).op(0, 0, 0);
+    return new Invocation(f, f.equals("txn") ? null : key, value, extra).op(/* index= */ 0, /* nanos= */ 0, /* process= */ 0);
   }
 
   /** Returns steps that cover each operation, with reads that verify the writes. */
@@ -62,31 +85,31 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
       steps.addAll(registerSteps(workloads));
     }
     if (workloads.canRun("set")) {
-      steps.add(expectOk("set", "add", 2, 5L, null));
-      steps.add(expectOk("set", "read", 2, null, List.of(5L)));
+      steps.add(update("set", "add", SET_KEY, 5L));
+      steps.add(expectResult("set", "read", SET_KEY, List.of(5L)));
     }
     if (workloads.canRun("list-append")) {
-      steps.add(expectOk("list", "append", 3, 5L, null));
-      steps.add(expectOk("list", "append", 3, 6L, null));
-      steps.add(expectOk("list", "read", 3, null, List.of(5L, 6L)));
+      steps.add(update("list", "append", LIST_KEY, 5L));
+      steps.add(update("list", "append", LIST_KEY, 6L));
+      steps.add(expectResult("list", "read", LIST_KEY, List.of(5L, 6L)));
     }
     if (workloads.canRun("queue")) {
-      steps.add(expectOk("queue", "dequeue", 4, null, null));
-      steps.add(expectOk("queue", "enqueue", 4, 5L, null));
-      steps.add(expectOk("queue", "enqueue", 4, 6L, null));
-      steps.add(expectOk("queue", "dequeue", 4, null, 5L));
+      steps.add(expectResult("queue", "dequeue", QUEUE_KEY, /* expectedValue= */ null));
+      steps.add(update("queue", "enqueue", QUEUE_KEY, 5L));
+      steps.add(update("queue", "enqueue", QUEUE_KEY, 6L));
+      steps.add(expectResult("queue", "dequeue", QUEUE_KEY, 5L));
     }
     if (workloads.canRun("txn-list-append")) {
       List<Object> requested = List.of(List.of("append", 6L, 5L), Arrays.asList("r", 6L, null));
       List<Object> completed = List.of(List.of("append", 6L, 5L), List.of("r", 6L, List.of(5L)));
-      steps.add(expectOk("list", "txn", 6, requested, completed));
+      steps.add(expectOk("list", "txn", /* key= */ 6, requested, completed));
     }
     if (workloads.canRun("txn-rw-register")) {
       List<Object> requested = List.of(List.of("w", 7L, 5L), Arrays.asList("r", 7L, null));
       List<Object> completed = List.of(List.of("w", 7L, 5L), List.of("r", 7L, 5L));
-      steps.add(expectOk("register", "txn", 7, requested, completed));
+      steps.add(expectOk("register", "txn", /* key= */ 7, requested, completed));
     }
-    // Built-in clients skip the remaining operations.
+    // With a built-in client, the steps above are enough, if there are any.
     if (workloads.store().clients().driver().isEmpty() || steps.isEmpty()) {
       workloads.runnableNames().forEach(workload -> addSamples(workloads, workload, steps));
     }
@@ -118,23 +141,24 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
     RequestDescription read = workloads.store().clients().requests().get("read");
     Op.Type absentKeyOutcome = read != null && read.failsIfAbsent() ? Op.Type.FAIL : Op.Type.OK;
     StoreTrialStep absentKeyRead =
-        new StoreTrialStep(op("", "read", 1, null), Set.of(absentKeyOutcome), null);
+        new StoreTrialStep(op(PLAIN, "read", REGISTER_KEY, /* value= */ null), Set.of(absentKeyOutcome), /* expectedValue= */ null);
     List<StoreTrialStep> steps =
         new ArrayList<>(
             List.of(
                 absentKeyRead,
-                expectOk("", "write", 1, 7L, null),
-                expectOk("", "read", 1, null, 7L)));
+                update(PLAIN, "write", REGISTER_KEY, 7L),
+                expectResult(PLAIN, "read", REGISTER_KEY, 7L)));
     if (workloads.canRun("register")) {
-      steps.add(expectOk("", "cas", 1, List.of(7L, 8L), null));
-      steps.add(new StoreTrialStep(op("", "cas", 1, List.of(7L, 9L)), Set.of(Op.Type.FAIL), null));
-      steps.add(expectOk("", "read", 1, null, 8L));
+      steps.add(update(PLAIN, "cas", REGISTER_KEY, List.of(7L, 8L)));
+      Op staleCas = op(PLAIN, "cas", REGISTER_KEY, List.of(7L, 9L));
+      steps.add(new StoreTrialStep(staleCas, Set.of(Op.Type.FAIL), /* expectedValue= */ null));
+      steps.add(expectResult(PLAIN, "read", REGISTER_KEY, 8L));
     }
     boolean canDelete =
         workloads.store().clients().operations().contains("delete")
-            && workloads.store().whyUnsafe(RunKeys.deleteOp(1)).isEmpty();
+            && workloads.store().whyUnsafe(RunKeys.deleteOp(REGISTER_KEY)).isEmpty();
     if (workloads.canRun("key-value") || canDelete) {
-      steps.add(expectOk("", "delete", 1, null, null));
+      steps.add(update(PLAIN, "delete", REGISTER_KEY, /* value= */ null));
       steps.add(absentKeyRead);
     }
     return steps;
@@ -148,8 +172,8 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
   String describeMismatch(Completion completion) {
     boolean checksValue =
         expectedOutcomes.contains(Op.Type.OK) && returnsValue() && !ANY.equals(expectedValue);
-    if (expectedOutcomes.contains(completion.type())
-        && (!checksValue || Objects.equals(completion.value(), expectedValue))) {
+    boolean valueMatches = !checksValue || Objects.equals(completion.value(), expectedValue);
+    if (expectedOutcomes.contains(completion.type()) && valueMatches) {
       return "";
     }
     if (checksValue) {

@@ -1,5 +1,6 @@
 package minos.store;
 
+import java.util.Collection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
   List<NotTested> entries() {
     return Stream.of(
             openQuestions(),
-            operations(),
+            unsentOperations(),
             store.unusedParts().stream(),
             lateRetries(),
             unusedSettings())
@@ -43,19 +44,21 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
                 "answer it, and remove the comment"));
   }
 
-  private Stream<NotTested> operations() {
+  private Stream<NotTested> unsentOperations() {
     StoreWorkloads workloads = new StoreWorkloads(store);
-    Set<String> sent = operations(workloads, workload);
+    Set<String> sent = operationNames(workloads, workload);
     Map<String, String> workloadByOperation = new LinkedHashMap<>();
     workloads
         .runnableNames()
         .forEach(other ->
-            operations(workloads, other)
+            operationNames(workloads, other)
                 .forEach(name -> workloadByOperation.putIfAbsent(name, other)));
-    // A built-in client offers every operation, even if the store does not support it.
+    // If the description lists no operations, a built-in client offers all of them. The store may
+    // not support them, so it matters less that they were not sent.
     boolean areListed = !store.clients().operations().isEmpty();
-    return (areListed ? store.clients().operations() : workloadByOperation.keySet())
-        .stream()
+    Collection<String> offered =
+        areListed ? store.clients().operations() : workloadByOperation.keySet();
+    return offered.stream()
             .filter(name -> !sent.contains(name))
             .sorted()
             .map(name ->
@@ -85,7 +88,7 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
         "describe the other operations of its workload, or remove it");
   }
 
-  private static Set<String> operations(StoreWorkloads workloads, String workload) {
+  private static Set<String> operationNames(StoreWorkloads workloads, String workload) {
     return workloads.sampleOps(workload).stream()
         .map(StoreOperations::name)
         .collect(Collectors.toSet());
@@ -105,7 +108,7 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
             "repeat it later in a client program"));
   }
 
-  /** Returns one entry per unused value, so that a suite can intersect the entries of its runs. */
+  /** Returns one entry per unused value, so that a suite can find those that none of its runs used. */
   private Stream<NotTested> unusedSettings() {
     List<String> settings = new ArrayList<>();
     store

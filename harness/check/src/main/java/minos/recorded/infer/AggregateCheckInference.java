@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AggregateCheckInference {
   private static final Set<String> READS = Set.of("r", "read");
+  /** A step of a transaction is {@code [f, key, value]}. */
   private static final int STEP_LENGTH = 3;
+
+  /** CockroachDB's monotonic workload stores the system timestamp of a row in this field. */
+  private static final String TIMESTAMP_FIELD = "sts";
 
   /** The number of results to sample; an operation's results all have the same shape. */
   private static final int SAMPLE_SIZE = 500;
@@ -48,9 +52,9 @@ public final class AggregateCheckInference {
    * reads.
    */
   public static Optional<String> missingEvidence(Columns columns, String check) {
-    return Optional.ofNullable(
-            new AggregateCheckInference(columns, JepsenTest.NONE).describeMissingEvidence(check))
-        .map("needs %s, and the history has none"::formatted);
+    String missing =
+        new AggregateCheckInference(columns, JepsenTest.NONE).describeMissingEvidence(check);
+    return Optional.ofNullable(missing).map("needs %s, and the history has none"::formatted);
   }
 
   private @Nullable String describeMissingEvidence(String check) {
@@ -80,9 +84,7 @@ public final class AggregateCheckInference {
   }
 
   private @Nullable String inferCheck() {
-    if (matchesOperations("transfer", "read")
-        || (matchesOperations("read")
-            && allResultsMatch("read", AggregateCheckInference::isBalanceMap))) {
+    if (matchesOperations("transfer", "read") || onlyReadsBalances()) {
       return "bank" + test.bankOptions();
     } else if (matchesOperations("drain", "enqueue", "dequeue")) {
       return "total-queue";
@@ -94,11 +96,9 @@ public final class AggregateCheckInference {
       return "set-full";
     } else if (matchesOperations("broadcast", "read", "read-all")) {
       return "broadcast";
-    } else if (matchesOperations("insert") && columns.keyAt(0) != null) {
+    } else if (matchesOperations("insert") && hasKeys()) {
       return "adya-g2";
-    } else if (matchesOperations("upsert", "read")
-        && columns.argument(0) == Values.NIL
-        && sampleResults("read").stream().allMatch(List.class::isInstance)) {
+    } else if (matchesOperations("upsert", "read") && hasUpsertShape()) {
       return "upsert";
     } else if (matchesOperations("inc", "read") && allResultsMatch("inc", Map.class::isInstance)) {
       return "monotonic";
@@ -111,15 +111,36 @@ public final class AggregateCheckInference {
     } else if (matchesOperations("read", "write")) {
       return isLongFork(columns) ? "long-fork" : inferListReadCheck();
     }
-    boolean isKafka =
-        KafkaCheck.OPERATIONS.containsAll(opNames)
-            && Stream.of("send", "send-commit", "assign", "subscribe").anyMatch(opNames::contains);
-    return isKafka || (matchesOperations("txn", "poll", "crash") && hasSends()) ? "kafka" : null;
+    return isKafka() ? "kafka" : null;
   }
 
-  /** Whether the history uses the first operation, and no operations besides the given ones. */
-  private boolean matchesOperations(String... names) {
-    return opNames.contains(names[0]) && List.of(names).containsAll(opNames);
+  /** Whether the history uses the required operation, and otherwise only the optional ones. */
+  private boolean matchesOperations(String required, String... optional) {
+    List<String> optionalNames = List.of(optional);
+    return opNames.contains(required)
+        && opNames.stream().allMatch(f -> f.equals(required) || optionalNames.contains(f));
+  }
+
+  private boolean onlyReadsBalances() {
+    return matchesOperations("read")
+        && allResultsMatch("read", AggregateCheckInference::isBalanceMap);
+  }
+
+  private boolean hasKeys() {
+    return columns.keyAt(0) != null;
+  }
+
+  /** Whether the first operation has no argument, and reads return lists. */
+  private boolean hasUpsertShape() {
+    return columns.argument(0) == Values.NIL
+        && sampleResults("read").stream().allMatch(List.class::isInstance);
+  }
+
+  private boolean isKafka() {
+    boolean hasKafkaOperations =
+        KafkaCheck.OPERATIONS.containsAll(opNames)
+            && Stream.of("send", "send-commit", "assign", "subscribe").anyMatch(opNames::contains);
+    return hasKafkaOperations || (matchesOperations("txn", "poll", "crash") && hasSends());
   }
 
   private static boolean isBalanceMap(@Nullable Object read) {
@@ -159,15 +180,10 @@ public final class AggregateCheckInference {
 
   /**
    * Picks a set or counter check. The operations do not show which guarantee applies, so this
-   * consults the Jepsen run.
+   * looks at the name of Jepsen's workload, and at the fields that its checker wrote to the results.
    */
   private @Nullable String inferAddCheck() {
-    if (allResultsMatch(
-        "add",
-        row ->
-            row instanceof Map<?, ?> map
-                && map.containsKey(MonotonicCheck.VALUE_FIELD)
-                && map.containsKey("sts"))) {
+    if (allResultsMatch("add", AggregateCheckInference::isMonotonicRow)) {
       return "monotonic";
     } else if (test.hasResultField("stable-count") || test.isWorkload("g-set")) {
       return "set-full";
@@ -178,9 +194,9 @@ public final class AggregateCheckInference {
     } else if (test.hasResultField("reads") && test.hasResultField("errors")) {
       return "counter";
     }
+    int lastInvocation = columns.invoked(columns.size() - 1);
     boolean endsWithFinalRead =
-        Boolean.TRUE.equals(
-            columns.furtherFields(columns.invoked(columns.size() - 1)).get(FinalReads.FINAL_FIELD));
+        Boolean.TRUE.equals(columns.furtherFields(lastInvocation).get(FinalReads.FINAL_FIELD));
     if (!endsWithFinalRead) {
       return null;
     }
@@ -190,18 +206,28 @@ public final class AggregateCheckInference {
     return allResultsMatch("read", Collection.class::isInstance) ? "set-full" : null;
   }
 
+  private static boolean isMonotonicRow(@Nullable Object result) {
+    return result instanceof Map<?, ?> row
+        && row.containsKey(MonotonicCheck.VALUE_FIELD)
+        && row.containsKey(TIMESTAMP_FIELD);
+  }
+
   /** Infers the check for workloads that write scalars and read lists. */
   private @Nullable String inferListReadCheck() {
-    if (!allResultsMatch("read", List.class::isInstance)
-        || !allResultsMatch("write", value -> !(value instanceof List))) {
+    boolean readsListsAndWritesScalars =
+        allResultsMatch("read", List.class::isInstance)
+            && allResultsMatch("write", value -> !(value instanceof List));
+    if (!readsListsAndWritesScalars) {
       return null;
     }
     if (allResultsMatch("read", result -> SubkeyOrderCheck.subkeys(result).isPresent())) {
       return "sequential";
     }
     List<List<?>> reads = sampleResults("read").stream().<List<?>>map(List.class::cast).toList();
+    // In dirty-read, a write sets all rows of a fixed table to one value, so reads repeat values.
+    boolean haveSameLength = reads.stream().map(List::size).distinct().count() == 1;
     boolean readsTableRows =
-        reads.stream().map(List::size).distinct().count() == 1
+        haveSameLength
             && reads.stream().anyMatch(rows -> new HashSet<>(rows).size() < rows.size());
     if (readsTableRows) {
       return "dirty-read";
@@ -217,7 +243,7 @@ public final class AggregateCheckInference {
 
   /** Whether each transaction writes 1 to a unique key, or reads several keys. */
   private static boolean isLongFork(Columns columns) {
-    Set<Object> written = new HashSet<>();
+    Set<Object> writtenKeys = new HashSet<>();
     boolean hasMultiKeyRead = false;
     for (int operation = 0; operation < columns.size(); operation++) {
       Object argument = columns.values().get(columns.argument(operation));
@@ -226,15 +252,20 @@ public final class AggregateCheckInference {
       }
       if (steps.stream().allMatch(AggregateCheckInference::isRead)) {
         hasMultiKeyRead |= steps.size() > 1;
-      } else if (steps.size() > 1
-          || !(steps.getFirst() instanceof List<?> write)
-          || write.size() != STEP_LENGTH
-          || !Long.valueOf(1).equals(write.getLast())
-          || !written.add(write.get(1))) {
+      } else if (steps.size() == 1 && steps.getFirst() instanceof List<?> write && writesOne(write)) {
+        boolean isNewKey = writtenKeys.add(write.get(1));
+        if (!isNewKey) {
+          return false;
+        }
+      } else {
         return false;
       }
     }
-    return hasMultiKeyRead && !written.isEmpty();
+    return hasMultiKeyRead && !writtenKeys.isEmpty();
+  }
+
+  private static boolean writesOne(List<?> write) {
+    return write.size() == STEP_LENGTH && Long.valueOf(1).equals(write.getLast());
   }
 
   private static boolean isRead(Object step) {

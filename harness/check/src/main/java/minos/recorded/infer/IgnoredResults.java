@@ -35,6 +35,9 @@ public record IgnoredResults(Columns columns) {
   /** The initial value of each row in Jepsen's workload {@code dirty-read}. */
   private static final String INITIAL_ROW = "-1";
 
+  /** For models that check no result of an update. */
+  private static final Predicate<Call> NONE_USED = call -> false;
+
   /** A result that the named model ignores; empty for a custom model. */
   public Optional<String> findForModel(String name) {
     return switch (Models.named(name).orElse(null)) {
@@ -50,17 +53,19 @@ public record IgnoredResults(Columns columns) {
       case FencedLock lock -> findUnusedUpdateResult(call -> call.f().equals("acquire"));
       case Elements set ->
           findUnusedUpdateResult(ModelInference::returnsChangedFlag).or(this::findNilRead);
-      case OneValue register -> findUnusedUpdateResult(call -> false);
-      default -> findUnusedUpdateResult(call -> false).or(this::findNilRead);
+      case OneValue register -> findUnusedUpdateResult(NONE_USED);
+      default -> findUnusedUpdateResult(NONE_USED).or(this::findNilRead);
     };
   }
 
   /**
-   * A result that the named aggregate check ignores, even with {@code :strict}. The name includes
-   * options.
+   * A result that the named aggregate check ignores, even with {@code :strict}.
+   *
+   * @param name the name of the check with its options, such as {@code bank:100}
    */
   public Optional<String> findForCheck(String name) {
-    Optional<String> unusedResult = findUnusedUpdateResult(call -> name.equals("monotonic"));
+    boolean usesUpdateResults = name.equals("monotonic");
+    Optional<String> unusedResult = findUnusedUpdateResult(call -> usesUpdateResults);
     return switch (name) {
       case "dirty-read", "sequential" -> unusedResult.or(this::findUnwrittenValue);
       case "unique-ids" -> unusedResult.or(() -> findSuccessfulCall(call -> call.result() == null));
@@ -76,7 +81,7 @@ public record IgnoredResults(Columns columns) {
     Predicate<Call> returnsZero = call -> Long.valueOf(0).equals(call.result());
     Predicate<Call> returnsOne = call -> Long.valueOf(1).equals(call.result());
     Predicate<Call> returnsOther = returnsZero.or(returnsOne).negate();
-    Optional<String> zeroCas = findUnusedUpdateResult(isCas.and(returnsZero).negate());
+    Optional<String> zeroCas = findInformativeUpdate(isCas.and(returnsZero));
     if (zeroCas.isEmpty() || findSuccessfulCall(isCas.and(returnsOther)).isPresent()) {
       return Optional.empty();
     }
@@ -91,10 +96,19 @@ public record IgnoredResults(Columns columns) {
                 columns.isOk(operation) && isIgnored.test(Call.of(columns.operation(operation)))));
   }
 
+  /**
+   * Finds an update whose result carries information that the model or check does not use.
+   *
+   * @param isUsed whether the model or check verifies the result of this update
+   */
   private Optional<String> findUnusedUpdateResult(Predicate<Call> isUsed) {
+    return findInformativeUpdate(isUsed.negate());
+  }
+
+  private Optional<String> findInformativeUpdate(Predicate<Call> condition) {
     return describeFirst(
         UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().stream()
-            .filter(update -> !isUsed.test(Call.of(columns.operation(update)))));
+            .filter(update -> condition.test(Call.of(columns.operation(update)))));
   }
 
   /**
@@ -110,14 +124,15 @@ public record IgnoredResults(Columns columns) {
       }
       boolean isRead = columns.fAt(columns.f(operation)).equals("read");
       boolean isNil = isRead && columns.result(operation) == Values.NIL;
-      if (isNil
-          && event == columns.invoked(operation)
-          && nonEmptyKeys.get(columns.key(operation))) {
-        return describeFirst(Stream.of(operation));
-      } else if (!isNil
-          && event == columns.completed(operation)
-          && !(isRead && isEmptyRead(operation))) {
-        nonEmptyKeys.set(columns.key(operation));
+      if (isNil) {
+        if (event == columns.invoked(operation) && nonEmptyKeys.get(columns.key(operation))) {
+          return describeFirst(Stream.of(operation));
+        }
+      } else if (event == columns.completed(operation)) {
+        boolean showsContent = !isRead || !isEmptyRead(operation);
+        if (showsContent) {
+          nonEmptyKeys.set(columns.key(operation));
+        }
       }
     }
     return Optional.empty();
@@ -144,9 +159,15 @@ public record IgnoredResults(Columns columns) {
                 columns.isOk(operation) && columns.fAt(columns.f(operation)).endsWith("read"))
             .filter(read ->
                 flatten(columns.values().get(columns.result(read)))
-                    .anyMatch(value ->
-                        !writtenValues.contains(value)
-                            && !writtenValues.contains(value.replaceFirst("_\\d+$", "")))));
+                    .anyMatch(value -> !wasWritten(value, writtenValues))));
+  }
+
+  private static boolean wasWritten(String value, Set<String> writtenValues) {
+    return writtenValues.contains(value) || writtenValues.contains(withoutSubkeySuffix(value));
+  }
+
+  private static String withoutSubkeySuffix(String value) {
+    return value.replaceFirst("_\\d+$", "");
   }
 
   private static Stream<String> flatten(@Nullable Object value) {

@@ -22,7 +22,7 @@ import minos.history.read.jepsen.JepsenRunFolder;
  */
 public record JepsenTest(String name, String settings, Optional<JepsenResults> results) {
   /** For a history outside a Jepsen run folder. */
-  public static final JepsenTest NONE = new JepsenTest("", "", Optional.empty());
+  public static final JepsenTest NONE = withOnlyResults(Optional.empty());
 
   private static final int SETTINGS_BYTES = 1 << 18;
 
@@ -32,19 +32,24 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
     try {
       Path folder = history.toAbsolutePath().resolveSibling(".").toRealPath();
       if (JepsenRunFolder.historyFile(folder).isEmpty()) {
-        return new JepsenTest("", "", results);
+        return withOnlyResults(results);
       }
+      // Jepsen stores a run in store/TEST-NAME/TIMESTAMP.
       Path testFolder = folder.getParent();
       return new JepsenTest(
           testFolder == null ? "" : String.valueOf(testFolder.getFileName()),
-          settings(folder.resolve("jepsen.log")),
+          readSettings(folder.resolve("jepsen.log")),
           results);
     } catch (IOException e) {
-      return new JepsenTest("", "", results);
+      return withOnlyResults(results);
     }
   }
 
-  private static String settings(Path log) throws IOException {
+  private static JepsenTest withOnlyResults(Optional<JepsenResults> results) {
+    return new JepsenTest(/* name= */ "", /* settings= */ "", results);
+  }
+
+  private static String readSettings(Path log) throws IOException {
     if (!Files.isRegularFile(log)) {
       return "";
     }
@@ -55,7 +60,8 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
 
   /** Whether the run used one of these Maelstrom workloads. */
   boolean isWorkload(String... names) {
-    return List.of(names).contains(setting("(?:-w|--workload) ([\\w-]+)").orElse(name));
+    String workload = setting("(?:-w|--workload) ([\\w-]+)").orElse(name);
+    return List.of(names).contains(workload);
   }
 
   /** Whether the results of some checker have this field. */
@@ -70,6 +76,8 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
 
   /** The strongest of the test's consistency models that Minos knows. */
   public Optional<Isolation> isolation() {
+    // The test's options have ":consistency-models [:serializable]", or one model without brackets.
+    // The command line has "--consistency-models serializable".
     String models =
         setting(":(?:consistency-models|expected-consistency-model)\\s+([\\[(][^\\])]*|\\S+)")
             .or(() -> setting("--(?:consistency-models|expected-consistency-model)[ =](\\S+)"))
@@ -87,6 +95,7 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
         + (settings.contains(":negative-balances? true") ? ":negative-balances" : "");
   }
 
+  /** Searches the settings for a regex, and returns its first group. */
   private Optional<String> setting(String pattern) {
     if (settings.isEmpty()) {
       return Optional.empty();

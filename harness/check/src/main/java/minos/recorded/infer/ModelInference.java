@@ -73,7 +73,8 @@ public final class ModelInference {
     if (!columns.hasRealTime()) {
       return Isolation.named("strong-session-serializable");
     }
-    List<Call> calls = columns.values().hasNestedLists() ? sample(columns) : List.of();
+    boolean mayHaveTransactions = columns.values().hasNestedLists();
+    List<Call> calls = mayHaveTransactions ? sample(columns) : List.of();
     if (calls.isEmpty() || !calls.stream().allMatch(ModelInference::isTransaction)) {
       return Optional.empty();
     }
@@ -94,13 +95,13 @@ public final class ModelInference {
 
   private void dropUnlikelyModels() {
     boolean allTransactions = calls.stream().allMatch(ModelInference::isTransaction);
-    candidates.removeIf(model -> model instanceof MultiRegister != allTransactions);
+    chooseOrDrop(MultiRegister.class, allTransactions);
     boolean versioned =
         hasCandidate(VersionedRegister.class)
             && calls.stream().allMatch(ModelInference::hasNullVersion);
-    candidates.removeIf(model -> model instanceof VersionedRegister != versioned);
+    chooseOrDrop(VersionedRegister.class, versioned);
     boolean hasVersionedPuts = hasCandidate(VersionedKeyValue.class) && anyCall(Call::known);
-    candidates.removeIf(model -> model instanceof VersionedKeyValue != hasVersionedPuts);
+    chooseOrDrop(VersionedKeyValue.class, hasVersionedPuts);
     if (findCollectionRead().isPresent()) {
       candidates.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
     }
@@ -121,33 +122,37 @@ public final class ModelInference {
       candidates.removeIf(model -> model instanceof Elements);
     }
     if (!anyCall(call -> call.f().equals("acquire") || call.f().equals("release"))) {
-      // Without acquire and release, reads of a free lock look like reads of a register that holds
-      // nil.
+      // Reads that return nil also fit a free lock, but they more likely belong to a register.
       candidates.removeIf(model -> model instanceof FencedLock);
     }
-    if (hasCandidate(FencedLock.class) && candidates.removeIf(model -> model instanceof Mutex)) {
+    if (hasCandidate(FencedLock.class) && hasCandidate(Mutex.class)) {
       // Ranks the mutex after the fenced lock, which also checks the tokens that acquire returned.
+      candidates.removeIf(model -> model instanceof Mutex);
       candidates.add(new Mutex());
     }
     if (hasCandidate(FifoQueue.class) && hasCandidate(PriorityQueue.class)) {
       QueueModelEvidence evidence = QueueModelEvidence.of(columns);
-      candidates.removeIf(model ->
-          (model instanceof FifoQueue && evidence.isPriority())
-              || (model instanceof PriorityQueue
-                  && (evidence.ordersCoincide() || evidence.isFifo())));
+      if (evidence.isPriority()) {
+        candidates.removeIf(model -> model instanceof FifoQueue);
+      }
+      if (evidence.ordersCoincide() || evidence.isFifo()) {
+        candidates.removeIf(model -> model instanceof PriorityQueue);
+      }
     }
+  }
+
+  /** Drops all other models if this kind of model is chosen; otherwise drops this kind. */
+  private void chooseOrDrop(Class<?> kind, boolean isChosen) {
+    candidates.removeIf(model -> isChosen ? !kind.isInstance(model) : kind.isInstance(model));
   }
 
   /** Keeps {@link OldValueStore} only if the update results look like old values. */
   private void filterByUpdateResults() {
     for (Model<?> model : List.copyOf(candidates)) {
       if (model instanceof OldValueStore store) {
-        UpdateResults results =
-            UpdateResults.of(
-                columns,
-                store.returning() == OneValue.Deed.APPEND
-                    ? List.of("append")
-                    : List.of("put", "write"));
+        List<String> updateNames =
+            store.returning() == OneValue.Deed.APPEND ? List.of("append") : List.of("put", "write");
+        UpdateResults results = UpdateResults.of(columns, updateNames);
         if (!results.areOldValues()) {
           candidates.removeIf(other -> other.name().equals(store.name()));
         } else if (results.hasEmptyResult()) {
@@ -161,17 +166,21 @@ public final class ModelInference {
   /** Keeps {@link AddAndGetCounter} only if adds do not just echo their argument. */
   private void filterByAddResults() {
     List<Call> additions = calls.stream().filter(call -> !call.f().equals("read")).toList();
-    if (!hasCandidate(AddAndGetCounter.class)
-        || UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().isEmpty()) {
+    boolean mayReturnCounts =
+        hasCandidate(AddAndGetCounter.class)
+            && !UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().isEmpty();
+    if (!mayReturnCounts) {
       candidates.removeIf(model -> model instanceof AddAndGetCounter);
     } else if (additions.stream().allMatch(call -> call.known() && call.argument() == null)) {
-      // Results rising from 1 mean add-and-get: get-and-add starts at 0, and acks are constant.
+      // If the results rise from 1, they are the new counts, so the plain counter is dropped.
+      // Old counts would start at 0, and mere acknowledgements would be constant.
       LongSummaryStatistics counts =
           additions.stream()
               .mapToLong(call -> call.result() instanceof Long count ? count : 0)
               .summaryStatistics();
-      candidates.removeIf(
-          model -> model instanceof Counter && counts.getMin() == 1 && counts.getMax() > 1);
+      if (counts.getMin() == 1 && counts.getMax() > 1) {
+        candidates.removeIf(model -> model instanceof Counter);
+      }
     }
   }
 
@@ -184,11 +193,11 @@ public final class ModelInference {
             .toList();
     List<Call> writes =
         calls.stream().filter(call -> call.f().equals("write") || call.f().equals("put")).toList();
-    boolean shapesDiffer =
+    boolean writesScalars =
         !writes.isEmpty()
             && writes.stream()
-                .noneMatch(call -> call.argument() == null || isCollection(call.argument()))
-            && reads.stream().allMatch(call -> isCollection(call.result()));
+                .allMatch(call -> call.argument() != null && !isCollection(call.argument()));
+    boolean shapesDiffer = writesScalars && reads.stream().allMatch(call -> isCollection(call.result()));
     return shapesDiffer ? reads.stream().findFirst() : Optional.empty();
   }
 
@@ -209,8 +218,8 @@ public final class ModelInference {
       return "a transaction has the step %.80s, which Minos does not know; it checks transactions of r, w and append"
           .formatted(step.get());
     }
-    // The nearest model recognizes the most operation names; ties go to the model that accepts the
-    // most calls.
+    // The nearest model recognizes the names of the most calls; ties go to the model that accepts
+    // the most calls.
     Model<?> nearest =
         Models.all().stream()
             .filter(model -> !(model instanceof MultiRegister))
@@ -220,8 +229,9 @@ public final class ModelInference {
             .orElseThrow();
     String names =
         inference.calls.stream().map(Call::f).distinct().sorted().collect(Collectors.joining(", "));
+    boolean hasUnknownName = inference.calls.stream().anyMatch(call -> isUnknownName(nearest, call));
     Optional<RuntimeException> valueError =
-        inference.calls.stream().anyMatch(call -> isUnknownName(nearest, call))
+        hasUnknownName
             ? Optional.empty()
             : inference.calls.stream()
                 .flatMap(call -> stepError(nearest, call).stream())
@@ -246,7 +256,7 @@ public final class ModelInference {
   }
 
   private static boolean isUnknownName(Model<?> model, Call call) {
-    Call probe = new Call(call.f(), 1L, false, null);
+    Call probe = new Call(call.f(), /* argument= */ 1L, false, /* result= */ null);
     return stepError(model, probe).filter(UnknownOperationException.class::isInstance).isPresent();
   }
 
@@ -267,6 +277,7 @@ public final class ModelInference {
     return call.f().equals("read") && call.result() instanceof List;
   }
 
+  /** Whether an add or remove returned a boolean that says if the set has changed. */
   static boolean returnsChangedFlag(Call call) {
     return (call.f().equals("add") || call.f().equals("remove"))
         && call.known()
@@ -281,6 +292,7 @@ public final class ModelInference {
         && steps.stream().allMatch(ModelInference::isStep);
   }
 
+  /** A step is {@code [f, key, value]}; an {@code "r"} step may omit the value. */
   private static boolean isStep(@Nullable Object step) {
     return step instanceof List<?> parts
         && (parts.size() == 3 || (parts.size() == 2 && "r".equals(parts.getFirst())))
@@ -299,8 +311,7 @@ public final class ModelInference {
   }
 
   /**
-   * Samples the first calls of each operation. Nil results reveal little about the model, so they
-   * have a separate quota.
+   * Samples the first calls of each operation. Nil results and calls that did not succeed reveal little about the model, so each of these has a separate quota.
    */
   private static List<Call> sample(Columns columns) {
     int[] notOkCounts = new int[columns.fs()];
@@ -312,7 +323,9 @@ public final class ModelInference {
       if (columns.isOk(operation)) {
         counts = columns.result(operation) == Values.NIL ? nilCounts : nonNilCounts;
       }
-      if (counts[columns.f(operation)]++ < SAMPLE_SIZE) {
+      int nameId = columns.f(operation);
+      if (counts[nameId] < SAMPLE_SIZE) {
+        counts[nameId]++;
         calls.add(CallsByObject.call(columns, operation));
       }
     }

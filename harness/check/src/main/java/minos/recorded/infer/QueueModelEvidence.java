@@ -37,6 +37,7 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     int[] enqueueOf = matchEnqueues(columns);
     int[] lastDequeue = new int[columns.keys()];
     Arrays.fill(lastDequeue, NONE);
+    // For each operation, the last dequeue on its queue that completed before its invocation.
     int[] previousDequeue = new int[columns.size()];
     int fifoViolations = 0;
     int priorityViolations = 0;
@@ -52,9 +53,12 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
         if (earlierDequeue != NONE
             && endsBefore(columns, enqueueOf[operation], columns.invoked(earlierDequeue))) {
           int earlierEnqueueStart = columns.invoked(enqueueOf[earlierDequeue]);
-          fifoViolations += endsBefore(columns, enqueueOf[operation], earlierEnqueueStart) ? 1 : 0;
-          priorityViolations +=
-              isSmaller(columns, columns.result(operation), columns.result(earlierDequeue)) ? 1 : 0;
+          if (endsBefore(columns, enqueueOf[operation], earlierEnqueueStart)) {
+            fifoViolations++; // This element is older, but came out later.
+          }
+          if (isSmaller(columns, columns.result(operation), columns.result(earlierDequeue))) {
+            priorityViolations++;
+          }
         }
       }
     }
@@ -70,14 +74,18 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
       if (columns.f(operation) != dequeueId && !columns.isFailed(operation)) {
         int last = lastEnqueue[columns.key(operation)];
         lastEnqueue[columns.key(operation)] = operation;
-        if (last != NONE
-            && (!endsBefore(columns, last, columns.invoked(operation))
-                || isSmaller(columns, columns.argument(operation), columns.argument(last)))) {
+        if (last != NONE && !followsInOrder(columns, last, operation)) {
           return false;
         }
       }
     }
     return true;
+  }
+
+  /** Whether the next enqueue begins after the previous one ends, and is not smaller. */
+  private static boolean followsInOrder(Columns columns, int previous, int next) {
+    return endsBefore(columns, previous, columns.invoked(next))
+        && !isSmaller(columns, columns.argument(next), columns.argument(previous));
   }
 
   /** The id of the operation name {@code dequeue}; an unused id if there is none. */
@@ -98,7 +106,8 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
       if (columns.f(operation) != dequeueId && !columns.isFailed(operation)) {
         int knownCount = elements.size();
         int element = elements.intern(elementKey(columns, operation, columns.argument(operation)));
-        enqueueByElement[element] = element < knownCount ? NONE : operation;
+        boolean isDuplicate = element < knownCount;
+        enqueueByElement[element] = isDuplicate ? NONE : operation;
       }
     }
     int enqueuedCount = elements.size();
@@ -107,7 +116,8 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     for (int operation = 0; operation < columns.size(); operation++) {
       if (columns.f(operation) == dequeueId && columns.isOk(operation)) {
         int element = elements.intern(elementKey(columns, operation, columns.result(operation)));
-        enqueueOf[operation] = element < enqueuedCount ? enqueueByElement[element] : NONE;
+        boolean wasEnqueued = element < enqueuedCount;
+        enqueueOf[operation] = wasEnqueued ? enqueueByElement[element] : NONE;
       }
     }
     return enqueueOf;

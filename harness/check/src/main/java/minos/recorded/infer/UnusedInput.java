@@ -85,6 +85,7 @@ public final class UnusedInput {
                 : KNOWN_FIELDS.contains(name.toLowerCase(Locale.ROOT));
         boolean isRawAnswer = name.equals(Op.EXCHANGE) && fieldValue instanceof List<?>;
         boolean isNew = fieldValue != null && !isKnown && !isRawAnswer && !names.contains(name);
+        // A field that only repeats the event's value loses no information.
         if (isNew && columns.values().find(fieldValue) != value) {
           names.add(name);
         }
@@ -125,8 +126,8 @@ public final class UnusedInput {
 
   /** Returns a warning if a register model treats writes without a value as writes of nil. */
   public static Optional<String> missingValuesWarning(Columns columns, String model) {
-    long nilWrites =
-        Models.named(model).orElse(null) instanceof OneValue ? nilWriteCount(columns) : 0;
+    boolean isRegisterModel = Models.named(model).orElse(null) instanceof OneValue;
+    long nilWrites = isRegisterModel ? nilWriteCount(columns) : 0;
     return nilWrites == 0
         ? Optional.empty()
         : Optional.of(

@@ -12,9 +12,9 @@ import minos.history.Values;
 
 /**
  * Classifies the results of a history's updates. Most models ignore these results, which is safe
- * only for echoed arguments and acks.
+ * only if an update echoes its argument or returns a mere acknowledgement.
  *
- * @param informativeUpdates the updates whose result is neither an echo nor an ack
+ * @param informativeUpdates the updates whose result is neither an echo nor an acknowledgement
  * @param areOldValues whether every result could be the replaced value
  * @param hasEmptyResult whether some update returned nil or "", like the old value of a new key
  */
@@ -42,9 +42,13 @@ record UpdateResults(
                     && columns.result(operation) != columns.argument(operation));
     Values values = columns.values();
     BitSet written = new BitSet();
-    for (int operation = 0; operation < columns.size() && nonEchoUpdates.length > 0; operation++) {
-      written.set(columns.argument(operation));
-      written.set(Math.max(Values.NIL, values.second(columns.argument(operation))));
+    if (nonEchoUpdates.length > 0) {
+      for (int operation = 0; operation < columns.size(); operation++) {
+        written.set(columns.argument(operation));
+        // A cas writes the second element of [old, new]; the id is negative for other arguments.
+        int casNewValueId = values.second(columns.argument(operation));
+        written.set(Math.max(Values.NIL, casNewValueId));
+      }
     }
     int emptyId = values.find("");
     IntPredicate isEmptyResult =
@@ -64,8 +68,9 @@ record UpdateResults(
                 columns.size(),
                 operation -> isSelected[columns.f(operation)] && columns.isOk(operation))
             .length;
+    boolean mostAreNotEchoes = 2L * nonEchoUpdates.length > successCount;
     boolean areOldValues =
-        2L * nonEchoUpdates.length > successCount
+        mostAreNotEchoes
             && informativeUpdates.stream()
                 .allMatch(operation ->
                     names.contains("append")
@@ -85,17 +90,19 @@ record UpdateResults(
   }
 
   /**
-   * Whether the result is just an ack, such as "ok". False for 0 from a cas or counter: it may be a
-   * refusal or an old count. Also false if a put returns a written value, which may be the old
-   * value.
+   * Whether the result is just an acknowledgement, such as "ok".
    */
   private static boolean isAcknowledgement(Columns columns, int update, BitSet written) {
     String f = columns.fAt(columns.f(update));
     String result =
         String.valueOf(columns.values().get(columns.result(update))).toLowerCase(Locale.ROOT);
-    return ACKNOWLEDGEMENTS.contains(result)
-        && !(result.equals("0") && f.matches("cas|add|inc|increment|decrement"))
-        && !(written.get(columns.result(update)) && f.matches("put|write"));
+    if (!ACKNOWLEDGEMENTS.contains(result)) {
+      return false;
+    }
+    boolean mayBeRefusalOrOldCount =
+        result.equals("0") && f.matches("cas|add|inc|increment|decrement");
+    boolean mayBeOldValue = written.get(columns.result(update)) && f.matches("put|write");
+    return !mayBeRefusalOrOldCount && !mayBeOldValue;
   }
 
   /**

@@ -15,9 +15,8 @@ public final class BarLabel {
    * @param maxChars the available width in characters
    */
   public static String ofOperation(String label, int maxChars) {
-    return label.length() > maxChars && maxChars < TRUNCATED_CHARS_MIN
-        ? ""
-        : ChartFrame.truncate(label, maxChars);
+    boolean wouldBeTooShort = label.length() > maxChars && maxChars < TRUNCATED_CHARS_MIN;
+    return wouldBeTooShort ? "" : ChartFrame.truncate(label, maxChars);
   }
 
   /**
@@ -27,7 +26,9 @@ public final class BarLabel {
    * @param maxChars the available width in characters
    */
   public static String ofFault(String label, int maxChars) {
-    return Stream.of(label, label.split(" ", 2)[0], label.split("[ -]", 2)[0])
+    String faultName = label.split(" ", 2)[0];
+    String firstWord = label.split("[ -]", 2)[0];
+    return Stream.of(label, faultName, firstWord)
         .filter(text -> text.length() <= maxChars)
         .findFirst()
         .orElse("");

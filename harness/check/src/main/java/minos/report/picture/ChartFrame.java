@@ -16,6 +16,20 @@ public final class ChartFrame {
   public static final double STRIP_HEIGHT = 4;
   public static final int STRIPS_MAX = 4;
 
+  /** The height of the row of labels above the strips. */
+  private static final int LABEL_ROW_HEIGHT = 12;
+
+  private static final int LABEL_PADDING = 3;
+  private static final int LABEL_GAP = 6;
+
+  /** The label of a narrow band may begin up to this far from the band's left edge. */
+  private static final int LABEL_REACH = 60;
+
+  /** The label of a narrow band may have this many characters, even if they stick out. */
+  private static final int NARROW_LABEL_CHARS = 10;
+
+  private static final int LABEL_CHARS_MIN = 5;
+
   private ChartFrame() {}
 
   /**
@@ -39,6 +53,7 @@ public final class ChartFrame {
     return rowEnds.size() > 2 ? rows : List.of();
   }
 
+  /** The CSS class of a fault's band, given the result of {@link #stripRows}. */
   public static String cssClass(Band fault, List<Integer> rows) {
     if (!fault.proven()) {
       return "band unproven";
@@ -63,6 +78,7 @@ public final class ChartFrame {
       MarkupWriter markup, TimeAxis axis, List<? extends Band> faults, double top, double bottom) {
     double lastLabelEnd = LEFT;
     List<Integer> rows = stripRows(faults);
+    boolean drawsStrips = !rows.isEmpty();
     for (int i = 0; i < faults.size(); i++) {
       Band fault = faults.get(i);
       if (!axis.shows(fault.from(), fault.to())) {
@@ -72,16 +88,19 @@ public final class ChartFrame {
       double width = Math.max(1, axis.x(fault.to()) - left);
       markup.open("g", "class", cssClass(fault, rows));
       markup.textTag("title", fault.label());
-      double y = rows.isEmpty() ? top : top + 12 + rows.get(i) * STRIP_HEIGHT;
-      Svg.rect(markup, left, y, width, rows.isEmpty() ? bottom - top : STRIP_HEIGHT - 1);
-      double textLeft = Math.max(left + 3, lastLabelEnd);
+      double y = drawsStrips ? top + LABEL_ROW_HEIGHT + rows.get(i) * STRIP_HEIGHT : top;
+      double height = drawsStrips ? STRIP_HEIGHT - 1 : bottom - top;
+      Svg.rect(markup, left, y, width, height);
+      double textLeft = Math.max(left + LABEL_PADDING, lastLabelEnd);
       int charsToEdge = (int) ((axis.right() - textLeft) / CHARACTER_WIDTH);
-      if (textLeft < left + Math.max(width, 60) && charsToEdge > 4) {
-        int maxChars = Math.min(charsToEdge, Math.max(10, (int) (width / CHARACTER_WIDTH)));
+      boolean isNearItsBand = textLeft < left + Math.max(width, LABEL_REACH);
+      if (isNearItsBand && charsToEdge >= LABEL_CHARS_MIN) {
+        int charsInBand = (int) (width / CHARACTER_WIDTH);
+        int maxChars = Math.min(charsToEdge, Math.max(NARROW_LABEL_CHARS, charsInBand));
         String label = BarLabel.ofFault(fault.label(), maxChars);
         if (!label.isEmpty()) {
           markup.textTag("text", label, "x", textLeft, "y", top + 10);
-          lastLabelEnd = textLeft + label.length() * CHARACTER_WIDTH + 6;
+          lastLabelEnd = textLeft + label.length() * CHARACTER_WIDTH + LABEL_GAP;
         }
       }
       markup.close();

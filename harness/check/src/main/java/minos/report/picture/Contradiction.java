@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the object's key; null if there is only one object
  * @param operations the contradicting operations, ordered by start time
- * @param illegalIndex index of the operation that cannot be linearized
+ * @param illegalIndex the history index of the operation that cannot be linearized
  * @param anomaly name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
  * @param sentenceWithKey the description with the key, if any: {@code stale read on key 3: ...}
@@ -79,9 +79,9 @@ public record Contradiction(
       illegalPosition++;
     }
     // Show mostly the operations before the illegal one, since they explain more.
-    int to =
-        Math.min(
-            operations.size(), Math.max(maxOperations, illegalPosition + 1 + maxOperations / 4));
+    int shownAfter = maxOperations / 4;
+    int preferredEnd = illegalPosition + 1 + shownAfter;
+    int to = Math.min(operations.size(), Math.max(maxOperations, preferredEnd));
     return operations.subList(to - maxOperations, to);
   }
 

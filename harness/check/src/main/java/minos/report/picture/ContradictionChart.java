@@ -38,6 +38,11 @@ public record ContradictionChart(
   private static final double TOP = 32;
   private static final double CHARACTER_WIDTH = 6.3;
   private static final int TOP_LABEL_CHARS_MAX = 30;
+  private static final double AXIS_LABELS_HEIGHT = 22;
+  private static final double BAR_WIDTH_MIN = 3;
+
+  /** The CSS class that outlines the illegal operation. */
+  private static final String ILLEGAL_CLASS = "refused";
 
   /** Draws the chart and caption into a page. */
   public void draw(MarkupWriter markup) {
@@ -97,7 +102,7 @@ public record ContradictionChart(
   }
 
   private static double height(Map<Integer, Integer> lanes) {
-    return bottom(lanes) + 22;
+    return bottom(lanes) + AXIS_LABELS_HEIGHT;
   }
 
   private static double bottom(Map<Integer, Integer> lanes) {
@@ -117,9 +122,11 @@ public record ContradictionChart(
       markup.textTag("text", "process " + process, "class", "lane", "x", 4, "y", centerY(lane) + 4);
       List<OperationSpan> laneSpans =
           visibleSpans.stream().filter(span -> span.process() == process).toList();
-      // The illegal operation gets its label first.
+      // Labels compete for space, so the illegal operation is drawn first.
+      Comparator<OperationSpan> illegalFirst =
+          Comparator.comparing(span -> span.index() != illegalIndex);
       laneSpans.stream()
-          .sorted(Comparator.comparing(span -> span.index() != illegalIndex))
+          .sorted(illegalFirst)
           .forEach(span -> drawBar(markup, axis, span, lane, laneSpans, labels));
     });
     LinearizationPath.draw(markup, steps(axis, visibleSpans, lanes));
@@ -210,15 +217,16 @@ public record ContradictionChart(
       LabelSpace labels) {
     double left = axis.x(span.from());
     double right = axis.x(Math.min(span.to(), latestBarEnd(axis, span, laneSpans)));
-    double width = Math.max(3, right - left);
+    double width = Math.max(BAR_WIDTH_MIN, right - left);
     double top = centerY(lane) - BAR_HEIGHT / 2;
     markup.open("g", "class", cssClass(span));
     markup.textTag("title", tooltip(span));
     markup.emptyTag("rect", "x", left, "y", top, "width", width, "height", BAR_HEIGHT, "rx", 2);
     String label = label(span);
-    if (label.length() * CHARACTER_WIDTH < width) {
+    boolean fitsInBar = label.length() * CHARACTER_WIDTH < width;
+    if (fitsInBar) {
       markup.textTag("text", label, "x", left + 4, "y", centerY(lane) + 4);
-    } else if (contradictionIndices.contains(span.index())) {
+    } else if (isInContradiction(span)) {
       String topLabel = BarLabel.ofOperation(label, TOP_LABEL_CHARS_MAX);
       double labelWidth = topLabel.length() * CHARACTER_WIDTH;
       double x = Math.min(left, axis.right() - labelWidth);
@@ -245,21 +253,25 @@ public record ContradictionChart(
   private String cssClass(OperationSpan span) {
     String outcome = span.outcome().name().toLowerCase(Locale.ROOT);
     if (span.index() == illegalIndex) {
-      return "op " + outcome + " refused";
+      return "op " + outcome + " " + ILLEGAL_CLASS;
     }
-    return contradictionIndices.contains(span.index()) ? "op " + outcome : "op " + outcome + " dim";
+    return isInContradiction(span) ? "op " + outcome : "op " + outcome + " dim";
   }
 
   public static String label(OperationSpan span) {
     String result = span.resultText();
     return switch (span.outcome()) {
-      case OK -> span.callText() + (result.equals("ok") ? "" : " → " + result.substring(3));
+      case OK ->
+          result.equals("ok")
+              ? span.callText()
+              : span.callText() + " → " + result.substring("ok ".length());
       case FAIL -> span.callText() + " ✗";
       case INFO, INVOKE -> span.callText() + " ?";
     };
   }
 
   public static String tooltip(OperationSpan span) {
+    boolean hasEnd = span.latency() >= 0;
     return "process %s: %s → %s%s, from %s%s"
         .formatted(
             span.process(),
@@ -267,9 +279,7 @@ public record ContradictionChart(
             span.resultText(),
             span.node().isEmpty() ? "" : ", answered by " + span.node(),
             OperationSpan.formatSeconds(span.from()),
-            span.latency() < 0
-                ? ""
-                : " to " + OperationSpan.formatSeconds(span.from() + span.latency()));
+            hasEnd ? " to " + OperationSpan.formatSeconds(span.from() + span.latency()) : "");
   }
 
   private String caption(TimeAxis axis, long shownCount) {

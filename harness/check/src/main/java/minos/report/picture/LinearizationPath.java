@@ -26,8 +26,8 @@ final class LinearizationPath {
     double[] xs = points(steps);
     StringBuilder path = new StringBuilder();
     for (int i = 0; i < xs.length; i++) {
-      path.append(
-          String.format(Locale.ROOT, "%s%.1f %.1f", i == 0 ? "M" : "L", xs[i], steps.get(i).y()));
+      String command = i == 0 ? "M" : "L"; // SVG: move to, line to
+      path.append(String.format(Locale.ROOT, "%s%.1f %.1f", command, xs[i], steps.get(i).y()));
     }
     markup.open("g", "class", "order").emptyTag("path", "d", path);
     for (int i = 0; i < xs.length; i++) {
@@ -43,16 +43,19 @@ final class LinearizationPath {
   /** Puts each point in the middle of its operation, or as near to it as the order allows. */
   private static double[] points(List<Step> steps) {
     double[] points = new double[steps.size()];
+    // Backward pass: a point cannot lie after the end of its own or any later operation.
     double maxX = Double.MAX_VALUE;
     for (int i = points.length - 1; i >= 0; i--) {
       maxX = Math.min(maxX, steps.get(i).to());
       points[i] = maxX;
     }
+    // Forward pass: a point cannot lie before its operation's start or the previous point.
     double minX = 0;
     for (int i = 0; i < points.length; i++) {
       Step step = steps.get(i);
       minX = Math.max(minX, step.from());
-      points[i] = Math.max(minX, Math.min(points[i], (step.from() + step.to()) / 2));
+      double middle = (step.from() + step.to()) / 2;
+      points[i] = Math.max(minX, Math.min(points[i], middle));
       minX = points[i];
     }
     return points;

@@ -46,7 +46,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
     return invocation.time();
   }
 
-  /** The time at which the outcome became known; {@link Long#MAX_VALUE} if it is unknown. */
+  /** The time of the completion; {@link Long#MAX_VALUE} if the outcome is unknown. */
   public long to() {
     return completion == null || completion.type() == Op.Type.INFO
         ? Long.MAX_VALUE
@@ -123,8 +123,8 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   }
 
   private boolean isInformative(@Nullable Object result) {
-    return !Objects.equals(result, invocation.value())
-        || Set.of("read", "get", "dequeue").contains(invocation.f());
+    boolean echoesArgument = Objects.equals(result, invocation.value());
+    return !echoesArgument || Set.of("read", "get", "dequeue").contains(invocation.f());
   }
 
   private static String formatValue(@Nullable Object value) {

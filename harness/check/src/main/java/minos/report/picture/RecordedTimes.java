@@ -19,12 +19,13 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
 
   public static RecordedTimes of(Columns history) {
     long first = history.events() == 0 ? 0 : history.time(0);
-    return new RecordedTimes(first < DAY_NANOS ? 0 : first, 0);
+    boolean isEpochTime = first >= DAY_NANOS;
+    return new RecordedTimes(isEpochTime ? first : 0, /* eventSpacingNanos= */ 0);
   }
 
   /** Returns the conversion for charts, which spaces events evenly if the history has no times. */
   public static RecordedTimes forCharts(Columns history) {
-    return hasUsableTimes(history) ? of(history) : new RecordedTimes(0, RESOLUTION_NANOS);
+    return hasUsableTimes(history) ? of(history) : new RecordedTimes(/* originNanos= */ 0, RESOLUTION_NANOS);
   }
 
   /** Whether the history is empty or spans at least 1 ms, the resolution of reports. */

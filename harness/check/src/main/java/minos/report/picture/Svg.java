@@ -35,7 +35,7 @@ public final class Svg {
     text(markup, value, ChartFrame.LEFT - 6, y + 4, "text-anchor", "end");
   }
 
-  private static Object[] concat(Object[] extraAttributes, Object... first) {
-    return Stream.concat(Stream.of(first), Stream.of(extraAttributes)).toArray();
+  private static Object[] concat(Object[] extraAttributes, Object... prefix) {
+    return Stream.concat(Stream.of(prefix), Stream.of(extraAttributes)).toArray();
   }
 }

@@ -16,6 +16,11 @@ public record TimeAxis(List<Segment> segments) {
   /** Gaps above this fraction of the total time are cut out. */
   private static final double CUT_FRACTION_MIN = 0.2;
 
+  /** The margin around very short intervals, unless a quarter of the shortest cut is smaller. */
+  private static final long SHORT_MARGIN_NANOS = 5_000_000;
+
+  private static final double PIXELS_PER_TICK = 110;
+
   /** A time range and its x range in the chart. */
   public record Segment(long from, long to, double left, double right, boolean isCut) {}
 
@@ -35,8 +40,9 @@ public record TimeAxis(List<Segment> segments) {
     long gapMin = (long) ((end - start) * CUT_FRACTION_MIN);
     List<Interval> shown = merged(intervals, gapMin);
     long shownNanos = shown.stream().mapToLong(interval -> interval.to() - interval.from()).sum();
-    long margin =
-        Math.max(shownNanos / (6L * shown.size()), Math.max(1, Math.min(gapMin / 4, 5_000_000)));
+    long meanLength = shownNanos / shown.size();
+    long marginMin = Math.max(1, Math.min(gapMin / 4, SHORT_MARGIN_NANOS));
+    long margin = Math.max(meanLength / 6, marginMin);
     List<Interval> padded =
         shown.stream()
             .map(interval ->
@@ -45,6 +51,7 @@ public record TimeAxis(List<Segment> segments) {
     return layOut(padded);
   }
 
+  /** Joins the intervals that overlap or are at most {@code gapMin} apart. */
   private static List<Interval> merged(List<Interval> intervals, long gapMin) {
     List<Interval> sorted =
         intervals.stream().sorted(Comparator.comparingLong(Interval::from)).toList();
@@ -63,8 +70,8 @@ public record TimeAxis(List<Segment> segments) {
   private static TimeAxis layOut(List<Interval> shown) {
     double shownNanos =
         Math.max(1, shown.stream().mapToLong(interval -> interval.to() - interval.from()).sum());
-    double pixelsPerNano =
-        (ChartFrame.RIGHT - ChartFrame.LEFT - CUT_WIDTH * (shown.size() - 1)) / shownNanos;
+    int cutCount = shown.size() - 1;
+    double pixelsPerNano = (ChartFrame.RIGHT - ChartFrame.LEFT - CUT_WIDTH * cutCount) / shownNanos;
     List<Segment> segments = new ArrayList<>();
     double x = ChartFrame.LEFT;
     for (Interval interval : shown) {
@@ -109,14 +116,15 @@ public record TimeAxis(List<Segment> segments) {
     return right();
   }
 
-  /** The tick times: round values, about one per 110 pixels. */
+  /** The tick times: round values, about {@code PIXELS_PER_TICK} apart. */
   public List<Long> ticks() {
     List<Long> ticks = new ArrayList<>();
     for (Segment segment : segments) {
       if (!segment.isCut()) {
-        long step =
-            tickStep(segment.to() - segment.from(), (segment.right() - segment.left()) / 110);
-        for (long at = (segment.from() + step - 1) / step * step; at <= segment.to(); at += step) {
+        double tickCount = (segment.right() - segment.left()) / PIXELS_PER_TICK;
+        long step = tickStep(segment.to() - segment.from(), tickCount);
+        long firstMultiple = (segment.from() + step - 1) / step * step;
+        for (long at = firstMultiple; at <= segment.to(); at += step) {
           ticks.add(at);
         }
       }
@@ -143,6 +151,7 @@ public record TimeAxis(List<Segment> segments) {
     return stepNanos >= 1_000_000 ? 3 : 6;
   }
 
+  /** Rounds the distance between ticks up to 1, 2 or 5 times a power of ten. */
   private static long tickStep(long span, double tickCount) {
     double rawStep = Math.max(1, span / Math.max(1, tickCount));
     double power = Math.pow(10, Math.floor(Math.log10(rawStep)));

@@ -93,30 +93,37 @@ final class ClusterStart {
         perform(step, node);
       }
     }
-    // Warm up: the first gRPC call takes seconds to load libraries and query server reflection.
-    if (store.clients().requests().values().stream()
-        .anyMatch(it -> it.request() instanceof RequestTemplate.Grpc)) {
+    boolean usesGrpc =
+        store.clients().requests().values().stream()
+            .anyMatch(it -> it.request() instanceof RequestTemplate.Grpc);
+    if (usesGrpc) {
+      // Warm up: the first gRPC call takes seconds to load libraries and query server reflection.
       roles.nodes(NodeRole::servesClients).stream().limit(1).forEach(probe::sendNoOpRequest);
     }
   }
 
+  /**
+   * How long a node runs before the next node starts. The first node of a role gets a head start,
+   * and so does each node with a command of its own, but never the last node.
+   */
   private Duration headStart(String node) {
     RoleDescription role = store.roleOf(node);
     int commandCount = Math.max(2, role.server().program().commands().size());
-    return role.index(node) < Math.min(commandCount, role.nodes().size())
-        ? role.server().headStart()
-        : Duration.ZERO;
+    boolean hasHeadStart = role.index(node) < Math.min(commandCount, role.nodes().size());
+    return hasHeadStart ? role.server().headStart() : Duration.ZERO;
   }
 
   private void start(List<String> nodes) throws ClusterFailed {
     for (String node : nodes) {
-      if (store.roleOf(node).autoRestarts(node) && !store.roleOf(node).server().autoRestarts()) {
+      RoleDescription role = store.roleOf(node);
+      boolean hasComposeRestartPolicy = role.autoRestarts(node) && !role.server().autoRestarts();
+      if (hasComposeRestartPolicy) {
         restartCounts.put(node, 0);
         servers.node(node).mayEnd(true);
       }
     }
     if (store.hasRoles()) {
-      progress.at("starting " + roleNames(nodes), "");
+      progress.at("starting " + roleNames(nodes), /* progress= */ "");
     }
     servers.start(nodes, store.hasRoles() ? StartProgress.NONE : progress);
   }
@@ -155,7 +162,8 @@ final class ClusterStart {
       ServerNode node = servers.node(name);
       try {
         if (node.state() == Node.State.GONE) {
-          if (restartCounts.merge(name, 1, Integer::sum) > RESTARTS_MAX) {
+          int exitCount = restartCounts.merge(name, 1, Integer::sum);
+          if (exitCount > RESTARTS_MAX) {
             node.mayEnd(false);
           } else {
             node.start();
@@ -195,6 +203,7 @@ final class ClusterStart {
   private String attempt(SetupStep step, String node) {
     RequestDescription call = step.request();
     if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> script)) {
+      // Fill in only the cluster's placeholders; the shell fills in those of the server.
       Map<String, String> clusterValues = probe.placeholders().ofServer(node).asStrings();
       clusterValues
           .keySet()

@@ -171,16 +171,14 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             || !store.setup().isEmpty()
             || StoreWorld.of(setup.deployment().world()).waitsForLeader();
     return store.faultTargetRoles().stream()
-        .filter(role ->
-            waitsForLeader
-                && role.requests().leaderCheck().isPresent()
-                && primaries(role.name()).isEmpty())
+        .filter(role -> waitsForLeader && role.requests().leaderCheck().isPresent())
+        .filter(role -> primaries(role.name()).isEmpty())
         .findFirst();
   }
 
   /**
-   * Verifies that clock faults work. Sends requests meanwhile, since some servers read their clocks
-   * only to handle a request.
+   * Verifies that clock faults work, and returns those that do not. Sends requests meanwhile, since
+   * some servers read their clocks only to handle a request.
    */
   @Override
   public Map<Capability, String> lacks() {
@@ -230,7 +228,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             .orElseGet(() ->
                 new DescribedStoreClient(
                     store, placeholders.clientFacingServers(), sender, process, time));
-    return positionTracker.apply(answerGuard.apply(keys.wrap(withStateQuery(client, process))));
+    Client withRunKeys = keys.wrap(withStateQuery(client, process));
+    return positionTracker.apply(answerGuard.apply(withRunKeys));
   }
 
   /** Wraps a client so that {@code state} requests bypass it and go directly to the server. */
@@ -243,7 +242,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     return new Client() {
       @Override
       public void invoke(Op op, Consumer<Completion> done) {
-        (op.f().equals(STATE) ? stateClient : client).invoke(op, done);
+        Client target = op.f().equals(STATE) ? stateClient : client;
+        target.invoke(op, done);
       }
 
       @Override
@@ -318,9 +318,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         watch::onOutputLine);
     for (String node : faultTargetNodes()) {
       ServerFiles files = store.roleOf(node).server().files();
-      if (!files.globsByKind().isEmpty()
-          && servers.host(node).isEmpty()
-          && store.attachment().isEmpty()) {
+      boolean isLocalProcess = servers.host(node).isEmpty() && store.attachment().isEmpty();
+      if (!files.globsByKind().isEmpty() && isLocalProcess) {
         watch.watchFiles(
             placeholders.internal(node), files.kindMatcher(placeholders.internal(node)));
       }
@@ -349,7 +348,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public void close() {
-    if (store.attachment().isPresent() || !setup.keep()) {
+    if (store.attachment().isPresent() || !setup.keep()) { // A --keep cluster keeps its faults.
       faultInjector.healRemaining();
     }
     leaderWatches.values().forEach(LeaderWatch::close);

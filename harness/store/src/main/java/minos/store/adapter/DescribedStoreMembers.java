@@ -33,7 +33,7 @@ final class DescribedStoreMembers implements Members {
   private final List<String> unstartedSpares = new ArrayList<>();
 
   /**
-   * The nodes that may be learners. Includes failed requests, which may still have taken effect.
+   * The nodes that may be learners, even if the request failed: it may still have taken effect.
    */
   private final Set<String> learners = new HashSet<>();
 
@@ -131,8 +131,10 @@ final class DescribedStoreMembers implements Members {
 
   private boolean add(String node, List<String> outcomes) {
     boolean needsPromotion = learners.contains(node) && requests.has(Change.PROMOTE);
-    return (needsPromotion && tryChange(node, Change.PROMOTE, outcomes))
-        || tryChange(node, Change.ADD, outcomes);
+    if (needsPromotion && tryChange(node, Change.PROMOTE, outcomes)) {
+      return true;
+    }
+    return tryChange(node, Change.ADD, outcomes);
   }
 
   /**
@@ -145,6 +147,7 @@ final class DescribedStoreMembers implements Members {
         : node;
   }
 
+  /** Whether the node was the last to claim leadership; empty if the store reports no leader. */
   private Optional<Boolean> isLeader(String node) {
     return servers.leaders().map(leaders -> leaders.indexOf(node) == 0);
   }
@@ -182,7 +185,8 @@ final class DescribedStoreMembers implements Members {
    */
   private void completeAddition(String node) throws FaultNotInjected {
     knownVoters.add(node);
-    if (unstartedSpares.remove(node)) {
+    boolean wasSpare = unstartedSpares.remove(node);
+    if (wasSpare) {
       servers.start(node);
       sender.addServer(node);
       // Wait for the node: the next fault assumes that all voters can vote.
@@ -193,11 +197,8 @@ final class DescribedStoreMembers implements Members {
 
   private void requireVoterStatus(String node, boolean isVoter) throws FaultNotInjected {
     Predicate<Set<String>> isAsExpected = voters -> voters.contains(node) == isVoter;
-    if (requests
-        .listRequest()
-        .flatMap(list -> sender.awaitList(list, isAsExpected))
-        .filter(isAsExpected.negate())
-        .isPresent()) {
+    var listedVoters = requests.listRequest().flatMap(list -> sender.awaitList(list, isAsExpected));
+    if (listedVoters.isPresent() && !isAsExpected.test(listedVoters.get())) {
       throw new FaultNotInjected(
           "accepted, but 'list' " + (isVoter ? "does not name it" : "names it as a voter"));
     }
@@ -219,10 +220,9 @@ final class DescribedStoreMembers implements Members {
               .flatMap(list -> sender.awaitList(list, any -> true))
               .orElseThrow(() -> refusal)
               .contains(node);
-      boolean isDone =
-          isVoter
-              ? change == Change.ADD && unstartedSpares.contains(node)
-              : change == Change.REMOVE;
+      boolean wasAdded = change == Change.ADD && isVoter && unstartedSpares.contains(node);
+      boolean wasRemoved = change == Change.REMOVE && !isVoter;
+      boolean isDone = wasAdded || wasRemoved;
       return isDone ? "done according to the list" : "done by " + sender.sendChange(request, node);
     }
   }

@@ -44,7 +44,8 @@ final class FaultCommandInjector implements CustomFaults {
   void healRemaining() {
     for (PendingHeal pending : List.copyOf(pendingHeals)) {
       try {
-        if (pendingHeals.remove(pending)) {
+        boolean wasStillPending = pendingHeals.remove(pending);
+        if (wasStillPending) {
           LOG.warn("{}", runHeal(pending));
         }
       } catch (FaultNotInjected e) {
@@ -70,9 +71,8 @@ final class FaultCommandInjector implements CustomFaults {
     if (faultCommand.mayCrashServer()) {
       node.mayEnd(true);
     }
-    List<String> observations =
-        new ArrayList<>(
-            List.of(requireSuccess(shell.run(faultCommand.command(), node.name()), node.name())));
+    List<String> observations = new ArrayList<>();
+    observations.add(requireSuccess(shell.run(faultCommand.command(), node.name()), node.name()));
     if (faultCommand.proof().isPresent()) {
       observations.add(awaitProof(faultCommand.proof().get(), node));
     }
@@ -117,6 +117,7 @@ final class FaultCommandInjector implements CustomFaults {
     return "proof: " + requireSuccess(last[0], node.name());
   }
 
+  /** Returns the command and its output as a line of evidence, or throws if it failed. */
   private static String requireSuccess(ServerShell.FinishedCommand command, String node)
       throws FaultNotInjected {
     if (!command.succeeded()) {

@@ -109,6 +109,7 @@ final class LeaderWatch implements AutoCloseable {
     private final Semaphore wakeUp = new Semaphore(0);
     private Optional<Claim> claim = Optional.empty();
     private OptionalLong pollStartedAt = OptionalLong.empty();
+    /** The usual time that the server takes to answer; negative before its first answer. */
     private long latencyNanos = -1;
 
     Server(String node) {
@@ -134,15 +135,15 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     /**
-     * Returns the time until the next poll. Slow polls are expensive, so followers are polled less
-     * often while there is a leader.
+     * Returns the time until the next poll. The pause grows with the latency, since slow polls are expensive. Followers are polled less often while there is a leader.
      */
     private long pauseNanos() {
       if (time.nanos() < fastPollingUntil && claim().isEmpty()) {
         return Math.clamp(2 * latencyNanos(), FAST_PAUSE_NANOS, PAUSE_MAX_NANOS);
       }
-      boolean isUrgent = claim().isPresent() || claims().findAny().isEmpty();
-      return Math.clamp(latencyNanos() * (isUrgent ? 1 : 5), PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
+      boolean followsLeader = claim().isEmpty() && claims().findAny().isPresent();
+      int slowdown = followsLeader ? 5 : 1;
+      return Math.clamp(latencyNanos() * slowdown, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
     }
 
     private synchronized void recordPollStart() {
@@ -152,7 +153,7 @@ final class LeaderWatch implements AutoCloseable {
     private synchronized void recordAnswer(OptionalLong term) {
       long now = time.nanos();
       long elapsedNanos = now - pollStartedAt.orElse(now);
-      // Cap the growth: a fault may have delayed this answer.
+      // The latency at most doubles, since a fault may have delayed this answer.
       latencyNanos = latencyNanos < 0 ? elapsedNanos : Math.min(elapsedNanos, 2 * latencyNanos);
       pollStartedAt = OptionalLong.empty();
       long since = claim.map(Claim::since).orElse(now);
@@ -163,10 +164,9 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     synchronized Optional<Claim> claim() {
+      long waitNanosMax = Math.max(OVERDUE_NANOS, 3 * latencyNanos);
       boolean isOverdue =
-          pollStartedAt.isPresent()
-              && time.nanos() - pollStartedAt.getAsLong()
-                  > Math.max(OVERDUE_NANOS, 3 * latencyNanos);
+          pollStartedAt.isPresent() && time.nanos() - pollStartedAt.getAsLong() > waitNanosMax;
       return isOverdue ? Optional.empty() : claim;
     }
 

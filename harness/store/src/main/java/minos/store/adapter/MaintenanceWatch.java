@@ -35,7 +35,10 @@ final class MaintenanceWatch implements AutoCloseable {
           "snapshot", "compact", "segment", "saved on disk", "resync", "rewrite", "checkpoint");
   private static final Pattern NEGATION = pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
 
-  /** The first pattern that matches a line wins. */
+  /**
+   * Matches phrases such as "installing snapshot", "saved snapshot", "rolled new log segment" and
+   * "compaction finished". The first pattern that matches a line wins.
+   */
   private static final List<Map.Entry<Kind, Pattern>> EVENT_PATTERNS =
       List.of(
           Map.entry(
@@ -101,8 +104,8 @@ final class MaintenanceWatch implements AutoCloseable {
   private synchronized void report(StoreEvent event) {
     long now = time.nanos();
     Long before = lastReportNanos.get(event);
-    if (before == null
-        || now - before > DEBOUNCE_TIMES.getOrDefault(event.kind(), POLL_INTERVAL).toNanos()) {
+    long debounceNanos = DEBOUNCE_TIMES.getOrDefault(event.kind(), POLL_INTERVAL).toNanos();
+    if (before == null || now - before > debounceNanos) {
       lastReportNanos.put(event, now);
       listener.accept(event);
     }
@@ -137,8 +140,8 @@ final class MaintenanceWatch implements AutoCloseable {
           boolean isLog = fileMatcher.test(StoredFiles.Kind.LOG, file.toString());
           if (isLog || fileMatcher.test(StoredFiles.Kind.SNAPSHOT, file.toString())) {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            (isLog ? listing.logs : listing.snapshots)
-                .put(file, String.valueOf(attributes.fileKey()));
+            Map<Path, String> inodes = isLog ? listing.logs : listing.snapshots;
+            inodes.put(file, String.valueOf(attributes.fileKey()));
           }
         }
         return Optional.of(listing);
@@ -149,13 +152,16 @@ final class MaintenanceWatch implements AutoCloseable {
 
     List<Kind> eventsSince(Listing before) {
       List<Kind> events = new ArrayList<>();
-      if (!before.snapshots.entrySet().containsAll(snapshots.entrySet())) {
+      boolean hasNewSnapshot = !before.snapshots.entrySet().containsAll(snapshots.entrySet());
+      if (hasNewSnapshot) {
         events.add(Kind.SNAPSHOT);
       }
-      if (!before.logs.isEmpty() && !before.logs.keySet().containsAll(logs.keySet())) {
+      boolean hasNewLog = !before.logs.keySet().containsAll(logs.keySet());
+      if (hasNewLog && !before.logs.isEmpty()) {
         events.add(Kind.LOG_ROLL);
       }
-      if (!logs.isEmpty() && !logs.entrySet().containsAll(before.logs.entrySet())) {
+      boolean wasLogRemovedOrReplaced = !logs.entrySet().containsAll(before.logs.entrySet());
+      if (wasLogRemovedOrReplaced && !logs.isEmpty()) {
         events.add(Kind.COMPACTION);
       }
       return events;

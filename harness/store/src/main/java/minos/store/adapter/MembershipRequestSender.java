@@ -75,14 +75,15 @@ final class MembershipRequestSender {
   }
 
   private void moveToEnd(String node) {
-    if (serverOrder.remove(node)) {
+    boolean wasListed = serverOrder.remove(node);
+    if (wasListed) {
       serverOrder.add(node);
     }
   }
 
   SortedSet<String> listVoters(RequestDescription request) throws FaultNotInjected {
     try {
-      return mentionedNodes(send(request, Map.of()).text());
+      return mentionedNodes(send(request, /* extraValues= */ Map.of()).text());
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected("no server lists the members: " + e.getMessage(), e);
     }
@@ -132,6 +133,7 @@ final class MembershipRequestSender {
   private SortedSet<String> mentionedNodes(String text) {
     SortedSet<String> mentionedNodes = new TreeSet<>();
     memberNames.forEach((node, name) -> {
+      // Matches whole names only: "n1" is not found in "n10".
       String nameRegex =
           "(?<![\\w.])(%s|%s)(?!\\w)".formatted(Pattern.quote(node), Pattern.quote(name));
       if (Pattern.compile(nameRegex).matcher(text).find()) {

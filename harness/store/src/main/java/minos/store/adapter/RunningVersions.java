@@ -34,7 +34,7 @@ final class RunningVersions implements NodeVersions {
     this.upgrader = upgrader;
   }
 
-  /** All versioned roles use the same version names. */
+  /** The version names of the first role that has versions; all such roles use the same names. */
   @Override
   public List<String> names() {
     return upgradableVersions().findFirst().stream()
@@ -58,8 +58,9 @@ final class RunningVersions implements NodeVersions {
 
   @Override
   public String describe(List<Node> nodes) {
-    return NodeVersions.super.describe(
-        nodes.stream().filter(node -> !of(node.name()).isEmpty()).toList());
+    List<Node> versionedNodes =
+        nodes.stream().filter(node -> !version(node.name()).name().isEmpty()).toList();
+    return NodeVersions.super.describe(versionedNodes);
   }
 
   @Override
@@ -78,7 +79,7 @@ final class RunningVersions implements NodeVersions {
     if (!ready || node.state().isGone()) {
       throw new FaultNotInjected(
           "%s does not serve with version %s: %s"
-              .formatted(node.name(), of(node.name()), node.lastWords()));
+              .formatted(node.name(), version(node.name()).name(), node.lastWords()));
     }
   }
 

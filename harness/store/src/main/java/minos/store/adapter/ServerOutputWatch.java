@@ -47,6 +47,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
     this.nodes = nodes;
   }
 
+  /** A fast test for the lines that may report a server's role or term. */
   private static Predicate<String> stateLineFilter(ServerLogFormat format) {
     return KeywordFilter.prefilterFor(format.lines())
         .or(line -> LogLineState.mayHaveField(format, line));
@@ -79,7 +80,8 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
     Map<String, String> state =
         statePrefilter.test(line) ? LogLineState.parse(format.orElseThrow(), line) : Map.of();
     String role = state.get(ServerLogFormat.ROLE);
-    if (role != null && state.getOrDefault(ServerLogFormat.NODE, node).equals(node)) {
+    boolean isAboutThisNode = state.getOrDefault(ServerLogFormat.NODE, node).equals(node);
+    if (role != null && isAboutThisNode) {
       if (format.orElseThrow().leader().matcher(role).find()) {
         leaderTerms.put(node, LogLineState.longField(state, ServerLogFormat.TERM).orElse(0L));
       } else {

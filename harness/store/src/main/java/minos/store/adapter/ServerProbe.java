@@ -51,10 +51,10 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     return hasFinished(node) || (!role(node).startup().isJob() && passesHealthCheck(node));
   }
 
+  /** Whether a helper service has exited for good, as a one-off job does. */
   private boolean hasFinished(String node) {
     try {
-      return role(node).role().use() == NodeRole.Use.HELPER
-          && servers.node(node).state() == Node.State.LOST;
+      return isHelper(node) && servers.node(node).state() == Node.State.LOST;
     } catch (FaultNotInjected e) {
       return false;
     }
@@ -76,8 +76,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
    * from the compose file.
    */
   private List<String> closedPorts(String node) {
-    return role(node).role().use() == NodeRole.Use.HELPER
-            && role(node).yaml().node("ports").isEmpty()
+    boolean isHelperWithoutOwnPorts = isHelper(node) && role(node).yaml().node("ports").isEmpty();
+    return isHelperWithoutOwnPorts
         ? List.of()
         : servers.silentPorts(placeholders.internal(node), placeholders.external(node));
   }
@@ -121,12 +121,12 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   /**
-   * Whether the server listens on 127.0.0.1. Reads the sockets of process 1, since the script
-   * itself may have no entry in the container's /proc.
+   * Whether the server listens on 127.0.0.1. Reads the sockets of process 1, since the {@code cat} command may have no entry of its own in the container's /proc.
    */
   private static boolean listensOnLoopback(Host host, ServerLocation server) {
     try {
       String sockets = host.run("cat /proc/1/net/tcp*").output();
+      // In hex: the local address 127.0.0.1 and port, no remote address, and the state LISTEN.
       return server.ports().values().stream()
           .map("0100007F:%04X 0+:0000 0A"::formatted)
           .anyMatch(socketRegex -> Pattern.compile(socketRegex).matcher(sockets).find());
@@ -140,12 +140,13 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
    * server's own host.
    */
   OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
-    Optional<Host> partitionedHost =
-        servers.host(node).filter(host -> servers.keepsClientsFrom(node));
-    return leaderQuery.leaderTerm(
-        leaderQuery.request() instanceof RequestTemplate.Http request && partitionedHost.isPresent()
-            ? sendFrom(partitionedHost.get(), request, placeholders.internal(node))
-            : send(leaderQuery, node, startTimeout(leaderQuery)));
+    Optional<Host> host = servers.host(node);
+    boolean isPartitioned = host.isPresent() && servers.keepsClientsFrom(node);
+    RequestResult result =
+        isPartitioned && leaderQuery.request() instanceof RequestTemplate.Http request
+            ? sendFrom(host.get(), request, placeholders.internal(node))
+            : send(leaderQuery, node, startTimeout(leaderQuery));
+    return leaderQuery.leaderTerm(result);
   }
 
   /**
@@ -168,7 +169,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
                   request.headersForBody(body),
                   body,
                   TIMEOUT);
-      return new RequestResult.Answer(answer.status(), answer.body(), "");
+      return new RequestResult.Answer(answer.status(), answer.body(), /* errors= */ "");
     } catch (FaultNotInjected e) {
       return new RequestResult.NoAnswer(String.valueOf(e.getMessage()));
     }
@@ -177,7 +178,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   /** Sends a request that changes nothing, so that the server does some work. */
   void sendNoOpRequest(String node) {
     RequestDescription call = role(node).requests().readyCheck().orElse(null);
-    // In an attached store, key 0 may be real data.
+    // Without a 'ready' request, read key 0. In an attached store, that key may be real data.
     boolean mayRead =
         role(node).role().servesClients() && placeholders.store().attachment().isEmpty();
     if (call == null && mayRead) {
@@ -202,6 +203,10 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
 
   private Map<String, String> values(RequestTemplate request, String node) {
     return placeholders.ofClient(node, request.destination()).asStrings();
+  }
+
+  private boolean isHelper(String node) {
+    return role(node).role().use() == NodeRole.Use.HELPER;
   }
 
   private RoleDescription role(String node) {

@@ -37,10 +37,11 @@ record ServerShell(
     }
     String text = script(command, node);
     // Check for the shell first, since a failing command can look like a missing shell.
-    if (host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", ":").isProgramMissing()) {
+    CommandResult noOp = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", ":");
+    if (noOp.isProgramMissing()) {
       return command.placeholders().contains(Placeholders.DATA)
           ? new FinishedCommand(
-              text, "the command uses {data}, so it needs 'sh' in the image, which has none", "")
+              text, "the command uses {data}, so it needs 'sh' in the image, which has none", /* output= */ "")
           : runLocally(command, node);
     }
     CommandResult result = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", text);
@@ -53,7 +54,7 @@ record ServerShell(
     RequestResult result = sender.run(List.of("sh", "-c", text), COMMAND_TIMEOUT);
     return result instanceof RequestResult.Answer answer
         ? FinishedCommand.exited(text, answer.status(), answer.text() + " " + answer.errors())
-        : new FinishedCommand(text, result.describe(), "");
+        : new FinishedCommand(text, result.describe(), /* output= */ "");
   }
 
   /** See {@link Host#addPendingHeal}. */

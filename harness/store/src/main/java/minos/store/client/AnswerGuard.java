@@ -46,10 +46,12 @@ public final class AnswerGuard implements Client {
   @Override
   public void invoke(Op op, Consumer<Completion> done) {
     if (op.extra().containsKey(BALLAST) || op.f().equals(STATE)) {
-      client.invoke(op, done); // These operations are not recorded in the history.
+      // Background writes (ballast) and state queries are not recorded in the history.
+      client.invoke(op, done);
       return;
     }
-    if (!Objects.equals(op.value(), shortenStrings(op.value()))) {
+    boolean containsLongString = !Objects.equals(op.value(), shortenStrings(op.value()));
+    if (containsLongString) {
       hasSentLongString.set(true);
     }
     client.invoke(op, completion -> complete(op, completion, done));
@@ -57,8 +59,9 @@ public final class AnswerGuard implements Client {
 
   private void complete(Op op, Completion completion, Consumer<Completion> done) {
     Map<String, Object> extra = new TreeMap<>(completion.extra());
+    boolean isUnreadable = extra.remove(UnreadableAnswerException.MARKER_FIELD) != null;
     // Do not throw after close: more unreadable answers would interrupt fault healing.
-    boolean endsRun = extra.remove(UnreadableAnswerException.MARKER_FIELD) != null && !closed;
+    boolean endsRun = isUnreadable && !closed;
     extra.computeIfPresent("error", (name, error) -> shortened(error.toString()));
     Object result =
         completion.type() == Op.Type.OK && completion.value() == null
@@ -91,7 +94,7 @@ public final class AnswerGuard implements Client {
   }
 
   /**
-   * Whether truncation cannot change the verdict, because a long string is never a valid result.
+   * Whether a long string in the result is wrong anyway, so that shortening it keeps the verdict.
    */
   private boolean mayShorten(Op op) {
     return StoreOperations.resultKind(op).isRequired()

@@ -64,7 +64,7 @@ public final class ClientProgramPool {
     return servers.stream().map(ServerLocation::node).toList();
   }
 
-  /** Returns an idle program for a server, or starts a new one. */
+  /** Returns an idle program for a server, or starts a new one. The server's index wraps around. */
   ClientProgramSession acquire(int server) {
     int serverIndex = server % servers.size();
     for (Iterator<ClientProgramSession> iterator = idle.iterator(); iterator.hasNext(); ) {
@@ -82,12 +82,13 @@ public final class ClientProgramPool {
   private ClientProgramSession start(int serverIndex) {
     ServerLocation server = servers.get(serverIndex);
     ClientProgramSession session = new ClientProgramSession(serverIndex, server.node(), time, this);
-    String name = "client-" + startedCount++;
+    String name = "client-" + startedCount;
+    startedCount++;
     try {
       session.attach(programs.start(name, command.command(server.node(), placeholders), session));
     } catch (IOException e) {
       recordViolation("does not start: " + e.getMessage());
-      requireUsable();
+      requireUsable(); // throws
     }
     return session;
   }

@@ -98,7 +98,11 @@ final class ClientProgramSession implements ClientProgram.Listener {
 
   @Override
   public void onLine(String line) {
-    time.after(0, () -> receive(line));
+    runOnEventLoop(() -> receive(line));
+  }
+
+  private void runOnEventLoop(Runnable task) {
+    time.after(0, task);
   }
 
   private void receive(String line) {
@@ -124,6 +128,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
       throws ClientProgramProtocol.Malformed {
     Request request = unanswered.get(result.id());
     if (request == null) {
+      // The request already has its result. That is an error only for the latest request.
       if (result.id() == lastId) {
         throw new ClientProgramProtocol.Malformed(
             "answered request %d twice".formatted(result.id()));
@@ -138,12 +143,12 @@ final class ClientProgramSession implements ClientProgram.Listener {
 
   @Override
   public void onLineTooLong(String reason) {
-    time.after(0, () -> pool.recordViolation(reason));
+    runOnEventLoop(() -> pool.recordViolation(reason));
   }
 
   @Override
   public void onExit(String reason) {
-    time.after(0, () -> handleExit(reason));
+    runOnEventLoop(() -> handleExit(reason));
   }
 
   private void handleExit(String reason) {

@@ -67,7 +67,7 @@ public final class DescribedStoreClient implements Client {
   public void invoke(Op invocation, Consumer<Completion> done) {
     currentServer = Client.position(invocation, nodeNames, currentServer);
     ExchangeLog log = new ExchangeLog(RECORDED_LENGTH);
-    send(invocation, 1, log, completion -> done.accept(log.addTo(completion)));
+    send(invocation, /* attempt= */ 1, log, completion -> done.accept(log.addTo(completion)));
   }
 
   private void send(Op op, int attempt, ExchangeLog log, Consumer<Completion> done) {
@@ -101,11 +101,12 @@ public final class DescribedStoreClient implements Client {
       ExchangeLog log,
       Completion completion,
       Consumer<Completion> done) {
-    boolean isInDoubt = attempt > 1 || completion.type() == Op.Type.INFO;
+    boolean isRetry = attempt > 1;
+    boolean isInDoubt = isRetry || completion.type() == Op.Type.INFO;
+    boolean isUnreadable = completion.extra().containsKey(UnreadableAnswerException.MARKER_FIELD);
     if (completion.type() == Op.Type.OK || !isInDoubt || !request.isRetryable()) {
       done.accept(completion);
-    } else if (attempt < ATTEMPTS_MAX
-        && !completion.extra().containsKey(UnreadableAnswerException.MARKER_FIELD)) {
+    } else if (attempt < ATTEMPTS_MAX && !isUnreadable) {
       currentServer = (currentServer + 1) % servers.size();
       send(op, attempt + 1, log, done);
     } else {
@@ -125,6 +126,7 @@ public final class DescribedStoreClient implements Client {
       values.put("old", String.valueOf(pair.getFirst()));
       values.put("new", String.valueOf(pair.getLast()));
     } else if (op.extra().containsKey(BALLAST) && !request.hasValueInJson()) {
+      // The string of a background write (ballast) needs quotes only inside JSON.
       values.put("value", String.valueOf(op.value()));
     } else {
       values.put("value", ClientProgramProtocol.toJson(op.value()));

@@ -27,7 +27,7 @@ public final class ExternalProgramClient implements Client {
   public ExternalProgramClient(ClientProgramPool pool, int serverIndex) {
     this.pool = pool;
     this.serverIndex = serverIndex % pool.nodes().size();
-    // Connect now, since a driver may need seconds to load.
+    // Start the program now, since it may need seconds to load its database driver.
     this.session = pool.acquire(this.serverIndex);
   }
 

@@ -22,6 +22,7 @@ final class LogClient extends OffsetTrackingClient {
   /** For each log, the offset after the last acknowledged message. Shared by all clients. */
   private final Map<String, Long> endOffsets;
 
+  /** For each assigned log, the offset that this client reads next. */
   private Map<String, Long> positions = new TreeMap<>();
 
   LogClient(Client delegate, Time time, Map<String, Long> endOffsets) {
@@ -41,8 +42,11 @@ final class LogClient extends OffsetTrackingClient {
       case "send" -> send(op, List.of(arguments), done);
       case "send-commit", "send-abort" -> send(op, arguments, done);
       case "poll" -> readOnce(new Poll(op, positions), done);
-      case "poll-all" -> readToEnd(new Poll(op, offsets(endOffsets.keySet(), Map.of())), done);
-      default -> assign(op, offsets(arguments, positions), done);
+      case "poll-all" -> {
+        Map<String, Long> fromBeginning = startOffsets(endOffsets.keySet(), /* known= */ Map.of());
+        readToEnd(new Poll(op, fromBeginning), done);
+      }
+      default -> assign(op, startOffsets(arguments, positions), done);
     }
   }
 
@@ -86,7 +90,8 @@ final class LogClient extends OffsetTrackingClient {
         });
   }
 
-  private static Map<String, Long> offsets(Collection<?> logs, Map<String, Long> known) {
+  /** Maps each log to its known offset, or else to 0. */
+  private static Map<String, Long> startOffsets(Collection<?> logs, Map<String, Long> known) {
     Map<String, Long> offsets = new TreeMap<>();
     logs.forEach(
         log -> offsets.put(String.valueOf(log), known.getOrDefault(String.valueOf(log), 0L)));
@@ -107,7 +112,7 @@ final class LogClient extends OffsetTrackingClient {
       this.invocation = invocation;
       this.offsets = offsets;
       if (offsets.isEmpty()) {
-        offsets.put("0", 0L);
+        offsets.put("0", 0L); // Without an assigned log, poll log 0.
       }
     }
 

@@ -26,8 +26,9 @@ public abstract class OffsetTrackingClient implements Client {
   private static final long RETRY_PAUSE_NANOS = 100_000_000;
 
   /**
-   * How long a lagging server may return nothing new before missing data counts as lost. A limit on
-   * attempts would let slow answers reach the operation's timeout, which hides the loss.
+   * How long a lagging server may return nothing new before missing data counts as lost. The limit
+   * is a time, not a number of attempts: slow attempts could make the operation time out, which
+   * would hide the loss.
    */
   private static final long LAG_NANOS_MAX = 2_000_000_000;
 
@@ -72,7 +73,9 @@ public abstract class OffsetTrackingClient implements Client {
     delegate.invoke(
         cursor.request(),
         answer -> {
-          boolean unused = answer.type() == Op.Type.OK && cursor.addResult(answer.value());
+          if (answer.type() == Op.Type.OK) {
+            boolean unused = cursor.addResult(answer.value());
+          }
           done.accept(completion(cursor, answer));
         });
   }
@@ -89,9 +92,11 @@ public abstract class OffsetTrackingClient implements Client {
     delegate.invoke(
         cursor.request(),
         answer -> {
-          if (answer.type() == Op.Type.OK && cursor.addResult(answer.value())) {
+          boolean isOk = answer.type() == Op.Type.OK;
+          boolean hasNewData = isOk && cursor.addResult(answer.value());
+          if (hasNewData) {
             readToEnd(cursor, done);
-          } else if (answer.type() != Op.Type.OK || cursor.isComplete() || isLastAttempt) {
+          } else if (!isOk || cursor.isComplete() || isLastAttempt) {
             done.accept(completion(cursor, answer));
           } else {
             time.after(RETRY_PAUSE_NANOS, () -> readToEnd(cursor, lastProgressNanos, done));
@@ -106,15 +111,14 @@ public abstract class OffsetTrackingClient implements Client {
 
   /** Parses a result into [position, value] pairs. */
   static List<List<?>> parsePairs(@Nullable Object result, String formatHint) {
-    if (result instanceof List<?> all
-        && all.stream()
-            .allMatch(each ->
-                each instanceof List<?> pair
-                    && pair.size() == 2
-                    && pair.getFirst() instanceof Long)) {
+    if (result instanceof List<?> all && all.stream().allMatch(OffsetTrackingClient::isPair)) {
       return all.stream().<List<?>>map(each -> (List<?>) each).toList();
     }
     throw badResultError(result, formatHint);
+  }
+
+  private static boolean isPair(@Nullable Object element) {
+    return element instanceof List<?> pair && pair.size() == 2 && pair.getFirst() instanceof Long;
   }
 
   static ClientContractViolationException badResultError(

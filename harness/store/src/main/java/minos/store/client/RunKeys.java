@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The history keeps the original keys. Operations that cannot be isolated are rejected.
  */
 public final class RunKeys {
-  /** Keeps keys below 2^53, so that JavaScript reads them exactly. */
+  /** Small enough to keep all keys below 2^53, so that JavaScript reads them exactly. */
   private static final long KEYS_PER_RUN = 10_000_000;
 
   /** Keys in [0, limit) map to offset + key. Other keys get sequential slots above the limit. */
@@ -37,6 +37,7 @@ public final class RunKeys {
 
   private final StoreDescription store;
   private final String prefix;
+  /** Added to each key; 0 if keys stay unchanged. */
   private final long offset;
 
   /** A delete for each register that may have been written. */
@@ -78,7 +79,7 @@ public final class RunKeys {
 
   /** The operation that deletes a register. */
   public static Op deleteOp(long key) {
-    return new Op(0, 0, 0, Op.Type.INVOKE, "delete", key, null, Map.of());
+    return new Op(/* index= */ 0, /* time= */ 0, /* process= */ 0, Op.Type.INVOKE, "delete", key, /* value= */ null, /* extra= */ Map.of());
   }
 
   /** The operations that delete the run's registers. */
@@ -117,8 +118,7 @@ public final class RunKeys {
    * Translates the keys of an operation for the store. An operation without a key, as in the bank
    * workload, gets the run's first key.
    *
-   * @throws IllegalArgumentException if the operation could touch other data. The check before the
-   *     run only samples operations, and may miss it
+   * @throws IllegalArgumentException if the operation could touch other data. The check before the run may have missed this operation, since it only looks at samples.
    */
   public Op toStore(Op op) {
     if (offset == 0) {
@@ -129,10 +129,8 @@ public final class RunKeys {
       throw new IllegalArgumentException(obstacle.get());
     }
     Object key = op.key();
-    Object defaultKey =
-        KEYLESS_OPERATIONS.contains(op.f()) && EmbeddedKeys.hasKeysInValue(op)
-            ? null
-            : (Object) offset;
+    boolean needsNoKey = KEYLESS_OPERATIONS.contains(op.f()) && EmbeddedKeys.hasKeysInValue(op);
+    Object defaultKey = needsNoKey ? null : (Object) offset;
     Op storeOp =
         new Op(
             op.index(),
@@ -198,8 +196,8 @@ public final class RunKeys {
       if (number >= 0 && number < DIRECT_KEY_LIMIT) {
         return offset + number;
       }
-      return offset
-          + slotsByKey.computeIfAbsent(number, any -> DIRECT_KEY_LIMIT + slotsByKey.size());
+      long slot = slotsByKey.computeIfAbsent(number, any -> DIRECT_KEY_LIMIT + slotsByKey.size());
+      return offset + slot;
     }
     String name = key.toString();
     return NUMBER.matcher(name).matches()

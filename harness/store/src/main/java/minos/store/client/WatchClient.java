@@ -55,7 +55,7 @@ final class WatchClient extends OffsetTrackingClient {
               done.accept(answer);
             });
       }
-      case "watch-all" -> readToEnd(new Watch(op, 0), done);
+      case "watch-all" -> readToEnd(new Watch(op, /* afterRevision= */ 0), done);
       default ->
           delegate.invoke(
               op,

@@ -48,16 +48,18 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
         service.mounts().stream().filter(mount -> !mount.readOnly()).toList();
     Set<String> mounted =
         service.mounts().stream().map(ComposeService.Mount::target).collect(Collectors.toSet());
-    return Stream.of(
-            writable.stream()
-                .filter(mount -> mount.source().isEmpty())
-                .map(ComposeService.Mount::target),
-            writable.stream()
-                .filter(mount -> !mount.source().isEmpty() && isEmpty(Path.of(mount.source())))
-                .map(ComposeService.Mount::target),
-            image.volumes().stream().filter(volume -> !mounted.contains(volume)))
-        .flatMap(folders -> folders)
-        .toList();
+    Stream<String> serviceVolumes =
+        writable.stream().filter(mount -> !isBindMount(mount)).map(ComposeService.Mount::target);
+    Stream<String> emptyLocalFolders =
+        writable.stream()
+            .filter(mount -> isBindMount(mount) && isEmpty(Path.of(mount.source())))
+            .map(ComposeService.Mount::target);
+    Stream<String> imageVolumes = image.volumes().stream().filter(it -> !mounted.contains(it));
+    return Stream.of(serviceVolumes, emptyLocalFolders, imageVolumes).flatMap(it -> it).toList();
+  }
+
+  private static boolean isBindMount(ComposeService.Mount mount) {
+    return !mount.source().isEmpty();
   }
 
   static boolean isEmpty(Path folder) {
@@ -77,8 +79,9 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   public ContainerSettings settings(List<String> dataFolders, List<ServerFile> copiedFiles) {
     Map<String, String> readOnly = new LinkedHashMap<>();
     for (ComposeService.Mount mount : bindMounts(dataFolders)) {
-      if (copiedFiles.stream().noneMatch(file -> file.path().startsWith(mount.target()))
-          || (mount.readOnly() && Files.isDirectory(Path.of(mount.source())))) {
+      boolean isCopied =
+          copiedFiles.stream().anyMatch(file -> file.path().startsWith(mount.target()));
+      if (!isCopied || (mount.readOnly() && Files.isDirectory(Path.of(mount.source())))) {
         readOnly.put(mount.target(), mount.source());
       }
     }
@@ -88,7 +91,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
         readOnly,
         service.program().user().orElse(""),
         service.program().workingFolder().orElse(""),
-        "");
+        /* image= */ "");
   }
 
   /**
@@ -117,8 +120,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
 
   private List<ComposeService.Mount> bindMounts(List<String> dataFolders) {
     return service.mounts().stream()
-        .filter(mount ->
-            !mount.source().isEmpty() && !dataFolders.contains(Path.of(mount.target()).toString()))
+        .filter(mount -> isBindMount(mount) && !dataFolders.contains(Path.of(mount.target()).toString()))
         .toList();
   }
 }

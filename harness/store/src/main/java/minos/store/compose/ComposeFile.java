@@ -1,5 +1,6 @@
 package minos.store.compose;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,9 @@ public record ComposeFile(
 
   private static final String SERVICES = "services";
 
+  /** The line number of the entries that have no line of their own in the source file. */
+  private static final int FIRST_LINE = 1;
+
   /**
    * Reads a compose file, with Docker Compose if possible.
    *
@@ -57,18 +61,19 @@ public record ComposeFile(
     YamlNode sourceTree =
         YamlParser.readWithAliases(
             path.toString(), TextFiles.read(path), "a compose file needs 'services'");
-    String model;
+    String composeOutput;
     try {
-      model =
+      composeOutput =
           InstalledCompose.resolve(
               Stream.concat(Stream.of(path), overrideFile(path).stream()).toList(), overrides);
     } catch (IOException e) {
       return readWithoutCompose(path, sourceTree, overrides, e);
     }
+    // Compose has substituted the variables; this only turns its escaped "$$" back into "$".
     YamlNode resolved =
         new ComposeVariables(path.toString(), Map.of())
-            .resolve(YamlParser.readWithAliases(path.toString(), model, ""));
-    return parse(path, restoreOrder(sourceTree, resolved), variables(path, overrides), List.of());
+            .resolve(YamlParser.readWithAliases(path.toString(), composeOutput, /* emptyFileHint= */ ""));
+    return parse(path, restoreOrder(sourceTree, resolved), variables(path, overrides), /* ignoredFeatures= */ List.of());
   }
 
   /** Reads a file without Compose. */
@@ -90,9 +95,8 @@ public record ComposeFile(
         }
       }
     }
-    List<String> unsupported =
-        new ArrayList<>(
-            overrideFile(path).map(file -> String.valueOf(file.getFileName())).stream().toList());
+    List<String> unsupported = new ArrayList<>();
+    overrideFile(path).ifPresent(file -> unsupported.add(String.valueOf(file.getFileName())));
     root.node("include").ifPresent(any -> unsupported.add("include"));
     String text = TextFiles.read(path);
     Stream.of("!reset", "!override").filter(text::contains).forEach(unsupported::add);
@@ -143,7 +147,7 @@ public record ComposeFile(
         List.copyOf(allIgnored));
   }
 
-  /** One service may build an image that other services use. */
+  /** If one service builds an image that other services name, gives them the same build. */
   private static void shareBuiltImages(Map<String, ComposeService> services) {
     var builtImages =
         services.values().stream()
@@ -172,9 +176,9 @@ public record ComposeFile(
       }
     }
     unordered.forEach(
-        (name, entry) -> services.putIfAbsent(name, new YamlNode.Entry(1, entry.value())));
-    model.put(SERVICES, new YamlNode.Entry(1, new YamlNode.Mapping(1, services)));
-    return new YamlNode.Mapping(1, model);
+        (name, entry) -> services.putIfAbsent(name, new YamlNode.Entry(FIRST_LINE, entry.value())));
+    model.put(SERVICES, new YamlNode.Entry(FIRST_LINE, new YamlNode.Mapping(FIRST_LINE, services)));
+    return new YamlNode.Mapping(FIRST_LINE, model);
   }
 
   private static Map<String, YamlNode.Entry> entriesUnder(YamlNode node, String key) {
@@ -206,7 +210,7 @@ public record ComposeFile(
         .replaceAll("[^a-z0-9_-]", "");
   }
 
-  /** The override file that Compose automatically adds to a file with a standard name. */
+  /** The file that Compose adds to one with a standard name, such as compose.override.yaml. */
   private static Optional<Path> overrideFile(Path path) {
     return STANDARD_FILE_NAMES.contains(String.valueOf(path.getFileName()))
         ? STANDARD_FILE_NAMES.stream()
@@ -235,13 +239,12 @@ public record ComposeFile(
    * @param extraProfiles profiles in addition to those that the environment selects
    */
   public List<ComposeService> startedServices(List<String> extraProfiles) {
+    Predicate<String> isSelected = it -> extraProfiles.contains(it) || profiles.contains(it);
     return services.values().stream()
         .filter(it -> it.startup().replicas() > 0)
         .filter(it ->
             it.startup().profiles().isEmpty()
-                || it.startup().profiles().stream()
-                    .anyMatch(
-                        profile -> extraProfiles.contains(profile) || profiles.contains(profile)))
+                || it.startup().profiles().stream().anyMatch(isSelected))
         .toList();
   }
 

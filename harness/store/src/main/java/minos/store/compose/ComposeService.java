@@ -96,14 +96,20 @@ public record ComposeService(
     return IntStream.rangeClosed(1, count)
         .mapToObj(number -> {
           List<String> names = new ArrayList<>(network.hostNames);
-          names.add(count > 1 ? 0 : names.size(), "%s-%s-%d".formatted(project, name, number));
+          String containerName = "%s-%s-%d".formatted(project, name, number);
+          if (count > 1) {
+            names.addFirst(containerName); // The first name is the host name, which must be unique.
+          } else {
+            names.add(containerName);
+          }
+          Optional<String> address = number == 1 ? network.address : Optional.empty();
           return new ComposeService(
               name,
               location,
               image,
               program,
               mounts,
-              new Network(network.ports, names, network.address.filter(any -> number == 1)),
+              new Network(network.ports, names, address),
               startup,
               ignoredKeys);
         })

@@ -81,8 +81,7 @@ record ComposeServiceParser(
     ignored.removeIf(key -> SUPPORTED_KEYS.contains(key) || key.startsWith("x-"));
     for (YamlFields deploy : mappings(service, "deploy")) {
       for (String key : deploy.keys()) {
-        if (!key.equals("replicas")
-            && !(deploy.hasMapping(key) && deploy.section(key).keys().isEmpty())) {
+        if (!key.equals("replicas") && !isEmptyMapping(deploy, key)) {
           ignored.add("deploy." + key);
         }
       }
@@ -93,6 +92,10 @@ record ComposeServiceParser(
       }
     }
     return ignored;
+  }
+
+  private static boolean isEmptyMapping(YamlFields section, String key) {
+    return section.hasMapping(key) && section.section(key).keys().isEmpty();
   }
 
   private ComposeService.Startup parseStart() {
@@ -107,7 +110,7 @@ record ComposeServiceParser(
     return new ComposeService.Startup(
         healthCheck(),
         dependencies(),
-        scalars(service, "restart").stream()
+        /* restarts= */ scalars(service, "restart").stream()
             .anyMatch(policy -> !List.of("no", "false").contains(policy)),
         Integer.parseInt(replicas.orElse("1")),
         scalars(service, "profiles"));
@@ -115,6 +118,7 @@ record ComposeServiceParser(
 
   private Map<String, ComposeService.Condition> dependencies() {
     Map<String, ComposeService.Condition> dependencies = new LinkedHashMap<>();
+    // A link is "service" or "service:alias".
     scalars(service, "links")
         .forEach(link ->
             dependencies.put(link.replaceFirst(":.*", ""), ComposeService.Condition.STARTED));
@@ -156,6 +160,7 @@ record ComposeServiceParser(
         : scalars(service, key);
   }
 
+  /** The values at {@code key.name.field}, such as {@code depends_on.db.condition}. */
   private List<String> nestedValues(String key, String name, String field) {
     return mappings(service, key).stream()
         .flatMap(section -> mappings(section, name).stream())
@@ -183,7 +188,7 @@ record ComposeServiceParser(
 
   private ImageBuild parseBuild(YamlNode node) {
     if (node instanceof YamlNode.Scalar context) {
-      return parseBuild(context.text(), ImageBuild.DOCKERFILE, Map.of(), Optional.empty());
+      return parseBuild(context.text(), ImageBuild.DOCKERFILE, /* arguments= */ Map.of(), /* target= */ Optional.empty());
     }
     YamlFields build = service.firstSection("build");
     return parseBuild(
@@ -224,11 +229,10 @@ record ComposeServiceParser(
     for (YamlNode each : service.elements("env_file")) {
       boolean isDetailed = each instanceof YamlNode.Mapping;
       YamlFields details = isDetailed ? service.section("env_file", each) : service;
-      String file = isDetailed ? details.requiredString("path", "store.env") : each.text();
+      String file = isDetailed ? details.requiredString("path", /* example= */ "store.env") : each.text();
       Path path = folder.resolve(file);
-      if (isDetailed
-          && details.string("required").orElse("").equals("false")
-          && !Files.exists(path)) {
+      boolean isOptional = isDetailed && details.string("required").orElse("").equals("false");
+      if (isOptional && !Files.exists(path)) {
         continue;
       }
       try {
@@ -275,29 +279,34 @@ record ComposeServiceParser(
       if (each instanceof YamlNode.Mapping) {
         YamlFields mount = service.section("volumes", each);
         String type = mount.string("type").orElse("volume");
-        String source = type.equals("bind") ? path(mount.requiredString("source", "./config")) : "";
+        String source = type.equals("bind") ? path(mount.requiredString("source", /* example= */ "./config")) : "";
         String volume = type.equals("volume") ? mount.string("source").orElse("") : "";
         if (!type.equals("tmpfs")) {
           mounts.add(
               new ComposeService.Mount(
                   source,
                   volume,
-                  mount.requiredString("target", "/data"),
+                  mount.requiredString("target", /* example= */ "/data"),
                   mount.flag("read_only")));
         }
-        continue;
-      }
-      String[] parts = each.text().split(":", 3);
-      boolean readOnly = parts.length == 3 && List.of(parts[2].split(",")).contains("ro");
-      if (parts.length == 1) {
-        mounts.add(new ComposeService.Mount("", "", parts[0], false));
-      } else if (parts[0].matches("[~./].*")) {
-        mounts.add(new ComposeService.Mount(path(parts[0]), "", parts[1], readOnly));
-      } else {
-        mounts.add(new ComposeService.Mount("", parts[0], parts[1], readOnly));
+        } else {
+        mounts.add(parseShortMount(each.text()));
       }
     }
     return mounts;
+  }
+
+  /** Parses {@code TARGET} or {@code SOURCE:TARGET[:OPTIONS]}; the source is a path or a volume. */
+  private ComposeService.Mount parseShortMount(String text) {
+    String[] parts = text.split(":", 3);
+    if (parts.length == 1) {
+      return new ComposeService.Mount(/* source= */ "", /* volume= */ "", parts[0], false);
+    }
+    boolean readOnly = parts.length == 3 && List.of(parts[2].split(",")).contains("ro");
+    boolean isPath = parts[0].matches("[~./].*");
+    return isPath
+        ? new ComposeService.Mount(path(parts[0]), /* volume= */ "", parts[1], readOnly)
+        : new ComposeService.Mount(/* source= */ "", parts[0], parts[1], readOnly);
   }
 
   private String path(String text) {
@@ -312,8 +321,9 @@ record ComposeServiceParser(
       for (YamlNode each : service.elements(key)) {
         String text =
             each instanceof YamlNode.Mapping
-                ? service.section(key, each).requiredString("target", "6379")
+                ? service.section(key, each).requiredString("target", /* example= */ "6379")
                 : each.text();
+        // Takes 6379 from "127.0.0.1:16379:6379/tcp", and the first port of a range.
         String containerPort =
             text.substring(text.lastIndexOf(':') + 1).replaceFirst("[-/].*$", "");
         if (!containerPort.matches("\\d{1,5}")) {

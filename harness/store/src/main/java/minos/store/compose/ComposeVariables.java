@@ -16,11 +16,12 @@ import minos.yaml.YamlNode;
  */
 record ComposeVariables(String file, Map<String, String> values) {
   /**
-   * Matches a variable, but stops after an operator such as {@code :-}, since the operand may nest
-   * variables.
+   * Matches {@code $$}, {@code $NAME} and {@code ${NAME}}. If the name has an operator such as {@code :-}, stops after it, since the operand may nest variables.
    */
   private static final Pattern VARIABLE =
-      Pattern.compile("\\$(?:(\\$)|([A-Za-z_]\\w*)|\\{(\\w+)(?:\\}|(:?[-?+])))");
+      Pattern.compile(
+          "\\$(?:(?<dollar>\\$)|(?<bare>[A-Za-z_]\\w*)"
+              + "|\\{(?<braced>\\w+)(?:\\}|(?<operator>:?[-?+])))");
 
   private static final String MERGE = "<<";
 
@@ -63,7 +64,7 @@ record ComposeVariables(String file, Map<String, String> values) {
     StringBuilder filled = new StringBuilder();
     int position = 0;
     while (variable.find(position)) {
-      boolean hasOperator = variable.group(4) != null;
+      boolean hasOperator = variable.group("operator") != null;
       int end = hasOperator ? closingBrace(text, variable.end()) : variable.end();
       if (end < 0) {
         break;
@@ -94,21 +95,22 @@ record ComposeVariables(String file, Map<String, String> values) {
   }
 
   private String value(Matcher variable, String operand, int line) {
-    if (variable.group(1) != null) {
+    if (variable.group("dollar") != null) {
       return "$";
     }
-    String name = variable.group(2) == null ? variable.group(3) : variable.group(2);
+    String name = variable.group("bare") != null ? variable.group("bare") : variable.group("braced");
     String value = values.getOrDefault(name, "");
-    String operator = variable.group(4);
+    String operator = variable.group("operator");
     if (operator == null) {
       return value;
     }
     String operandValue = interpolate(operand, line);
+    // With a colon, as in ":-", an empty value counts as unset.
     boolean isSet = operator.startsWith(":") ? !value.isEmpty() : values.containsKey(name);
     return switch (operator.charAt(operator.length() - 1)) {
       case '-' -> isSet ? value : operandValue;
       case '+' -> isSet ? operandValue : "";
-      default -> {
+      default -> { // '?': the variable is required.
         if (!isSet) {
           throw new MalformedYamlException(
               file, line, "needs the environment variable " + name + ": " + operandValue);

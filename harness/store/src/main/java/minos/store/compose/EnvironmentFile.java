@@ -10,7 +10,7 @@ import minos.text.TextFiles;
 
 /** Reads a file of environment variables, {@code NAME=value}, as Compose does. */
 final class EnvironmentFile {
-  /** A quoted value may span lines. */
+  /** Matches {@code NAME}, {@code NAME=value} or {@code export NAME="value"}. A quoted value may span lines. */
   private static final Pattern ENTRY =
       Pattern.compile(
           "^[ \\t]*(?:export[ \\t]+)?(?<name>[^\\s=:#]+)[ \\t]*(?:[=:][ \\t]*"
@@ -36,8 +36,9 @@ final class EnvironmentFile {
       scope.putAll(hostVariables);
       String name = entry.group("name");
       int line = (int) text.substring(0, entry.end("name")).lines().count();
+      boolean isBareName = entry.group("plain") == null;
       String value =
-          entry.group("plain") == null
+          isBareName
               ? scope.get(name)
               : value(entry, new ComposeVariables(file.toString(), scope), line);
       if (value != null) {
@@ -60,13 +61,15 @@ final class EnvironmentFile {
     if (entry.group("single") != null) {
       return entry.group("single").replace("\\'", "'");
     }
-    return scope.interpolate(
-        entry.group("double") != null
-            ? ESCAPE
-                .matcher(entry.group("double"))
-                .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))))
-            : entry.group("plain").replaceFirst("\\s+#.*$", "").strip(),
-        line);
+    if (entry.group("double") != null) {
+      String text =
+          ESCAPE
+              .matcher(entry.group("double"))
+              .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))));
+      return scope.interpolate(text, line);
+    }
+    String withoutComment = entry.group("plain").replaceFirst("\\s+#.*$", "").strip();
+    return scope.interpolate(withoutComment, line);
   }
 
   private static String unescaped(String character) {
@@ -74,7 +77,7 @@ final class EnvironmentFile {
       case "n" -> "\n";
       case "r" -> "\r";
       case "t" -> "\t";
-      case "$" -> "$$"; // Variables are replaced afterwards.
+      case "$" -> "$$"; // Stays escaped: interpolation turns it into "$" afterwards.
       default -> character;
     };
   }

@@ -61,16 +61,11 @@ public final class InstalledCompose {
             .withArguments("--profile", "*", "config", "--format", "json")
             .withEnvironment(variables)
             .run(TIMEOUT);
-    // Compose prints its warnings before the JSON.
+    // Compose prints its warnings before the JSON, so find the first line that begins with "{".
     int jsonStart = ("\n" + result.output()).indexOf("\n{");
     if (!result.succeeded() || jsonStart < 0) {
-      throw new FileRefused(
-          result
-              .output()
-              .strip()
-              .lines()
-              .reduce((first, last) -> last)
-              .orElse(result.failureMessage()));
+      Optional<String> lastLine = result.output().strip().lines().reduce((first, last) -> last);
+      throw new FileRefused(lastLine.orElse(result.failureMessage()));
     }
     return result.output().substring(jsonStart);
   }

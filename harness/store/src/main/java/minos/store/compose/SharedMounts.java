@@ -23,7 +23,9 @@ final class SharedMounts {
       Set<String> mounted = new HashSet<>();
       for (ComposeService.Mount mount : service.mounts()) {
         name(mount).ifPresent(mounted::add);
-        name(mount).filter(any -> !mount.readOnly()).ifPresent(writable::add);
+        if (!mount.readOnly()) {
+          name(mount).ifPresent(writable::add);
+        }
       }
       mounted.forEach(
           name -> containerCounts.merge(name, service.startup().replicas(), Integer::sum));
@@ -34,6 +36,7 @@ final class SharedMounts {
         .toList();
   }
 
+  /** Names a volume or an empty local folder for messages; empty for other mounts. */
   private static Optional<String> name(ComposeService.Mount mount) {
     if (!mount.volume().isEmpty()) {
       return Optional.of("the volume " + mount.volume());

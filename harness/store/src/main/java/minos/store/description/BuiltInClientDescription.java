@@ -64,15 +64,16 @@ public record BuiltInClientDescription(
   public StoreDriver connect(
       ClusterPlaceholders cluster, List<ServerLocation> servers, String prefix, Time time) {
     StoreDescription store = cluster.store();
+    List<DriverSettings.Server> driverServers =
+        servers.stream()
+            .map(server -> {
+              var values = cluster.ofClient(server.node(), List.of(address)).asStrings();
+              return new DriverSettings.Server(server.node(), address.fill(values));
+            })
+            .toList();
     return protocol.driver(
         new DriverSettings(
-            servers.stream()
-                .map(server ->
-                    new DriverSettings.Server(
-                        server.node(),
-                        address.fill(
-                            cluster.ofClient(server.node(), List.of(address)).asStrings())))
-                .toList(),
+            driverServers,
             user,
             password,
             store.isolation(),

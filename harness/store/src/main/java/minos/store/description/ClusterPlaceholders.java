@@ -48,15 +48,13 @@ public record ClusterPlaceholders(
             ? store.nodeRoles().clientNodes()
             : store.roleOf(node).nodes();
     for (String port : server.ports().keySet()) {
-      values
-          .lists()
-          .put(
-              port + Placeholders.ALL_SUFFIX,
-              nodes.stream()
-                  .map(this::external)
-                  .filter(each -> each.ports().containsKey(port))
-                  .map(each -> each.addressFor(List.of(port)) + ":" + each.ports().get(port))
-                  .toList());
+      List<String> addresses =
+          nodes.stream()
+              .map(this::external)
+              .filter(each -> each.ports().containsKey(port))
+              .map(each -> each.addressFor(List.of(port)) + ":" + each.ports().get(port))
+              .toList();
+      values.lists().put(port + Placeholders.ALL_SUFFIX, addresses);
     }
     return values;
   }
@@ -75,11 +73,14 @@ public record ClusterPlaceholders(
             .filter(other -> !other.equals(node))
             .map(this::memberName)
             .toList());
+    // References to a node, such as {n1.address}.
     for (ServerLocation each : internal) {
       scalars.put(each.node() + ".address", each.address());
       each.ports().forEach((port, number) -> scalars.put(each.node() + "." + port, "" + number));
     }
-    for (RoleDescription role : store.hasRoles() ? store.roles() : List.<RoleDescription>of()) {
+    // References to a role, such as {db.members}. A single value is that of the role's first node.
+    List<RoleDescription> namedRoles = store.hasRoles() ? store.roles() : List.of();
+    for (RoleDescription role : namedRoles) {
       String prefix = role.name() + ".";
       lists.put(
           prefix + Placeholders.MEMBERS, role.nodes().stream().map(this::memberName).toList());
@@ -100,6 +101,7 @@ public record ClusterPlaceholders(
                 .forEach((port, number) -> scalars.put(prefix + port, String.valueOf(number)));
           });
     }
+    // The server's own ports take precedence over cluster values of the same name.
     scalars.keySet().removeAll(internal(node).ports().keySet());
     return new PlaceholderValues(scalars, lists);
   }
@@ -135,6 +137,7 @@ public record ClusterPlaceholders(
         .orElse(role.nodes());
   }
 
+  /** The {@code host:port} at which peers reach each node, through Minos' relay if there is one. */
   private List<String> relayAddresses(List<String> nodes, String port) {
     return nodes.stream()
         .map(this::internal)

@@ -59,8 +59,8 @@ public record Promises(
     if (!root.has(KEY)) {
       return new Promises(
           Isolation.STRICT_SERIALIZABLE,
-          Optional.empty(),
-          Optional.empty(),
+          /* queueChecks= */ Optional.empty(),
+          /* staleReads= */ Optional.empty(),
           defaultFamilies,
           false);
     }
@@ -81,6 +81,7 @@ public record Promises(
 
   private static Optional<String> queue(YamlFields section) {
     Set<String> allowed = new TreeSet<>(QUEUE_CHECKS.keySet());
+    // FIFO has no entry in QUEUE_CHECKS, so it gives an empty result.
     return section
         .stringMatching(
             QUEUE,
@@ -91,12 +92,13 @@ public record Promises(
 
   private static Optional<String> staleReads(YamlFields section) {
     List<String> allowed = WorkloadSettings.READ_PROMISES;
+    String linearizable = allowed.getFirst();
     return section
         .stringMatching(
             WorkloadSettings.READS,
             String.join("|", allowed),
             "use one of " + String.join(", ", allowed))
-        .filter(name -> !name.equals(allowed.getFirst()));
+        .filter(name -> !name.equals(linearizable));
   }
 
   private static Isolation isolation(YamlFields section) {
@@ -104,14 +106,12 @@ public record Promises(
     Optional<Isolation> level = Isolation.named(name);
     if (level.isEmpty()) {
       List<String> allowed = Isolation.all().stream().map(Isolation::name).toList();
+      String suggestion =
+          ClosestMatch.of(name, allowed).map(match -> "; did you mean '" + match + "'?").orElse(";");
       throw section.error(
           TXN,
           "is '%s', not an isolation level%s 'minos list consistency' shows all"
-              .formatted(
-                  name,
-                  ClosestMatch.of(name, allowed)
-                      .map(match -> "; did you mean '" + match + "'?")
-                      .orElse(";")));
+              .formatted(name, suggestion));
     }
     return level.get();
   }

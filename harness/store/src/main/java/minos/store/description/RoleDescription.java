@@ -103,6 +103,7 @@ public record RoleDescription(
     return !server().program().command().isEmpty();
   }
 
+  /** Whether a node is restarted when it exits. The role's {@code restart} overrides Compose's. */
   public boolean autoRestarts(String node) {
     return server().autoRestarts()
         || (!yaml.has("restart")
@@ -116,7 +117,7 @@ public record RoleDescription(
     }
     return hasCommand()
         ? sourceLine("command")
-        : image(node, initialVersion(node), "").orElseThrow().location();
+        : image(node, initialVersion(node), /* store= */ "").orElseThrow().location();
   }
 
   boolean hasPeers() {
@@ -153,9 +154,13 @@ public record RoleDescription(
         .forEach(port ->
             numbers.put(
                 port.name(),
-                port.numberAt(Integer.parseInt(node.substring(1)), numbers)
+                port.numberAt(nodeNumber(node), numbers)
                     .orElse(firstPort + numbers.size())));
     return numbers;
+  }
+
+  private static int nodeNumber(String node) {
+    return Integer.parseInt(node.substring("n".length()));
   }
 
   /**
@@ -170,6 +175,6 @@ public record RoleDescription(
             .filter(ServerPort::optional)
             .map(ServerPort::name)
             .collect(Collectors.toSet());
-    return new ServerLocation(node, number, address, data, ports, ports, optional);
+    return new ServerLocation(node, number, address, data, ports, /* relayPorts= */ ports, optional);
   }
 }

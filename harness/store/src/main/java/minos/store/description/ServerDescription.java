@@ -71,6 +71,8 @@ public record ServerDescription(
 
   /** Whether servers connect to their peers, or to other roles, through Minos's relays. */
   public boolean usesRelays() {
+    // Matches the placeholders for ports of other servers, such as {db.client} or {peer.all}.
+    // Excludes {n1.client}, and a role's members, address and ip.
     return Stream.concat(memberTemplate.stream(), templates())
         .flatMap(it -> it.placeholders().stream())
         .anyMatch(name -> name.matches("(?!n\\d+\\.).*\\.(?!members|address|ip$)\\w.*"));
@@ -103,18 +105,15 @@ public record ServerDescription(
 
   /** Returns the command that starts a server on this machine. */
   public LocalProgram command(PlaceholderValues values) {
-    List<String> argv =
-        new ArrayList<>(
-            program.refusesRoot && "root".equals(System.getProperty("user.name"))
-                ? DROP_ROOT_PREFIX
-                : List.of());
+    boolean mustDropRoot = program.refusesRoot && "root".equals(System.getProperty("user.name"));
+    List<String> argv = new ArrayList<>(mustDropRoot ? DROP_ROOT_PREFIX : List.of());
     Path folder =
         program
             .serverFolder
             .map(it -> program.folder.resolve(it.fill(values.asStrings())))
             .orElse(program.folder);
-    argv.addAll(
-        withPrepareScript(argv(values).stream().map(this::absoluteIfFile).toList(), values, false));
+    List<String> serverArgv = argv(values).stream().map(this::absoluteIfFile).toList();
+    argv.addAll(withPrepareScript(serverArgv, values, false));
     return StoreCommandFactory.of(argv, program.folder, environment(values)).inFolder(folder);
   }
 
@@ -153,7 +152,8 @@ public record ServerDescription(
       return command;
     }
     Map<String, String> strings = values.asStrings();
-    // The arguments are the marker file, the prepare script, and the command.
+    // Unless the marker file ($0) exists, runs the prepare script ($1) and creates the marker.
+    // Then runs the command, which is in the remaining arguments.
     String script =
         "[ -e \"$0\" ] || { sh -ec \"$1\" >&2 || exit; : >\"$0\"; %s}; shift; exec \"$@\""
             .formatted(needsSync ? "sync -f \"$0\"; " : "");

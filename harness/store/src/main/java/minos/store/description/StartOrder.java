@@ -43,7 +43,7 @@ public final class StartOrder {
     return order.nodes.stream()
         .collect(
             Collectors.groupingBy(
-                node -> order.stageIndex(node, List.of()), TreeMap::new, Collectors.toList()))
+                node -> order.stageIndex(node, /* dependents= */ List.of()), TreeMap::new, Collectors.toList()))
         .values()
         .stream()
         .map(order::stage)
@@ -88,12 +88,14 @@ public final class StartOrder {
     return stageByNode.getOrDefault(node, 0);
   }
 
+  /** The nodes of the roles that the node's role names in {@code after}. */
   private Stream<String> predecessors(String node) {
     return store.roleOf(node).startup().dependsOn().stream()
         .flatMap(role -> store.role(role).nodes().stream())
         .filter(nodes::contains);
   }
 
+  /** The nodes that the node's service names in {@code depends_on}, with a matching condition. */
   private Stream<String> dependencies(String node, Predicate<Condition> conditionFilter) {
     Map<String, Condition> services =
         service(node).map(it -> it.startup().dependencies()).orElse(Map.of());

@@ -38,7 +38,8 @@ public record StoreClients(
 
   /** Whether the store supports this operation on a register. */
   public boolean supportsOnRegister(String f) {
-    return supports(new Op(0, 0, 0, Op.Type.INVOKE, f, 0L, null, Map.of()));
+    Op sample = new Op(0, 0, 0, Op.Type.INVOKE, f, /* key= */ 0L, /* value= */ null, Map.of());
+    return supports(sample);
   }
 
   /** The operations that the description names. */
@@ -85,14 +86,14 @@ public record StoreClients(
     RequestDescription call = requests.get(name);
     if (call == null) {
       // A client program would ignore a key that Minos adds to a keyless operation.
-      return key != null || isInValue || EmbeddedKeys.readsAllAccounts(op)
-          ? Optional.empty()
+      boolean hasKey = key != null || isInValue || EmbeddedKeys.readsAllAccounts(op);
+      return hasKey ? Optional.empty()
           : Optional.of("the operation '%s' has no key".formatted(name));
     }
     String placeholder = isInValue ? "value" : "key";
     // A read may also be a range scan from the run's first key.
-    return call.request().sendsArgument(placeholder)
-            || (name.equals("read") && call.request().sendsArgument("key"))
+    boolean isKeyedRead = name.equals("read") && call.request().sendsArgument("key");
+    return call.request().sendsArgument(placeholder) || isKeyedRead
         ? Optional.empty()
         : Optional.of("the request '%s' has no {%s}".formatted(name, placeholder));
   }

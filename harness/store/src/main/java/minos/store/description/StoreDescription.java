@@ -143,7 +143,7 @@ public record StoreDescription(
 
   /** A copy in which all roles except helpers use the given image. */
   public StoreDescription withImage(String imageName) {
-    StoreImage chosen = new StoreImage(imageName, Optional.empty(), "--image " + imageName);
+    StoreImage chosen = new StoreImage(imageName, /* build= */ Optional.empty(), "--image " + imageName);
     return with(
         roles.stream()
             .map(role -> role.role().use() == NodeRole.Use.HELPER ? role : role.withImage(chosen))

@@ -30,19 +30,16 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
    * build folder, since other projects may have a store with the same name.
    */
   public static StoreImage fromBuild(String store, ImageBuild build, String location) {
-    String name =
-        "minos-store-%s-%06x"
-            .formatted(
-                store.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
-                (build.context().toAbsolutePath().normalize().hashCode() + optionsHash(build))
-                    & 0xffffff);
+    String slug = store.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    int hash = build.context().toAbsolutePath().normalize().hashCode() + optionsHash(build);
+    String name = "minos-store-%s-%06x".formatted(slug, hash & 0xffffff);
     return new StoreImage(name, Optional.of(build), location);
   }
 
   /** A hash of the build options, since services may build different images from one folder. */
   private static int optionsHash(ImageBuild build) {
-    return build.equals(new ImageBuild(build.context()))
-        ? 0
+    boolean hasDefaultOptions = build.equals(new ImageBuild(build.context()));
+    return hasDefaultOptions ? 0
         : List.of(build.dockerfile(), build.arguments(), build.target()).hashCode();
   }
 
@@ -53,7 +50,7 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
         .build()
         .map(build -> fromBuild(store, build, location))
         .orElseGet(
-            () -> new StoreImage(service.image().name().orElseThrow(), Optional.empty(), location));
+            () -> new StoreImage(service.image().name().orElseThrow(), /* build= */ Optional.empty(), location));
   }
 
   /** Builds or pulls the image, unless the engine has it. */
@@ -69,7 +66,7 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
                     engine,
                     name,
                     build.get(),
-                    Map.of(),
+                    /* labels= */ Map.of(),
                     Images.steps(name, progress, line -> LOG.info("{}", line))));
       } else {
         ImagePuller.ensure(engine, name, progress);

@@ -72,10 +72,11 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   private Optional<String> whyUnsafe(String workload) {
+    if (store.attachment().isEmpty()) {
+      return Optional.empty();
+    }
     try {
-      return store.attachment().stream()
-          .flatMap(any -> sampleOps(workload).stream())
-          .flatMap(op -> store.whyUnsafe(op).stream())
+      return sampleOps(workload).stream().flatMap(op -> store.whyUnsafe(op).stream())
           .findFirst();
     } catch (ClientContractViolationException e) {
       return Optional.empty(); // The generator failed; its first real use reports that.
@@ -131,17 +132,19 @@ public record StoreWorkloads(StoreDescription store) {
    * One sample of each operation that a workload sends to the store, in order of first appearance.
    */
   public List<Op> sampleOps(String workload) {
-    return userDefined(workload)
-        .map(StoreWorkloads::sample)
-        .orElseGet(() ->
-            isInstalled(workload)
-                ? SAMPLES.computeIfAbsent(
-                    workload,
-                    name ->
-                        sample(Objects.requireNonNull(Installed.BY_NAME.get(name))).stream()
-                            .map(op -> OffsetRequests.exampleRequest(op, name))
-                            .toList())
-                : List.of());
+    Optional<Workload> custom = userDefined(workload);
+    if (custom.isPresent()) {
+      return sample(custom.get());
+    }
+    return isInstalled(workload)
+        ? SAMPLES.computeIfAbsent(workload, StoreWorkloads::sampleInstalled)
+        : List.of();
+  }
+
+  private static List<Op> sampleInstalled(String workload) {
+    return sample(Objects.requireNonNull(Installed.BY_NAME.get(workload))).stream()
+        .map(op -> OffsetRequests.exampleRequest(op, workload))
+        .toList();
   }
 
   public Optional<Workload> userDefined(String workload) {
@@ -151,7 +154,7 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   private static List<Op> sample(Workload workload) {
-    Workload.Options options = new Workload.Options(3, PROCESSES, 1);
+    Workload.Options options = new Workload.Options(/* keys= */ 3, PROCESSES, /* seed= */ 1);
     Map<String, Op> byName = new LinkedHashMap<>();
     for (Generator first : List.of(workload.generator(options), workload.finalGenerator(options))) {
       Generator generator = first;
@@ -159,8 +162,9 @@ public record StoreWorkloads(StoreDescription store) {
       for (int step = 0; step < SAMPLE_STEPS; step++) {
         switch (generator.next(new Generator.Context(nanos, step % PROCESSES))) {
           case Generator.Next.Invoke(Generator.Invocation invocation, Generator rest) -> {
-            Stream.concat(Stream.of(invocation), rest.after(invocation).stream())
-                .map(each -> each.op(0, 0, 0))
+            List<Generator.Invocation> followUps = rest.after(invocation);
+            Stream.concat(Stream.of(invocation), followUps.stream())
+                .map(each -> each.op(/* index= */ 0, /* nanos= */ 0, /* process= */ 0))
                 .forEach(
                     op -> byName.putIfAbsent(StoreOperations.objectKind(op) + " " + op.f(), op));
             generator = rest;

@@ -14,9 +14,9 @@ public final class FillPatterns {
   /** Defines the patterns within one SVG image. */
   public static void writeDefs(MarkupWriter markup) {
     markup.open("defs");
-    pattern(markup, "unknown", "M0 6L6 0M0 0L6 6", "info");
-    pattern(markup, "failed", "M-1 7L7 -1", "fail");
-    pattern(markup, "down", "M0 6L6 0", "bad");
+    pattern(markup, "unknown", "M0 6L6 0M0 0L6 6", /* colour= */ "info"); // crosshatched
+    pattern(markup, "failed", "M-1 7L7 -1", /* colour= */ "fail"); // hatched
+    pattern(markup, "down", "M0 6L6 0", /* colour= */ "bad"); // hatched
     markup.close();
   }
 

@@ -96,7 +96,8 @@ public final class MarkupWriter {
     if (!(value instanceof Double number)) {
       return value.toString();
     }
-    return number == Math.rint(number)
+    boolean isWhole = number == Math.rint(number);
+    return isWhole
         ? Long.toString(Math.round(number))
         : String.format(Locale.ROOT, "%.1f", number);
   }
