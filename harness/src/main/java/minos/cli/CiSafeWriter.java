@@ -60,7 +60,8 @@ final class CiSafeWriter extends PrintWriter {
     synchronized (target) {
       int pendingStart = offset;
       for (int index = offset; index < offset + length; index++) {
-        if (appendAndMatch(text.charAt(index))) {
+        boolean completesMarker = appendAndMatch(text.charAt(index));
+if (completesMarker) {
           target.write(text, pendingStart, index - pendingStart);
           target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(index)));
           pendingStart = index + 1;
@@ -83,14 +84,17 @@ final class CiSafeWriter extends PrintWriter {
       lineTail.setLength(0);
       return false;
     }
-    if (next < ' ' || next > '~' || (next == ' ' && lineTail.isEmpty())) {
+    boolean isPrintableAscii = next >= ' ' && next <= '~';
+boolean isIndentation = next == ' ' && lineTail.isEmpty();
+if (!isPrintableAscii || isIndentation) {
       return false;
     }
     if (lineTail.length() == 2 * TAIL_LENGTH) {
       lineTail.delete(0, TAIL_LENGTH);
     }
     lineTail.append(Character.toLowerCase(next));
-    return (next == ':' || next == '[') && endsWithMarker();
+    boolean canEndMarker = next == ':' || next == '[';
+return canEndMarker && endsWithMarker();
   }
 
   private boolean endsWithMarker() {

@@ -96,6 +96,7 @@ final class ClassPathExtensions implements InstalledExtensions {
       root = cause;
     }
     if (root instanceof ServiceConfigurationError) {
+      // Java's message is like "minos.Workload: Provider a.B not found".
       return String.valueOf(root.getMessage())
           .replaceFirst("^[\\w.]+: ", "")
           .replaceFirst("^Provider .* not found$", "no such class");
@@ -103,6 +104,7 @@ final class ClassPathExtensions implements InstalledExtensions {
     return root.toString().lines().findFirst().orElse("");
   }
 
+  // Holder classes: each list is loaded on first use.
   private static final class Workloads {
     static final List<Workload> ALL = WorkloadSource.withBuiltIns(loadAll(Workload.class));
   }

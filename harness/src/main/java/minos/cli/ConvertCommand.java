@@ -97,6 +97,7 @@ final class ConvertCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     Optional<ExportTarget> tool = Optional.ofNullable(targetFormat).flatMap(ExportTarget::named);
+    // Elle is the only tool that needs a printer; the other tools get a folder.
     HistoryPrinter printer = tool.isPresent() ? HistoryConverter::writeForElle : printer(format());
     boolean writesFolder = tool.isPresent() && tool.get() != ExportTarget.ELLE;
     if (writesFolder && output.equals(STDIO_ARGUMENT)) {
@@ -113,13 +114,14 @@ final class ConvertCommand implements Callable<Integer> {
           input + " has only the order within each session, which none of the formats can express");
     }
     try {
-      List<String> lossNotes =
-          writesFolder
-              ? ExportFolderWriter.write(
-                  loaded.columns(), tool.orElseThrow(), Path.of(input), Path.of(output))
-              : output.equals(STDIO_ARGUMENT)
-                  ? writeToStdout(loaded, printer)
-                  : writeToFile(loaded, printer);
+      List<String> lossNotes;
+if (writesFolder) {
+  lossNotes = ExportFolderWriter.write(loaded.columns(), tool.orElseThrow(), Path.of(input), Path.of(output));
+} else if (output.equals(STDIO_ARGUMENT)) {
+  lossNotes = writeToStdout(loaded, printer);
+} else {
+  lossNotes = writeToFile(loaded, printer);
+}
       loaded.notes().forEach(note -> console.complain("note: " + input + ": " + note));
       lossNotes.forEach(note -> console.complain("note: " + note));
       return ExitCode.VALID;

@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
       "255:--fix failed"
     })
 final class DoctorCommand implements Callable<Integer> {
-  private static final TextTable TABLE = new TextTable(7, 23, 0);
+  /** The column widths of status, subject and detail. */
+private static final TextTable TABLE = new TextTable(7, 23, 0);
 
   private final Console console;
 
@@ -83,15 +84,12 @@ final class DoctorCommand implements Callable<Integer> {
           : ExitCode.UNKNOWN;
     }
 
-    if (fix
-        && onlyComponent != Component.CONTAINERS
-        && !ensureKnossos()
-        && onlyComponent == Component.KNOSSOS) {
-      return ExitCode.FAILED;
-    }
-    if (fix && onlyComponent != Component.KNOSSOS && !installDocker()) {
-      return ExitCode.FAILED;
-    }
+    if (fix) {
+  boolean isInstalled = installComponents();
+  if (!isInstalled) {
+    return ExitCode.FAILED;
+  }
+}
     boolean usable = new Doctor(this::print, this::cleanUpKilledRuns).checkAll();
     print(knossosFinding());
     console.say(
@@ -106,8 +104,19 @@ final class DoctorCommand implements Callable<Integer> {
     return usable ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
-  /**
-   * Fetches Knossos if it is missing, and returns whether it is available. Minos works without
+  /** Returns false on a failure. A failure to fetch Knossos counts only with {@code --only knossos}. */
+private boolean installComponents() {
+  if (onlyComponent == Component.KNOSSOS) {
+    return ensureKnossos();
+  }
+  if (onlyComponent != Component.CONTAINERS) {
+    boolean unused = ensureKnossos();
+  }
+  return installDocker();
+}
+
+/**
+ * Fetches Knossos if it is missing, and returns whether it is available. Minos works without
    * Knossos, so a failure is only printed.
    */
   private boolean ensureKnossos() {
@@ -131,7 +140,7 @@ final class DoctorCommand implements Callable<Integer> {
     String subject = "Knossos";
     return KnossosInstaller.inCache(System.getenv())
         .classPath()
-        .map(path -> new DoctorFinding(DoctorFinding.Status.OK, subject, path, ""))
+        .map(path -> new DoctorFinding(DoctorFinding.Status.OK, subject, path, /* remedy= */ ""))
         .orElseGet(() ->
             new DoctorFinding(
                 DoctorFinding.Status.MISSING,

@@ -30,8 +30,8 @@ final class ExportFolderWriter {
       throws BadArguments, FileAccessException, NotRepresentableException {
     Path tempFolder = Path.of(target + ".part");
     try {
-      if (Files.exists(target)
-          && !(Files.isDirectory(target) && Folders.children(target).isEmpty())) {
+      boolean isEmptyFolder = Files.isDirectory(target) && Folders.children(target).isEmpty();
+if (Files.exists(target) && !isEmptyFolder) {
         throw new BadArguments(target + " exists; name a new folder");
       }
       if (Files.exists(tempFolder)) {

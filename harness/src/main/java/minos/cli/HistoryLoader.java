@@ -44,7 +44,7 @@ public record HistoryLoader(boolean lenient, FieldNames fieldNames) {
 
   public LoadedHistory loadStandardInput() throws BadArguments, FileAccessException {
     try {
-      return load(System.in, "-");
+      return load(System.in, /* name= */ "-");
     } catch (IOException e) {
       throw new FileAccessException("cannot read standard input: " + e.getMessage());
     }

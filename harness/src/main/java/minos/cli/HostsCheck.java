@@ -32,10 +32,8 @@ record HostsCheck(Console console, TextTable table) {
   private boolean askForConfirmation(List<String> hosts) throws IOException {
     console.say(MachineDoctor.CONSENT_TEXT);
     console.say("Mark " + String.join(", ", hosts) + "? Type yes:");
-    return "yes"
-        .equals(
-            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-                .readLine());
+    BufferedReader stdin = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+return "yes".equals(stdin.readLine());
   }
 
   private void print(MachineDoctor.Report report) {
@@ -44,7 +42,7 @@ record HostsCheck(Console console, TextTable table) {
       print(
           report.host(),
           "mark of a test machine",
-          Optional.of("add --fix").filter(any -> !report.isMarked()));
+          report.isMarked() ? Optional.empty() : Optional.of("add --fix"));
     }
     report.unavailableReasons().forEach((faults, why) -> print(report.host(), faults, why));
   }

@@ -81,10 +81,10 @@ public interface InstalledExtensions {
    */
   default Workload workload(Test test) throws BadArguments {
     String name = test.clients().workload();
-    boolean isInstalled =
-        test.deployment().program().isEmpty()
-            || workloads().stream().anyMatch(it -> it.name().equals(name));
-    return isInstalled ? workload(name) : workload(name, system(test.deployment()));
+    boolean isDefinedByStore =
+!test.deployment().program().isEmpty()
+&& workloads().stream().noneMatch(it -> it.name().equals(name));
+return isDefinedByStore ? workload(name, system(test.deployment())) : workload(name);
   }
 
   /** The system of a recorded run. */
@@ -92,10 +92,10 @@ public interface InstalledExtensions {
     return applyChoices(system(deployment.system(), deployment.program()), deployment.choices());
   }
 
-  /** See {@link SystemUnderTest#choosing}. */
+  /** Returns the system with the variables and node counts that the user has chosen. */
   static SystemUnderTest applyChoices(SystemUnderTest system, StoreChoices choices)
       throws BadArguments {
-    return ArgumentChecks.parseOrReject("", () -> system.choosing(choices));
+    return ArgumentChecks.parseOrReject(/* prefix= */ "", () -> system.choosing(choices));
   }
 
   default SystemUnderTest system(String name) throws BadArguments {
@@ -113,7 +113,8 @@ public interface InstalledExtensions {
       }
     }
     List<String> known = new ArrayList<>(systems().stream().map(SystemUnderTest::name).toList());
-    known.addAll(versionedNames(name.contains("@")));
+    boolean hasVersion = name.contains("@"); // As in NAME@VERSION.
+    known.addAll(versionedNames(hasVersion));
     throw unknownNameError("system", name, known);
   }
 
@@ -128,7 +129,7 @@ public interface InstalledExtensions {
   /** The named system, configured to run the user's program, if any. */
   default SystemUnderTest system(String name, List<String> program) throws BadArguments {
     SystemUnderTest system = system(name);
-    return ArgumentChecks.parseOrReject("", () -> system.bringing(program));
+    return ArgumentChecks.parseOrReject(/* prefix= */ "", () -> system.bringing(program));
   }
 
   /** Rejects flaws that the system does not have; the message lists the known flaws. */

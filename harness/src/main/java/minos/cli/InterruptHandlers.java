@@ -50,6 +50,7 @@ public final class InterruptHandlers {
               });
       Method handle = signal.getMethod("handle", signal, handler);
       Object namedSignal = signal.getConstructor(String.class).newInstance(name);
+      // Signal.handle(new Signal(name), proxy)
       handle.invoke(null, namedSignal, proxy);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
       if (e instanceof InvocationTargetException wrapped

@@ -115,7 +115,7 @@ final class ListCommand implements Callable<Integer> {
   private void printOverview() {
     for (String topicName : TOPICS) {
       List<String> names = new ArrayList<>();
-      tables(topicName, null).forEach(table -> names.addAll(table.entries().keySet()));
+      tables(topicName, /* store= */ null).forEach(table -> names.addAll(table.entries().keySet()));
       if (!names.isEmpty()) {
         String prefix = "%-13s".formatted(topicName);
         WordWrap.hanging(prefix, abridged(names), OVERVIEW_COLUMNS).forEach(console::say);

@@ -76,7 +76,7 @@ public final class Main {
   }
 
   /**
-   * Exits with the code. Where possible it just returns, since {@link System#exit} spends 50 ms
+   * Exits with the code. For code 0 it just returns if the JVM then ends by itself, since {@link System#exit} spends 50 ms
    * searching all jars for a logger.
    */
   static void exit(int code) {
@@ -97,6 +97,7 @@ public final class Main {
   /** Runs a command that the caller has created, with these options. */
   public static int execute(Console console, Object command, List<String> options) {
     CommandLine cli = new CommandLine(new Minos()).addSubcommand(command);
+    // The first argument is the name of the only subcommand.
     List<String> args = new ArrayList<>(cli.getSubcommands().keySet());
     args.addAll(options);
     return runReportingErrors(
@@ -122,11 +123,11 @@ public final class Main {
     // The next three cases bypass picocli, which takes longer to load than they take to run.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
       List.of(new VersionText().getVersion()).forEach(console::say);
-      return 0;
+return ExitCode.VALID;
     }
     if (args.length == 1 && List.of("--help", "-h").contains(args[0])) {
       console.print(overview(console, extensions));
-      return 0;
+return ExitCode.VALID;
     }
     Optional<CheckCommand> check =
         args.length > 1 && args[0].equals("check")
@@ -162,9 +163,10 @@ public final class Main {
   /** Creates the built-in commands and the {@link Subcommand}s of other modules. */
   static CommandLine commandLine(Console console, InstalledExtensions extensions) {
     CommandLine cli = new CommandLine(new Minos());
+    // Replace picocli's help text with a single section, the overview.
     cli.getCommandSpec()
-        .usageMessage()
-        .sectionKeys(List.of("all"))
+.usageMessage()
+.sectionKeys(List.of("all"))
         .sectionMap(Map.of("all", help -> overview(console, extensions)));
     commands(console, extensions).values().forEach(command -> cli.addSubcommand(command.get()));
     cli.addSubcommand(new AutoComplete.GenerateCompletion());
@@ -230,7 +232,7 @@ public final class Main {
 
   private static void addSubcommands(
       CommandLine cli, Console console, InstalledExtensions extensions) {
-    // A jar that adds a benchmark may come before the jar with its parent command.
+    // Add top-level commands first: a subcommand's jar may come before the jar with its parent.
     List<Subcommand> parentsFirst = new ArrayList<>(extensions.subcommands());
     parentsFirst.sort(Comparator.comparing(it -> !it.parent().isEmpty()));
     for (Subcommand subcommand : parentsFirst) {
@@ -310,8 +312,8 @@ public final class Main {
   }
 
   private static String badPathMessage(InvalidPathException e) {
-    return e.getInput().chars().anyMatch(each -> each > Byte.MAX_VALUE)
-        ? "%s: Java cannot use this file name in the present locale; set LC_ALL=C.UTF-8"
+    boolean hasNonAscii = e.getInput().chars().anyMatch(character -> character > Byte.MAX_VALUE);
+return hasNonAscii ? "%s: Java cannot use this file name in the present locale; set LC_ALL=C.UTF-8"
             .formatted(e.getInput())
         : "%s: not a file name: %s".formatted(e.getInput(), e.getReason());
   }

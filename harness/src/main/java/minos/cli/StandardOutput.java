@@ -50,8 +50,10 @@ final class StandardOutput extends FilterOutputStream {
         failure
             .map(e -> String.valueOf(e.getMessage()))
             .filter(message -> !message.contains("Broken pipe"));
-    errorMessage.ifPresent(
-        message -> console.complain("cannot write to standard output: " + message));
-    return errorMessage.isEmpty() || code == ExitCode.INVALID ? code : ExitCode.FAILED;
+    if (errorMessage.isEmpty()) {
+  return code;
+}
+console.complain("cannot write to standard output: " + errorMessage.get());
+return code == ExitCode.INVALID ? code : ExitCode.FAILED;
   }
 }

@@ -28,9 +28,10 @@ public final class StartupTraining {
       Main.execute(console, extensions, "check", history);
     }
 
-    ParallelLoop.forEachIndex(
-        2, 2, key -> {}); // loads the classes that a history with several keys needs
-    if (!args[0].equals("check")) {
+    // An empty loop on two threads loads the classes that a history with several keys needs.
+    ParallelLoop.forEachIndex(2, 2, key -> {});
+boolean trainsAllCommands = !args[0].equals("check");
+if (trainsAllCommands) {
       Main.execute(console, extensions, "check", "--json", args[1]);
       Main.execute(
           console, extensions, "check", args[args.length - 1], "--model-program", MODEL_PROGRAM);
@@ -41,6 +42,6 @@ public final class StartupTraining {
     }
     // This must come last, or the run above would write a summary into a user's GitHub job.
     StandaloneProcess.markStandalone();
-    Main.exit(output.finalExitCode(0, console));
+    Main.exit(output.finalExitCode(ExitCode.VALID, console));
   }
 }

@@ -55,7 +55,9 @@ public final class StatusLine implements RunListener {
   /** A terminal shows each new step at once; a log shows only the first step and slow steps. */
   @Override
   public synchronized void at(String newStep, String progress) {
-    if (step.isEmpty() || (console.live() && !newStep.equals(step)) || isDue()) {
+    boolean isFirstStep = step.isEmpty();
+boolean isNewStepOnTerminal = console.live() && !newStep.equals(step);
+if (isFirstStep || isNewStepOnTerminal || isDue()) {
       step = newStep;
       show(newStep + (progress.isEmpty() ? "" : " (" + progress + ")") + " ...");
     }
@@ -115,13 +117,7 @@ public final class StatusLine implements RunListener {
     return Durations.label(elapsed)
         + switch (status.phase()) {
           case LOAD ->
-              plannedTime
-                      .map(time ->
-                          (elapsed.compareTo(time) > 0
-                              ? ", extended to finish its faults"
-                              : " of " + Durations.label(time)))
-                      .orElse("")
-                  + loadText(status, checkProgress);
+plannedTime.map(planned -> plannedTimeText(elapsed, planned)).orElse("") + loadText(status, checkProgress);
           case DRAIN -> " · waiting for the last operations to end";
           case HEAL -> " · healing all faults";
           case FINAL_READS ->
@@ -130,7 +126,11 @@ public final class StatusLine implements RunListener {
         };
   }
 
-  private static String loadText(RunStatus status, Progress checkProgress) {
+  private static String plannedTimeText(Duration elapsed, Duration planned) {
+  return elapsed.compareTo(planned) > 0 ? ", extended to finish its faults" : " of " + Durations.label(planned);
+}
+
+private static String loadText(RunStatus status, Progress checkProgress) {
     String faults =
         status.faults().isEmpty() ? "" : " · fault " + String.join(", ", status.faults());
     String leader = status.leader().map(name -> " · leader " + name).orElse("");

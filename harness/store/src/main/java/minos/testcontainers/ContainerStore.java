@@ -134,8 +134,10 @@ public final class ContainerStore<D> implements SystemUnderTest {
         "cas",
         (driver, key, value) -> {
           List<?> pair = (List<?>) Objects.requireNonNull(value);
-          if (!cas.compareAndSet(
-              driver, key, String.valueOf(pair.getFirst()), String.valueOf(pair.getLast()))) {
+          String expected = String.valueOf(pair.getFirst());
+String next = String.valueOf(pair.getLast());
+boolean succeeded = cas.compareAndSet(driver, key, expected, next);
+if (!succeeded) {
             throw DefiniteFailureException.dueToState("another value");
           }
           return value;
@@ -206,9 +208,8 @@ public final class ContainerStore<D> implements SystemUnderTest {
   public Map<Capability, String> lacks(World world) {
     Map<Capability, String> missing = EngineFaultLimits.of(ToolsImage.NAME);
     for (Capability capability : Capability.values()) {
-      if (capability.needsHelp()
-          || capability == Capability.CPU
-          || capability == Capability.MEMORY) {
+      boolean needsStoreSupport = capability.needsHelp();
+if (needsStoreSupport || capability == Capability.CPU || capability == Capability.MEMORY) {
         missing.put(
             capability,
             "Minos did not create these containers; use a store description for this fault");

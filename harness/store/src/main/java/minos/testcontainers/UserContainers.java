@@ -69,7 +69,7 @@ sealed interface UserContainers {
               .distinct()
               .toList();
       ParallelTasks.forEach(started, RuntimeException.class, GenericContainer::stop);
-      // Docker has address space for about 30 networks, and a test may create one per seed.
+      // Remove unused networks: Docker has addresses for about 30, and each seed may create one.
       networks.stream().filter(Individual::isUnused).forEach(Network::close);
     }
 

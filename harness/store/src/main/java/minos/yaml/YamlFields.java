@@ -92,7 +92,8 @@ public record YamlFields(
     return text;
   }
 
-  public String requiredString(String key, String example) {
+  /** The value of a key; if the key is missing, throws an error that suggests the example. */
+public String requiredString(String key, String example) {
     return string(key)
         .orElseThrow(
             () -> error("'%s' is missing; add it, such as '%1$s: %2$s'".formatted(key, example)));
@@ -100,7 +101,7 @@ public record YamlFields(
 
   public boolean flag(String key) {
     return Boolean.parseBoolean(
-        stringMatching(key, "true|false", "expected true or false").orElse(""));
+stringMatching(key, "true|false", "expected true or false").orElse("false"));
   }
 
   /** The value of a key, or its list of values, as strings; empty if the key is missing. */
@@ -182,7 +183,8 @@ public record YamlFields(
     return new MalformedYamlException(file, mapping.line(), problem);
   }
 
-  public MalformedYamlException error(String key, String problem) {
+  /** Creates an error whose message is the quoted key, followed by {@code problem}. */
+public MalformedYamlException error(String key, String problem) {
     return new MalformedYamlException(file, line(key), "'" + key + "' " + problem);
   }
 

@@ -69,7 +69,7 @@ public final class YamlParser {
     try (YAMLParser parser = FACTORY.createParser(text)) {
       YamlParser yaml = new YamlParser(file, parser, allowsAliases);
       if (parser.nextToken() == null) {
-        throw new MalformedYamlException(file, 1, "the file is empty; " + emptyFileHint);
+        throw new MalformedYamlException(file, /* line= */ 1, "the file is empty; " + emptyFileHint);
       }
       YamlNode root = yaml.parseNode();
       if (parser.nextToken() != null) {
@@ -90,8 +90,9 @@ public final class YamlParser {
     while (positions.find()) {
       errorLine = Integer.parseInt(positions.group(1));
     }
-    if (errorLine > 0
-        && text.lines().skip(errorLine - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"))) {
+    boolean isIndentedWithTab = errorLine > 0
+&& text.lines().skip(errorLine - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"));
+if (isIndentedWithTab) {
       return new MalformedYamlException(
           file, errorLine, "invalid YAML: this line is indented with a tab; use spaces");
     }
@@ -129,7 +130,8 @@ public final class YamlParser {
       return resolveAlias(parser.getText());
     }
     expandedSize += parser.getText().length();
-    return new YamlNode.Scalar(line, allowsAliases ? parser.getText() : parser.getText().strip());
+    boolean isThirdPartyFile = allowsAliases;
+return new YamlNode.Scalar(line, isThirdPartyFile ? parser.getText() : parser.getText().strip());
   }
 
   private YamlNode resolveAlias(String name) {

@@ -60,7 +60,8 @@ public final class BlockingClient implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    perform(Client.position(invocation, nodes, defaultServer), invocation, REDIRECTS_MAX, done);
+    int serverIndex = Client.position(invocation, nodes, defaultServer);
+perform(serverIndex, invocation, REDIRECTS_MAX, done);
   }
 
   /**
@@ -74,9 +75,9 @@ public final class BlockingClient implements Client {
         session,
         op,
         answer -> {
-          if (answer.shouldDisconnect() && sessions.remove(server, session)) {
-            threads.execute(session::release);
-          }
+          if (answer.shouldDisconnect()) {
+  discard(server, session);
+}
           Optional<Integer> next = answer.redirect().flatMap(this::serverAt);
           if (next.isPresent() && redirectsLeft > 0 && !threads.isShutdown()) {
             perform(next.get(), op, redirectsLeft - 1, done);
@@ -86,7 +87,15 @@ public final class BlockingClient implements Client {
         });
   }
 
-  private void offload(ServerSession session, Op op, Consumer<Answer> callback) {
+  /** Drops the client's reference to a session, unless another operation has already done so. */
+private void discard(int serverIndex, ServerSession session) {
+  if (sessions.remove(serverIndex, session)) {
+    threads.execute(session::release);
+  }
+}
+
+/** Performs the operation on a worker thread, then runs the callback on the event loop. */
+private void offload(ServerSession session, Op op, Consumer<Answer> callback) {
     session.retain();
     threads.execute(() -> {
       try {
@@ -112,7 +121,7 @@ public final class BlockingClient implements Client {
    */
   private Optional<Integer> serverAt(String address) {
     String port = address.substring(address.lastIndexOf(':') + 1);
-    List<Integer> samePort = indicesOf(server -> server.endsWith(":" + port));
+    List<Integer> samePort = indicesOf(candidate -> candidate.endsWith(":" + port));
     return samePort.size() == 1
         ? Optional.of(samePort.getFirst())
         : indicesOf(address::equals).stream().findFirst();

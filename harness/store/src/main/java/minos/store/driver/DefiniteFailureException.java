@@ -19,12 +19,12 @@ public final class DefiniteFailureException extends Exception {
    * fail, too.
    */
   public static DefiniteFailureException dueToState(String message) {
-    return new DefiniteFailureException(message, false, Optional.empty());
+    return new DefiniteFailureException(message, false, /* redirectAddress= */ Optional.empty());
   }
 
   /** Creates a failure for an operation that this server refused, but another server may accept. */
   static DefiniteFailureException refusedByServer(String message) {
-    return new DefiniteFailureException(message, true, Optional.empty());
+    return new DefiniteFailureException(message, true, /* redirectAddress= */ Optional.empty());
   }
 
   /** Creates a failure because the object is on another server. */

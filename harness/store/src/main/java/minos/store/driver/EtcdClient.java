@@ -30,7 +30,7 @@ final class EtcdClient implements Client {
   /**
    * Creates a client that uses a shared gateway.
    *
-   * @param defaultServer the index of the server for operations that name no node
+   * @param defaultServer the index of the server for operations that name no node, modulo the number of servers
    */
   EtcdClient(
       EtcdGateway gateway,
@@ -87,13 +87,13 @@ final class EtcdClient implements Client {
     return switch (attempt) {
       case Attempt.Succeeded<T>(T result) ->
           new Completion(Op.Type.OK, result, Map.of("node", node));
-      case Attempt.Failed<T>(Exception e) ->
-          new Completion(
-              op.f().equals("txn") && !(e instanceof ConnectException)
-                  ? Op.Type.INFO
-                  : Op.Type.FAIL,
-              null,
-              new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
+      case Attempt.Failed<T>(Exception e) -> {
+  boolean mayHaveWritten = op.f().equals("txn") && !(e instanceof ConnectException);
+  yield new Completion(
+      mayHaveWritten ? Op.Type.INFO : Op.Type.FAIL,
+      /* value= */ null,
+      new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
+}
     };
   }
 

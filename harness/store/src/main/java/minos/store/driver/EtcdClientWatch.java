@@ -24,15 +24,14 @@ final class EtcdClientWatch implements AutoCloseable {
   }
 
   /**
-   * Blocks for the changes after a revision, and returns [revision, value] pairs. Empty only if the
-   * server has none.
+   * Waits for the changes after a revision, and returns them as [revision, value] pairs. The list is empty only if the server has no such changes.
    */
   synchronized List<List<?>> receiveChanges(DriverSettings.Server server, long afterRevision)
       throws IOException, InterruptedException {
     Optional<EtcdWatch> reusable =
         current.filter(
             it -> node.equals(server.node()) && it.position() == afterRevision && !it.hasEnded());
-    // Ask the server: a silent watch could mean either no changes or a paused server.
+    // A silent watch can mean no changes or a paused server, so ask the server in that case.
     boolean expectsChanges =
         reusable.filter(EtcdWatch::hasResponses).isPresent() || hasChanges(server, afterRevision);
     EtcdWatch watch = reusable.isPresent() ? reusable.get() : open(server, afterRevision);
@@ -44,7 +43,7 @@ final class EtcdClientWatch implements AutoCloseable {
               + ", but its watch has sent none");
     }
     return changes.stream()
-        .filter(it -> it.size() > 1)
+        .filter(EtcdWatch::isChange)
         .<List<?>>map(change -> change.subList(0, 2))
         .toList();
   }
@@ -62,7 +61,7 @@ final class EtcdClientWatch implements AutoCloseable {
     current.ifPresent(EtcdWatch::close);
     current = Optional.empty();
     EtcdWatch watch =
-        new EtcdWatch(gateway, server, gateway.prefix() + PREFIX, afterRevision, false, 0);
+        new EtcdWatch(gateway, server, gateway.prefix() + PREFIX, afterRevision, false, /* extraWatches= */ 0);
     current = Optional.of(watch);
     node = server.node();
     if (closed) {

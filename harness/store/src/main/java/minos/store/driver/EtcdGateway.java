@@ -25,6 +25,7 @@ import minos.store.http.HttpClientPool;
 final class EtcdGateway implements AutoCloseable {
 
   private static final int OK = 200;
+private static final String NO_TOKEN = "";
 
   private final DriverSettings settings;
   private final HttpClientPool http;
@@ -53,7 +54,7 @@ final class EtcdGateway implements AutoCloseable {
     this.http = new HttpClientPool(settings.connection().tls());
   }
 
-  /** See {@link DriverSettings}. */
+  /** The prefix of all keys; empty unless the store also holds other data. */
   String prefix() {
     return settings.prefix();
   }
@@ -75,8 +76,8 @@ final class EtcdGateway implements AutoCloseable {
   InputStream stream(DriverSettings.Server server, String path, String body) throws IOException {
     String token =
         Optional.ofNullable(tokens.get(server.node()))
-            .map(it -> it.exceptionally(any -> "").join())
-            .orElse("");
+            .map(login -> login.exceptionally(failure -> NO_TOKEN).join())
+.orElse(NO_TOKEN);
     return http.stream(request(server, path, body, token), timeout());
   }
 
@@ -85,7 +86,8 @@ final class EtcdGateway implements AutoCloseable {
    */
   JsonNode call(DriverSettings.Server server, String path, JsonNode request) throws IOException {
     Answer answer = send(server, path, request.toString());
-    if (!answer.body().has("header")) {
+    boolean succeeded = answer.body().has("header");
+if (!succeeded) {
       throw new IOException(answer.error());
     }
     return answer.body();
@@ -98,7 +100,7 @@ final class EtcdGateway implements AutoCloseable {
    */
   Answer send(DriverSettings.Server server, String path, String body) throws IOException {
     if (settings.user().isEmpty()) {
-      return post(server, path, body, "");
+      return post(server, path, body, NO_TOKEN);
     }
     CompletableFuture<String> newToken = new CompletableFuture<>();
     CompletableFuture<String> cachedToken = tokens.putIfAbsent(server.node(), newToken);
@@ -116,7 +118,7 @@ final class EtcdGateway implements AutoCloseable {
           new ConnectException("login failed: " + Objects.requireNonNull(e.getCause()).getMessage())
               .initCause(e);
     } finally {
-      // Tokens expire, and a restarted server has forgotten them.
+      // Log in again next time: tokens expire, and a restarted server has forgotten them.
       if (!isAccepted) {
         tokens.remove(server.node(), token);
       }
@@ -130,7 +132,7 @@ final class EtcdGateway implements AutoCloseable {
             .put("password", settings.password())
             .toString();
     try {
-      Answer answer = post(server, "/v3/auth/authenticate", login, "");
+      Answer answer = post(server, "/v3/auth/authenticate", login, NO_TOKEN);
       String error = answer.error();
       if (!answer.body().has("token") && !error.contains("authentication is not enabled")) {
         throw new IOException(error);

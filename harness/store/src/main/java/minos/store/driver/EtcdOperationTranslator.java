@@ -33,7 +33,10 @@ record EtcdOperationTranslator(
   private static final String RANGE_PATH = "/v3/kv/range";
   private static final int OK = 200;
 
-  /** The sentinel result of a compare-and-set that found another value. */
+  /** The value of every key of a set; only the key matters. */
+private static final String SET_MEMBER_MARKER = "in";
+
+/** The sentinel result of a compare-and-set that found another value. */
   private static final Object CAS_MISMATCH = new Object();
 
   /**
@@ -69,7 +72,7 @@ record EtcdOperationTranslator(
 
   private static EtcdOperationTranslator ofSet(Op op, String prefix) {
     return switch (op.f()) {
-      case "add" -> put(op, prefix + OperationArguments.stringValue(op), "in");
+      case "add" -> put(op, prefix + OperationArguments.stringValue(op), SET_MEMBER_MARKER);
       case "read" -> {
         ObjectNode request = prefixRange(prefix).put("keys_only", true);
         yield new EtcdOperationTranslator(
@@ -115,10 +118,9 @@ record EtcdOperationTranslator(
   /** The range of all keys with a prefix, which must not be empty. */
   static ObjectNode prefixRange(String prefix) {
     int last = prefix.length() - 1;
-    return requestWithKey(prefix)
-        .put(
-            "range_end",
-            Base64Text.encode(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1)));
+    // The exclusive end is the prefix with its last character incremented: "ab" gives "ac".
+String rangeEnd = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
+return requestWithKey(prefix).put("range_end", Base64Text.encode(rangeEnd));
   }
 
   static ObjectNode requestWithKey(String key) {
@@ -131,7 +133,8 @@ record EtcdOperationTranslator(
       return null;
     }
     String text = Base64Text.decode(entry.path("value").asText());
-    return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
+    // Ballast (background data outside the history) is a string; all other values are numbers.
+return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
   }
 
   private static List<Long> elements(JsonNode body, String prefix) {

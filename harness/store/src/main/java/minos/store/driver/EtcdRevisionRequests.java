@@ -38,7 +38,8 @@ record EtcdRevisionRequests(String prefix) {
   ObjectNode transaction(JsonNode transaction) {
     ObjectNode request = JsonTrees.newObject();
     for (JsonNode condition : transaction.path("if")) {
-      boolean isVersion = condition.path(1).asText().equals("version");
+      // A condition is [key, "version" or "revision", expected number].
+boolean isVersion = condition.path(1).asText().equals("version");
       request
           .withArray("compare")
           .add(
@@ -46,12 +47,13 @@ record EtcdRevisionRequests(String prefix) {
                   .put("target", isVersion ? "VERSION" : "MOD")
                   .put(isVersion ? "version" : "mod_revision", condition.path(2).asLong()));
     }
-    transaction.path("then").forEach(step -> request.withArray("success").add(step(step)));
-    transaction.path("else").forEach(step -> request.withArray("failure").add(step(step)));
+    transaction.path("then").forEach(step -> request.withArray("success").add(stepRequest(step)));
+transaction.path("else").forEach(step -> request.withArray("failure").add(stepRequest(step)));
     return request;
   }
 
-  private JsonNode step(JsonNode step) {
+  /** Translates {@code ["put", key, value]}, {@code ["delete", key]} or {@code ["range", range]}. */
+private JsonNode stepRequest(JsonNode step) {
     ObjectNode request = JsonTrees.newObject();
     return switch (step.path(0).asText()) {
       case "put" ->
@@ -88,12 +90,11 @@ record EtcdRevisionRequests(String prefix) {
     for (JsonNode step : answer.path("responses")) {
       if (step.has("response_range")) {
         results.add(rangeResult(step.get("response_range")));
-      } else {
-        results.add(
-            step.has("response_put")
-                ? null
-                : step.path("response_delete_range").path("deleted").asLong());
-      }
+      } else if (step.has("response_put")) {
+  results.add(null);
+} else {
+  results.add(step.path("response_delete_range").path("deleted").asLong());
+}
     }
     return new TreeMap<>(
         Map.of("succeeded", answer.path("succeeded").asBoolean(), "results", results));
@@ -110,6 +111,7 @@ record EtcdRevisionRequests(String prefix) {
    */
   static Object value(JsonNode entry) {
     String text = Base64Text.decode(entry.path("value").asText());
-    return text.matches("-?[0-9]{1,18}") ? (Object) Long.valueOf(text) : text;
+    boolean isLong = text.matches("-?[0-9]{1,18}");
+return isLong ? (Object) Long.valueOf(text) : text;
   }
 }

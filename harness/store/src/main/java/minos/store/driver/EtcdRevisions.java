@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Executes the {@code revisions} workload for all clients of a run. Blocking and thread-safe.
  *
- * <p>An operation targets revision {@code latest - back}, where {@code latest} is the highest
- * revision seen by any client. A negative {@code "back"} argument targets a future revision.
+ * <p>An operation's {@code "back"} argument says how many revisions to go back from the latest revision that any client has seen. A negative number targets a future revision.
  *
  * <p>Watches are kept per server, not per client. They must survive a partition, during which
  * clients move to other servers.
@@ -29,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class EtcdRevisions implements AutoCloseable {
   static final String OBJECT = "revisions";
   private static final Duration SHORT_WAIT = Duration.ofMillis(2);
+
+/** In a range request, etcd reads revision 0 as the current revision. */
+private static final long CURRENT_REVISION = 0;
 
   private final EtcdGateway gateway;
   private final EtcdRevisionRequests requests;
@@ -82,23 +84,23 @@ final class EtcdRevisions implements AutoCloseable {
     JsonNode answer = send(server, "/v3/kv/txn", requests.transaction(transaction));
     Map<String, Object> result = requests.transactionResult(answer);
     result.put("revision", revisionOf(answer));
-    if (answer
-        .path("responses")
-        .valueStream()
-        .anyMatch(step ->
-            step.has("response_put") || step.at("/response_delete_range/deleted").asLong() > 0)) {
-      lastChangeRevision.accumulateAndGet(revisionOf(answer), Math::max);
-    }
-    return result;
-  }
+    if (answer.path("responses").valueStream().anyMatch(EtcdRevisions::changedAnyKey)) {
+  lastChangeRevision.accumulateAndGet(revisionOf(answer), Math::max);
+}
+return result;
+}
+
+private static boolean changedAnyKey(JsonNode response) {
+  return response.has("response_put") || response.at("/response_delete_range/deleted").asLong() > 0;
+}
 
   private Object range(DriverSettings.Server server, JsonNode range) throws IOException {
-    long atRevision = range.has("back") ? resolveRevision(range) : 0;
+    long atRevision = range.has("back") ? resolveRevision(range) : CURRENT_REVISION;
     JsonNode answer =
         send(server, "/v3/kv/range", requests.range(range).put("revision", atRevision));
     Map<String, Object> result = requests.rangeResult(answer);
     result.put("revision", revisionOf(answer));
-    if (atRevision > 0) {
+    if (atRevision != CURRENT_REVISION) {
       result.put("at", atRevision);
     }
     return result;
@@ -136,7 +138,7 @@ final class EtcdRevisions implements AutoCloseable {
                 requests.prefix(),
                 afterRevision,
                 true,
-                argument.path("others").asInt());
+                /* extraWatches= */ argument.path("others").asInt());
         slot.watch = watch;
       }
       long afterRevision = watch.position();
@@ -153,8 +155,7 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   /**
-   * Returns a watch's first revision. With {@code "others"}, mimics a reconnecting client that is
-   * unaware of compactions, so the store may have to cancel its watches.
+   * Returns a watch's first revision. An {@code "others"} argument (the number of extra watches on the stream) mimics a reconnecting client that is unaware of compactions. The revision may then be compacted already, so that the store has to cancel the watches.
    */
   private long startRevision(JsonNode watch) {
     return watch.has("others")
@@ -167,9 +168,11 @@ final class EtcdRevisions implements AutoCloseable {
     long targetRevision = lastChangeRevision.get();
     List<List<?>> changes = new ArrayList<>();
     try (EtcdWatch watch =
-        new EtcdWatch(gateway, server, requests.prefix(), afterRevision, false, 0)) {
+        new EtcdWatch(gateway, server, requests.prefix(), afterRevision, false, /* extraWatches= */ 0)) {
       while (watch.position() < targetRevision) {
-        if (!changes.addAll(watch.drain(gateway.timeout()))) {
+        List<List<?>> received = watch.drain(gateway.timeout());
+changes.addAll(received);
+if (received.isEmpty()) {
           throw new IOException(
               "the watch stays at revision %d, but %d was acknowledged"
                   .formatted(watch.position(), targetRevision));

@@ -55,24 +55,26 @@ final class EtcdWatch implements AutoCloseable {
     this.prefix = prefix;
     this.startRevision = afterRevision;
     this.position = afterRevision;
-    this.body =
-        gateway.stream(
-            server,
-            "/v3/watch",
-            JsonTrees.newObject().set("create_request", create)
-                + JsonTrees.newObject()
-                    .set("create_request", extraWatch)
-                    .toString()
-                    .repeat(extraWatches)
-                + (notifiesProgress ? "{\"progress_request\": {}}" : ""));
-    this.reader = Thread.startVirtualThread(this::readLoop);
-  }
+    String requests = createRequest(create) + createRequest(extraWatch).repeat(extraWatches)
+   + (notifiesProgress ? "{\"progress_request\": {}}" : "");
+this.body = gateway.stream(server, "/v3/watch", requests);
+this.reader = Thread.startVirtualThread(this::readLoop);
+}
+
+private static String createRequest(ObjectNode watch) {
+  return JsonTrees.newObject().set("create_request", watch).toString();
+}
+
+/** Whether an event from {@link #drain} is a change rather than a progress notification. */
+static boolean isChange(List<?> event) {
+  return event.size() > 1;
+}
 
   long startRevision() {
     return startRevision;
   }
 
-  /** The revision of the last consumed change; initially the start revision. */
+  /** The revision of the last consumed change; initially {@code afterRevision}. */
   long position() {
     return position;
   }
@@ -99,9 +101,11 @@ final class EtcdWatch implements AutoCloseable {
         response = responses.poll()) {
       events.addAll(response);
     }
-    events.stream()
-        .filter(it -> it.size() > 1)
-        .forEach(change -> position = (Long) change.getFirst());
+    for (List<?> event : events) {
+  if (isChange(event)) {
+    position = (Long) event.getFirst();
+  }
+}
     return events;
   }
 
@@ -125,7 +129,8 @@ final class EtcdWatch implements AutoCloseable {
         } else if (result.path("created").asBoolean()) {
           isCreated = true;
         } else if (isCreated) {
-          responses.add(List.of(List.of(result.path("header").path("revision").asLong())));
+          List<?> progressNotification = List.of(result.path("header").path("revision").asLong());
+responses.add(List.<List<?>>of(progressNotification));
         }
       }
     } catch (IOException e) {

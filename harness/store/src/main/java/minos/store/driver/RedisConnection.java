@@ -82,8 +82,8 @@ final class RedisConnection implements StoreConnection {
       return connection;
     } catch (IOException | DefiniteFailureException e) {
       resp.close();
-      if (connection.lacksRoleCommand
-          && (e instanceof EOFException || e instanceof SocketException)) {
+      boolean serverHungUp = e instanceof EOFException || e instanceof SocketException;
+if (connection.lacksRoleCommand && serverHungUp) {
         return open(server, settings, /* asksRole= */ false); // Some servers hang up on ROLE.
       }
       throw e;
@@ -136,8 +136,7 @@ final class RedisConnection implements StoreConnection {
   }
 
   /**
-   * Checks the role again after a read: a demoted master refuses changes, but keeps its connections
-   * and answers reads.
+   * Performs an operation. Checks the role again after a read, since a demoted master refuses writes but keeps its connections and answers reads.
    */
   @Override
   public @Nullable Object perform(Op op) throws IOException, DefiniteFailureException {
@@ -180,7 +179,7 @@ final class RedisConnection implements StoreConnection {
         List<?> message = OperationArguments.casPair(op);
         String log = prefix + HASH_TAG + "log:" + message.getFirst();
         Object length = call(List.of("RPUSH", log, String.valueOf(message.getLast())));
-        yield OperationArguments.requireLong(op, length) - 1;
+        yield OperationArguments.requireLong(op, length) - 1; // The new message's offset.
       }
       case "log poll" -> poll(op);
       default ->
@@ -213,15 +212,11 @@ final class RedisConnection implements StoreConnection {
   }
 
   private Object poll(Op op) throws IOException, DefiniteFailureException {
-    List<List<String>> commands =
-        MapValuedOps.fields(op).entrySet().stream()
-            .map(log ->
-                List.of(
-                    "LRANGE",
-                    prefix + HASH_TAG + "log:" + log.getKey(),
-                    String.valueOf(log.getValue()),
-                    "-1"))
-            .toList();
+    List<List<String>> commands = new ArrayList<>();
+for (Map.Entry<?, ?> offsetByLog : MapValuedOps.fields(op).entrySet()) {
+  String key = prefix + HASH_TAG + "log:" + offsetByLog.getKey();
+  commands.add(List.of("LRANGE", key, String.valueOf(offsetByLog.getValue()), "-1"));
+}
     Iterator<@Nullable Object> replies =
         (commands.isEmpty() ? List.<@Nullable Object>of() : pipeline(commands)).iterator();
     return MapValuedOps.pollResult(op, (log, from) -> parseValues(replies.next()));
@@ -237,7 +232,8 @@ final class RedisConnection implements StoreConnection {
       try {
         return exchange.perform();
       } catch (IOException | DefiniteFailureException e) {
-        if (!(e instanceof DefiniteFailureException failure) || failure.mayWorkElsewhere()) {
+        boolean isDueToState = e instanceof DefiniteFailureException it && !it.mayWorkElsewhere();
+if (!isDueToState) {
           // The transaction may still be open, and the server would only queue further commands.
           resp.close();
         }
@@ -342,13 +338,14 @@ final class RedisConnection implements StoreConnection {
     List<@Nullable Object> replies = resp.send(commands);
     for (Object reply : replies) {
       if (reply instanceof RespConnection.ErrorReply error) {
-        if (replies.getLast() instanceof List<?>) {
+        boolean execSucceeded = replies.getLast() instanceof List<?>;
+if (execSucceeded) {
           throw new IOException(
               "a transaction was executed without one of its commands: " + error.message());
         }
         if (error.code().equals("MOVED")) {
-          throw DefiniteFailureException.movedTo(
-              error.message().substring(error.message().lastIndexOf(' ') + 1), error.message());
+          String newAddress = error.message().substring(error.message().lastIndexOf(' ') + 1);
+throw DefiniteFailureException.movedTo(newAddress, error.message());
         }
         if (REFUSAL_CODES.contains(error.code())) {
           throw DefiniteFailureException.refusedByServer(error.message());

@@ -72,7 +72,8 @@ final class RespConnection implements AutoCloseable {
   List<@Nullable Object> send(List<List<String>> commands) throws IOException {
     CompletableFuture<Boolean> ownRepliesRead = new CompletableFuture<>();
     try {
-      if (!enqueue(commands, ownRepliesRead).join()) {
+      boolean earlierRepliesWereRead = enqueue(commands, ownRepliesRead).join();
+if (!earlierRepliesWereRead) {
         // The next reply could belong to an earlier command.
         throw new IOException("an earlier command on the same connection got no reply");
       }
@@ -80,7 +81,7 @@ final class RespConnection implements AutoCloseable {
       ownRepliesRead.complete(true);
       return replies;
     } finally {
-      ownRepliesRead.complete(false);
+      ownRepliesRead.complete(false); // Has no effect after a success.
     }
   }
 
@@ -110,7 +111,8 @@ final class RespConnection implements AutoCloseable {
   private @Nullable Object readReply() throws IOException {
     String line = readLine();
     String payload = line.isEmpty() ? "" : line.substring(1);
-    return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
+    char type = line.isEmpty() ? ' ' : line.charAt(0);
+return switch (type) {
       case '+' -> payload;
       case '-' -> new ErrorReply(payload);
       case ':' -> parseLong(payload);
@@ -126,7 +128,8 @@ final class RespConnection implements AutoCloseable {
       return null;
     }
     try (AnswerBuffer text = new AnswerBuffer()) {
-      if (!text.addFrom(in, size) || !readLine().isEmpty()) {
+      boolean hasAllBytes = text.addFrom(in, size);
+if (!hasAllBytes || !readLine().isEmpty()) {
         throw new EOFException("the reply is incomplete");
       }
       return text.drain();

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * client and all its operations have released it. Thread-safe.
  */
 final class ServerSession {
+private static final Optional<String> NO_REDIRECT = Optional.empty();
+
   private final DriverSettings.Server server;
   private final StoreConnection.Opener opener;
 
@@ -58,12 +60,12 @@ final class ServerSession {
       openConnection = ensureConnected();
     } catch (Exception e) {
       // The operation was not sent.
-      return new Answer(errorCompletion(Op.Type.FAIL, op, e), true, Optional.empty());
+      return new Answer(errorCompletion(Op.Type.FAIL, op, e), true, NO_REDIRECT);
     }
     try {
       Completion done =
           new Completion(Op.Type.OK, openConnection.perform(op), Map.of("node", server.node()));
-      return new Answer(done, false, Optional.empty());
+      return new Answer(done, false, NO_REDIRECT);
     } catch (DefiniteFailureException e) {
       return new Answer(
           errorCompletion(Op.Type.FAIL, op, e), e.mayWorkElsewhere(), e.redirectAddress());
@@ -71,7 +73,7 @@ final class ServerSession {
       throw e;
     } catch (Exception e) {
       Op.Type type = isReadOnly(op) ? Op.Type.FAIL : Op.Type.INFO;
-      return new Answer(errorCompletion(type, op, e), true, Optional.empty());
+      return new Answer(errorCompletion(type, op, e), true, NO_REDIRECT);
     }
   }
 

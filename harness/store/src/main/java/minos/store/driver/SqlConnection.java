@@ -135,7 +135,8 @@ final class SqlConnection implements StoreConnection {
       result = statements.perform(op);
     } catch (SQLException e) {
       boolean isRollbackConfirmed = rollBack() && connection.isValid(timeoutSeconds);
-      if (statements.hasSentWrite() && !(isRollbackConfirmed && isUndone(e))) {
+      boolean hadNoEffect = !statements.hasSentWrite() || (isRollbackConfirmed && isUndone(e));
+if (!hadNoEffect) {
         throw e;
       }
       throw isRollbackConfirmed && impliesRollback(e)
@@ -149,8 +150,9 @@ final class SqlConnection implements StoreConnection {
       connection.commit();
     } catch (SQLException e) {
       if (impliesRollback(e)) {
-        throw rollBack()
-            ? DefiniteFailureException.dueToState(describe(e))
+        boolean isConnectionAlive = rollBack();
+throw isConnectionAlive
+? DefiniteFailureException.dueToState(describe(e))
             : DefiniteFailureException.refusedByServer(describe(e));
       }
       throw e;
@@ -176,8 +178,7 @@ final class SqlConnection implements StoreConnection {
   }
 
   /**
-   * Rolls back, and returns false if the connection is broken. The server then rolls back by
-   * itself.
+   * Rolls back. Returns false if the connection is broken, in which case the server rolls back by itself.
    */
   private boolean rollBack() {
     try {

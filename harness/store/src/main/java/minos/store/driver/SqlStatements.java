@@ -28,6 +28,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class SqlStatements {
   private static final int VARIANT_COUNT = 6;
+private static final int SECONDARY_INDEX_VARIANT = 4;
+private static final int KEY_RANGE_VARIANT = 5;
+
+/** The row of {@code minos_counter} that generates ids. */
+private static final long ID_COUNTER_KEY = 0;
+
+// SQL expressions for the new value of an existing row.
+private static final String SET_TO_OPERAND = "?";
+private static final String ADD_OPERAND = "val + ?";
 
   private final Connection connection;
   private final SqlTables tables;
@@ -71,13 +80,13 @@ final class SqlStatements {
       case "monotonic read" -> MapValuedOps.requestedCounters(op, readCounters());
       case "rows insert" -> insertIfAbsent(op);
       case "id generate" -> {
-        updateOrInsert("minos_counter", "val + ?", 0L, 1L);
-        yield readValue("minos_counter", 0L);
+        updateOrInsert("minos_counter", ADD_OPERAND, ID_COUNTER_KEY, 1L);
+yield readValue("minos_counter", ID_COUNTER_KEY);
       }
       case "log send" -> {
         List<?> message = OperationArguments.casPair(op);
         append(message.getFirst(), message.getLast());
-        yield readList(message.getFirst()).size() - 1L;
+        yield readList(message.getFirst()).size() - 1L; // The new message's offset.
       }
       case "log poll" ->
           MapValuedOps.pollResult(
@@ -92,13 +101,13 @@ final class SqlStatements {
     switch (object + " " + op.f()) {
       case "register write", "register put" ->
           updateOrInsert(
-              "minos_register", "?", key, OperationArguments.requireLong(op, op.value()));
+              "minos_register", SET_TO_OPERAND, key, OperationArguments.requireLong(op, op.value()));
       case "register delete" -> update("DELETE FROM minos_register WHERE id = ?", key);
       case "ballast write" ->
-          updateOrInsert("minos_ballast", "?", key, OperationArguments.stringValue(op));
+          updateOrInsert("minos_ballast", SET_TO_OPERAND, key, OperationArguments.stringValue(op));
       case "set add" ->
           update("INSERT INTO minos_set (id, element) VALUES (?, ?)", key, op.value());
-      case "counter add" -> updateOrInsert("minos_counter", "val + ?", key, op.value());
+      case "counter add" -> updateOrInsert("minos_counter", ADD_OPERAND, key, op.value());
       case "list append" -> append(key, op.value());
       default ->
           throw new IllegalArgumentException(
@@ -114,15 +123,11 @@ final class SqlStatements {
 
   private @Nullable Object transfer(Op op) throws SQLException {
     long amount = MapValuedOps.longField(op, "amount");
-    // Update the accounts in ascending order, so that transfers never deadlock.
-    for (Map.Entry<Long, Long> change :
-        new TreeMap<>(
-                Map.of(
-                    MapValuedOps.longField(op, "from"),
-                    -amount,
-                    MapValuedOps.longField(op, "to"),
-                    amount))
-            .entrySet()) {
+    long from = MapValuedOps.longField(op, "from");
+long to = MapValuedOps.longField(op, "to");
+// Update the accounts in ascending order, so that transfers never deadlock.
+Map<Long, Long> changeByAccount = new TreeMap<>(Map.of(from, -amount, to, amount));
+for (Map.Entry<Long, Long> change : changeByAccount.entrySet()) {
       long unused = addToCounter(change.getKey(), change.getValue());
     }
     return op.value();
@@ -134,7 +139,7 @@ final class SqlStatements {
       int ignored = update("INSERT INTO minos_counter (id, val) VALUES (?, ?)", key, amount);
       return amount;
     }
-    updateOrInsert("minos_counter", "?", key, old.longValue() + amount);
+    updateOrInsert("minos_counter", SET_TO_OPERAND, key, old.longValue() + amount);
     return old.longValue() + amount;
   }
 
@@ -172,7 +177,7 @@ final class SqlStatements {
         return usesLists ? readList(step.key()) : readValue("minos_register", step.key());
       }
       case "append" -> append(step.key(), step.value());
-      case "w" -> updateOrInsert("minos_register", "?", step.key(), step.value());
+      case "w" -> updateOrInsert("minos_register", SET_TO_OPERAND, step.key(), step.value());
       default -> throw new IllegalArgumentException("unknown step " + step);
     }
     return step.value();
@@ -188,7 +193,7 @@ final class SqlStatements {
   }
 
   private void append(@Nullable Object key, @Nullable Object value) throws SQLException {
-    updateOrInsert("minos_list", "CONCAT(val, ?)", key, String.valueOf(value), "," + value);
+    updateOrInsert("minos_list", "CONCAT(val, ?)", key, /* initialValue= */ String.valueOf(value), /* operand= */ "," + value);
   }
 
   private void updateOrInsert(
@@ -198,8 +203,7 @@ final class SqlStatements {
   }
 
   /**
-   * Updates a row, or inserts it if it does not exist. Without an upsert that takes two statements;
-   * if another client inserts the row in between, the transaction fails.
+   * Updates a row, or inserts it if it does not exist. Without an upsert, this takes two statements, and the transaction fails if another client inserts the row between them.
    *
    * @param updateExpression the SQL expression for the new {@code val} of an existing row, with
    *     {@code operand} as its parameter
@@ -212,32 +216,34 @@ final class SqlStatements {
       @Nullable Object operand)
       throws SQLException {
     String insert = "INSERT INTO " + table + " (id, val) VALUES (?, ?)";
-    String upsert =
-        variant % 2 == 0
-            ? ""
-            : switch (connection.getMetaData().getDatabaseProductName()) {
-              case "PostgreSQL" ->
-                  " ON CONFLICT (id) DO UPDATE SET val = "
-                      + updateExpression.replace("val", table + ".val");
-              case "MariaDB", "MySQL" -> " ON DUPLICATE KEY UPDATE val = " + updateExpression;
-              default -> "";
-            };
-    if (!upsert.isEmpty()) {
-      int ignored = update(insert + upsert, key, initialValue, operand);
-    } else if (update(
-            "UPDATE " + table + " SET val = " + updateExpression + " WHERE id = ?", operand, key)
-        == 0) {
-      int ignored = update(insert, key, initialValue);
-    }
-  }
+    boolean prefersUpsert = variant % 2 != 0;
+String upsert = prefersUpsert ? upsertClause(table, updateExpression) : "";
+if (!upsert.isEmpty()) {
+  int ignored = update(insert + upsert, key, initialValue, operand);
+  return;
+}
+int updatedRows = update("UPDATE " + table + " SET val = " + updateExpression + " WHERE id = ?", operand, key);
+if (updatedRows == 0) {
+  int ignored = update(insert, key, initialValue);
+}
+}
+
+/** The clause that turns an INSERT into an upsert; empty if none is known for this database. */
+private String upsertClause(String table, String updateExpression) throws SQLException {
+  return switch (connection.getMetaData().getDatabaseProductName()) {
+    case "PostgreSQL" -> " ON CONFLICT (id) DO UPDATE SET val = " + updateExpression.replace("val", table + ".val");
+    case "MariaDB", "MySQL" -> " ON DUPLICATE KEY UPDATE val = " + updateExpression;
+    default -> "";
+  };
+}
 
   private @Nullable Object readValue(String table, @Nullable Object key) throws SQLException {
     String select = "SELECT val FROM " + table + " WHERE ";
     // "id + 0" disables the primary key lookup, so the database uses the other condition.
     List<Object> values;
-    if (variant == VARIANT_COUNT - 1 && key instanceof Long id) {
+    if (variant == KEY_RANGE_VARIANT && key instanceof Long id) {
       values = query(select + "id BETWEEN ? AND ? AND id + 0 = ?", id - 1, id + 1, id);
-    } else if (variant == VARIANT_COUNT - 2 && table.equals("minos_register")) {
+    } else if (variant == SECONDARY_INDEX_VARIANT && table.equals("minos_register")) {
       values = query(select + "val > ? AND id + 0 = ?", Long.MIN_VALUE, key);
     } else {
       values = query(select + "id = ?", key);

@@ -52,11 +52,8 @@ final class SqlTables {
     try (Statement statement = connection.createStatement()) {
       for (String sql :
           Stream.concat(STATEMENTS.stream(), Stream.of(CREATE_BALLAST_TABLE)).toList()) {
-        boolean ignored =
-            statement.execute(
-                withRunPrefix(
-                    sql.replaceFirst(
-                        "CREATE TABLE IF NOT EXISTS (\\w+).*", "DROP TABLE IF EXISTS $1")));
+        String dropTable = sql.replaceFirst("CREATE TABLE IF NOT EXISTS (\\w+).*", "DROP TABLE IF EXISTS $1");
+boolean ignored = statement.execute(withRunPrefix(dropTable));
       }
     }
   }
@@ -76,7 +73,7 @@ final class SqlTables {
         boolean ignored = statement.execute(withRunPrefix(isSqlServer ? forSqlServer(sql) : sql));
       }
       created = true;
-      // Create the optional ballast table last: all workloads can run without TEXT support.
+      // The table for ballast (background data) comes last and may fail: only it needs TEXT.
       String ballast =
           product.matches("MySQL|MariaDB")
               ? CREATE_BALLAST_TABLE.replace("TEXT", "MEDIUMTEXT")

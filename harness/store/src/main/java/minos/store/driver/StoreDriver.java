@@ -36,7 +36,7 @@ public record StoreDriver(
             connection.removeAll();
           }
         },
-        () -> {});
+        /* onClose= */ () -> {});
   }
 
   public Client open(int process) {
@@ -58,7 +58,8 @@ public record StoreDriver(
         errors.add(server.node() + ": " + e.getMessage());
       }
     }
-    return errors.size() < servers.size() ? Optional.empty() : Optional.of(errors.getLast());
+    boolean anySucceeded = errors.size() < servers.size();
+return anySucceeded ? Optional.empty() : Optional.of(errors.getLast());
   }
 
   @Override

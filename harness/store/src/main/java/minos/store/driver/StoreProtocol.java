@@ -63,7 +63,8 @@ public enum StoreProtocol {
               : Optional.of("needs an address that begins with https in 'client'");
       case JDBC -> {
         boolean hasOnlyCa = !tls.hasClientCertificate() && tls.serverName().isEmpty();
-        if (!SqlConnection.tlsProperties(address, tls).isEmpty() && hasOnlyCa) {
+        boolean isKnownDriver = !SqlConnection.tlsProperties(address, tls).isEmpty();
+if (isKnownDriver && hasOnlyCa) {
           yield Optional.empty();
         }
         yield Optional.of(
@@ -138,7 +139,7 @@ public enum StoreProtocol {
             settings.servers(),
             process -> new EtcdClient(gateway, revisions, settings.servers(), process, time),
             gateway::removeAll,
-            () -> {
+/* onClose= */ () -> {
               revisions.close();
               gateway.close();
             });

@@ -94,11 +94,12 @@ public final class GrpcClient implements AutoCloseable {
               + Objects.requireNonNullElse(
                   e.getMessage(), "the server's reflection did not answer"));
     }
-    return response(
-        method,
-        connection.call(
-            call.method(),
-            call.mayChangeState() || !method.returnsStream(),
+    boolean awaitsStatus = call.mayChangeState() || !method.returnsStream();
+return response(
+method,
+connection.call(
+call.method(),
+awaitsStatus,
             GrpcConnection.metadata(call.headers()),
             request,
             timeout));
@@ -118,20 +119,15 @@ public final class GrpcClient implements AutoCloseable {
       throws IOException {
     Status status = reply.status();
     if (!status.isOk()) {
-      return new Response(
-          status.getCode().value(),
-          "",
-          status.getCode()
-              + (status.getDescription() == null ? "" : ": " + status.getDescription()));
+      String error = status.getCode() + (status.getDescription() == null ? "" : ": " + status.getDescription());
+return new Response(status.getCode().value(), /* json= */ "", error);
     }
     if (reply.message().isEmpty() && !method.returnsStream()) {
       throw new IOException("the server sent OK without a message");
     }
     try {
-      return new Response(
-          0,
-          reply.message().isEmpty() ? "" : method.decode(reply.message().get().toByteArray()),
-          "");
+      String json = reply.message().isEmpty() ? "" : method.decode(reply.message().get().toByteArray());
+return new Response(Status.Code.OK.value(), json, /* error= */ "");
     } catch (InvalidProtocolBufferException e) {
       throw new UnreadableAnswerException(
           "the answer does not fit its .proto file: " + e.getMessage());

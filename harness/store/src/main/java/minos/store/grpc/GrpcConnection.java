@@ -67,7 +67,9 @@ final class GrpcConnection {
             .directExecutor()
             .maxInboundMessageSize(AnswerBuffer.BYTES_MAX);
     if (tls.isEmpty()) {
-      builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
+      // Some servers announce a stream limit that overflows an int in OkHttp. These sockets patch
+      // that setting in the raw bytes, which works only without TLS.
+builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
     } else {
       builder.sslSocketFactory(tls.get().context().getSocketFactory());
       tls.get()
@@ -86,7 +88,7 @@ final class GrpcConnection {
   }
 
   private void watchConnectivity(CompletableFuture<Boolean> isReady) {
-    ConnectivityState state = channel.getState(true);
+    ConnectivityState state = channel.getState(/* requestConnection= */ true);
     switch (state) {
       case IDLE, CONNECTING ->
           channel.notifyWhenStateChanged(state, () -> watchConnectivity(isReady));

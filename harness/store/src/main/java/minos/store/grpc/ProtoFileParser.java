@@ -33,7 +33,8 @@ final class ProtoFileParser {
   private static final Pattern MAP = Pattern.compile("map<(.+), (.+)>");
   private static final Pattern SCALAR =
       Pattern.compile("double|float|bool|string|bytes|([us]?int|s?fixed)(32|64)");
-  private static final Pattern EDITION = Pattern.compile("(?m)^[ \\t]*edition\\s*=\\s*\"\\d+\"");
+  /** Matches a line such as {@code edition = "2023"}. */
+private static final Pattern EDITION = Pattern.compile("(?m)^[ \\t]*edition\\s*=\\s*\"\\d+\"");
 
   private final boolean isProto3;
 
@@ -56,8 +57,8 @@ final class ProtoFileParser {
     } catch (IllegalStateException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    return new ProtoFileParser(file.getSyntax() == Syntax.PROTO_3 && !EDITION.matcher(text).find())
-        .convertFile(name, file);
+    boolean isProto3 = file.getSyntax() == Syntax.PROTO_3 && !EDITION.matcher(text).find();
+return new ProtoFileParser(isProto3).convertFile(name, file);
   }
 
   private FileDescriptorProto convertFile(String name, ProtoFileElement file) {
@@ -126,6 +127,7 @@ final class ProtoFileParser {
     Matcher map = MAP.matcher(field.getType());
     String type = field.getType();
     if (map.matches()) {
+      // Protobuf represents map<K, V> as a repeated message with the fields key and value.
       type = field.getName() + "_Entry";
       DescriptorProto.Builder entry = message.addNestedTypeBuilder().setName(type);
       entry.getOptionsBuilder().setMapEntry(true);

@@ -86,22 +86,18 @@ final class ProtoLinker {
             .clearPublicDependency()
             .clearWeakDependency()
             .clearExtension();
-    dependencies.forEach(
-        it -> proto.addPublicDependency(proto.getDependencyCount()).addDependency(it.getName()));
+    for (FileDescriptor dependency : dependencies) {
+  int index = proto.getDependencyCount();
+  proto.addPublicDependency(index).addDependency(dependency.getName());
+}
     try {
       FileDescriptor descriptor =
           FileDescriptor.buildFrom(proto.build(), dependencies.toArray(FileDescriptor[]::new));
       linked.put(file.getName(), descriptor);
       return descriptor;
     } catch (DescriptorValidationException e) {
-      throw new IllegalArgumentException(
-          file.getName()
-              + ": "
-              + e.getMessage()
-              + (missing.isEmpty()
-                  ? ""
-                  : " Add the folder that has " + String.join(" or ", missing) + " to 'proto'"),
-          e);
+      String hint = missing.isEmpty() ? "" : " Add the folder that has " + String.join(" or ", missing) + " to 'proto'";
+throw new IllegalArgumentException(file.getName() + ": " + e.getMessage() + hint, e);
     }
   }
 

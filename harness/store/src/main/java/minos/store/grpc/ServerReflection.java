@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  */
 record ServerReflection(GrpcConnection server, Map<String, String> headers, Duration timeout) {
   private static final List<String> VERSIONS = List.of("v1", "v1alpha");
-  private static final int FILE_BY_FILENAME = 3;
+  // Field numbers in gRPC's reflection.proto.
+private static final int FILE_BY_FILENAME = 3;
   private static final int FILE_CONTAINING_SYMBOL = 4;
   private static final int FILE_DESCRIPTOR_RESPONSE = 4;
   private static final int FILE_DESCRIPTOR_PROTO = 1;
@@ -35,8 +36,8 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
    */
   GrpcMethod fetchMethod(String name) throws IOException {
     Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
-    Deque<FileDescriptorProto> pendingFiles =
-        new ArrayDeque<>(fetchFiles(FILE_CONTAINING_SYMBOL, name.substring(0, name.indexOf('/'))));
+    String serviceName = name.substring(0, name.indexOf('/'));
+Deque<FileDescriptorProto> pendingFiles = new ArrayDeque<>(fetchFiles(FILE_CONTAINING_SYMBOL, serviceName));
     Set<String> requestedNames =
         pendingFiles.stream()
             .map(FileDescriptorProto::getName)

@@ -18,25 +18,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamLimitSocketFactory extends SocketFactory {
   private static final int HEADER_BYTES = 9;
-  private static final int SETTING_BYTES = 6;
+  private static final int FRAME_TYPE_OFFSET = 3;
+
+/** A setting is a 16-bit id and an unsigned 32-bit value. */
+private static final int SETTING_BYTES = 6;
   private static final byte SETTINGS_FRAME = 4;
   private static final short MAX_CONCURRENT_STREAMS = 3;
 
   /** Reads the first frame of HTTP/2, which has the server's settings. */
   private static byte[] readPatchedFirstFrame(InputStream in) throws IOException {
     byte[] header = in.readNBytes(HEADER_BYTES);
-    if (header.length < HEADER_BYTES || header[3] != SETTINGS_FRAME) {
+    if (header.length < HEADER_BYTES || header[FRAME_TYPE_OFFSET] != SETTINGS_FRAME) {
       return header;
     }
-    byte[] settings = in.readNBytes(ByteBuffer.wrap(header).getInt() >>> Byte.SIZE);
+    int payloadLength = ByteBuffer.wrap(header).getInt() >>> Byte.SIZE; // The first three bytes.
+byte[] settings = in.readNBytes(payloadLength);
     ByteBuffer frame =
         ByteBuffer.allocate(HEADER_BYTES + settings.length).put(header).put(settings);
     for (int offset = HEADER_BYTES;
         offset + SETTING_BYTES <= frame.limit();
         offset += SETTING_BYTES) {
-      if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS
-          && frame.getInt(offset + Short.BYTES) < 0) {
-        frame.putInt(offset + Short.BYTES, Integer.MAX_VALUE);
+      int valueOffset = offset + Short.BYTES;
+if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS && frame.getInt(valueOffset) < 0) {
+frame.putInt(valueOffset, Integer.MAX_VALUE);
       }
     }
     return frame.array();

@@ -41,7 +41,7 @@ final class DeadlineStream extends FilterInputStream {
     return clock.nanos() - lastReadNanos < RECENT_READ_NANOS;
   }
 
-  /** Whether a 1 ms read times out, with neither data nor EOF. */
+  /** Whether the connection is open and idle: a 1 ms read times out, with neither data nor EOF. */
   boolean probeIdle() {
     try {
       socket.setSoTimeout(1);
@@ -64,7 +64,8 @@ final class DeadlineStream extends FilterInputStream {
     if (lastReadNanos > deadlineNanos) {
       throw new SocketTimeoutException("Read timed out");
     }
-    socket.setSoTimeout((int) Math.max(1, (deadlineNanos - clock.nanos()) / 1_000_000));
+    long millisLeft = (deadlineNanos - clock.nanos()) / 1_000_000;
+socket.setSoTimeout((int) Math.max(1, millisLeft));
     int count = in.read(bytes, from, length);
     lastReadNanos = clock.nanos();
     if (count < 0 && isInHeader) {

@@ -52,8 +52,9 @@ final class HttpServerConnection implements AutoCloseable {
   private HttpServerConnection(Socket tcpSocket, Socket socket) throws IOException {
     this.tcpSocket = tcpSocket;
     this.in = new DeadlineStream(socket);
-    this.http =
-        new DefaultBHttpClientConnection(
+    // The overrides make HttpCore read through the stream with the deadline.
+this.http =
+new DefaultBHttpClientConnection(
             Http1Config.custom()
                 .setMaxLineLength(HEADER_LINE_MAX)
                 .setMaxHeaderCount(HEADERS_MAX)
@@ -107,10 +108,11 @@ final class HttpServerConnection implements AutoCloseable {
       HttpEntity entity = response.getEntity();
       String body = entity == null ? "" : AnswerBuffer.readAll(entity.getContent());
       isReusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(sent, response, context);
-      return new Response(
-          response.getCode(),
-          body,
-          entity == null || entity.isChunked() || entity.getContentLength() >= 0,
+      boolean isFramed = entity == null || entity.isChunked() || entity.getContentLength() >= 0;
+return new Response(
+response.getCode(),
+body,
+isFramed,
           Optional.ofNullable(response.getFirstHeader(HttpHeaders.LOCATION)).map(Header::getValue));
     } catch (HttpException e) {
       throw new IOException("the response is not HTTP: " + e.getMessage(), e);
@@ -140,11 +142,9 @@ final class HttpServerConnection implements AutoCloseable {
 
   private static ClassicHttpRequest toHttpRequest(Request request) {
     URI uri = request.uri();
-    ClassicHttpRequest encoded =
-        new BasicClassicHttpRequest(
-            request.method(),
-            (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
-                + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
+    String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
+String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+ClassicHttpRequest encoded = new BasicClassicHttpRequest(request.method(), path + query);
     encoded.setHeader(
         HttpHeaders.HOST, uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
     encoded.setHeader(HttpHeaders.USER_AGENT, "minos");
@@ -163,7 +163,7 @@ final class HttpServerConnection implements AutoCloseable {
   }
 
   /**
-   * Detects a stale connection to a killed server. Using it would give a write an unknown outcome.
+   * Returns false for a stale connection, such as one to a killed server. A write on that connection would end with an unknown outcome.
    */
   boolean isStillOpen() {
     return in.hasJustRead() || in.probeIdle();

@@ -13,7 +13,8 @@ import minos.yaml.YamlFields;
 final class AttachmentParser {
   static final String KEY = "attach";
 
-  private static final Pattern ADDRESS =
+  /** Matches a host and a port, such as {@code db1:2379} or {@code [::1]:2379}. */
+private static final Pattern ADDRESS =
       Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]*|\\[[0-9a-fA-F:]+\\]):(\\d{1,5})");
   private static final List<String> SERVER_START_KEYS =
       List.of("command", "image", "build", "versions", "count", "compose", "joins");
@@ -39,8 +40,9 @@ final class AttachmentParser {
       }
     }
     boolean arePods = fields.hasMapping(KEY);
-    Optional<ServerPort> portWithoutNumber =
-        ports.stream().skip(arePods ? 0 : 1).filter(port -> port.number().isEmpty()).findFirst();
+    int portsNumberedByAddress = arePods ? 0 : 1;
+Optional<ServerPort> portWithoutNumber =
+ports.stream().skip(portsNumberedByAddress).filter(port -> port.number().isEmpty()).findFirst();
     if (portWithoutNumber.isPresent()) {
       throw fields.error(
           KEY,
@@ -69,8 +71,8 @@ final class AttachmentParser {
 
   private static Attachment pods(YamlFields section) {
     section.requireKnownKeys("selector", "namespace", "pods");
-    String selector = section.requiredString("selector", "app=etcd");
-    String count = section.requiredString("pods", "3");
+    String selector = section.requiredString("selector", /* example= */ "app=etcd");
+String count = section.requiredString("pods", /* example= */ "3");
     section.stringMatching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
     return new Attachment.SelectedPods(
         section.string("namespace").orElse(""), selector, Integer.parseInt(count));

@@ -88,11 +88,15 @@ record ClientDescriptionParser(
     for (String name : names) {
       Optional<RequestDescription> call =
           context.requestParser().operation(section, name, placeholders.ofServer());
-      if (call.isPresent() && root.has(CLIENT)) {
+      if (call.isEmpty()) {
+  continue;
+}
+if (root.has(CLIENT)) {
         throw section.error(
             name, "and 'client' cannot be combined; the client carries out all operations");
       }
-      if (call.isPresent() && requests.put(name, call.get()) != null) {
+      RequestDescription earlier = requests.put(name, call.get());
+if (earlier != null) {
         throw section.error(name, "has a request at the top level, too; keep one");
       }
     }
@@ -176,9 +180,9 @@ record ClientDescriptionParser(
     YamlFields section = root.section(TLS);
     section.requireKnownKeys("ca", "cert", "key", "server-name");
     Optional<TlsSettings.Identity> client =
-        !section.has("cert") && !section.has("key")
-            ? Optional.empty()
-            : Optional.of(new TlsSettings.Identity(file(section, "cert"), file(section, "key")));
+        section.has("cert") || section.has("key")
+? Optional.of(new TlsSettings.Identity(file(section, "cert"), file(section, "key")))
+: Optional.empty();
     Path ca = file(section, "ca");
     Optional<String> serverName = section.string("server-name");
     try {
@@ -189,7 +193,7 @@ record ClientDescriptionParser(
   }
 
   private Path file(YamlFields section, String key) {
-    String name = section.requiredString(key, "certs/" + key + ".pem");
+    String name = section.requiredString(key, /* example= */ "certs/" + key + ".pem");
     Path file = context.folder().resolve(Placeholders.withEnvironment(section, key, name));
     if (!Files.isRegularFile(file)) {
       throw section.error(key, "is '" + name + "', which cannot be read");
@@ -201,9 +205,7 @@ record ClientDescriptionParser(
     List<Workload> workloads = new ArrayList<>();
     for (YamlFields workloadsSection : root.sections(WORKLOADS)) {
       for (String name : workloadsSection.keys()) {
-        if (!name.matches("[a-z][a-z0-9-]*")
-            || StoreWorkloads.isInstalled(name)
-            || StoreOperations.BUILT_IN_OBJECTS.contains(name)) {
+        if (!name.matches("[a-z][a-z0-9-]*") || isBuiltInName(name)) {
           throw workloadsSection.error(
               name, "must be a lowercase name that is not built in; choose another one");
         }
@@ -224,15 +226,19 @@ record ClientDescriptionParser(
     return workloads;
   }
 
-  private UserProgram program(YamlFields section, String key) {
-    List<String> argv =
-        Placeholders.parseCommand(
-                section, key, section.requiredString(key, "python3 " + key + ".py"), List.of())
+  private static boolean isBuiltInName(String name) {
+  return StoreWorkloads.isInstalled(name) || StoreOperations.BUILT_IN_OBJECTS.contains(name);
+}
+
+private UserProgram program(YamlFields section, String key) {
+String command = section.requiredString(key, /* example= */ "python3 " + key + ".py");
+List<String> argv =
+Placeholders.parseCommand(section, key, command, /* knownNames= */ List.of())
             .stream()
             .map(argument -> argument.fill(Map.of()))
             .toList();
     return new UserProgram(
         section.location(key) + ": the " + key,
-        StoreCommandFactory.of(argv, context.folder(), Map.of()));
+        StoreCommandFactory.of(argv, context.folder(), /* environment= */ Map.of()));
   }
 }

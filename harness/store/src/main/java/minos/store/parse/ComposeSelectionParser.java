@@ -30,14 +30,14 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
 
   static ComposeSelectionParser of(YamlFields root, DescriptionContext context) {
     if (!root.has(COMPOSE)) {
-      return new ComposeSelectionParser(Optional.empty(), List.of());
+      return new ComposeSelectionParser(/* compose= */ Optional.empty(), /* profiles= */ List.of());
     }
     for (String other : List.of("image", "build", "arguments")) {
       if (root.has(other)) {
         throw root.error(other, "and 'compose' exclude each other; keep one");
       }
     }
-    String name = root.requiredString(COMPOSE, "docker-compose.yml");
+    String name = root.requiredString(COMPOSE, /* example= */ "docker-compose.yml");
     ComposeFile file;
     try {
       file = ComposeFile.read(context.file(name), context.variables().environment());
@@ -57,7 +57,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   /**
    * The services listed in a role's {@code nodes}. Defaults to the service with the role's name.
    *
-   * @param role empty if there are no roles; the default is then the largest group of services
+   * @param role empty if there are no roles; {@link ComposeFile#likelyNodes} then picks the default, the largest group of services
    */
   List<ComposeService> services(YamlFields fields, String role) {
     List<String> names = fields.strings(NODES);
@@ -71,12 +71,11 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
       return List.of();
     }
     ComposeFile file = compose.get();
-    if (names.isEmpty()) {
-      names =
-          role.isEmpty()
-              ? file.likelyNodes(profiles)
-              : Stream.of(role).filter(file.serviceNames()::contains).toList();
-    }
+    if (names.isEmpty() && role.isEmpty()) {
+  names = file.likelyNodes(profiles);
+} else if (names.isEmpty() && file.serviceNames().contains(role)) {
+  names = List.of(role);
+}
     if (names.isEmpty() && role.isEmpty()) {
       throw fields.error(
           COMPOSE,
@@ -114,14 +113,11 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   List<ComposeService> instances(List<ComposeService> services, OptionalInt requestedCount) {
     String project = compose.map(ComposeFile::project).orElse("");
     return services.stream()
-        .flatMap(it ->
-            it
-                .instances(
-                    services.size() == 1
-                        ? requestedCount.orElse(it.startup().replicas())
-                        : it.startup().replicas(),
-                    project)
-                .stream())
+        .flatMap(service -> {
+  int replicas = service.startup().replicas();
+  int count = services.size() == 1 ? requestedCount.orElse(replicas) : replicas;
+  return service.instances(count, project).stream();
+})
         .limit(requestedCount.orElse(Integer.MAX_VALUE))
         .toList();
   }

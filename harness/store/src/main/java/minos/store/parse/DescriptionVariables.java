@@ -24,7 +24,8 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
   static final String KEY = "variables";
 
   private static final String VARY = "vary";
-  private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
+  /** Matches {@code {var.sync}}, unless it follows a dollar sign. */
+private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
 
   /**
    * Parses the variables; each defaults to its first value.
@@ -46,8 +47,8 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
           variedVariables.put(name, choices);
         }
         String value = overrides.getOrDefault(name, choices.getFirst());
-        if (section.node(name).orElseThrow() instanceof YamlNode.Sequence
-            && !choices.contains(value)) {
+        boolean allowsOnlyChoices = section.node(name).orElseThrow() instanceof YamlNode.Sequence;
+if (allowsOnlyChoices && !choices.contains(value)) {
           throw new IllegalArgumentException(
               "--var %s=%s: %s allows %s"
                   .formatted(name, value, section.location(name), String.join(", ", choices)));
@@ -100,9 +101,8 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
               line, elements.stream().map(each -> substitute(file, each)).toList());
       // YAML parses an unquoted {var.sync} as a mapping.
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries)
-          when entries.size() == 1 && entries.keySet().iterator().next().startsWith("var.") ->
-          new YamlNode.Scalar(
-              line, substitute(file, line, "{" + entries.keySet().iterator().next() + "}"));
+          when entries.size() == 1 && firstKey(entries).startsWith("var.") ->
+new YamlNode.Scalar(line, substitute(file, line, "{" + firstKey(entries) + "}"));
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries) -> {
         Map<String, YamlNode.Entry> filled = new LinkedHashMap<>(entries);
         filled.replaceAll((key, it) -> new YamlNode.Entry(it.line(), substitute(file, it.value())));
@@ -111,7 +111,11 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
     };
   }
 
-  String substitute(String file, int line, String text) {
+  private static String firstKey(Map<String, YamlNode.Entry> entries) {
+  return entries.keySet().iterator().next();
+}
+
+String substitute(String file, int line, String text) {
     Matcher reference = REFERENCE.matcher(text);
     StringBuilder filled = new StringBuilder();
     while (reference.find()) {

@@ -40,11 +40,11 @@ record FaultCommandParser(YamlFields root, List<String> knownPlaceholders) {
   private FaultCommand fault(YamlFields section, String name) {
     if (section.node(name).orElseThrow() instanceof YamlNode.Scalar) {
       TextTemplate command = Placeholders.template(section, name, knownPlaceholders).orElseThrow();
-      return new FaultCommand(command, Optional.empty(), Optional.empty(), false);
+      return new FaultCommand(command, /* proof= */ Optional.empty(), /* heal= */ Optional.empty(), false);
     }
     YamlFields fields = section.section(name);
     fields.requireKnownKeys(COMMAND, "proof", "heal", "crashes");
-    String unused = fields.requiredString(COMMAND, "./ctl " + name + " {id}");
+    String unused = fields.requiredString(COMMAND, /* example= */ "./ctl " + name + " {id}");
     return new FaultCommand(
         Placeholders.template(fields, COMMAND, knownPlaceholders).orElseThrow(),
         Placeholders.template(fields, "proof", knownPlaceholders),

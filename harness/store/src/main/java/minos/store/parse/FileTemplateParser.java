@@ -30,9 +30,9 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
     List<FileTemplate> templates = new ArrayList<>();
     for (YamlFields section : role.sections(KEY)) {
       for (String target : section.keys()) {
-        if (!target.matches("/?[\\w.@-]+(/[\\w.@-]+)*")
-            || target.matches("(.*/)?\\.\\.?(/.*)?")
-            || (target.startsWith("/") && !hasImage)) {
+        boolean isPlainPath = target.matches("/?[\\w.@-]+(/[\\w.@-]+)*");
+boolean hasDotSegment = target.matches("(.*/)?\\.\\.?(/.*)?");
+if (!isPlainPath || hasDotSegment || (target.startsWith("/") && !hasImage)) {
           throw section.error(
               target,
               "is not the name of a file in {data}, such as store.conf; only containers can have"
@@ -45,18 +45,20 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
   }
 
   private String loadContent(YamlFields section, String target) {
-    String source = section.requiredString(target, "store.conf.in");
-    if (source.contains("\n")
-        || (!source.matches("[\\w./@~-]+") && !Files.exists(context.file(source)))) {
-      return fillAndValidate(
-          section.file(), section.line(target) + (source.contains("\n") ? 1 : 0), source + "\n");
-    }
+    String source = section.requiredString(target, /* example= */ "store.conf.in");
+boolean isMultiline = source.contains("\n");
+boolean isSingleWord = source.matches("[\\w./@~-]+");
+boolean namesFile = !isMultiline && (isSingleWord || Files.exists(context.file(source)));
+if (!namesFile) {
+  int firstLine = section.line(target) + (isMultiline ? 1 : 0);
+  return fillAndValidate(section.file(), firstLine, source + "\n");
+}
     Path file = context.file(source);
     try {
       if (Files.size(file) > BYTES_MAX) {
         throw section.error(target, "is made from '" + source + "', which has more than 1 MB");
       }
-      return fillAndValidate(file.toString(), 1, TextFiles.read(file));
+      return fillAndValidate(file.toString(), /* firstLine= */ 1, TextFiles.read(file));
 
     } catch (IOException e) {
       throw section.error(

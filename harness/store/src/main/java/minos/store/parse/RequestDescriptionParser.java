@@ -36,7 +36,8 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
 
   static final String PROTO = "proto";
   private static final String GRPC = "grpc";
-  private static final Pattern GRPC_CALL = Pattern.compile("([^/\\s]+)/([\\w.]+/\\w+)");
+  /** Matches {@code localhost:2379/kv.v1.KV/Get}. */
+private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?<method>[\\w.]+/\\w+)");
 
   /**
    * Creates a parser for the files listed under {@code proto}, if any.
@@ -126,7 +127,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
                 List.of(new TextTemplate("set -e; " + script.get().text()).asScript()))
             : request(section, knownPlaceholders, true);
     return new RequestDescription(
-        request, true, false, conditions(section, "ok"), List.of(), List.of(), Optional.empty());
+        request, true, false, conditions(section, "ok"), /* fail= */ List.of(), /* absent= */ List.of(), /* valueLocator= */ Optional.empty());
   }
 
   private Optional<RequestDescription> parseDescription(
@@ -190,13 +191,13 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
     }
     Optional<GrpcMethod> definition;
     try {
-      definition = protos.map(files -> files.method(call.group(2)));
+      definition = protos.map(files -> files.method(call.group("method")));
     } catch (IllegalArgumentException e) {
       throw section.error(GRPC, "cannot be called: " + e.getMessage());
     }
     return new RequestTemplate.Grpc(
-        Placeholders.validatedTemplate(section, GRPC, call.group(1), knownPlaceholders),
-        call.group(2),
+        Placeholders.validatedTemplate(section, GRPC, call.group("server"), knownPlaceholders),
+call.group("method"),
         definition,
         Placeholders.template(section, "body", knownPlaceholders),
         headers(section),
@@ -223,10 +224,10 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
     if (node instanceof YamlNode.Scalar) {
       return new AnswerPattern(
           Optional.of(status(section, key, node.text(), section.has(GRPC))),
-          Optional.empty(),
-          Optional.empty());
-    }
-    YamlFields fields = section.section(key, node);
+          /* required= */ Optional.empty(),
+/* forbidden= */ Optional.empty());
+}
+YamlFields fields = section.section(key, node);
     fields.requireKnownKeys("status", "has", "lacks");
     return new AnswerPattern(
         fields.string("status").map(text -> status(fields, "status", text, section.has(GRPC))),
@@ -261,19 +262,18 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
 
   private static Optional<RequestDescription.ValueLocator> valueLocator(
       YamlFields section, List<String> knownPlaceholders) {
-    Optional<TextTemplate> text =
-        Placeholders.template(
-            section,
-            "value",
-            knownPlaceholders.contains("key") ? List.of("key", "value") : List.of("value"));
-    if (text.isPresent() && !text.get().text().matches("/.*|\\|base64|.*\\{value}.*")) {
+    List<String> allowedPlaceholders = knownPlaceholders.contains("key") ? List.of("key", "value") : List.of("value");
+Optional<TextTemplate> template = Placeholders.template(section, "value", allowedPlaceholders);
+if (template.isEmpty()) {
+  return Optional.empty();
+}
+String text = template.get().text();
+// Allowed are a JSON pointer, "|base64" alone, and a string that contains {value}.
+if (!text.matches("/.*|\\|base64|.*\\{value}.*")) {
       throw section.error(
           "value", "is not a JSON pointer such as /kvs/0/value, nor a text such as 'is {value}'");
     }
-    return text.map(TextTemplate::text)
-        .map(it ->
-            new RequestDescription.ValueLocator(
-                new TextTemplate(it.replaceFirst("\\|base64$", "")),
-                it.endsWith(TextTemplate.BASE64)));
+    TextTemplate pointer = new TextTemplate(text.replaceFirst("\\|base64$", ""));
+return Optional.of(new RequestDescription.ValueLocator(pointer, text.endsWith(TextTemplate.BASE64)));
   }
 }

@@ -56,10 +56,13 @@ record RoleParser(
   private static final List<String> ROLE_ONLY_KEYS =
       List.of(COUNT, AFTER, JOINS, ONCE, ComposeSelectionParser.NODES);
 
-  /** The only top-level keys that a helper role inherits. The rest apply to the store's servers. */
+  /** The only top-level keys that a helper role (one that is never a target of faults) inherits. The rest apply to the store's servers. */
   private static final List<String> HELPER_INHERITED_KEYS = List.of("image", "build", "start");
 
   private static final int NODES_MAX = 99;
+
+/** The role's name in a file without {@code roles}, and for a plain {@code --nodes N}. */
+private static final String UNNAMED = "";
 
   /** A role with its own and inherited settings, before nodes are assigned. */
   private record Draft(
@@ -72,9 +75,9 @@ record RoleParser(
    */
   List<RoleDescription> parse() {
     List<Draft> drafts =
-        !root.has(KEY)
-            ? List.of(new Draft("", root, NodeRole.Use.SERVER, compose.services(root, "")))
-            : drafts();
+        root.has(KEY)
+? drafts()
+: List.of(new Draft(UNNAMED, root, NodeRole.Use.SERVER, compose.services(root, UNNAMED)));
     List<String> roleNames =
         drafts.stream().map(Draft::name).filter(name -> !name.isEmpty()).toList();
     for (String name : nodeCounts.keySet()) {
@@ -91,7 +94,8 @@ record RoleParser(
     List<RoleDescription> roles = new ArrayList<>();
     int firstNodeNumber = 1;
     for (Draft draft : drafts) {
-      OptionalInt requestedCount = nodeCount(draft, draft.name.equals(clientRoles.getFirst()));
+      boolean isDefaultRole = draft.name.equals(clientRoles.getFirst());
+OptionalInt requestedCount = nodeCount(draft, isDefaultRole);
       List<ComposeService> services = compose.instances(draft.services, requestedCount);
       int count = draft.services.isEmpty() ? requestedCount.orElse(1) : services.size();
       if (count < requestedCount.orElse(0) && !draft.name.isEmpty()) {
@@ -103,12 +107,13 @@ record RoleParser(
                     requestedCount.orElse(0),
                     count));
       }
-      NodeRole role =
-          new NodeRole(
-              draft.name,
-              draft.name.isEmpty() && services.isEmpty()
-                  ? List.of()
-                  : Deployment.nodeNames(firstNodeNumber, count),
+      boolean runChoosesNodes = draft.name.isEmpty() && services.isEmpty();
+NodeRole role =
+new NodeRole(
+draft.name,
+runChoosesNodes
+? List.of()
+: Deployment.nodeNames(firstNodeNumber, count),
               draft.use,
               clientRoles.contains(draft.name),
               hasLeader(draft, clientRoles));
@@ -122,8 +127,7 @@ record RoleParser(
     List<String> names = new ArrayList<>();
     int nodesSoFar = 0;
     for (Draft draft : drafts) {
-      Placeholders placeholders =
-          new ServerDescriptionParser(draft.fields, draft.services, List.of()).placeholders();
+      Placeholders placeholders = parserWithoutRolePlaceholders(draft).placeholders();
       names.addAll(placeholders.ofRole(draft.name, draft.fields.has("member")));
       int count =
           nodeCount(draft, draft.name.equals(defaultRole))
@@ -136,7 +140,11 @@ record RoleParser(
     return names;
   }
 
-  private List<Draft> drafts() {
+  private static ServerDescriptionParser parserWithoutRolePlaceholders(Draft draft) {
+  return new ServerDescriptionParser(draft.fields, draft.services, List.of());
+}
+
+private List<Draft> drafts() {
     if (root.has(ComposeSelectionParser.NODES)) {
       throw root.error(
           ComposeSelectionParser.NODES, "and 'roles' exclude each other; move it into a role");
@@ -179,11 +187,8 @@ record RoleParser(
       throw roleFields.error(
           JOINS, "is '" + spareFor.get() + "'; name the role whose spare nodes these are");
     }
-    boolean isHelper =
-        roleFields.flag(ONCE)
-            || (roleFields.node(FaultCommandParser.KEY).orElse(null)
-                    instanceof YamlNode.Scalar faults
-                && faults.text().equals("none"));
+    boolean hasNoFaults = roleFields.node(FaultCommandParser.KEY).map(YamlNode::text).orElse("").equals("none");
+boolean isHelper = roleFields.flag(ONCE) || hasNoFaults;
     YamlFields inherited = withOnlyKeys(root, isHelper ? HELPER_INHERITED_KEYS : SERVER_KEYS);
     NodeRole.Use use = isHelper ? NodeRole.Use.HELPER : NodeRole.Use.SERVER;
     if (spareFor.isPresent()) {
@@ -199,11 +204,11 @@ record RoleParser(
   /** A role's own, non-inherited keys. May be empty if a compose service has the role's name. */
   private static YamlFields ownFields(YamlFields rolesSection, String name) {
     YamlNode node = rolesSection.node(name).orElseThrow();
-    YamlFields keys =
-        rolesSection.section(
-            name,
-            node instanceof YamlNode.Scalar scalar && scalar.text().isEmpty()
-                ? new YamlNode.Mapping(rolesSection.line(name), Map.of())
+    boolean isBlank = node instanceof YamlNode.Scalar scalar && scalar.text().isEmpty();
+YamlFields keys =
+rolesSection.section(
+name,
+isBlank ? new YamlNode.Mapping(rolesSection.line(name), Map.of())
                 : node);
     keys.requireKnownKeys(Stream.concat(ROLE_ONLY_KEYS.stream(), SERVER_KEYS.stream()).toList());
     return keys;
@@ -244,8 +249,7 @@ record RoleParser(
    * @param isDefault whether a plain {@code --nodes N} applies to this role
    */
   private OptionalInt nodeCount(Draft draft, boolean isDefault) {
-    Optional<Attachment> attached =
-        new ServerDescriptionParser(draft.fields, draft.services, List.of()).attachment();
+    Optional<Attachment> attached = parserWithoutRolePlaceholders(draft).attachment();
     if (attached.isPresent() && !draft.name.isEmpty()) {
       return OptionalInt.of(attached.get().count());
     }
@@ -253,7 +257,7 @@ record RoleParser(
         draft.fields.stringMatching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
     Integer count = nodeCounts.get(draft.name);
     if (count == null && isDefault) {
-      count = nodeCounts.get("");
+      count = nodeCounts.get(UNNAMED);
     }
     if (count == null && countInFile.isPresent()) {
       count = Integer.valueOf(countInFile.get());
@@ -275,12 +279,14 @@ record RoleParser(
    * first role that clients talk to.
    */
   private boolean hasLeader(Draft draft, List<String> clientRoles) {
-    return draft.use == NodeRole.Use.SERVER
-        && (draft.fields.has("leads")
-            || (draft.name.equals(clientRoles.getFirst())
-                && ServerLogFormatParser.parseFormat(root)
-                    .filter(ServerLogFormat::hasRoles)
-                    .isPresent()));
+    if (draft.use != NodeRole.Use.SERVER) {
+  return false;
+}
+if (draft.fields.has("leads")) {
+  return true;
+}
+return draft.name.equals(clientRoles.getFirst())
+&& ServerLogFormatParser.parseFormat(root).filter(ServerLogFormat::hasRoles).isPresent();
   }
 
   private RoleDescription buildRole(

@@ -31,7 +31,10 @@ final class SecretFinder {
   /** A word of a command or URL, or a quoted string. */
   private static final String VALUE = "(?:\"([^\"\\n]+)\"|'([^'\\n]+)'|([^\\s\"'&;,}\\]]+))";
 
-  private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + SECRET_NAME + "|pass|pwd)");
+  /** Stands for the key of a string that is not the value of a mapping entry. */
+private static final String NO_KEY = "";
+
+private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + SECRET_NAME + "|pass|pwd)");
   private static final List<Pattern> INLINE_SECRET_PATTERNS =
       Stream.of(
               "(?i)"
@@ -43,8 +46,8 @@ final class SecretFinder {
                   + "|pass)[ \\t]+(?!-)"
                   + VALUE, // --password x
               "://[^/\\s:@]*:([^/\\s@]+)@", // redis://user:x@host
-              "(?<!\\S)(?:-u ?|--user[ =])[\"']?([^\\s:]+:([^\\s\"']+))", // curl -u user:x, which
-              // is sent as one
+              // curl -u user:x. Also captures the whole pair, which is sent as one string.
+              "(?<!\\S)(?:-u ?|--user[ =])[\"']?([^\\s:]+:([^\\s\"']+))",
               "(?:redis|valkey)-cli\\b[^\\n|;&]*? -a " + VALUE,
               "(?:mysql|mariadb)\\b[^\\n|;&]*? -p" + VALUE)
           .map(Pattern::compile)
@@ -67,18 +70,18 @@ final class SecretFinder {
   static Secrets findIn(
       String text, YamlNode root, List<ComposeService> services, List<FileTemplate> templates) {
     SecretFinder finder = new SecretFinder();
-    finder.search("", root);
-    templates.forEach(template -> finder.search("", template.text()));
+    finder.search(NO_KEY, root);
+    templates.forEach(template -> finder.search(NO_KEY, template.text()));
     text.lines()
         .filter(line -> line.contains("#"))
-        .forEach(line -> finder.search("", line.substring(line.indexOf('#'))));
+        .forEach(line -> finder.search(NO_KEY, line.substring(line.indexOf('#'))));
     for (ComposeService service : services) {
       service.program().environment().forEach(finder::search);
       Stream.of(
               service.program().command().orElse(List.of()),
               service.program().entrypoint().orElse(List.of()),
               service.startup().healthCheck())
-          .forEach(argv -> finder.search("", String.join(" ", argv)));
+          .forEach(argv -> finder.search(NO_KEY, String.join(" ", argv)));
     }
     return new Secrets(finder.secrets);
   }
@@ -86,7 +89,7 @@ final class SecretFinder {
   private void search(String key, YamlNode node) {
     switch (node) {
       case YamlNode.Scalar scalar -> search(key, scalar.text());
-      case YamlNode.Sequence sequence -> sequence.elements().forEach(each -> search("", each));
+      case YamlNode.Sequence sequence -> sequence.elements().forEach(each -> search(NO_KEY, each));
       case YamlNode.Mapping mapping ->
           mapping.entries().forEach((name, entry) -> search(name, entry.value()));
     }
@@ -107,8 +110,10 @@ final class SecretFinder {
   private void add(String literal) {
     if (!NOT_A_SECRET.matcher(literal).matches()) {
       secrets.add(literal);
-      secrets.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", "")); // the value of a cookie
-      if (literal.matches("([^%]|%\\p{XDigit}{2})*")) {
+      // For a cookie such as session=abcd1234, also add the value alone.
+      secrets.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", ""));
+boolean isValidUrlEncoding = literal.matches("([^%]|%\\p{XDigit}{2})*");
+if (isValidUrlEncoding) {
         secrets.add(URLDecoder.decode(literal, StandardCharsets.UTF_8));
       }
     }

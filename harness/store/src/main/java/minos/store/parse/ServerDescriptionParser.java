@@ -52,7 +52,8 @@ final class ServerDescriptionParser {
   private static final Duration DEFAULT_START_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration DEFAULT_ATTACH_TIMEOUT = Duration.ofSeconds(10);
   private static final int PORT_MAX = 65_535;
-  private static final Pattern DERIVED_PORT = Pattern.compile("\\{([a-z0-9-]+)\\|([+-]\\d{1,5})}");
+  /** Matches a port that is relative to another number, such as {@code {client|+1}}. */
+private static final Pattern DERIVED_PORT = Pattern.compile("\\{(?<base>[a-z0-9-]+)\\|(?<offset>[+-]\\d{1,5})}");
 
   private final YamlFields root;
   private final List<ServerPort> ports;
@@ -102,8 +103,9 @@ final class ServerDescriptionParser {
   ServerDescription parse(DescriptionContext context, boolean hasImage) {
     Optional<TextTemplate> member = Placeholders.template(root, "member", placeholders.ofServer());
     List<String> knownPlaceholders = placeholders.ofCommand(member.isPresent());
-    if (!hasImage && !isAttached() && root.elements("command").size() < 2) {
-      String unused = root.requiredString("command", "./store --port {client} --data {data}");
+    boolean needsSingleCommand = !hasImage && !isAttached() && root.elements("command").size() < 2;
+if (needsSingleCommand) {
+String unused = root.requiredString("command", /* example= */ "./store --port {client} --data {data}");
     }
     List<List<TextTemplate>> commands =
         root.strings("command").stream()
@@ -118,7 +120,7 @@ final class ServerDescriptionParser {
                 root, "arguments", root.string("arguments").orElse(""), knownPlaceholders),
             environment(knownPlaceholders),
             Placeholders.template(root, "prepare", knownPlaceholders),
-            !parseAlwaysFlag(root, "as-root", "always")),
+            /* refusesRoot= */ !parseAlwaysFlag(root, "as-root", /* defaultValue= */ "always")),
         ports,
         member,
         new ServerFiles(
@@ -128,7 +130,7 @@ final class ServerDescriptionParser {
             new FileTemplateParser(context, knownPlaceholders).parse(root, hasImage)),
         startDuration("within", isAttached() ? DEFAULT_ATTACH_TIMEOUT : DEFAULT_START_TIMEOUT),
         startDuration("head-start", Duration.ZERO),
-        expectedExit().isPresent() || parseAlwaysFlag(root, "restart", "never"),
+        /* autoRestarts= */ expectedExit().isPresent() || parseAlwaysFlag(root, "restart", /* defaultValue= */ "never"),
         expectedExit(),
         machine(context));
   }
@@ -140,17 +142,16 @@ final class ServerDescriptionParser {
     }
     YamlFields section = root.firstSection("restart");
     section.requireKnownKeys("expected");
-    return Optional.of(
-        section.pattern("expected", section.requiredString("expected", "lost the quorum"), 0));
+    String regex = section.requiredString("expected", /* example= */ "lost the quorum");
+return Optional.of(section.pattern("expected", regex, /* flags= */ 0));
   }
 
   private MachineSetup machine(DescriptionContext context) {
     List<String> filesToCopy =
         root.strings("copy").equals(List.of("none")) ? List.of() : root.strings("copy");
     for (String name : filesToCopy) {
-      if (name.startsWith("/")
-          || List.of(name.split("/", -1)).contains("..")
-          || !Files.exists(context.folder().resolve(name))) {
+      boolean leavesFolder = name.startsWith("/") || List.of(name.split("/", -1)).contains("..");
+if (leavesFolder || !Files.exists(context.folder().resolve(name))) {
         throw root.error(
             "copy", "has '" + name + "'; name a file or a folder in the folder of the description");
       }
@@ -159,13 +160,13 @@ final class ServerDescriptionParser {
     Optional<TextTemplate> on = Optional.empty();
     for (YamlFields power : root.sections("power")) {
       power.requireKnownKeys("off", "on");
-      String unused = power.requiredString("off", "virsh destroy {host}");
+      String unused = power.requiredString("off", /* example= */ "virsh destroy {host}");
       List<String> knownPlaceholders = List.of(MachineSetup.HOST, "id", "address");
       off = Placeholders.template(power, "off", knownPlaceholders);
       on = Placeholders.template(power, "on", knownPlaceholders);
     }
     return new MachineSetup(
-        root.node("copy").map(any -> filesToCopy), root.string("install").orElse(""), off, on);
+        root.has("copy") ? Optional.of(filesToCopy) : Optional.empty(), root.string("install").orElse(""), off, on);
   }
 
   /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
@@ -190,12 +191,8 @@ final class ServerDescriptionParser {
     if (value instanceof YamlNode.Sequence list
         && !list.elements().isEmpty()
         && list.elements().stream().map(YamlNode::text).allMatch(ServerDescriptionParser::isPort)) {
-      return new ServerPort(
-          name,
-          false,
-          OptionalInt.empty(),
-          "",
-          list.elements().stream().map(it -> Integer.valueOf(it.text())).toList());
+      List<Integer> numbersByNode = list.elements().stream().map(it -> Integer.valueOf(it.text())).toList();
+return new ServerPort(name, false, /* number= */ OptionalInt.empty(), /* base= */ "", numbersByNode);
     }
     String text = value.text();
     if (text.equals("optional")) {
@@ -205,15 +202,13 @@ final class ServerDescriptionParser {
       return new ServerPort(name, false, OptionalInt.of(Integer.parseInt(text)));
     }
     Matcher derivedPort = DERIVED_PORT.matcher(text);
-    if (derivedPort.matches()
-        && (derivedPort.group(1).equals(ServerPort.NODE_NUMBER_BASE)
-            || earlier.stream().anyMatch(it -> it.name().equals(derivedPort.group(1))))) {
-      return new ServerPort(
-          name,
-          false,
-          OptionalInt.of(Integer.parseInt(derivedPort.group(2))),
-          derivedPort.group(1));
-    }
+    if (derivedPort.matches()) {
+  String base = derivedPort.group("base");
+  if (base.equals(ServerPort.NODE_NUMBER_BASE) || earlier.stream().anyMatch(it -> it.name().equals(base))) {
+    int offset = Integer.parseInt(derivedPort.group("offset"));
+    return new ServerPort(name, false, OptionalInt.of(offset), base);
+  }
+}
     throw root.error(
         "ports",
         text.contains("{")

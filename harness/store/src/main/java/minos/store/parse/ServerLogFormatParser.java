@@ -34,7 +34,7 @@ final class ServerLogFormatParser {
     section.requireKnownKeys(LINE, JSON, LEADER);
     List<Pattern> lines = new ArrayList<>();
     for (String text : section.strings(LINE)) {
-      Pattern line = section.pattern(LINE, text, 0);
+      Pattern line = section.pattern(LINE, text, /* flags= */ 0);
       if (!ServerLogFormat.NAMES.containsAll(line.namedGroups().keySet())
           || line.namedGroups().isEmpty()) {
         throw section.error(
@@ -54,12 +54,9 @@ final class ServerLogFormatParser {
     if (lines.isEmpty() && fields.isEmpty()) {
       throw root.error(KEY, "needs 'line', such as " + EXAMPLE + ", or 'json'");
     }
-    return Optional.of(
-        new ServerLogFormat(
-            List.copyOf(lines),
-            Map.copyOf(fields),
-            section.pattern(
-                LEADER, section.string(LEADER).orElse("(?i)^(leader|master|primary)$"), 0)));
+    String leaderRegex = section.string(LEADER).orElse("(?i)^(leader|master|primary)$");
+Pattern leader = section.pattern(LEADER, leaderRegex, /* flags= */ 0);
+return Optional.of(new ServerLogFormat(List.copyOf(lines), Map.copyOf(fields), leader));
   }
 
   static LogLineRules parseLogLines(YamlFields root) {
@@ -68,6 +65,6 @@ final class ServerLogFormatParser {
   }
 
   private static List<Pattern> patterns(YamlFields root, String key) {
-    return root.strings(key).stream().map(text -> root.pattern(key, text, 0)).toList();
+    return root.strings(key).stream().map(text -> root.pattern(key, text, /* flags= */ 0)).toList();
   }
 }

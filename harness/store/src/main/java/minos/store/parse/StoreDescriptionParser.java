@@ -1,5 +1,6 @@
 package minos.store.parse;
 
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,17 +104,19 @@ public final class StoreDescriptionParser {
    */
   public static StoreDescription reread(StoreDescription store, StoreChoices choices) {
     StoreDescription.Source source = store.source();
-    boolean changesCounts =
-        store.hasRoles()
-            ? !choices.nodeCounts().isEmpty()
-                && !choices.nodeCounts().equals(store.nodeRoles().counts())
-            : choices.nodeCounts().keySet().stream().anyMatch(role -> !role.isEmpty());
-    if (!changesCounts
-        && source.variables().entrySet().containsAll(choices.variables().entrySet())) {
-      return store;
-    }
-    return read(source.file(), source.text(), source.folder(), choices);
+    boolean keepsVariables = source.variables().entrySet().containsAll(choices.variables().entrySet());
+if (!changesRoleCounts(store, choices.nodeCounts()) && keepsVariables) {
+return store;
+}
+return read(source.file(), source.text(), source.folder(), choices);
+}
+
+private static boolean changesRoleCounts(StoreDescription store, Map<String, Integer> countsByRole) {
+  if (!store.hasRoles()) {
+    return countsByRole.keySet().stream().anyMatch(role -> !role.isEmpty());
   }
+  return !countsByRole.isEmpty() && !countsByRole.equals(store.nodeRoles().counts());
+}
 
   private static String unknownKeyMessage(String key, Collection<String> known) {
     return ClosestMatch.of(key, known)
@@ -172,10 +175,11 @@ public final class StoreDescriptionParser {
   private Placeholders placeholders(Predicate<RoleDescription> roleFilter) {
     List<List<String>> ports =
         roles.stream().filter(roleFilter).map(StoreDescriptionParser::ports).toList();
-    return new Placeholders(
-        ports.getFirst().stream()
-            .filter(port -> ports.stream().allMatch(each -> each.contains(port)))
-            .toList(),
+    List<String> commonPorts = ports.getFirst().stream()
+.filter(port -> ports.stream().allMatch(each -> each.contains(port)))
+.toList();
+return new Placeholders(
+commonPorts,
         roles.stream()
             .filter(role -> !role.name().isEmpty())
             .flatMap(StoreDescriptionParser::rolePlaceholders)
@@ -183,7 +187,7 @@ public final class StoreDescriptionParser {
   }
 
   private static Stream<String> rolePlaceholders(RoleDescription role) {
-    Placeholders placeholders = new Placeholders(ports(role), List.of());
+    Placeholders placeholders = new Placeholders(ports(role), /* rolePlaceholders= */ List.of());
     return Stream.concat(
         placeholders.ofRole(role.name(), role.server().memberTemplate().isPresent()).stream(),
         role.nodes().stream().flatMap(placeholders::ofNode));
@@ -209,7 +213,7 @@ public final class StoreDescriptionParser {
       }
       String name =
           step.string("role").isPresent()
-              ? validatedNames(step, "role", "role", runningRoles).getFirst()
+              ? validatedNames(step, "role", /* kind= */ "role", runningRoles).getFirst()
               : roles.stream()
                   .filter(role -> role.role().servesClients())
                   .findFirst()
@@ -219,15 +223,13 @@ public final class StoreDescriptionParser {
           roles.stream()
               .anyMatch(
                   role -> role.name().equals(name) && role.server().memberTemplate().isPresent());
-      steps.add(
-          new SetupStep(
-              step.location(),
-              name,
-              step.flag("each"),
-              context
-                  .requestParser()
-                  .setupStep(
-                      step, placeholders(role -> role.name().equals(name)).ofCommand(hasMembers)),
+      List<String> knownPlaceholders = placeholders(role -> role.name().equals(name)).ofCommand(hasMembers);
+steps.add(
+new SetupStep(
+step.location(),
+name,
+step.flag("each"),
+context.requestParser().setupStep(step, knownPlaceholders),
               ServerDescriptionParser.duration(step, "within", Duration.ZERO)));
     }
     return steps;
@@ -296,9 +298,8 @@ public final class StoreDescriptionParser {
           RoleParser.KEY, "has roles with different 'versions'; give them the same names");
     }
     for (RoleDescription role : roles) {
-      if (role.startup().spareFor().isPresent()
-          && rolesWithMembers.stream()
-              .noneMatch(it -> role.startup().spareFor().get().equals(it.name()))) {
+      Optional<String> joinedRole = role.startup().spareFor();
+if (joinedRole.isPresent() && rolesWithMembers.stream().noneMatch(it -> joinedRole.get().equals(it.name()))) {
         throw role.yaml()
             .error(
                 "joins", "names a role without 'members', which says how a node joins; add that");

@@ -42,7 +42,8 @@ record StoreVersionParser(
   StoreVersions versions() {
     String store = context.storeName();
     if (!root.has("versions")) {
-      return new StoreVersions(List.of(version("", root, store)), List.of(""), false);
+      String unnamed = "";
+return new StoreVersions(List.of(version(unnamed, root, store)), List.of(unnamed), false);
     }
     YamlFields section = root.section("versions");
     List<StoreVersion> versions = new ArrayList<>();
@@ -62,24 +63,24 @@ record StoreVersionParser(
     return new StoreVersions(
         versions,
         initialVersions(versions),
-        ServerDescriptionParser.parseAlwaysFlag(root, "downgrade", "always"));
+        ServerDescriptionParser.parseAlwaysFlag(root, "downgrade", /* defaultValue= */ "always"));
   }
 
   private StoreVersion version(String name, YamlFields fields, String image) {
     Optional<StoreImage> ownImage = image(fields, image, context.folder());
-    return new StoreVersion(
-        name,
-        new ServerDescriptionParser(fields, services, rolePlaceholders)
-            .parse(context, ownImage.isPresent() || !services.isEmpty()),
+    boolean hasImage = ownImage.isPresent() || !services.isEmpty();
+return new StoreVersion(
+name,
+new ServerDescriptionParser(fields, services, rolePlaceholders).parse(context, hasImage),
         ownImage);
   }
 
   /** Expands a scalar version to a mapping with {@code command}. */
   private static YamlNode asMapping(YamlNode version) {
-    return version.text().isEmpty()
-        ? version
-        : new YamlNode.Mapping(
-            version.line(), Map.of("command", new YamlNode.Entry(version.line(), version)));
+    boolean isCommand = !version.text().isEmpty();
+return isCommand
+? new YamlNode.Mapping(version.line(), Map.of("command", new YamlNode.Entry(version.line(), version)))
+: version;
   }
 
   private static boolean hasImage(YamlFields version) {
@@ -145,6 +146,6 @@ record StoreVersionParser(
     if (build.isPresent() && built.isEmpty()) {
       throw root.error("build", "is '" + build.get() + "', a folder without a Dockerfile");
     }
-    return built.or(() -> image.map(name -> new StoreImage(name, Optional.empty(), place)));
+    return built.or(() -> image.map(name -> new StoreImage(name, /* build= */ Optional.empty(), place)));
   }
 }

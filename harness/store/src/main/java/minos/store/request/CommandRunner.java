@@ -42,7 +42,8 @@ record CommandRunner(Path folder) {
       CompletableFuture<String> stderr = readAsync(process.getErrorStream());
       if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         if (stdout.isCompletedExceptionally()) {
-          return failure(stdout.exceptionNow()); // It outlived its closed stdout.
+          // Reading stdout failed, as for an oversized answer, and the command kept running.
+          return failure(stdout.exceptionNow());
         }
         return new RequestResult.NoAnswer(RequestSender.timeoutMessage(timeout));
       }

@@ -39,6 +39,7 @@ public final class EmbeddedKeys {
       return replaceInMap(op, fields, replacement);
     }
     if (value instanceof List<?> elements) {
+      // A step of a txn is [f, key, value]. A send is [key, message].
       return switch (op.f()) {
         case "txn" -> elements.stream().map(step -> replaceAt(step, 1, replacement)).toList();
         case "send" -> replaceAt(elements, 0, replacement);
@@ -54,6 +55,7 @@ public final class EmbeddedKeys {
     Map<String, @Nullable Object> replaced = new TreeMap<>();
     fields.forEach((name, value) -> {
       String field = String.valueOf(name);
+      // A transfer has its keys as the values of "from" and "to"; other maps, as field names.
       if (op.f().equals("transfer")) {
         replaced.put(field, field.equals("amount") ? value : replaceOne(value, replacement));
       } else {

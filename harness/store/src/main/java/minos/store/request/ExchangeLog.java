@@ -58,6 +58,7 @@ public final class ExchangeLog {
     if (text.length() <= lengthMax) {
       return text;
     }
+    // Do not split a surrogate pair.
     int end = Character.isLowSurrogate(text.charAt(lengthMax)) ? lengthMax - 1 : lengthMax;
     return text.substring(0, end) + "... (" + text.length() + " characters)";
   }

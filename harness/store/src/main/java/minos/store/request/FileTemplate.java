@@ -15,15 +15,16 @@ import minos.host.ServerFile;
  * @param target a path in the data folder, or an absolute path in a container
  */
 public record FileTemplate(String target, String text) {
-  private static final Pattern BRACES =
-      Pattern.compile("\\{(\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}");
+  /** Matches an escaped <code>{{name}}</code>, or a placeholder such as <code>{members|;}</code>. */
+private static final Pattern BRACES =
+Pattern.compile("\\{(?<literal>\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}");
 
   /** The placeholders in a line, each as a separate template. */
   public static List<TextTemplate> placeholders(String line) {
     return BRACES
         .matcher(line)
         .results()
-        .filter(match -> match.group(1) == null)
+        .filter(match -> match.group("literal") == null)
         .map(match -> new TextTemplate(match.group()))
         .toList();
   }
@@ -33,8 +34,8 @@ public record FileTemplate(String target, String text) {
         .matcher(text)
         .replaceAll(match ->
             Matcher.quoteReplacement(
-                match.group(1) != null
-                    ? match.group(1)
+                match.group("literal") != null
+? match.group("literal")
                     : new TextTemplate(match.group()).fill(values)));
   }
 

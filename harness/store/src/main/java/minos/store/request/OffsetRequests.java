@@ -17,11 +17,11 @@ public final class OffsetRequests {
 
   /** Returns a sample of the request that the store receives for an operation. */
   public static Op exampleRequest(Op op, String workload) {
-    if ((workload.equals(LOG_WORKLOAD) || workload.equals(LOG_TXN_WORKLOAD))
-        && !op.f().startsWith("send")) {
-      return poll(op, Map.of("0", 0L));
+    boolean isLogWorkload = workload.equals(LOG_WORKLOAD) || workload.equals(LOG_TXN_WORKLOAD);
+if (isLogWorkload && !op.f().startsWith("send")) {
+      return poll(op, /* offsets= */ Map.of("0", 0L));
     }
-    return workload.equals(WATCH_WORKLOAD) && op.f().startsWith("watch") ? watch(op, 0) : op;
+    return workload.equals(WATCH_WORKLOAD) && op.f().startsWith("watch") ? watch(op, /* after= */ 0) : op;
   }
 
   /**
@@ -43,7 +43,7 @@ public final class OffsetRequests {
   }
 
   private static Op derivedOp(Op original, String f, Object value) {
-    return new Invocation(f, null, value, original.extra())
+    return new Invocation(f, /* key= */ null, value, original.extra())
         .op(original.index(), original.time(), original.process());
   }
 }

@@ -33,14 +33,15 @@ public record PlaceholderValues(Map<String, String> scalars, Map<String, List<St
   /** Fills in a command's arguments; {@code {members...}} expands to one argument per server. */
   public List<String> fillArgv(List<TextTemplate> templates) {
     Map<String, String> strings = asStrings();
-    return templates.stream()
-        .flatMap(argument ->
-            lists.entrySet().stream()
-                .filter(list ->
-                    argument.text().equals("{" + list.getKey() + Placeholders.SPREAD_SUFFIX + "}"))
-                .findFirst()
-                .map(list -> list.getValue().stream())
-                .orElseGet(() -> Stream.of(argument.fill(strings))))
-        .toList();
+    return templates.stream().flatMap(argument -> expand(argument, strings)).toList();
+}
+
+private Stream<String> expand(TextTemplate argument, Map<String, String> strings) {
+  for (Map.Entry<String, List<String>> list : lists.entrySet()) {
+    if (argument.text().equals("{" + list.getKey() + Placeholders.SPREAD_SUFFIX + "}")) {
+      return list.getValue().stream();
+    }
   }
+  return Stream.of(argument.fill(strings));
+}
 }

@@ -60,13 +60,14 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     reserved.addAll(List.of(MEMBERS, OTHERS, "key", "value", "old", "new", "owner"));
     List<String> names = ports.stream().map(ServerPort::name).toList();
     for (String port : names) {
-      if (!port.matches("[a-z][a-z0-9-]*") || !reserved.add(port)) {
+      boolean isUnique = reserved.add(port);
+if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
         throw root.error(
             "ports",
             "has '" + port + "'; use a unique name of lowercase letters, such as 'client'");
       }
     }
-    return new Placeholders(names, List.of());
+    return new Placeholders(names, /* rolePlaceholders= */ List.of());
   }
 
   public Placeholders withRolePlaceholders(List<String> roles) {
@@ -223,7 +224,8 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     if (placeholder.endsWith("." + MEMBERS)) {
       return "it needs a role of that name with the key 'member'";
     }
-    if (placeholder.matches("n\\d+\\..*")) {
+    boolean namesNode = placeholder.matches("n\\d+\\..*"); // Such as n2.peer.
+if (namesNode) {
       return "it needs 'roles' with that many nodes, and a port of that name";
     }
     if (placeholder.startsWith(MEMBERS)
@@ -231,10 +233,10 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
         || placeholder.equals(FIRST)) {
       return "'member:' defines how the command names another server";
     }
-    List<String> similar =
-        knownNames.stream()
-            .filter(name ->
-                name.contains(".") == placeholder.contains(".") && !name.endsWith(SPREAD_SUFFIX))
+    boolean isDotted = placeholder.contains(".");
+List<String> similar =
+knownNames.stream()
+.filter(name -> name.contains(".") == isDotted && !name.endsWith(SPREAD_SUFFIX))
             .toList();
     return "known here: {%s}; ports must be listed in 'ports:'"
         .formatted(String.join("}, {", similar));

@@ -55,6 +55,7 @@ public record RequestDescription(
         return findInJson(JSON.readTree(answer), key);
       }
       String template = pointer.fillPartially(Map.of("key", String.valueOf(key))).text();
+      // The template is quoted as \Q...\E, so the capturing group must interrupt the quoting.
       String group = template.endsWith(VALUE) ? "\\E(.*)\\Q" : "\\E(.*?)\\Q";
       Matcher matcher =
           Pattern.compile(Pattern.quote(template).replace(VALUE, group)).matcher(answer);
@@ -98,10 +99,11 @@ public record RequestDescription(
   }
 
   private Completion interpret(Op op, RequestResult.Answer answer, String node) {
-    if (anyMatches(absent, answer) && !(returnsValue && isAmbiguous(answer))) {
+    boolean isKeyAbsent = anyMatches(absent, answer) && !(returnsValue && isAmbiguous(answer));
+if (isKeyAbsent) {
       // On an absent key, reads and deletes succeed. Other operations fail.
       return returnsValue || op.f().equals("delete")
-          ? new Completion(Op.Type.OK, null, Map.of("node", node))
+          ? new Completion(Op.Type.OK, /* value= */ null, Map.of("node", node))
           : StoreOperations.errorCompletion(Op.Type.FAIL, op, answer.toString(), node);
     }
     if (anyMatches(fail, answer)) {
@@ -205,9 +207,10 @@ public record RequestDescription(
   private @Nullable Object parseScalar(@Nullable Object key, String text)
       throws JsonProcessingException {
     String body = unquoted(text.strip());
-    if (valueLocator.isEmpty() || tryParseNumber(body) == null) {
-      return tryParseNumber(body);
-    }
+    Object wholeAnswer = tryParseNumber(body);
+if (valueLocator.isEmpty() || wholeAnswer == null) {
+return wholeAnswer;
+}
     JsonNode located = valueLocator.get().findInText(text, key);
     if (located.isMissingNode() || located.isContainerNode()) {
       throw new IllegalArgumentException("no value");
@@ -219,7 +222,7 @@ public record RequestDescription(
         valueLocator.get().base64() ? Base64Text.decode(located.asText()) : located.asText());
   }
 
-  /** The term in the answer to a {@code leads} request; empty if the server is not the leader. */
+  /** The term in the answer to a {@code leads} request, which asks a server whether it is the leader; empty if it is not. */
   public OptionalLong leaderTerm(RequestResult response) {
     return isOk(response) ? OptionalLong.of(parseTerm(response)) : OptionalLong.empty();
   }
@@ -236,7 +239,7 @@ public record RequestDescription(
       return 0;
     }
     try {
-      return parseScalar(null, answer.text()) instanceof Long term ? term : 0;
+      return parseScalar(/* key= */ null, answer.text()) instanceof Long term ? term : 0;
     } catch (JsonProcessingException | IllegalArgumentException e) {
       return 0;
     }

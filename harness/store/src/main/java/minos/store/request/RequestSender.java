@@ -60,7 +60,8 @@ public final class RequestSender implements AutoCloseable {
    */
   public RequestResult sendOnce(
       RequestTemplate request, Map<String, String> placeholders, Duration timeout) {
-    return sendOnce(request, placeholders, timeout, status -> false, new ExchangeLog(0));
+    ExchangeLog unusedLog = new ExchangeLog(/* lengthMax= */ 0);
+return sendOnce(request, placeholders, timeout, /* followsRedirect= */ status -> false, unusedLog);
   }
 
   /**
@@ -93,16 +94,15 @@ public final class RequestSender implements AutoCloseable {
    * or to an empty body that looks like an absent key. Such an answer is trusted only if the server
    * is still up afterwards.
    *
-   * <p>For a read, the check is a second read. Its value is ignored, since the first may be the
-   * violation.
+   * <p>For a read, the check is a second read. The result is still the first answer, since that answer may show a consistency violation.
    */
   public RequestResult sendAndVerify(
       RequestDescription call,
       Map<String, String> placeholders,
       Duration timeout,
       ExchangeLog log) {
-    RequestResult result =
-        sendOnce(call.request(), placeholders, timeout, status -> !call.definesStatus(status), log);
+    IntPredicate followsRedirect = status -> !call.definesStatus(status);
+RequestResult result = sendOnce(call.request(), placeholders, timeout, followsRedirect, log);
     if (!(result instanceof RequestResult.Answer answer)) {
       return result;
     }
@@ -162,8 +162,8 @@ public final class RequestSender implements AutoCloseable {
           return new RequestResult.Answer(
               response.status(),
               response.text(),
-              "",
-              response.isFramed() ? Optional.empty() : Optional.of(uri));
+              /* errors= */ "",
+/* maybeTruncatedUri= */ response.isFramed() ? Optional.empty() : Optional.of(uri));
         }
         uri = redirectTarget.get();
         log.recordRedirect(response.status(), uri);

@@ -10,7 +10,8 @@ import minos.store.grpc.GrpcMethod;
 
 /** A request with placeholders for the server, the key and the value. */
 public sealed interface RequestTemplate {
-  Pattern VALUE_IN_JSON = Pattern.compile("[:,\\[]\\s*\\{value}\\s*[,}\\]]");
+  /** Matches an unquoted {@code {value}} as a JSON value, as in {@code [{value}]}. */
+Pattern VALUE_IN_JSON = Pattern.compile("[:,\\[]\\s*\\{value}\\s*[,}\\]]");
 
   /** The templates in the request that identify the server. */
   List<TextTemplate> destination();
@@ -61,7 +62,7 @@ public sealed interface RequestTemplate {
 
   /** The default test for success, used if the description has no {@code ok} patterns. */
   default boolean isSuccess(int status) {
-    return status == 0;
+    return status == 0; // A command's exit code, or gRPC's OK.
   }
 
   /** A request over HTTP/1.1. */

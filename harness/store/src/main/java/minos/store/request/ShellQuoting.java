@@ -15,9 +15,10 @@ final class ShellQuoting {
 
   /** Whether the next argument is a script, as after {@code sh -c} or {@code bash -e -c}. */
   static boolean expectsScript(List<String> argv) {
-    return !argv.isEmpty()
-        && argv.getLast().matches("-[a-z]*c[a-z]*")
-        && argv.reversed().stream()
+    boolean endsWithDashC = !argv.isEmpty() && argv.getLast().matches("-[a-z]*c[a-z]*");
+    // The word before the options, such as "-eo pipefail -c", must name a shell.
+    return endsWithDashC
+&& argv.reversed().stream()
             .dropWhile(word -> word.startsWith("-") || word.equals("pipefail"))
             .limit(1)
             .anyMatch(SHELL.asMatchPredicate());
@@ -49,17 +50,18 @@ final class ShellQuoting {
     char quote = NO_QUOTE;
     for (int i = 0; i < script.length(); i++) {
       char character = script.charAt(i);
-      if (character == quote && quote != NO_QUOTE) {
+      boolean isUnquoted = quote == NO_QUOTE;
+boolean followsDollarInQuotes = quote == '"' && script.startsWith("$", i - 1);
+if (!isUnquoted && character == quote) {
         quote = NO_QUOTE;
       } else if (character == '\\' && quote != '\'') {
-        i++;
-      } else if (character == '('
-          && (quote == NO_QUOTE || (quote == '"' && script.startsWith("$", i - 1)))) {
+        i++; // Skip the escaped character.
+      } else if (character == '(' && (isUnquoted || followsDollarInQuotes)) {
         enclosingQuotes.push(quote);
         quote = NO_QUOTE;
-      } else if (quote == NO_QUOTE && character == ')' && !enclosingQuotes.isEmpty()) {
+      } else if (isUnquoted && character == ')' && !enclosingQuotes.isEmpty()) {
         quote = enclosingQuotes.pop();
-      } else if (quote == NO_QUOTE && (character == '"' || character == '\'')) {
+      } else if (isUnquoted && (character == '"' || character == '\'')) {
         quote = character;
       }
     }

@@ -34,7 +34,7 @@ public final class StoreCommandFactory {
     Map<String, String> variables = new TreeMap<>();
     variables.put(PATH, programs + File.pathSeparator + System.getenv().getOrDefault(PATH, ""));
     variables.putAll(environment);
-    // Java resolves programs with its own PATH, not the child's.
+    // Java looks programs up in its own PATH, not the child's, so look in the folder here.
     List<String> resolvedArgv = new ArrayList<>(argv);
     if (!argv.isEmpty() && !argv.getFirst().contains("/")) {
       Path program = programs.resolve(argv.getFirst());

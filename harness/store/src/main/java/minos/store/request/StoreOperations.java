@@ -57,8 +57,9 @@ public final class StoreOperations {
     NONE,
     NUMBER,
     LIST,
-    JSON,
-    /** Any value, or none. */
+    /** Any JSON value. */
+JSON,
+/** Any value, or none. */
     OPTIONAL;
 
     public boolean isRequired() {
@@ -96,7 +97,7 @@ public final class StoreOperations {
   public static boolean mayChangeState(String name) {
     return name.equals("txn")
         || name.equals("send-abort")
-        || (!name.equals(Client.STATE) && OperationEffect.of(name, null).mayWrite());
+        || (!name.equals(Client.STATE) && OperationEffect.of(name, /* value= */ null).mayWrite());
   }
 
   public static boolean mayHaveResult(String name) {

@@ -25,18 +25,21 @@ import minos.text.Base64Text;
 public record TextTemplate(String text, boolean isScript) {
   public static final String BASE64 = "|base64";
 
-  static final String SEPARATORS = "; /+";
+  /** The characters with which a modifier can join a list. */
+static final String SEPARATORS = "; /+";
   private static final String ENVIRONMENT_PREFIX = "env.";
 
   /**
-   * Matches a placeholder. Skips dotted names after a dollar sign, which the receiving program
-   * expands.
+   * Matches a placeholder: a name such as {@code env.HOME}, {@code db.client} or {@code members...}, and an optional modifier. Skips dotted names after a dollar sign, which the receiving program expands.
    */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
           "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64|\\|[+-]\\d{1,5}|\\|["
               + SEPARATORS
               + "])?\\}");
+
+private static final int NAME_GROUP = 1;
+private static final int MODIFIER_GROUP = 2;
 
   /**
    * Placeholders for server lists. They stay unquoted, since the user may rely on shell word
@@ -92,7 +95,7 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   private Stream<String> names() {
-    return placeholderMatches().stream().map(match -> match.group(1));
+    return placeholderMatches().stream().map(match -> match.group(NAME_GROUP));
   }
 
   private List<MatchResult> placeholderMatches() {
@@ -100,6 +103,7 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   private static boolean isEnvVariable(String name) {
+    // The two exceptions are placeholders named "env" with a suffix, such as a port's ".link".
     return name.startsWith(ENVIRONMENT_PREFIX)
         && !name.equals("env.link")
         && !name.equals("env...");
@@ -131,7 +135,7 @@ public record TextTemplate(String text, boolean isScript) {
     StringBuilder filled = new StringBuilder();
     int end = 0;
     for (MatchResult match : placeholderMatches()) {
-      if (nameFilter.test(match.group(1))) {
+      if (nameFilter.test(match.group(NAME_GROUP))) {
         filled.append(text, end, match.start()).append(replacement(match, values));
         end = match.end();
       }
@@ -140,7 +144,7 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   private String replacement(MatchResult match, Map<String, String> values) {
-    String name = match.group(1);
+    String name = match.group(NAME_GROUP);
     String value =
         isEnvVariable(name)
             ? System.getenv(name.substring(ENVIRONMENT_PREFIX.length()))
@@ -151,13 +155,14 @@ public record TextTemplate(String text, boolean isScript) {
     if (value == null) {
       throw new IllegalArgumentException("no value for " + match.group());
     }
-    String modifier = match.group(2);
+    String modifier = match.group(MODIFIER_GROUP);
     String encoded =
         modifier == null
             ? value
             : values.getOrDefault(name + modifier, applyModifier(value, modifier));
-    return isScript && (!SERVER_LIST_NAME.matcher(name).matches() || "|;".equals(modifier))
-        ? ShellQuoting.quote(encoded, text.substring(0, match.start()))
+    // Even a server list needs quotes if it is joined by semicolons, which would end the command.
+    boolean needsQuoting = isScript && (!SERVER_LIST_NAME.matcher(name).matches() || "|;".equals(modifier));
+return needsQuoting ? ShellQuoting.quote(encoded, text.substring(0, match.start()))
         : encoded;
   }
 
@@ -166,7 +171,8 @@ public record TextTemplate(String text, boolean isScript) {
       return Base64Text.encode(value);
     }
 
-    return modifier.length() > 2 && value.matches("-?\\d{1,18}")
+    boolean isOffset = modifier.length() > 2; // Such as "|+1"; a separator is shorter: "|;".
+    return isOffset && value.matches("-?\\d{1,18}")
         ? String.valueOf(Long.parseLong(value) + Long.parseLong(modifier.substring(1)))
         : value;
   }

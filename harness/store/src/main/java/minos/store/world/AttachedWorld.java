@@ -42,8 +42,8 @@ public final class AttachedWorld implements StoreWorld {
   @Override
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
     return Capabilities.allMissingExcept(
-        List.of(),
-        "Minos only connects to attached servers; define it in 'faults', or name their machines"
+        /* available= */ List.of(),
+"Minos only connects to attached servers; define it in 'faults', or name their machines"
             + " with --hosts");
   }
 
@@ -52,7 +52,7 @@ public final class AttachedWorld implements StoreWorld {
     List<ServerLocation> locations = locations(store, setup);
     return new PreparedServers(
         new AttachedServers(locations),
-        new ClusterPlaceholders(store, locations, locations),
+        new ClusterPlaceholders(store, /* internal= */ locations, /* external= */ locations),
         Upgrade.NONE);
   }
 
@@ -60,13 +60,12 @@ public final class AttachedWorld implements StoreWorld {
     List<ServerLocation> locations = new ArrayList<>();
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
-      Attachment.Address address =
-          ((Attachment.Addresses) role.startup().attached().orElseThrow())
-              .all()
-              .get(role.index(node) - 1);
+      Attachment.Addresses addresses = (Attachment.Addresses) role.startup().attached().orElseThrow();
+Attachment.Address address = addresses.all().get(role.index(node) - 1);
       Map<String, Integer> ports = role.portNumbers(node, address.port());
       ports.put(role.server().ports().getFirst().name(), address.port());
-      locations.add(role.location(node, locations.size() + 1, address.host(), Path.of("/"), ports));
+      int nodeNumber = locations.size() + 1;
+locations.add(role.location(node, nodeNumber, address.host(), /* data= */ Path.of("/"), ports));
     }
     return locations;
   }

@@ -31,8 +31,8 @@ import minos.time.Time;
 public final class ContainerWorld implements StoreWorld {
   private static final MinosLog LOG = MinosLog.of(ContainerWorld.class);
 
-  /** Matches error messages about a server rather than about the container engine. */
-  private static final Pattern NODE_FAILED = Pattern.compile("(?:a node exited.*?: )?(n\\d+) ");
+  /** Matches error messages about a server, such as "n2 ...", rather than about the container engine. */
+private static final Pattern NODE_FAILED = Pattern.compile("(?:a node exited.*?: )?(?<node>n\\d+) ");
 
   /** Faults that only the reference store supports, since they need its help. */
   private static final Map<Capability, String> ALWAYS_UNAVAILABLE =
@@ -55,9 +55,10 @@ public final class ContainerWorld implements StoreWorld {
     missing.putAll(ALWAYS_UNAVAILABLE);
     Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::whyNoClockFaults);
     EngineFaultLimits.markUnavailable(missing, clockLibraryObstacle, Capability.CLOCK_RATE);
+    // Wall clock faults are unavailable only if neither the clock library nor the vDSO can be used.
     EngineFaultLimits.markUnavailable(
-        missing,
-        clockLibraryObstacle.flatMap(why ->
+missing,
+clockLibraryObstacle.flatMap(why ->
             VolumeAccessCheck.whyUnsupported()
                 .or(VdsoClock::whyUnsupported)
                 .map(more -> why + "; " + more)),
@@ -133,9 +134,8 @@ public final class ContainerWorld implements StoreWorld {
     VersionImages images = VersionImages.ensure(store, setup, engine);
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
-      if (!role.hasCommand()
-          && role.services().isEmpty()
-          && !images.defaultsOf(node, role.initialVersion(node)).startsServer()) {
+      boolean reliesOnImageCommand = !role.hasCommand() && role.services().isEmpty();
+if (reliesOnImageCommand && !images.defaultsOf(node, role.initialVersion(node)).startsServer()) {
         throw new ClusterFailed(
             role.serverSourceLine(node) + ": the image starts no server; add 'command'");
       }
@@ -147,10 +147,10 @@ public final class ContainerWorld implements StoreWorld {
   public ClusterFailed explainFailure(ClusterFailed failure, StoreDescription store, Setup setup) {
     String message = String.valueOf(failure.getMessage());
     Matcher matcher = NODE_FAILED.matcher(message);
-    return matcher.lookingAt() && setup.nodes().contains(matcher.group(1))
-        ? new ClusterFailed(
-            store.roleOf(matcher.group(1)).serverSourceLine(matcher.group(1)) + ": " + message,
-            failure)
-        : failure;
+    if (!matcher.lookingAt() || !setup.nodes().contains(matcher.group("node"))) {
+  return failure;
+}
+String node = matcher.group("node");
+return new ClusterFailed(store.roleOf(node).serverSourceLine(node) + ": " + message, failure);
   }
 }

@@ -65,14 +65,14 @@ public final class MachineWorld implements StoreWorld {
     Map<Capability, String> missing = RemoteServers.alwaysUnavailableFaults(isAttached, "machines");
     missing.remove(Capability.CLOCK_WALL);
     if (!isAttached) {
-      missing.put(
-          Capability.POWER_LOSS,
-          "it needs 'power', with the commands that switch a machine off and on");
-      if (store.stream()
-          .flatMap(it -> it.faultTargetRoles().stream())
-          .allMatch(role -> role.server().machine().powerOff().isPresent())) {
-        missing.remove(Capability.POWER_LOSS);
-      }
+      boolean canPowerOff = store.stream()
+.flatMap(it -> it.faultTargetRoles().stream())
+.allMatch(role -> role.server().machine().powerOff().isPresent());
+if (canPowerOff) {
+  missing.remove(Capability.POWER_LOSS);
+} else {
+  missing.put(Capability.POWER_LOSS, "it needs 'power', with the commands that switch a machine off and on");
+}
     }
     return missing;
   }
@@ -107,7 +107,7 @@ public final class MachineWorld implements StoreWorld {
     }
     machines.attachProcesses(servers);
     return new PreparedServers(
-        machines, new ClusterPlaceholders(store, servers, servers), Upgrade.NONE);
+        machines, new ClusterPlaceholders(store, /* internal= */ servers, /* external= */ servers), Upgrade.NONE);
   }
 
   private static PreparedServers install(StoreDescription store, Setup setup, Machines machines)
@@ -182,10 +182,10 @@ public final class MachineWorld implements StoreWorld {
       }
       files.add(file);
     }
-    return new ServerLaunch(
-        "",
-        server.withPrepareScript(
-            server.argv(values), values, server.machine().powerOff().isPresent()),
+    boolean canLosePower = server.machine().powerOff().isPresent();
+return new ServerLaunch(
+/* prelude= */ "",
+server.withPrepareScript(server.argv(values), values, /* needsSync= */ canLosePower),
         server.environment(values),
         files,
         location.dataFolder(),
@@ -204,8 +204,8 @@ public final class MachineWorld implements StoreWorld {
             StoreCommandFactory.of(
                     List.of("sh", "-c", script.asScript().fill(values)),
                     placeholders.store().source().folder(),
-                    Map.of())
-                .detached();
+                    /* environment= */ Map.of())
+.detached();
     return machine
         .powerOff()
         .map(off -> new PowerSwitch(toProgram.apply(off), machine.powerOn().map(toProgram)));

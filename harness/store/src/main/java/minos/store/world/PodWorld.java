@@ -96,16 +96,11 @@ public final class PodWorld implements StoreWorld {
                     addresses));
     List<PodSpec> podSpecs = new ArrayList<>();
     for (String node : setup.nodes()) {
-      podSpecs.add(
-          podSpec(
-              specs
-                  .container(node, effectiveStore.roleOf(node).initialVersion(node), Map.of())
-                  .spec()));
+      StoreVersion initialVersion = effectiveStore.roleOf(node).initialVersion(node);
+podSpecs.add(podSpec(specs.container(node, initialVersion, /* addresses= */ Map.of()).spec()));
     }
     Pods pods = Pods.create(podSpecs, launcher, time, setup.progress());
-    if (effectiveStore.roles().stream()
-        .anyMatch(role ->
-            role.versions().all().stream().map(StoreVersion::image).distinct().count() > 1)) {
+    if (effectiveStore.roles().stream().anyMatch(PodWorld::versionsDifferInImage)) {
       pods.markUnavailable("Minos cannot give a pod another image", Capability.UPGRADE);
     }
     List<ServerLocation> internalLocations = specs.locations(pods.addresses());
@@ -119,9 +114,14 @@ public final class PodWorld implements StoreWorld {
         });
   }
 
-  private static PodSpec podSpec(NodeSpec container) throws ClusterFailed {
-    ContainerSettings settings = container.settings();
-    if (!settings.user().matches("|\\d{1,9}(:\\d{1,9})?")) {
+  private static boolean versionsDifferInImage(RoleDescription role) {
+  return role.versions().all().stream().map(StoreVersion::image).distinct().count() > 1;
+}
+
+private static PodSpec podSpec(NodeSpec container) throws ClusterFailed {
+ContainerSettings settings = container.settings();
+boolean isUserUnsetOrNumeric = settings.user().matches("|\\d{1,9}(:\\d{1,9})?");
+if (!isUserUnsetOrNumeric) {
       throw new ClusterFailed(
           "%s: Kubernetes knows users only by number; replace '%s' by its id"
               .formatted(container.name(), settings.user()));
@@ -145,13 +145,13 @@ public final class PodWorld implements StoreWorld {
     }
     files.addAll(container.files());
     return new ServerLaunch(
-        "",
-        spec.command(),
+        /* prelude= */ "",
+spec.command(),
         spec.environment(),
         files,
         Path.of(spec.dataPath()),
         spec.files().stream().map(FileGlob::new).toList(),
-        spec.layout()::is);
+        /* fileKindMatcher= */ spec.layout()::is);
   }
 
   /** The files that a compose file mounts from this machine; a pod gets copies. */
@@ -180,7 +180,7 @@ public final class PodWorld implements StoreWorld {
               selected.namespace(),
               selected.selector(),
               role.nodes(),
-              List.copyOf(role.portNumbers("n1", 0).values()),
+              List.copyOf(role.portNumbers(/* node= */ "n1", /* firstPort= */ 0).values()),
               role.role().isFaultTarget() ? setup.needs() : Set.of()));
     }
     Pods pods = Pods.attach(selections, time, setup.progress());
@@ -194,8 +194,8 @@ public final class PodWorld implements StoreWorld {
                 node,
                 internalLocations.size() + 1,
                 address,
-                Path.of("/"),
-                role.portNumbers(node, 0)));
+                /* data= */ Path.of("/"),
+role.portNumbers(node, /* firstPort= */ 0)));
       }
       pods.attachProcesses(internalLocations);
       return new PreparedServers(

@@ -56,15 +56,18 @@ public final class ProcessWorld implements StoreWorld {
   public boolean canRunInParallel(StoreDescription store) {
     return store.roles().stream()
         .flatMap(role -> role.server().ports().stream())
-        .allMatch(port ->
-            port.numbersByNode().isEmpty()
-                && (port.number().isEmpty()
-                    || !List.of("", ServerPort.NODE_NUMBER_BASE).contains(port.base())));
-  }
+        .noneMatch(ProcessWorld::hasFixedNumber);
+}
+
+private static boolean hasFixedNumber(ServerPort port) {
+  boolean hasFixedBase = port.base().isEmpty() || port.base().equals(ServerPort.NODE_NUMBER_BASE);
+  return !port.numbersByNode().isEmpty() || (port.number().isPresent() && hasFixedBase);
+}
 
   @Override
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
     Map<Capability, String> missing = ProgramSystemUnderTest.unavailableForPrograms("exec");
+    // A described store supports more faults than a program without a description.
     missing.remove(Capability.KILL_FOR_GOOD);
     missing.remove(Capability.DISK_ROT);
     missing.remove(Capability.WIPE_RESTART);
@@ -80,17 +83,23 @@ public final class ProcessWorld implements StoreWorld {
     missing.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
     store
-        .filter(it -> it.roles().stream().noneMatch(role -> role.server().usesRelays()))
-        .flatMap(it ->
-            (it.hasPeers()
-                    ? SupervisorProbe.local().whyCannotRedirect()
-                    : Optional.of("its servers do not know one another"))
-                .map(why -> it.source().file() + " has no {PORT.link}, and " + why))
-        .or(RelayedServers::whyUnsupported)
-        .ifPresent(
-            why -> ServerSupervisors.RELAY_FAULTS.forEach(network -> missing.put(network, why)));
-    return missing;
+.flatMap(ProcessWorld::whyCannotRelay)
+.or(RelayedServers::whyUnsupported)
+.ifPresent(
+why -> ServerSupervisors.RELAY_FAULTS.forEach(fault -> missing.put(fault, why)));
+return missing;
+}
+
+/** Why the traffic between the servers cannot pass through Minos' relays; empty if it can. */
+private static Optional<String> whyCannotRelay(StoreDescription store) {
+  if (store.roles().stream().anyMatch(role -> role.server().usesRelays())) {
+    return Optional.empty();
   }
+  Optional<String> reason = store.hasPeers()
+      ? SupervisorProbe.local().whyCannotRedirect()
+      : Optional.of("its servers do not know one another");
+  return reason.map(why -> store.source().file() + " has no {PORT.link}, and " + why);
+}
 
   @Override
   public List<String> removeLeftovers(List<BrokenOff> abandonedRuns) {
@@ -126,7 +135,7 @@ public final class ProcessWorld implements StoreWorld {
     return new PreparedServers(
         servers,
         new ClusterPlaceholders(store, servers.locations(), servers.locations()),
-        upgraded::put);
+        /* upgrade= */ upgraded::put);
   }
 
   @Override

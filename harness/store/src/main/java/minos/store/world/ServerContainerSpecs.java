@@ -47,7 +47,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             setup.run(),
             images.image(firstNode, initialVersion(firstNode)).name(),
             setup.nodes().stream()
-                .map(node -> container(node, initialVersion(node), Map.of()).spec())
+                .map(node -> container(node, initialVersion(node), /* addresses= */ Map.of()).spec())
                 .toList(),
             setup.keep(),
             false),
@@ -103,7 +103,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .orElse(ContainerSettings.NONE)
             .withMoreData(dataPaths.subList(1, dataPaths.size()))
             .withImage(images.image(node, version).name());
-    // With --keep, the servers would outlive the syscall supervisors, and their writes would fail.
+    // Not with --keep: the servers would outlive Minos, which intercepts their system calls, and
+    // their writes would fail.
     boolean watchesSyscalls = needs(node, Capability.SYSTEM_CALLS) && !setup.keep();
     settings = watchesSyscalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
@@ -179,10 +180,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
 
   /** Why the clocks of the servers cannot be changed; empty if they can, or if that is unknown. */
   static Optional<String> whyNoClockFaults(StoreDescription store) {
+    String firstNode = ""; // A role treats any unknown name as its first node.
     return store.faultTargetRoles().stream()
-        .flatMap(role ->
-            role
-                .image("", role.versions().initial(1), store.name())
+.flatMap(role ->
+role
+.image(firstNode, role.versions().initial(/* number= */ 1), store.name())
                 .flatMap(image -> whyNoClockFaults(image.name(), role.server()))
                 .stream())
         .findFirst();
@@ -218,15 +220,14 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   private ServerLocation location(String node, String dataPath) {
-    return store
-        .roleOf(node)
-        .location(node, setup.nodes().indexOf(node) + 1, node, Path.of(dataPath), ports(node));
+    int nodeNumber = setup.nodes().indexOf(node) + 1;
+return store.roleOf(node).location(node, nodeNumber, /* address= */ node, Path.of(dataPath), ports(node));
   }
 
   /** The servers, with the addresses at which this machine reaches them. */
   List<ServerLocation> externalLocations(Containers containers) {
     return setup.nodes().stream()
-        .map(node -> location(node, "/").toExternal(containers::address))
+        .map(node -> location(node, /* dataPath= */ "/").toExternal(containers::address))
         .toList();
   }
 }

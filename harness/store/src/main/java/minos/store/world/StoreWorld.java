@@ -61,7 +61,7 @@ public interface StoreWorld {
         .allMatch(role -> world().runsImages() ? role.hasImage() : role.hasCommand());
   }
 
-  /** See {@link minos.cluster.SystemUnderTest#unavailable}. */
+  /** Why this world cannot be used on this machine; empty if it can. */
   default Optional<String> unavailableReason() {
     return Optional.empty();
   }
@@ -79,7 +79,7 @@ public interface StoreWorld {
    */
   Map<Capability, String> unavailableFaults(Optional<StoreDescription> store);
 
-  /** See {@link minos.cluster.SystemUnderTest#means}. */
+  /** How faults are injected here; see {@link minos.cluster.SystemUnderTest#means}. */
   default Map<Capability, String> faultMechanisms() {
     return Map.of();
   }

@@ -28,10 +28,10 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
     VersionImages images = new VersionImages(store, new TreeMap<>());
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
-      for (StoreVersion version :
-          setup.needsAny(Capability.UPGRADE)
-              ? role.versions().all()
-              : List.of(role.initialVersion(node))) {
+      List<StoreVersion> neededVersions = setup.needsAny(Capability.UPGRADE)
+? role.versions().all()
+: List.of(role.initialVersion(node));
+for (StoreVersion version : neededVersions) {
         StoreImage image = images.image(node, version);
         if (!images.defaults.containsKey(image.name())) {
           images.defaults.put(image.name(), image.buildOrPull(engine, setup.progress()));
@@ -54,12 +54,12 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
       for (String node : setup.nodes()) {
         RoleDescription role = store.roleOf(node);
         for (StoreVersion version : role.versions().all()) {
-          if (!role.hasCommand() || images.image(node, version).build().isPresent()) {
+          boolean needsEngine = !role.hasCommand() || images.image(node, version).build().isPresent();
+if (needsEngine) {
             throw e;
           }
-          images.defaults.put(
-              images.image(node, version).name(),
-              new ImageDefaults(List.of(), List.of(), List.of()));
+          ImageDefaults unknownDefaults = new ImageDefaults(List.of(), List.of(), List.of());
+images.defaults.put(images.image(node, version).name(), unknownDefaults);
         }
       }
       return images;
