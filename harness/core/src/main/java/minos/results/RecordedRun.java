@@ -14,9 +14,10 @@ import minos.run.WorkloadSettings;
  * A recorded run, with everything needed to repeat all or part of it.
  *
  * @param faults the faults that took effect, with their chosen targets, ordered by request time
+ * @param wroteBallast whether the store acknowledged any ballast (background writes)
  */
 public record RecordedRun(
-    RunFolder folder, RunInfo info, History history, List<FaultScript.Entry> faults) {
+    RunFolder folder, RunInfo info, History history, List<FaultScript.Entry> faults, boolean wroteBallast) {
 
   /**
    * Reads a run from its folder.
@@ -32,18 +33,19 @@ public record RecordedRun(
               + info.repeatCommand(folder.path().toString()));
     }
     return new RecordedRun(
-        folder, info, RunFolder.readHistory(folder.historyFile()), faults(folder, info));
+        folder, info, RunFolder.readHistory(folder.historyFile()), faults(folder, info), VerdictJson.hasBallast(folder));
   }
 
-  /** The run's test, without ballast (background writes) if the run ended before the ballast began. */
+  /** The run's test, without ballast if the run ended before the ballast began. */
   public Test testWithoutUnusedBallast() {
     Test test = info.test();
     WorkloadSettings settings = test.clients().settings();
     long lastOpNanos =
         history.ops().stream().filter(op -> !op.isByNemesis()).mapToLong(Op::time).max().orElse(0);
     boolean scriptRepeats = test.faults().script().filter(FaultScript::repeats).isPresent();
-    boolean ballastStartsHalfway = test.deployment().nodes() > 1 && !scriptRepeats;
-    boolean endedBeforeBallast = ballastStartsHalfway && lastOpNanos < test.time().toNanos() / 2;
+    boolean mayStartHalfway = test.deployment().nodes() > 1 && !scriptRepeats;
+    // A slow store's ballast often starts at once, so the time alone does not tell.
+    boolean endedBeforeBallast = mayStartHalfway && lastOpNanos < test.time().toNanos() / 2 && !wroteBallast;
     Map<String, String> withoutBallast = new TreeMap<>(settings.values());
     withoutBallast.put(WorkloadSettings.BALLAST, "off");
     return endedBeforeBallast && settings.ballastBytes().isPresent()

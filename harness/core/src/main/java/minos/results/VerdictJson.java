@@ -162,6 +162,11 @@ public final class VerdictJson {
     return readVerdict(folder).map(Verdict::reasons).orElse(List.of());
   }
 
+  /** Whether the store acknowledged any ballast; false without a verdict.json. */
+  static boolean hasBallast(RunFolder folder) throws FileAccessException {
+    return folder.readJson(StoredJsonFormat.VERDICT, root -> root.path("tested").has("ballast")).orElse(false);
+  }
+
   /**
    * The end times of the first wrong read of ballast (background data), and of the write it missed.
    */
