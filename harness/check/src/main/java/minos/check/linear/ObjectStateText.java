@@ -1,7 +1,10 @@
 package minos.check.linear;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
+import java.util.Queue;
+import minos.model.PriorityQueue;
 import java.util.stream.Stream;
 import minos.check.calls.Calls;
 import minos.history.Columns;
@@ -10,7 +13,7 @@ import minos.model.FifoQueue;
 import minos.model.GrowOnlySet;
 import minos.model.Model;
 
-/** Formats an object's state after some calls as its model would, but in linear time. */
+/** Formats an object's state after some calls as its model would, but without copying the state for each call. */
 final class ObjectStateText {
   private static final int SHOWN_MAX = 24;
 
@@ -22,6 +25,9 @@ final class ObjectStateText {
    * @param order the call numbers, in linearization order
    */
   static String after(Model<?> model, Calls calls, int[] order) {
+    if (model instanceof PriorityQueue) {
+      return describeElements(model, remainingInPriorityQueue(calls, order));
+    }
     Columns columns = calls.columns();
     ArrayDeque<Object> elements = new ArrayDeque<>();
     long count = model instanceof Counter counter ? counter.initialCount() : 0;
@@ -44,14 +50,28 @@ final class ObjectStateText {
     return model instanceof Counter ? Long.toString(count) : describeElements(model, elements);
   }
 
-  private static String describeElements(Model<?> model, ArrayDeque<Object> elements) {
+  /** Returns the elements with the smallest first. */
+  private static List<Long> remainingInPriorityQueue(Calls calls, int[] order) {
+    Columns columns = calls.columns();
+    Queue<Long> heap = new java.util.PriorityQueue<>();
+    for (int call : order) {
+      if (calls.f(call).equals("dequeue")) {
+        heap.poll();
+      } else if (columns.values().get(columns.argument(calls.op()[call])) instanceof Long element) {
+        heap.add(element);
+      }
+    }
+    return heap.stream().sorted().toList();
+  }
+
+  private static String describeElements(Model<?> model, Collection<?> elements) {
     Stream<String> all = elements.stream().map(String::valueOf);
     List<String> names = (model instanceof GrowOnlySet ? all.distinct().sorted() : all).toList();
     int omitted = names.size() - SHOWN_MAX;
     if (omitted <= 0) {
       return names.toString();
     }
-    boolean showsHead = model instanceof FifoQueue;
+    boolean showsHead = model instanceof FifoQueue || model instanceof PriorityQueue;
     List<String> shown =
         showsHead ? names.subList(0, SHOWN_MAX) : names.subList(omitted, names.size());
     return showsHead

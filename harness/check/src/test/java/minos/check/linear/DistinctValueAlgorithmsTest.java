@@ -9,6 +9,10 @@ import minos.check.Validity;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
 import minos.model.Stack;
+import minos.model.PriorityQueue;
+import minos.check.Verdict;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -57,6 +61,20 @@ class DistinctValueAlgorithmsTest {
         Linearizability.ofRecorded(new Stack())
             .check(recorder.history(), WITHOUT_MEMORY)
             .validity());
+  }
+
+  @Test
+  void report_what_the_priority_queue_held_before_the_wrong_dequeue() {
+    HistoryBuilder recorder = new HistoryBuilder();
+    for (long element : new long[] {7, 3, 1, 5}) {
+      recorder.invoke(0, "enqueue", element).ok(0);
+    }
+    recorder.invoke(0, "dequeue", null).ok(0, 1L);
+    recorder.invoke(0, "dequeue", null).ok(0, 7L);
+
+    Verdict verdict = Linearizability.ofRecorded(new PriorityQueue()).check(recorder.history(), WITHOUT_MEMORY);
+
+    assertEquals(List.of("[3, 5, 7]"), verdict.parts().getFirst().counterexample().orElseThrow().possible());
   }
 
   private static Validity withoutMemoryToSearch(HistoryShape shape) {
