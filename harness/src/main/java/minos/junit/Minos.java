@@ -103,7 +103,7 @@ public final class Minos {
               + ", "
               + recorded.operations().size()
               + " calls\n"
-              + CheckReportText.details(verdict, Optional.empty(), true, Paint.NONE, COLUMNS));
+              + CheckReportText.details(verdict, /* history= */ Optional.empty(), true, Paint.NONE, COLUMNS));
     }
   }
 }

@@ -31,7 +31,7 @@ public final class Recording {
    */
   public <T extends @Nullable Object> T record(
       String f, @Nullable Object argument, Callable<T> call) throws Exception {
-    return record(f, null, argument, call);
+    return record(f, /* key= */ null, argument, call);
   }
 
   /**
@@ -66,7 +66,7 @@ public final class Recording {
 
   /** Records a call that returns whether it took effect, such as a compare-and-set. */
   public boolean recordIf(String f, @Nullable Object argument, BooleanSupplier call) {
-    OpenCall openCall = begin(f, null, argument);
+    OpenCall openCall = begin(f, /* key= */ null, argument);
     try {
       boolean happened = call.getAsBoolean();
       end(openCall, happened ? Op.Type.OK : Op.Type.FAIL, argument);
@@ -95,12 +95,13 @@ public final class Recording {
   private synchronized void end(OpenCall openCall, Op.Type type, @Nullable Object value) {
     add(openCall.process(), type, openCall.f(), openCall.key(), value);
     if (type == Op.Type.INFO) {
-      process.remove();
+      // As in Jepsen, the thread continues as a new process, since this call may still be running.
+process.remove();
     }
   }
 
   private void add(
       int processId, Op.Type type, String f, @Nullable Object key, @Nullable Object value) {
-    ops.add(new Op(ops.size(), clock.nanos(), processId, type, f, key, value, Map.of()));
+    ops.add(new Op(ops.size(), clock.nanos(), processId, type, f, key, value, /* extra= */ Map.of()));
   }
 }

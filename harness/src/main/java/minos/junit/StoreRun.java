@@ -38,9 +38,11 @@ record StoreRun(LinearizabilityTest annotation, long seed)
   static final String DEFAULT_FAULTS = "partition,kill,pause";
   static final String DEFAULT_WORLD = "sim";
 
+private static final String NO_ROLE = "";
+
   StoreRun {
-    if (!annotation.store().isEmpty()
-        && !(annotation.program().isEmpty() && annotation.system().equals(DEFAULT_SYSTEM))) {
+    boolean setsProgramOrSystem = !annotation.program().isEmpty() || !annotation.system().equals(DEFAULT_SYSTEM);
+if (!annotation.store().isEmpty() && setsProgramOrSystem) {
       throw new ExtensionConfigurationException(
           "store = \"%s\" names the store already; drop program and system"
               .formatted(annotation.store()));
@@ -49,7 +51,7 @@ record StoreRun(LinearizabilityTest annotation, long seed)
 
   @Override
   public String getDisplayName(int invocationIndex) {
-    String userStore = annotation.store() + annotation.program();
+    String userStore = annotation.store() + annotation.program(); // at most one is set
     String subject =
         userStore.isEmpty()
             ? annotation.workload()
@@ -123,7 +125,7 @@ record StoreRun(LinearizabilityTest annotation, long seed)
     }
     return annotation.nodes() == 0
         ? run
-        : run.with(RunOptions.NODES, Map.of("", annotation.nodes()));
+        : run.with(RunOptions.NODES, Map.of(NO_ROLE, annotation.nodes()));
   }
 
   private static RunDescription withIfSet(RunDescription run, RunOption<?> option, String text) {
@@ -158,11 +160,16 @@ record StoreRun(LinearizabilityTest annotation, long seed)
   private Optional<String> faults() {
     boolean isScripted =
         Stream.of(annotation.options()).anyMatch(argument -> argument.startsWith("--fault-script"));
-    return effectiveValue(annotation.faults(), DEFAULT_FAULTS)
-        .filter(names -> !isScripted || !names.equals(DEFAULT_FAULTS));
+    if (isScripted && annotation.faults().equals(DEFAULT_FAULTS)) {
+  return Optional.empty();
+}
+return effectiveValue(annotation.faults(), DEFAULT_FAULTS);
   }
 
-  /** The annotation's defaults suit the reference store; a user's store has its own defaults. */
+  /**
+ * Returns the value, or empty if the default of the user's store applies instead. The annotation's
+ * defaults suit only the reference store.
+ */
   private Optional<String> effectiveValue(String value, String annotationDefault) {
     boolean isUserStore = !annotation.program().isEmpty() || !annotation.store().isEmpty();
     return isUserStore && value.equals(annotationDefault) ? Optional.empty() : Optional.of(value);
@@ -184,9 +191,8 @@ record StoreRun(LinearizabilityTest annotation, long seed)
               .filter(it ->
                   it.getDeclaringClass().isInstance(testInstance) || ModifierSupport.isStatic(it));
     }
-    if (factory.isEmpty()
-        || !(ReflectionSupport.invokeMethod(factory.get(), testInstance)
-            instanceof SystemUnderTest store)) {
+    Object created = factory.isPresent() ? ReflectionSupport.invokeMethod(factory.get(), testInstance) : null;
+if (!(created instanceof SystemUnderTest store)) {
       throw new ExtensionConfigurationException(
           "store = \"%1$s\": %2$s has no method %1$s() that returns a store; add one that returns a ContainerStore or a SimulatedStore"
               .formatted(method, testInstance.getClass().getSimpleName()));

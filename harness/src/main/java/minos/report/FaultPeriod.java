@@ -139,11 +139,11 @@ public record FaultPeriod(
     String unit = fault.fault().type().packetFault().map(Trouble::unit).orElse("");
     return switch (fault.value()) {
       case null -> "";
-      case FaultValue.Nodes(List<String> names) ->
-          fault.fault().target() instanceof ExplicitTargetNodes(List<String> named)
-                  && Set.copyOf(names).equals(Set.copyOf(named))
-              ? ""
-              : String.join(" ", names);
+      case FaultValue.Nodes(List<String> names) -> {
+  boolean labelNamesNodes = fault.fault().target() instanceof ExplicitTargetNodes(List<String> named)
+                  && Set.copyOf(names).equals(Set.copyOf(named));
+  yield labelNamesNodes ? "" : String.join(" ", names);
+}
       case FaultValue.Amounts(Map<String, Long> amounts) ->
           formatPerNode(amounts, amount -> amount + " " + unit);
       case FaultValue.Changes(Map<String, NodeChange> changes) ->
@@ -163,7 +163,8 @@ public record FaultPeriod(
 
   /** {@code n1 | n2 n3} if the nodes are split into groups that do not reach each other. */
   private static Optional<String> formatPartition(Map<String, Set<String>> drops) {
-    Map<Set<String>, List<String>> byDropped = new LinkedHashMap<>();
+    // Nodes that drop the same peers form a group. Each group must drop exactly the other nodes.
+Map<Set<String>, List<String>> byDropped = new LinkedHashMap<>();
     drops.forEach(
         (node, dropped) -> byDropped.computeIfAbsent(dropped, any -> new ArrayList<>()).add(node));
     StringJoiner groups = new StringJoiner(" | ");

@@ -8,20 +8,27 @@ public enum Paint {
   NONE,
   ANSI;
 
+private static final String BOLD_GREEN = "1;32";
+private static final String BOLD_YELLOW = "1;33";
+private static final String BOLD_RED = "1;31";
+private static final String RED = "31";
+private static final String DIM = "2";
+
   public String verdict(Validity validity, String text) {
     return switch (validity) {
-      case VALID -> styled("1;32", text);
-      case UNKNOWN -> styled("1;33", text);
-      case INVALID -> styled("1;31", text);
+      case VALID -> styled(BOLD_GREEN, text);
+      case UNKNOWN -> styled(BOLD_YELLOW, text);
+      case INVALID -> styled(BOLD_RED, text);
     };
   }
 
-  public String refused(String text) {
-    return styled("31", text);
+  /** Highlights the operation that the model does not allow. */
+public String refused(String text) {
+    return styled(RED, text);
   }
 
   public String quiet(String text) {
-    return styled("2", text);
+    return styled(DIM, text);
   }
 
   private String styled(String code, String text) {

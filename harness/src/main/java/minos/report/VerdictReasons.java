@@ -39,10 +39,7 @@ public final class VerdictReasons {
     });
     List<Reason> others =
         Reasons.unwrap(verdict.reasons()).stream()
-            .filter(reason ->
-                all.stream()
-                    .noneMatch(
-                        contradiction -> reason.toString().endsWith(contradiction.sentence())))
+            .filter(reason -> !describesContradiction(reason, all))
             .toList();
     others.stream().limit(REASONS_MAX).map(formatter).forEach(lines::add);
     if (others.size() > REASONS_MAX) {
@@ -51,7 +48,11 @@ public final class VerdictReasons {
     return lines.stream().map(Paint::harmless).toList();
   }
 
-  private static Optional<String> otherKeysNote(
+  private static boolean describesContradiction(Reason reason, List<Contradiction> all) {
+  return all.stream().anyMatch(contradiction -> reason.toString().endsWith(contradiction.sentence()));
+}
+
+private static Optional<String> otherKeysNote(
       List<Contradiction> all, Contradiction shown, String fullListSource) {
     List<String> keys =
         all.stream()

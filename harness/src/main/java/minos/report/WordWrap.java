@@ -9,7 +9,8 @@ public final class WordWrap {
   /** Below this width, overflowing is more readable than wrapping. */
   private static final int COLUMNS_MIN = 30;
 
-  private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!(?:us|ms|s|min|h)\\b)");
+  /** Matches any space except one between a number and a time unit, as in {@code 5 ms}. */
+private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!(?:us|ms|s|min|h)\\b)");
 
   private WordWrap() {}
 

@@ -120,9 +120,10 @@ public final class CheckCommand implements Callable<Integer> {
     CheckCommand command = new CheckCommand(console, extensions);
     command.arguments = args;
     int optionIndex = args.size() - 2;
-    if (optionIndex > 0
+    boolean endsWithModelProgram = optionIndex > 0
         && args.get(optionIndex).equals(CheckOptions.MODEL_PROGRAM)
-        && !needsParser(args.getLast())) {
+        && !needsParser(args.getLast());
+if (endsWithModelProgram) {
       command.arguments = args.subList(0, optionIndex);
       command.options.useModelProgram(args.getLast());
     }
@@ -158,7 +159,7 @@ public final class CheckCommand implements Callable<Integer> {
               .formatted(inputs.size()));
     }
     if (!usesKnossos) {
-      return check(inputs, new HistoryChecker(options, Optional.empty()));
+      return check(inputs, new HistoryChecker(options, /* knossos= */ Optional.empty()));
     }
     try (Knossos knossosChecker = knossos.start()) {
       return check(inputs, new HistoryChecker(options, Optional.of(knossosChecker)));
@@ -166,11 +167,9 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int checkStream(List<CheckInput> inputs) throws BadArguments, FileAccessException {
-    if (!inputs.equals(List.of(new CheckInput.StandardInput()))
-        || lenient
-        || explain
-        || witness.isSet()
-        || htmlFile != null) {
+    boolean isOnlyStandardInput = inputs.equals(List.of(new CheckInput.StandardInput()));
+boolean hasUnsupportedOption = lenient || explain || witness.isSet() || htmlFile != null;
+if (!isOnlyStandardInput || hasUnsupportedOption) {
       throw new BadArguments(
           "--follow reads standard input only: name - as the only FILE, and drop --lenient,"
               + " --explain, --witness and --html");
@@ -178,14 +177,13 @@ public final class CheckCommand implements Callable<Integer> {
     CheckOptions.StreamModel streamModel = options.streamModel();
     try {
       FollowOption.Outcome outcome =
-          followOption.checkStream(System.in, streamModel.modelName(), options.limits());
+          followOption.checkStream(System.in, streamModel.model(), options.limits());
       CheckResultPrinter printer = printer(true);
       printer.warn(outcome.warnings());
       return printer.print(
           CheckInput.STDIN_NAME,
           streamModel.choice(),
-          outcome.counts(),
-          Optional.empty(),
+          outcome.counts(), /* columns= */ Optional.empty(),
           MissingEventCounts.NONE,
           outcome.checkResult());
     } catch (MalformedHistoryException e) {
@@ -228,11 +226,12 @@ public final class CheckCommand implements Callable<Integer> {
           "%,d histories: %,d valid, %,d violated, %,d unknown, %,d not checked"
               .formatted(codes.size(), valid, violated, unknown, notChecked));
     }
-    // In a folder, a damaged run must not hide another run's violation.
+    // For folders, a violation decides the exit code even if another run in them is damaged.
     boolean areFolders = arguments.stream().map(Path::of).allMatch(Files::isDirectory);
-    return areFolders && !checkersDisagree && codes.contains(ExitCode.INVALID)
-        ? ExitCode.INVALID
-        : Collections.max(codes, Comparator.comparingInt(CODES_BY_SEVERITY::indexOf));
+    if (areFolders && !checkersDisagree && codes.contains(ExitCode.INVALID)) {
+  return ExitCode.INVALID;
+}
+return Collections.max(codes, Comparator.comparingInt(CODES_BY_SEVERITY::indexOf));
   }
 
   private List<CheckInput> inputs() throws BadArguments, FileAccessException {

@@ -38,6 +38,9 @@ record CheckResultPrinter(
     boolean explain,
     @Nullable Path htmlFile,
     boolean isSingleHistory) {
+  private static final String HINT_INDENT = "  ";
+
+
 
   /**
    * Prints the result for one history, and returns its exit code.
@@ -68,9 +71,10 @@ record CheckResultPrinter(
     } else {
       Paint paint = console.paint();
       console.print(CheckReportText.line(summary, paint));
-      checkResult.hints().stream()
-          .flatMap(hint -> WordWrap.of(Paint.harmless(hint), console.columns() - 2).stream())
-          .forEach(line -> console.print("  " + line + "\n"));
+      int hintWidth = console.columns() - HINT_INDENT.length();
+checkResult.hints().stream()
+          .flatMap(hint -> WordWrap.of(Paint.harmless(hint), hintWidth).stream())
+          .forEach(line -> console.print(HINT_INDENT + line + "\n"));
       console.print(
           isSingleHistory
               ? CheckReportText.details(verdict, columns, explain, paint, console.columns())

@@ -68,7 +68,7 @@ final class FollowOption {
     return new Outcome(
         new OperationCounts(total.ok(), total.fail(), total.info(), checker.objectCount()),
         new CheckResult(
-            HistoryTrustCheck.checkSuccessRate(verdict, successes), clock.nanos() - startNanos, ""),
+            HistoryTrustCheck.checkSuccessRate(verdict, successes), clock.nanos() - startNanos, /* checkerNote= */ ""),
         ops.warnings());
   }
 

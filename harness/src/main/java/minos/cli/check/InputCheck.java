@@ -144,7 +144,7 @@ record InputCheck(
     ChosenChecker choice =
         new ChosenChecker(
             runChecker,
-            new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
+            new AssumedModel(workload.name(), /* initial= */ null, AssumedModel.Source.RUN),
             Headline.checkedProperty(runChecker.name()));
     CheckResult checkResult;
     if (historyChecker.options().overridesRun() || historyChecker.options().usesKnossos()) {
@@ -170,7 +170,7 @@ record InputCheck(
             .mapVerdict(verdict ->
                 HistoryTrustCheck.checkSkippedLines(
                     loaded.missingEvents(), verdict, historyChecker.options().needsCompletions()))
-            .mapVerdict(verdict -> runOutcome.withHistoryVerdict(verdict, List.of()).verdict());
+            .mapVerdict(verdict -> runOutcome.withHistoryVerdict(verdict, /* operations= */ List.of()).verdict());
     return printer.print(
         name,
         choice,

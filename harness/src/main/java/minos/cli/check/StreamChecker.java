@@ -39,11 +39,13 @@ final class StreamChecker {
       watchForEmptyString(op);
     }
     Optional<LinearizabilityViolation> violation = mainMonitor.violation();
-    boolean needsConfirmation = violation.isPresent() && emptyStringMonitor.isPresent();
+    // While both assumptions are possible, a violation must occur under both.
+boolean needsConfirmation = violation.isPresent() && emptyStringMonitor.isPresent();
     return needsConfirmation ? emptyStringMonitor.get().violation() : violation;
   }
 
-  private void watchForEmptyString(Op op) {
+  /** Drops the assumption that keys start as the empty string once an operation rules it out. */
+private void watchForEmptyString(Op op) {
     boolean isRead = READS.contains(op.f());
     boolean isOk = op.type() == Op.Type.OK;
     boolean readsNil = isRead && isOk && op.value() == null;

@@ -1,5 +1,7 @@
 package minos.cli.ci;
 
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +50,8 @@ public final class CaseRunResultFactory {
       FinishedRun finished, String store, RunReport report, Path resultsFolder, long wallNanos) {
     Validity validity = finished.outcome().validity();
     Optional<StoreFailure> failure = finished.outcome().storeFailure();
+boolean hasFinding = validity == Validity.INVALID
+                || failure.filter(it -> isStoreToBlame(it, finished)).isPresent();
     return new CaseRunResult(
         switch (validity) {
           case VALID -> CaseRunResult.Ending.VALID;
@@ -57,9 +61,7 @@ public final class CaseRunResultFactory {
         reasons(report, failure),
         Optional.of(finished.info().repeatCommand(report.folder())),
         Optional.of(relativePath(resultsFolder, finished.folder().path())),
-        validity == Validity.INVALID
-                || failure.filter(it -> isStoreToBlame(it, finished)).isPresent()
-            ? Optional.of(finding(finished, store, report, failure))
+        hasFinding ? Optional.of(finding(finished, store, report, failure))
             : Optional.empty(),
         SecondOpinion.findIn(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
@@ -79,7 +81,10 @@ public final class CaseRunResultFactory {
         Duration.ofNanos(wallNanos));
   }
 
-  /** Whether the store is certainly to blame: a slow machine may explain a late recovery. */
+  /**
+ * Whether the store is certainly to blame. It always is for a failed server, but an overloaded
+ * machine may explain other failures, such as a late recovery.
+ */
   private static boolean isStoreToBlame(StoreFailure failure, FinishedRun finished) {
     return failure == StoreFailure.SERVER_FAILED
         || !finished.outcome().hasDoubtFrom(RunCheck.OVERLOAD);
@@ -120,15 +125,18 @@ public final class CaseRunResultFactory {
                 first.check() == RunCheck.HISTORY
                     ? "not linearizable"
                     : "failed check of " + first.check().label());
-    if (first.kind() != Finding.Kind.CONTRADICTION && first.hasSpecificSignature()) {
-      anomaly = first.check() == RunCheck.LOG_REPORTS ? first.kind().displayName() : anomaly;
+    Optional<Instant> firstSeen = Optional.empty();
+if (first.kind() != Finding.Kind.CONTRADICTION && first.hasSpecificSignature()) {
+      if (first.check() == RunCheck.LOG_REPORTS) {
+        anomaly = first.kind().displayName();
+      }
       String detail =
           first.kind() == Finding.Kind.HANG
               ? "in " + String.join(", ", first.signature().frames())
               : "with " + first.signature().describe();
 
       return new CaseRunResult.Finding(
-          anomaly, Paint.harmless(detail), fingerprint, Optional.empty(), knownBug, occurrences);
+          anomaly, Paint.harmless(detail), fingerprint, firstSeen, knownBug, occurrences);
     }
     if (anomaly.equals(CheckFindings.DEFAULT_ANOMALY)) {
       anomaly += " in " + workload(finished);
@@ -141,7 +149,7 @@ public final class CaseRunResultFactory {
                     contradiction, report.faultPeriods(), report.context().nodeActivity().nodes()))
             .orElse("");
     return new CaseRunResult.Finding(
-        anomaly, circumstances, fingerprint, Optional.empty(), knownBug, occurrences);
+        anomaly, circumstances, fingerprint, firstSeen, knownBug, occurrences);
   }
 
   private static String workload(FinishedRun finished) {
@@ -151,10 +159,11 @@ public final class CaseRunResultFactory {
   private static List<Occurrence> occurrences(FinishedRun finished, String store) {
     Map<Symptom, Occurrence> occurrences = new LinkedHashMap<>();
     for (Finding finding : finished.outcome().distinctFindings()) {
-      if (finding.isViolation()
+      boolean countsAgainstStore = finding.isViolation()
           || StoreFailure.forCheck(finding.check())
-              .map(it -> isStoreToBlame(it, finished))
-              .orElse(true)) {
+              .map(failure -> isStoreToBlame(failure, finished))
+              .orElse(true);
+if (countsAgainstStore) {
         Symptom symptom = Symptom.of(finding, store, workload(finished));
         occurrences.putIfAbsent(
             symptom,
@@ -165,14 +174,17 @@ public final class CaseRunResultFactory {
     return List.copyOf(occurrences.values());
   }
 
-  /** When the finding appeared; later faults cannot have caused it. */
+  /**
+ * When the finding appeared, or {@code Long.MAX_VALUE} if that is unknown. Later faults cannot have
+ * caused it.
+ */
   private static long seenAtNanos(Finding finding) {
     if (finding.check() != RunCheck.HISTORY) {
       return Long.MAX_VALUE;
     }
     return finding.evidence().counterexample().stream()
-        .flatMap(it -> it.core().stream())
-        .mapToLong(it -> it.completion().orElse(it.invocation()).time())
+        .flatMap(example -> example.core().stream())
+        .mapToLong(operation -> operation.completion().orElse(operation.invocation()).time())
         .max()
         .orElse(Long.MAX_VALUE);
   }
@@ -180,8 +192,8 @@ public final class CaseRunResultFactory {
   private static List<String> faultGroups(List<FaultRecord> faults, long untilNanos) {
     return FaultGroups.of(
         faults.stream()
-            .filter(it ->
-                it.injectedNanos() != null && !it.hitNoNode() && it.requestedNanos() <= untilNanos)
+            .filter(fault -> fault.injectedNanos() != null && !fault.hitNoNode())
+.filter(fault -> fault.requestedNanos() <= untilNanos)
             .map(FaultRecord::fault));
   }
 
@@ -200,7 +212,7 @@ public final class CaseRunResultFactory {
           .availability()
           .impactOf(period)
           .nanosToFirstOk()
-          .ifPresent(nanos -> recoveryMillis.merge(period.family(), nanos / 1_000_000, Math::max));
+          .ifPresent(nanos -> recoveryMillis.merge(period.family(), TimeUnit.NANOSECONDS.toMillis(nanos), Math::max));
     }
     Map<String, Integer> situations = new TreeMap<>();
     report
@@ -210,14 +222,15 @@ public final class CaseRunResultFactory {
         .situations()
         .forEach((situation, count) -> situations.put(situation.label(), count));
     Percentiles latencies = report.statistics().overallLatency();
-    return new CaseRunResult.Metrics(
+    OptionalLong p99Micros = latencies.count() == 0 ? OptionalLong.empty() : OptionalLong.of(latencies.p99() / 1_000);
+return new CaseRunResult.Metrics(
         report.statistics().ok(),
         report.statistics().fail(),
         report.statistics().info(),
-        latencies.count() == 0 ? OptionalLong.empty() : OptionalLong.of(latencies.p99() / 1_000),
+        p99Micros,
         faultCounts(faults),
         recoveryMillis,
-        faultGroups(faults, Long.MAX_VALUE),
+        faultGroups(faults, /* untilNanos= */ Long.MAX_VALUE),
         situations);
   }
 

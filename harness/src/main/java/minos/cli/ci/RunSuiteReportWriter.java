@@ -49,7 +49,7 @@ public final class RunSuiteReportWriter {
   public void add(Test test, boolean failFast, Limits limits, CaseRunResult result) {
     SuiteCase suiteCase = asCase(RepeatCommandBuilder.options(test, failFast, limits));
     LocalDate today = LocalDate.ofInstant(started, ZoneOffset.UTC);
-    cases.add(CaseReport.of(suiteCase.withStoreName(store), List.of(result), List.of(), today));
+    cases.add(CaseReport.of(suiteCase.withStoreName(store), List.of(result), /* quarantine= */ List.of(), today));
   }
 
   /**
@@ -64,7 +64,7 @@ public final class RunSuiteReportWriter {
             : List.of("Stopped after " + cases.size() + " of " + requestedRuns + " runs.");
     return new SuiteReport(
         new SuiteReport.Request(
-            SUITE_NAME, "", "", Optional.empty(), Optional.empty(), Optional.empty()),
+            SUITE_NAME, /* file= */ "", /* digest= */ "", /* shard= */ Optional.empty(), /* budget= */ Optional.empty(), /* mustRun= */ Optional.empty()),
         started,
         wallTime,
         true,
@@ -85,6 +85,6 @@ public final class RunSuiteReportWriter {
         options,
         SuiteCase.Expectation.VALID,
         false,
-        "the command line");
+        /* location= */ "the command line");
   }
 }

@@ -87,7 +87,7 @@ public final class ResultsCommand implements Callable<Integer> {
   /** Parses the search terms of a command line. */
   static RunQuery query(List<String> searchTerms, String sort) throws BadArguments {
     return ArgumentChecks.parseOrReject(
-        "", () -> RunQuery.parse(String.join(" ", searchTerms), sort));
+        /* prefix= */ "", () -> RunQuery.parse(String.join(" ", searchTerms), sort));
   }
 
   private String summaryLine(

@@ -65,7 +65,7 @@ public final class ServeCommand implements Callable<Integer> {
     }
     try (ResultsServer server = ResultsServer.start(results.folder(), host(), port)) {
       console.say(server.url() + " shows " + results.folder() + "; press Ctrl-C to stop");
-      new CountDownLatch(1).await();
+      new CountDownLatch(1).await(); // blocks until Ctrl-C
       return ExitCode.VALID;
     } catch (IOException e) {
       throw new FileAccessException(

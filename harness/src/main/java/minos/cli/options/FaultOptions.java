@@ -40,13 +40,15 @@ public final class FaultOptions {
       Map<Capability, String> missingCapabilities)
       throws BadArguments {
     FaultTiming timing = options.faultTiming();
-    BadArguments.unless(
-        !options.has(FAULTS) || !options.has(FAULT_SCRIPT),
+    if (options.has(FAULT_SCRIPT)) {
+BadArguments.unless(
+        !options.has(FAULTS),
         "--fault-script already contains the faults; drop --faults");
     BadArguments.unless(
-        !options.has(FAULT_SCRIPT) || timing.equals(FaultTiming.DEFAULT),
+        timing.equals(FaultTiming.DEFAULT),
         "--fault-script already contains the time of each fault; drop --fault-schedule and "
             + "--fault-interval");
+}
     String requestedFaults = options.find(FAULTS).or(system::faults).orElse(options.get(FAULTS));
     List<String> scheduleFaults = faultsOfSchedule(timing, options.has(FAULTS));
     FaultSelection selection =
@@ -84,10 +86,11 @@ public final class FaultOptions {
   public static List<String> faultsOfSchedule(FaultTiming timing, boolean userChoseFaults)
       throws BadArguments {
     List<String> scheduleFaults = timing.pattern().fixedFaults();
-    BadArguments.unless(
-        !userChoseFaults || scheduleFaults.isEmpty(),
+    if (userChoseFaults && !scheduleFaults.isEmpty()) {
+throw new BadArguments(
         "--fault-schedule %s picks its own faults (%s); drop --faults"
             .formatted(timing.pattern().label(), String.join(", ", scheduleFaults)));
+}
     return scheduleFaults;
   }
 
@@ -105,7 +108,10 @@ public final class FaultOptions {
         conflict.isEmpty(), "--fault-schedule " + schedule.label() + ": " + conflict.orElse(""));
   }
 
-  /** The scenario in {@code --fault-script}; empty if that is unset or a plain script. */
+  /**
+ * The scenario (a fault script with run options) in {@code --fault-script}. Empty if that option is
+ * unset, names a plain script, or is combined with {@code --faults}.
+ */
   static Optional<Scenario> scenario(RunDescription options) throws BadArguments {
     try {
       return options.has(FAULT_SCRIPT) && !options.has(FAULTS)
@@ -119,8 +125,8 @@ public final class FaultOptions {
   private static FaultScript readScript(Path file, SystemUnderTest system, int nodes)
       throws BadArguments {
     int firstNode = system.firstNode();
-    List<String> names =
-        Deployment.nodeNames(firstNode, nodes + 1 - firstNode); // see FirstNodeNumber
+    // Accept names from both numberings: n0 to n3 for three nodes. FirstNodeNumber picks one later.
+List<String> names = Deployment.nodeNames(firstNode, nodes + 1 - firstNode);
     try {
       return FaultsJson.read(file, names);
     } catch (FileAccessException e) {

@@ -75,6 +75,6 @@ public final class KnossosOptions {
   /** The arguments that pass these options on to a child Minos process. */
   List<String> arguments() throws BadArguments {
     return List.of(
-        "--knossos-cp", classPath(System.getenv()), "--knossos-heap", (heap.bytes() >> 10) + "k");
+        "--knossos-cp", classPath(System.getenv()), "--knossos-heap", (heap.bytes() / 1024) + "k");
   }
 }

@@ -56,7 +56,7 @@ public record ResolvedRun(
       throws BadArguments {
     RunDescription merged =
         FaultOptions.scenario(userOptions)
-            .map(it -> it.mergeOptions(userOptions))
+            .map(scenario -> scenario.mergeOptions(userOptions))
             .orElse(userOptions);
     return of(
         userOptions,
@@ -93,16 +93,18 @@ public record ResolvedRun(
             scenario);
     run.validateNodeCount();
     run.validateOptions();
-    FaultSelection unused = FaultOptions.selection(options, system, run.nodes(), Map.of());
+    // Building the selection validates the fault options.
+FaultSelection unused = FaultOptions.selection(options, system, run.nodes(), /* missingCapabilities= */ Map.of());
     InstalledExtensions.requireFlaws(options.get(FLAW), system);
-    SettingsValidator.validate(
-        Test.of(run.options().with(IN, World.SIM).with(SEED, 0L)).clients(), workload);
+    // The world and the seed are not chosen yet, but a Test needs both.
+Test placeholderTest = Test.of(run.options().with(IN, World.SIM).with(SEED, 0L));
+SettingsValidator.validate(placeholderTest.clients(), workload);
     return run;
   }
 
   /** Parses options from a map of names to strings, as in a suite. */
   public static RunDescription parse(Map<String, String> values) throws BadArguments {
-    return ArgumentChecks.parseOrReject("", () -> RunDescription.parse(values));
+    return ArgumentChecks.parseOrReject(/* prefix= */ "", () -> RunDescription.parse(values));
   }
 
   static void requireInRange(RunDescription options) throws BadArguments {
@@ -125,16 +127,20 @@ public record ResolvedRun(
 
   private void validateOptions() throws BadArguments {
     boolean isSimulated = options.world().filter(World::hasVirtualTime).isPresent();
-    BadArguments.unless(
-        !isSimulated || options.get(IMAGE).isEmpty(),
+    if (isSimulated) {
+BadArguments.unless(
+        options.get(IMAGE).isEmpty(),
         "--image cannot be used with --in sim, which has no containers; drop one of them");
     BadArguments.unless(
-        !isSimulated || !options.get(KEEP),
+        !options.get(KEEP),
         "--keep cannot be used with --in sim: a simulated cluster ends with its run; drop --keep");
-    BadArguments.unless(
-        options.world().filter(World::isRemote).isEmpty() || !options.get(KEEP),
-        "--keep works only with --in docker; drop it");
-    Optional<String> supportedWorkloads = system.refuses(workload.name());
+}
+boolean isRemote = options.world().filter(World::isRemote).isPresent();
+if (isRemote && options.get(KEEP)) {
+  throw new BadArguments("--keep works only with --in docker; drop it");
+}
+    // Empty unless the system refuses the workload.
+Optional<String> supportedWorkloads = system.refuses(workload.name());
     BadArguments.unless(
         supportedWorkloads.isEmpty(),
         "--workload %s: %s supports only %s"
@@ -173,7 +179,8 @@ public record ResolvedRun(
         world.relaysMessages() || !options.has(LATENCY),
         "--latency works only between processes on this machine; add --in process");
     FaultSelection selection = FaultOptions.selection(options, system, nodes, system.lacks(world));
-    Test test = Test.of(options.with(IN, world).with(SEED, seed).with(NODES, Map.of("", nodes)));
+    Map<String, Integer> nodesByRole = Map.of(SystemDefaults.NO_ROLE, nodes);
+Test test = Test.of(options.with(IN, world).with(SEED, seed).with(NODES, nodesByRole));
     Deployment deployment =
         test.deployment()
             .running(splitCommand(options.get(PROGRAM)))

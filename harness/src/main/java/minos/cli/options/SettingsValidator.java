@@ -35,8 +35,9 @@ public final class SettingsValidator {
           "--set %s: workload %s has only the settings %s"
               .formatted(name, workload.name(), settingNames(workload)));
     }
-    Workload.Options options = clients.workloadOptions(1);
+    Workload.Options options = clients.workloadOptions(/* seed= */ 1);
     try {
+    // Each call throws if its setting is malformed; the results are not needed.
       Optional<Double> unusedShare = options.settings().availability();
       int unusedClients = options.settings().pipeline();
       int unusedFactor = options.settings().surge();

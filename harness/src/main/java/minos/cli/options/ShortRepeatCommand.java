@@ -20,8 +20,8 @@ import minos.run.Test;
  */
 public record ShortRepeatCommand(InstalledExtensions extensions) {
   /**
-   * Groups of options to try dropping, in order. The defaults of {@code --set} apply only without
-   * {@code --keys}.
+   * Groups of options to try dropping, in order. {@code --keys} comes before {@code --set}, whose
+   * defaults apply only without it.
    */
   private static final List<List<RunOption<?>>> OPTION_GROUPS =
       List.of(
@@ -66,10 +66,8 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
       options = without(options, List.of(RunOptions.IN));
     }
     Map<String, String> withoutSystem = without(options, List.of(RunOptions.SYSTEM));
-    return ResolvedRun.parse(withoutSystem)
-            .get(RunOptions.SYSTEM)
-            .equals(test.deployment().system())
-        ? withoutSystem
+    String defaultSystem = ResolvedRun.parse(withoutSystem).get(RunOptions.SYSTEM);
+return defaultSystem.equals(test.deployment().system()) ? withoutSystem
         : options;
   }
 
@@ -87,8 +85,11 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
    * Whether a system runs in this world by default on every machine, with or without containers.
    */
   private static boolean isAlwaysDefault(SystemUnderTest system, World world) {
-    return world.label().equals(system.defaultOptions().get(RunOptions.IN.name()))
-        || system.worlds().stream().filter(it -> !it.isRemote()).toList().equals(List.of(world));
+    if (world.label().equals(system.defaultOptions().get(RunOptions.IN.name()))) {
+  return true;
+}
+List<World> localWorlds = system.worlds().stream().filter(it -> !it.isRemote()).toList();
+return localWorlds.equals(List.of(world));
   }
 
   private static Map<String, String> without(

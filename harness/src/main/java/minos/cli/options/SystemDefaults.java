@@ -31,6 +31,8 @@ import minos.run.WorkloadSettings;
 
 /** Fills in the defaults of the system under test for options that the user omitted. */
 final class SystemDefaults {
+/** The key of the node count in {@code --nodes} if the nodes have no roles. */
+static final String NO_ROLE = "";
   /** High, because the dense fault schedule leaves most clients blocked on isolated nodes. */
   private static final int DENSE_CONCURRENCY = 30;
 
@@ -59,7 +61,7 @@ final class SystemDefaults {
         || userOptions.has(FAULT_SCHEDULE)) {
       defaults = defaults.without(FAULTS, FAULT_SCRIPT, FAULT_SCHEDULE, FAULT_INTERVAL);
     }
-    // Under the dense schedule, drop the defaults that were tuned for a known bug.
+    // The dense schedule sets its own load, so drop the defaults that were tuned for a known bug.
     if (userOptions.faultTiming().isDense()) {
       defaults = defaults.without(LATENCY, RATE, KEYS);
     }
@@ -69,7 +71,8 @@ final class SystemDefaults {
     if (userOptions.has(HOSTS)) {
       defaults = defaults.without(IN);
     }
-    if (userOptions.withDefaults(defaults).world().filter(World::relaysMessages).isEmpty()) {
+    boolean worldSupportsLatency = userOptions.withDefaults(defaults).world().filter(World::relaysMessages).isPresent();
+if (!worldSupportsLatency) {
       defaults = defaults.without(LATENCY);
     }
     return userOptions
@@ -83,13 +86,12 @@ final class SystemDefaults {
     if (system.roles().areNamed()) {
       return system.roles().nodeCount();
     }
-    int count = options.get(NODES).getOrDefault("", 0);
+    int count = options.get(NODES).getOrDefault(NO_ROLE, 0);
     if (options.has(NODES)) {
       return count;
     }
-    return system
-        .definedNodes()
-        .orElse(system.hasPeers() ? options.find(HOSTS).map(List::size).orElse(count) : 1);
+    int defaultCount = system.hasPeers() ? options.find(HOSTS).map(List::size).orElse(count) : 1;
+return system.definedNodes().orElse(defaultCount);
   }
 
   /** Adds checks for the system's guarantees, and the load defaults of the dense schedule. */

@@ -161,8 +161,8 @@ public final class HuntCommand implements Callable<Integer> {
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
 
     search.validate(console);
-    if ((options.has(RunOptions.NODES) || options.has(RunOptions.RATE))
-        && conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM))) {
+    boolean isSwarmOnly = conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM));
+if (isSwarmOnly && (options.has(RunOptions.NODES) || options.has(RunOptions.RATE))) {
       console.complain("warning: each run draws its own --nodes and --rate; add --faults LIST");
     }
     Map<String, HuntResultJson.PreviousResult> baseline = readBaseline();
@@ -186,7 +186,7 @@ public final class HuntCommand implements Callable<Integer> {
                 budget,
                 huntOptions.detectors()));
     printer.printHeader(flaws, conditions.size(), budget);
-    InterruptHandlers.installForSeries(console, hunt::stop, () -> {});
+    InterruptHandlers.installForSeries(console, hunt::stop, /* abort= */ () -> {});
     long startNanos = clock.nanos();
     List<FlawResult> rows = hunt.run(parallelism, printer::print);
     printer.printSummary(rows, huntOptions.skippedFlaws(system), clock.nanos() - startNanos);
@@ -195,8 +195,8 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   private static Test baseTest(RunDescription options) throws BadArguments {
-    BadArguments.unless(
-        options.get(RunOptions.NODES).containsKey(""),
+    boolean hasCountWithoutRole = options.get(RunOptions.NODES).containsKey("");
+BadArguments.unless(hasCountWithoutRole,
         "--nodes: a hunt takes one number, without roles");
     BadArguments.unless(
         options.get(RunOptions.RATE) > 0,
@@ -237,8 +237,9 @@ public final class HuntCommand implements Callable<Integer> {
     boolean hasFalseAlarm = rows.stream().anyMatch(row -> row.isControl() && row.caught() > 0);
     boolean hasMissedFlaw = rows.stream().anyMatch(row -> !row.isControl() && row.caught() == 0);
     boolean hasUntested = rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
-    return hasFalseAlarm
-        ? ExitCode.INVALID
-        : hasMissedFlaw || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
+    if (hasFalseAlarm) {
+  return ExitCode.INVALID;
+}
+return hasMissedFlaw || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
   }
 }

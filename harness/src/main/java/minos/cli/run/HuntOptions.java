@@ -90,8 +90,7 @@ final class HuntOptions {
   }
 
   /**
-   * Returns the chosen flaws. Defaults to all detectable flaws, plus a flawless control to reveal
-   * false alarms.
+   * Returns the chosen flaws. Defaults to all detectable flaws, plus a control without a flaw, which reveals false alarms.
    */
   List<String> flaws(SystemUnderTest system) throws BadArguments {
     boolean clientsOnly = detectors().equals(EnumSet.of(BugDetector.HISTORY));
@@ -110,8 +109,11 @@ final class HuntOptions {
 
   /** The flaws that a default hunt skips; empty if the user chose the flaws. */
   List<String> skippedFlaws(PlantableFlaws system) {
-    return system.flaws().keySet().stream()
-        .filter(flaw -> flaws.isEmpty() && isUnitTestOnly(system, flaw))
+    if (!flaws.isEmpty()) {
+  return List.of();
+}
+return system.flaws().keySet().stream()
+        .filter(flaw -> isUnitTestOnly(system, flaw))
         .toList();
   }
 
@@ -135,9 +137,10 @@ final class HuntOptions {
       if (!faultList.equals(TrialConditions.SWARM)) {
         FaultSelection selection =
             new FaultSelection(
-                NamedFaults.names(faultList), Optional.empty(), options.faultTiming());
+                NamedFaults.names(faultList), /* script= */ Optional.empty(), options.faultTiming());
         FaultOptions.requireSupported(selection, support, "--faults " + faultList);
-        int unused = FirstNodeNumber.choose(system, support.nodeCount(), selection);
+        // Throws if a fault names a node that does not exist.
+int unused = FirstNodeNumber.choose(system, support.nodeCount(), selection);
       }
       workloadsByName
           .keySet()
@@ -152,11 +155,12 @@ final class HuntOptions {
   private List<String> faultLists(RunDescription options) throws BadArguments {
     boolean hasTimingOption =
         options.has(RunOptions.FAULT_SCHEDULE) || options.has(RunOptions.FAULT_INTERVAL);
-    BadArguments.unless(
-        !hasTimingOption || !faults.contains(TrialConditions.SWARM),
+    if (hasTimingOption && faults.contains(TrialConditions.SWARM)) {
+throw new BadArguments(
         "--faults swarm draws its own schedule; drop --fault-schedule and --fault-interval");
+}
     List<String> scheduleFaults =
-        FaultOptions.faultsOfSchedule(options.faultTiming(), !faults.isEmpty());
+        FaultOptions.faultsOfSchedule(options.faultTiming(), /* userChoseFaults= */ !faults.isEmpty());
     if (!faults.isEmpty()) {
       return faults;
     }

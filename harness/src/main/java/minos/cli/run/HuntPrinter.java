@@ -35,7 +35,7 @@ import minos.time.Durations;
 final class HuntPrinter {
   private static final TextTable TABLE = new TextTable(4, 7, 18, 9, 31, 30, 0);
 
-  private static final int DOUBTS_SHOWN = 3;
+  private static final int UNKNOWN_REASONS_SHOWN = 3;
 
   private static final String REPRODUCE_COMMAND =
       MinosCommandName.get() + " hunt --catches 1 --budget 1m";
@@ -67,7 +67,7 @@ final class HuntPrinter {
     if (flawCount > 0) {
       subjects.add(flawCount == 1 ? "1 flaw" : flawCount + " flaws");
     }
-    if (flawCount < flawIds.size()) {
+    if (flawIds.contains(Hunt.NO_FLAW)) {
       subjects.add(lacksPlantableFlaws() ? system.name() : "the store without a flaw");
     }
     console.say(
@@ -89,7 +89,7 @@ final class HuntPrinter {
     }
   }
 
-  /** If true, the table of flaws is omitted. */
+  
   private boolean lacksPlantableFlaws() {
     return system.flaws().isEmpty();
   }
@@ -163,9 +163,10 @@ final class HuntPrinter {
     if (faults.equals(TrialConditions.SWARM)) {
       return "";
     }
-    return (timing.pattern().fixedFaults().isEmpty() ? " --faults " + faults : "")
-        + (timing.pattern() == FaultTiming.DEFAULT.pattern()
-            ? ""
+    boolean schedulePicksFaults = !timing.pattern().fixedFaults().isEmpty();
+boolean isDefaultSchedule = timing.pattern() == FaultTiming.DEFAULT.pattern();
+return (schedulePicksFaults ? "" : " --faults " + faults)
+        + (isDefaultSchedule ? ""
             : " --fault-schedule " + timing.pattern().label())
         + timing.interval().map(each -> " --fault-interval " + Durations.label(each)).orElse("");
   }
@@ -216,7 +217,8 @@ final class HuntPrinter {
     }
   }
 
-  private void printControl(FlawResult controlResult) {
+  /** Prints the result of the runs without a planted flaw. */
+private void printControl(FlawResult controlResult) {
     console.say(
         "%s: %d %s%s in %s, %d unknown"
             .formatted(
@@ -226,7 +228,7 @@ final class HuntPrinter {
                 controlResult.caught() == 1 ? "" : "s",
                 formatRuns(controlResult.trials()),
                 controlResult.unknownTrials()));
-    for (FlawResult.Doubt doubt : controlResult.doubts().stream().limit(DOUBTS_SHOWN).toList()) {
+    for (FlawResult.Doubt doubt : controlResult.doubts().stream().limit(UNKNOWN_REASONS_SHOWN).toList()) {
       console.say(
           "  %s unknown, such as: %s".formatted(formatRuns(doubt.trials()), doubt.reason()));
       console.say("    " + RepeatCommandBuilder.of(doubt.first(), false, Limits.DEFAULT));
@@ -267,7 +269,8 @@ final class HuntPrinter {
   /** Summarizes the flaws visible to one kind of observer, such as clients. Groups may overlap. */
   private static String summary(String visibility, List<FlawResult> rows) {
     List<FlawResult.Cost> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
-    int middle = rows.size() / 2;
+    // Uncaught flaws rank last, so the median cost exists only if most flaws were caught.
+int middle = rows.size() / 2;
     long byHistory =
         rows.stream().filter(row -> row.byDetector().containsKey(BugDetector.HISTORY)).count();
     String counts =
@@ -283,7 +286,7 @@ final class HuntPrinter {
                 Durations.readable(valueAtRank(middle, medians, FlawResult.Cost::processorNanos)));
   }
 
-  /** Returns the nth smallest cost. Uncaught flaws rank after all others. */
+  /** Returns the cost at this position in ascending order. */
   private static long valueAtRank(
       int position, List<FlawResult.Cost> medians, ToLongFunction<FlawResult.Cost> measure) {
     return medians.stream().mapToLong(measure).sorted().toArray()[position];
@@ -298,7 +301,7 @@ final class HuntPrinter {
     console.say(
         "%s caught by %s: %s".formatted(subject, example.firstDetector().label(), example.what()));
     if (flaw.equals(Hunt.NO_FLAW) && !example.detectors().contains(BugDetector.HISTORY)) {
-      // A run with --swarm checks the nodes anyway.
+      // Turn on the node checks, except with --swarm, which implies them.
       Test test = example.test().withNodeChecks(!example.test().deployment().swarm());
       console.say(
           "its faults and history: " + RepeatCommandBuilder.of(test, false, Limits.DEFAULT));

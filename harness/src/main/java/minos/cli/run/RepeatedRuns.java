@@ -90,11 +90,12 @@ public final class RepeatedRuns {
 
   private Result runOne(Test test) throws FileAccessException, ClusterFailed {
     long startNanos = clock.nanos();
-    FinishedRun finished =
+    boolean isLaterRun = test.seed() != firstRequest.test().seed();
+FinishedRun finished =
         runs.execute(
             firstRequest
                 .with(test)
-                .with(RunRequest.Mode.ONLY_ONCE, test.seed() != firstRequest.test().seed()),
+                .with(RunRequest.Mode.ONLY_ONCE, isLaterRun),
             listener);
     Validity validity = finished.outcome().validity();
     RunReport report = CaseRunResultFactory.writeReport(finished);

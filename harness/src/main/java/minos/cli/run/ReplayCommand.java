@@ -162,9 +162,9 @@ public final class ReplayCommand implements Callable<Integer> {
       Validity validity = finished.outcome().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;
-      historiesMatch &=
-          recordedFolder.isEmpty()
-              || compareHistories(recordedFolder.get(), finished.folder(), test);
+if (recordedFolder.isPresent()) {
+      historiesMatch &= compareHistories(recordedFolder.get(), finished.folder(), test);
+}
     }
     if (times > 1) {
       printFailureRate(failed, times);
@@ -245,11 +245,11 @@ public final class ReplayCommand implements Callable<Integer> {
     boolean isScripted =
         test.clients().ops().isPresent()
             || test.faults().script().filter(FaultScript::isScenario).isPresent();
-    return test.isSimulated()
-            || isScripted
-            || (!targetWorld.relaysMessages() && !Files.exists(folder.faultsFile()))
-        ? test
-        : withRecordedFaults(RecordedRun.read(folder));
+    if (test.isSimulated() || isScripted) {
+  return test;
+}
+boolean hasRecordingToReplay = targetWorld.relaysMessages() || Files.exists(folder.faultsFile());
+return hasRecordingToReplay ? withRecordedFaults(RecordedRun.read(folder)) : test;
   }
 
   /**
@@ -265,13 +265,14 @@ public final class ReplayCommand implements Callable<Integer> {
     if (scenario.isEmpty() || !system.clientsSwitchNodes()) {
       return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();
     }
-    // A run that stopped early at a violation recorded no faults after that point.
+    // A run that stopped early at a violation has no later faults, so the replay can end there.
     Duration shortenedTime =
         Duration.ofNanos(schedule.endNanos()).plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
     boolean hasBallast = test.clients().settings().ballastBytes().isPresent();
+boolean keepsFullTime = hasBallast || shortenedTime.compareTo(test.time()) > 0;
     return test.with(test.faults().withScript(scenario))
         .withTime(
-            hasBallast || shortenedTime.compareTo(test.time()) > 0 ? test.time() : shortenedTime);
+            keepsFullTime ? test.time() : shortenedTime);
   }
 
   private World requireAvailable(SystemUnderTest system, World requested) throws BadArguments {
@@ -304,7 +305,8 @@ public final class ReplayCommand implements Callable<Integer> {
             : Optional.of(new FaultScript(run.folder().faultsFile().toString(), faults));
     FaultSelection selection = test.faults().withScript(script);
     FaultSupport support = FaultSupport.of(extensions.system(targetDeployment), targetDeployment);
-    ArgumentChecks.parseOrReject(
+    // Throws if the target world does not support one of the faults.
+ArgumentChecks.parseOrReject(
         "in " + targetWorld.label() + ": ", () -> selection.resolve(support));
     Duration time = test.time().multipliedBy(slowdownFactor);
     return test.with(targetDeployment)
@@ -329,13 +331,11 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     Optional<String> difference = firstDifference(before.historyFile(), after.historyFile());
     boolean sameMinos = recordedInfo.versions().minos().equals(SoftwareVersions.current().minos());
-    console.say(
-        difference.orElse("history.jsonl is byte-identical")
-            + (difference.isPresent() && !sameMinos
-                ? "; Minos "
-                    + recordedInfo.versions().minos()
-                    + " recorded the old one, so this is not a failure"
-                : ""));
+    String message = difference.orElse("history.jsonl is byte-identical");
+if (difference.isPresent() && !sameMinos) {
+  message += "; Minos " + recordedInfo.versions().minos() + " recorded the old one, so this is not a failure";
+}
+console.say(message);
     return difference.isEmpty() || !sameMinos;
   }
 

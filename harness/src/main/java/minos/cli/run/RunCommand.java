@@ -112,7 +112,7 @@ public final class RunCommand implements Callable<Integer> {
   private boolean hasCompletedRun;
 
   public RunCommand(Console console, InstalledExtensions extensions) {
-    this(console, extensions, RunDescription.EMPTY, true, folder -> {});
+    this(console, extensions, RunDescription.EMPTY, true, /* onReport= */ folder -> {});
   }
 
   /**
@@ -168,9 +168,10 @@ public final class RunCommand implements Callable<Integer> {
       CommandLine line = command.root().commandLine();
       line.setDefaultValueProvider(it ->
           it instanceof OptionSpec option
-              ? commandDefaults.get(option.longestName().substring(2))
+              ? commandDefaults.get(option.longestName().substring("--".length()))
               : null);
-      line.parseArgs(line.getParseResult().originalArgs().toArray(String[]::new));
+      // Parse the command line again, so that picocli applies the new defaults.
+line.parseArgs(line.getParseResult().originalArgs().toArray(String[]::new));
     }
   }
 
@@ -182,7 +183,8 @@ public final class RunCommand implements Callable<Integer> {
       return execute(
           run.toRequest(choice.world(), seed, results.folder()).withKnossos(knossos), choice);
     } catch (ClusterFailed e) {
-      if (hasCompletedRun || needsContainers(run.options()) || !choice.mayFallBack(run.system())) {
+      boolean canFallBack = !hasCompletedRun && !needsContainers(run.options()) && choice.mayFallBack(run.system());
+if (!canFallBack) {
         throw e;
       }
       WorldChoice simulation = WorldChoice.fallBackToSim(String.valueOf(e.getMessage()));
@@ -231,7 +233,7 @@ public final class RunCommand implements Callable<Integer> {
             request.limits(),
             CaseRunResultFactory.of(e, wallNanos));
         reports.write(
-            reportWriter.report(1, Duration.ofNanos(wallNanos)), results.folder(), console);
+            reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)), results.folder(), console);
       }
       throw e;
     }
@@ -246,7 +248,7 @@ public final class RunCommand implements Callable<Integer> {
               RunReport.of(finished),
               results.folder(),
               wallNanos));
-      reports.write(reportWriter.report(1, Duration.ofNanos(wallNanos)), results.folder(), console);
+      reports.write(reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)), results.folder(), console);
     }
     return ExitCode.of(finished.outcome().validity());
   }
@@ -283,15 +285,15 @@ public final class RunCommand implements Callable<Integer> {
                 describeFaults(test.faults()),
                 Durations.label(test.time()),
                 test.seed() + (runCount == 1 ? "" : " to " + (test.seed() + runCount - 1))));
-    test.faults().script().stream()
+    Optional<String> scriptedLeader = test.faults().script().stream()
         .flatMap(script -> script.inOrder().stream())
         .flatMap(entry -> entry.leader().stream())
-        .findFirst()
-        .filter(leader -> test.deployment().nodes() > 1)
-        .ifPresent(leader ->
+        .findFirst();
+if (scriptedLeader.isPresent() && test.deployment().nodes() > 1) {
             console.say(
                 "the script calls the leader %s; if another node leads, their faults are swapped"
-                    .formatted(leader)));
+                    .formatted(scriptedLeader.get()));
+}
   }
 
   private static String describeFaults(FaultSelection faults) {

@@ -41,9 +41,9 @@ record ScenarioReplay(Console console, Scenario scenario) {
       throws FileAccessException, ClusterFailed {
     int count = times.orElseGet(this::requiredRuns);
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
-    // Extra runs replace unknown results, which would make git bisect skip the commit.
+    // Spare runs make up for unknown verdicts, which would make git bisect skip the commit.
     int spareRuns = times.isEmpty() ? count / 4 : 0;
-    RepeatedRuns runs = new RepeatedRuns(firstRequest, count + spareRuns, 1, RunListener.NONE);
+    RepeatedRuns runs = new RepeatedRuns(firstRequest, count + spareRuns, /* threads= */ 1, RunListener.NONE);
     ConsoleTestRun.handleCtrlC(
         new StatusLine(console, new RealTime()::nanos),
         "no further run begins",
@@ -79,8 +79,8 @@ record ScenarioReplay(Console console, Scenario scenario) {
           times.isEmpty()
               && verdicts.size() >= RUNS_MIN
               && failures.stream().flatMap(List::stream).anyMatch(this::isRecordedFinding);
-      if (hasReproduced
-          || Collections.frequency(verdicts, Validity.VALID) + failures.size() == count) {
+      int conclusiveRuns = Collections.frequency(verdicts, Validity.VALID) + failures.size();
+if (hasReproduced || conclusiveRuns == count) {
         runs.stop();
       }
     });
@@ -106,11 +106,12 @@ record ScenarioReplay(Console console, Scenario scenario) {
     }
   }
 
-  private boolean isRecordedFinding(Finding finding) {
+  /** If the scenario names no finding, every finding matches. */
+private boolean isRecordedFinding(Finding finding) {
     return scenario
         .finding()
-        .map(it ->
-            it.equals(finding.fingerprint()) || it.equals(finding.symptomClass().fingerprint()))
+        .map(recorded ->
+            recorded.equals(finding.fingerprint()) || recorded.equals(finding.symptomClass().fingerprint()))
         .orElse(true);
   }
 
@@ -132,7 +133,8 @@ record ScenarioReplay(Console console, Scenario scenario) {
     return ConfidenceInterval.of(scenario.failedRuns(), scenario.runs()).low();
   }
 
-  int requiredRuns() {
+  /** How many runs must pass to confirm a fix, given the recorded failure rate. */
+int requiredRuns() {
     return minFailureRate() == 0
         ? RUNS_MIN
         : Math.clamp(
@@ -151,17 +153,19 @@ record ScenarioReplay(Console console, Scenario scenario) {
     }
     String unknownNote =
         valid == runs ? "" : "; %d ended as unknown, and prove nothing".formatted(runs - valid);
-    return scenario.failedRuns() == 0 || valid == 0
-        ? counts + ": that says nothing about a fix" + unknownNote
-        : String.format(
+    if (scenario.failedRuns() == 0 || valid == 0) {
+  return counts + ": that says nothing about a fix" + unknownNote;
+}
+double chanceAllPass = Math.pow(1 - minFailureRate(), valid);
+BigDecimal percentRoundedUp = new BigDecimal(100 * chanceAllPass)
+                .round(new MathContext(1, RoundingMode.UP))
+                .max(new BigDecimal("0.01"));
+return String.format(
             Locale.ROOT,
             "%s: if the bug were still there, %d runs would pass with a chance of at most %s %%%s",
             counts,
             valid,
-            new BigDecimal(100 * Math.pow(1 - minFailureRate(), valid))
-                .round(new MathContext(1, RoundingMode.UP))
-                .max(new BigDecimal("0.01"))
-                .toPlainString(),
+            percentRoundedUp.toPlainString(),
             unknownNote);
   }
 }

@@ -1,5 +1,6 @@
 package minos.cli.run;
 
+import java.util.List;
 import java.util.Optional;
 import minos.cli.BadArguments;
 import minos.cli.MissingLibraryMessage;
@@ -38,16 +39,17 @@ record WorldChoice(World world, String reason, boolean isUserChoice) {
                 + obstacle.get()
                 + simulationHint(system, requested));
       }
-      // The value may come from the store, not the user: versioned stores default to processes.
+      // The requested world may be the system's default: versioned stores default to processes.
       boolean isSystemDefault = requested.label().equals(system.defaultOptions().get("in"));
       return new WorldChoice(
           requested, isSystemDefault ? requested.summary() : "as requested", true);
     }
-    Optional<String> obstacle = Optional.empty();
     if (system.worlds().size() == 1 && system.worlds().stream().allMatch(World::isRemote)) {
       return of(system, system.worlds().iterator().next());
     }
-    for (World world : system.worlds().stream().filter(it -> !it.isRemote()).sorted().toList()) {
+List<World> localWorldsByPreference = system.worlds().stream().filter(it -> !it.isRemote()).sorted().toList();
+Optional<String> obstacle = Optional.empty();
+    for (World world : localWorldsByPreference) {
       if (!world.runsImages()) {
         return new WorldChoice(
             world, obstacle.map("no containers: "::concat).orElse(world.summary()), false);

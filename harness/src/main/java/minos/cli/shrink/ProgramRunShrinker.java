@@ -51,8 +51,7 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       ConsoleTestRun.handleCtrlC(
           progress.status(),
           "the smallest run that has failed is kept",
-          deadline::expireNow,
-          () -> {});
+          deadline::expireNow, /* abort= */ () -> {});
       RecordedFailure.ShrinkOutcome shrunk = failure.shrink(false, tempFolder, deadline, progress);
       RealTrials.Result<Optional<FinishedRun>> result = shrunk.result();
       progress.printSummary(result.smallest().schedule(), shrunk.runCount(), shrunk.isComplete());
@@ -97,12 +96,8 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       FinishedRun savedRun, Finding targetFinding, RecordedFailure.ShrinkOutcome shrunk)
       throws FileAccessException {
     RealTrials.Result<?> result = shrunk.result();
-    Scenario scenario =
-        shrunk
-            .scenario(
-                Optional.of(targetFinding.fingerprint())
-                    .filter(any -> targetFinding.hasSpecificSignature()))
-            .orElseThrow();
+    Optional<String> fingerprint = targetFinding.hasSpecificSignature() ? Optional.of(targetFinding.fingerprint()) : Optional.empty();
+Scenario scenario = shrunk.scenario(fingerprint).orElseThrow();
     savedRun.folder().write(Scenario.FILE, scenario.toJson());
     console.say("");
     console.say(
@@ -113,7 +108,8 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
                     : ", which failed in %d of %d runs"
                         .formatted(result.failedRepeats(), result.repeats())));
     scenario.description().forEach(line -> console.say("  " + line));
-    if (result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent())) {
+    boolean followsLeader = result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent());
+if (followsLeader) {
       console.say("Node names denote roles; another run may assign them to different nodes.");
     }
     if (result.failedRepeats() == 0) {

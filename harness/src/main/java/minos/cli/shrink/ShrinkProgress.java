@@ -81,8 +81,8 @@ final class ShrinkProgress implements RealTrials.Listener {
                 ScheduleSizeText.pluralize(activeRuns, "run"),
                 Durations.readable(Math.max(0, deadline.remainingNanos())));
     if (console.live()) {
-      status.at(runs, "");
-    } else if (nanosLeftAtLastLine - deadline.remainingNanos() >= SILENCE_MAX_NANOS) {
+      status.at(runs, /* progress= */ "");
+    } else if (nanosSinceLastLine() >= SILENCE_MAX_NANOS) {
       printLine("%8s  %s".formatted(elapsed(), runs));
     }
   }
@@ -109,7 +109,11 @@ final class ShrinkProgress implements RealTrials.Listener {
     nanosLeftAtLastLine = deadline.remainingNanos();
   }
 
-  String elapsed() {
+  private long nanosSinceLastLine() {
+  return nanosLeftAtLastLine - deadline.remainingNanos();
+}
+
+String elapsed() {
     return Durations.readable(deadline.budgetNanos() - deadline.remainingNanos());
   }
 }

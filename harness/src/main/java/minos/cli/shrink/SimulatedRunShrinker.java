@@ -83,8 +83,8 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
   }
 
   /**
-   * Tries extra seeds for a violation under the dense schedule, whose faults replay only
-   * approximately.
+   * Reproduces the recorded failure. The faults of the dense schedule replay only approximately, so
+   * if such a run has a counterexample, further seeds are tried until one shows a violation in the history.
    */
   private Optional<FailureReproducer.Reproduction> reproduce(
       RecordedRun recorded, Workload workload, SystemUnderTest system) throws FileAccessException {
@@ -101,8 +101,9 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
                 system,
                 deadline::hasExpired);
     Optional<FailureReproducer.Reproduction> first = withSeed.apply(0);
-    if (!test.faults().timing().isDense()
-        || !Files.exists(recorded.folder().path().resolve(RunReport.COUNTEREXAMPLE_FILE))) {
+    boolean triesExtraSeeds = test.faults().timing().isDense()
+        && Files.exists(recorded.folder().path().resolve(RunReport.COUNTEREXAMPLE_FILE));
+if (!triesExtraSeeds) {
       return first;
     }
     return Stream.concat(
@@ -114,7 +115,8 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
   }
 
   private RunRequest request(RunnableTest baseTest, RunSchedule schedule, BugDetector detector) {
-    Test test = schedule.toTest(baseTest.test()).withNodeChecks(detector != BugDetector.HISTORY);
+    boolean needsNodeChecks = detector != BugDetector.HISTORY;
+Test test = schedule.toTest(baseTest.test()).withNodeChecks(needsNodeChecks);
     return RunRequest.of(test, baseTest.workload(), baseTest.system(), results.folder());
   }
 

@@ -35,7 +35,7 @@ final class CaseAttempts {
   }
 
   /**
-   * Whether to run a case again. A real run is retried after an error or an unknown verdict, up to
+   * Whether to run a case again. A run outside the simulation is retried after an error or an unknown verdict, up to
    * the retry limit. A case that missed its expected bug is also retried, since the bug may be
    * flaky.
    *
@@ -59,26 +59,29 @@ final class CaseAttempts {
   }
 
   /**
-   * A replay repeats until its finding reproduces, another finding fails the suite, or enough runs
-   * have passed.
+   * A replay repeats until its finding reproduces, another finding fails the suite, enough runs
+   * have passed, or too many have not.
    */
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = config.matcher();
-    int passed = CaseReport.countValid(runs);
-    return !matcher.reproducesFinding(testCase, runs.getLast())
-        && runs.getLast().occurrences().stream()
-            .allMatch(it -> matcher.quarantineOf(testCase, it).isPresent())
-        && passed < testCase.attemptLimit()
-        && runs.size() - passed <= passed + config.suite().retries();
+    if (matcher.reproducesFinding(testCase, runs.getLast())) {
+  return false;
+}
+boolean failsSuite = runs.getLast().occurrences().stream()
+            .anyMatch(it -> matcher.quarantineOf(testCase, it).isEmpty());
+int passed = CaseReport.countValid(runs);
+int notPassed = runs.size() - passed;
+return !failsSuite && passed < testCase.attemptLimit() && notPassed <= passed + config.suite().retries();
   }
 
   /** The case with the seed of its next attempt. */
   SuiteCase nextAttempt(int index) {
     SuiteCase testCase = config.cases().get(index);
-    return testCase.forNextAttempt(
-        testCase.replay().isPresent()
+    // A retry after an error or an unknown verdict keeps its seed, unless the case is a replay.
+int usedSeeds = testCase.replay().isPresent()
             ? attempts(index).size()
-            : CaseReport.countValid(attempts(index)));
+            : CaseReport.countValid(attempts(index));
+return testCase.forNextAttempt(usedSeeds);
   }
 
   /** The report of a case after its last attempt. */

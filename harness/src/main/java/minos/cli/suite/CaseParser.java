@@ -118,7 +118,8 @@ public final class CaseParser {
         "the servers of %s have no peers, so each is a separate store; write 'nodes: 1'"
             .formatted(system.name()));
     if (world.hasVirtualTime()) {
-      Test unused = run.toTest(world, 0);
+      // Throws if the simulation does not support an option or a fault.
+Test unused = run.toTest(world, /* seed= */ 0);
     }
   }
 }

@@ -24,10 +24,9 @@ final class CasePrerequisiteCheck {
 
   /** Returns, in one line, why the case cannot run; empty if it can. */
   Optional<String> whyUnavailable(SuiteCase testCase) {
-    return obstaclesByTest.computeIfAbsent(
-        String.join(
-            " ", testCase.classname(), testCase.groupName(), testCase.option(SuiteCase.FAULTS)),
-        test -> findObstacle(testCase));
+    String cacheKey = String.join(
+            " ", testCase.classname(), testCase.groupName(), testCase.option(SuiteCase.FAULTS));
+return obstaclesByTest.computeIfAbsent(cacheKey, key -> findObstacle(testCase));
   }
 
   private Optional<String> findObstacle(SuiteCase testCase) {
@@ -42,14 +41,15 @@ final class CasePrerequisiteCheck {
         return worldObstacle;
       }
       // Throws if, for example, this kernel does not support a fault.
-      Test test = resolved.toTest(world, 0);
+      Test test = resolved.toTest(world, /* seed= */ 0);
       return testCase.isOptional() ? noGuaranteeReason(test, resolved.system()) : Optional.empty();
     } catch (BadArguments e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 
-  private static Optional<String> noGuaranteeReason(Test test, SystemUnderTest system) {
+  /** Why the store guarantees nothing under one of the test's faults; empty if there is no such fault. */
+private static Optional<String> noGuaranteeReason(Test test, SystemUnderTest system) {
     return test.faults().resolve(FaultSupport.of(system, test.deployment())).stream()
         .flatMap(fault -> system.promisesNothingUnder(fault.family().label()).stream())
         .findFirst();

@@ -66,8 +66,8 @@ final class CaseRunFactory {
   }
 
   /**
-   * Why the case cannot run here. Skips user-specified Docker engines, since the run itself reports
-   * their errors.
+   * Why the case cannot run here; empty if it can. A case on a user-specified Docker engine is not
+   * checked, since its run reports the engine's errors.
    */
   Optional<String> whyUnavailable(SuiteCase testCase) {
     return hasNamedEngines && testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label())
@@ -83,7 +83,8 @@ final class CaseRunFactory {
 
   CaseRun create(int index, SuiteCase testCase, List<CaseRunResult> earlierAttempts)
       throws FileAccessException, BadArguments {
-    if (testCase.isSimulated() || !hasNamedEngines) {
+    boolean runsInThisProcess = testCase.isSimulated() || !hasNamedEngines;
+if (runsInThisProcess) {
       return new LocalCaseRun(
           request(testCase, earlierAttempts),
           memoryOf(testCase.store()),
@@ -107,7 +108,7 @@ final class CaseRunFactory {
         resolved
             .toRequest(resolved.options().get(RunOptions.IN), seed, results)
             .withKnossos(knossos);
-    // The damage may be the trigger of a known bug or of an earlier finding.
+    // A retry may omit faults that damage files, unless they could trigger the bug it looks for.
     boolean mustKeepFaults =
         testCase.replay().isPresent() || testCase.expectation() == SuiteCase.Expectation.INVALID;
     if (earlierAttempts.isEmpty() || mustKeepFaults) {
@@ -145,7 +146,7 @@ final class CaseRunFactory {
   }
 
   /**
-   * Avoids known bugs by excluding one fault group from each bug's trigger, as long as some faults
+   * Avoids known bugs: for each bug, removes from the case one of the fault groups that together trigger it, as long as some faults
    * remain. The seed picks the group, so other seeds still test it.
    */
   SuiteCase withoutTriggers(List<List<String>> triggers, SuiteCase testCase) {
@@ -160,7 +161,10 @@ final class CaseRunFactory {
           reduced.with(
               SuiteCase.FAULTS,
               ExcludedFaults.appendExclusion(reduced.option(SuiteCase.FAULTS), group));
-      reduced = prerequisites.whyUnavailable(candidate).isEmpty() ? candidate : reduced;
+      boolean canStillRun = prerequisites.whyUnavailable(candidate).isEmpty();
+if (canStillRun) {
+  reduced = candidate;
+}
     }
     return reduced;
   }

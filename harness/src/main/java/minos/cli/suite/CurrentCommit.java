@@ -16,8 +16,8 @@ import minos.suite.SuitePlan;
  */
 record CurrentCommit(String hash) {
   /**
-   * The commit variables of GitHub, GitLab, Buildkite, CircleCI, Azure and Jenkins, where git may
-   * be missing.
+   * The commit variables of GitHub, GitLab, Buildkite, CircleCI, Azure and Jenkins. They are tried
+   * first, since git may be missing in CI.
    */
   private static final List<String> CI_VARIABLES =
       List.of(
@@ -52,7 +52,8 @@ record CurrentCommit(String hash) {
   }
 
   private static Optional<CurrentCommit> parse(String text) {
-    return Optional.of(text).filter(it -> it.matches("\\p{XDigit}{40,64}")).map(CurrentCommit::new);
+    boolean isCommitHash = text.matches("\\p{XDigit}{40,64}");
+return isCommitHash ? Optional.of(new CurrentCommit(text)) : Optional.empty();
   }
 
   /**

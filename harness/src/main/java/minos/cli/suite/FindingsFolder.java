@@ -32,7 +32,8 @@ import minos.suite.triage.Triage;
  */
 record FindingsFolder(Path path, boolean isExplicit) {
   private static final String README = "README.md";
-  private static final Pattern ABSOLUTE_FOLDER =
+  /** Matches {@code /home/ci/src/} in {@code /home/ci/src/log.c:7}; group 1 is {@code /home}. */
+private static final Pattern ABSOLUTE_FOLDER =
       Pattern.compile("(?<![\\w.:/])(/[\\w.@+-]+)/(?:[\\w.@+/-]*/)?");
 
   /** Reads the findings. Rejects a damaged file, since overwriting it would lose its history. */
@@ -41,9 +42,11 @@ record FindingsFolder(Path path, boolean isExplicit) {
     while (!Files.exists(existing)) {
       existing = Objects.requireNonNull(existing.getParent());
     }
-    BadArguments.unless(
-        !isExplicit || (Files.isDirectory(existing) && Files.isWritable(existing)),
+    if (isExplicit) {
+BadArguments.unless(Files.isDirectory(existing) && Files.isWritable(existing),
         "--findings %s: %s is not a writable folder; name another".formatted(path, existing));
+}
+
     try {
       List<TrackedFinding> findings = new ArrayList<>();
       for (Path folder : RunFolder.foldersIn(path)) {
@@ -61,12 +64,13 @@ record FindingsFolder(Path path, boolean isExplicit) {
 
   private static Optional<TrackedFinding> read(Path folder) throws FileAccessException {
     String name = folder.getFileName().toString();
-    if (!name.matches("[0-9a-f]{8}")) {
+    boolean isFingerprint = name.matches("[0-9a-f]{8}");
+if (!isFingerprint) {
       return Optional.empty();
     }
     Optional<TrackedFinding> finding =
         new RunFolder(folder).readJson(StoredJsonFormat.FINDING, FindingJson::readFinding);
-    if (finding.filter(it -> !it.fingerprint().equals(name)).isPresent()) {
+    if (finding.isPresent() && !finding.get().fingerprint().equals(name)) {
       throw new FileAccessException(
           folder
               + "/finding.json has a fingerprint that differs from its folder name; rename the"

@@ -84,13 +84,13 @@ final class KubernetesJobOptions {
   List<Path> submit(
       String suiteFile, SuitePlan plan, ParseResult commandLine, Path localFolder, Console console)
       throws BadArguments, ClusterFailed, IOException {
-    SubmittedJob.Request request =
+    boolean hasKubernetesCases = plan.cases().stream()
+                .anyMatch(
+                    testCase -> testCase.option(SuiteCase.WORLD).equals(World.KUBERNETES.label()));
+SubmittedJob.Request request =
         new SubmittedJob.Request(
             jobYaml(suiteFile, plan, commandLine),
-            inputFiles(suiteFile, plan),
-            plan.cases().stream()
-                .anyMatch(
-                    testCase -> testCase.option(SuiteCase.WORLD).equals(World.KUBERNETES.label())));
+            inputFiles(suiteFile, plan), hasKubernetesCases);
     Optional<String> obstacle = Kubectl.unavailableReason();
     if (obstacle.isPresent()) {
       throw new ClusterFailed("cannot submit the job: " + obstacle.get());
@@ -136,7 +136,7 @@ final class KubernetesJobOptions {
           "%s %d: must be from 1 to %,d, the number of cases"
               .formatted(PODS, pods, plan.cases().size()));
     }
-    // A replacement pod resumes the shard.
+    // With --resume, a pod that replaces a lost one continues its shard.
     List<String> arguments =
         new ArrayList<>(List.of("minos", "suite", suiteFile, "--shard", "auto", RESUME));
     for (OptionSpec option : commandLine.matchedOptions()) {
@@ -146,11 +146,8 @@ final class KubernetesJobOptions {
         plan.cases().stream()
             .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label()))
             .count();
-    return new KubernetesJob(
-            plan.suite(),
-            pods,
-            arguments,
-            List.of(ExitCode.INVALID, ExitCode.UNKNOWN, ExitCode.BAD_ARGUMENTS),
+    List<Integer> exitCodesWithoutRetry = List.of(ExitCode.INVALID, ExitCode.UNKNOWN, ExitCode.BAD_ARGUMENTS);
+return new KubernetesJob(plan.suite(), pods, arguments, exitCodesWithoutRetry,
             dockerCases)
         .yaml();
   }
@@ -170,7 +167,8 @@ final class KubernetesJobOptions {
     if (name.equals(EMIT) || name.equals(PODS) || name.equals(RESUME)) {
       return List.of();
     }
-    if (option.arity().max() == 0) {
+    boolean isFlag = option.arity().max() == 0;
+if (isFlag) {
       return List.of(name);
     }
     List<String> arguments = new ArrayList<>();

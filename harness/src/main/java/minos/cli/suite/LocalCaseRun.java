@@ -16,7 +16,7 @@ import minos.run.StoreMemory;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
-/** Runs a case in this process. A real-time run ends at its first violation. */
+/** Runs a case in this process. Outside the simulation, the run ends at its first violation. */
 final class LocalCaseRun implements CaseRun {
   private final RunExecution run;
   private final Path results;

@@ -83,10 +83,10 @@ public final class MergeCommand implements Callable<Integer> {
     List<SuiteReport> shardReports = new ArrayList<>();
     for (Path shard : shardFolders) {
       CiReportFolder report = new CiReportFolder(shard);
-      shardReports.add(
-          (report.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard)).read());
+      SuiteFolder suite = report.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard);
+shardReports.add(suite.read());
     }
-    SuiteReport merged = ArgumentChecks.parseOrReject("", () -> ShardMerger.merge(shardReports));
+    SuiteReport merged = ArgumentChecks.parseOrReject(/* prefix= */ "", () -> ShardMerger.merge(shardReports));
     results.prepare(console);
     SuiteReport withFindings =
         findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
@@ -115,7 +115,8 @@ public final class MergeCommand implements Callable<Integer> {
       for (CaseRunResult attempt : caseReport.attempts()) {
         if (attempt.folder().isPresent()) {
           Path run = from.resolve(attempt.folder().get()).normalize();
-          if (run.startsWith(from.normalize()) && Files.isDirectory(run)) {
+          boolean isInsideShard = run.startsWith(from.normalize());
+if (isInsideShard && Files.isDirectory(run)) {
             CiReportFolder.copy(run, results.folder().resolve(attempt.folder().get()));
           }
         }

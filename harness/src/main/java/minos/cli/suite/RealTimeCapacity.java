@@ -8,8 +8,7 @@ import java.util.function.LongSupplier;
 import minos.time.RealTime;
 
 /**
- * Decides whether another real-time case can start beside the running ones. Clusters mostly wait,
- * but a cluster that is starved of CPU holds elections that no fault has caused.
+ * Decides whether another real-time (not simulated) case can start beside the running ones. Clusters are mostly idle, so several can share a processor. But a cluster that is starved of CPU holds elections that no fault has caused.
  */
 final class RealTimeCapacity {
   private static final int RUNS_PER_PROCESSOR = 2;
@@ -20,8 +19,8 @@ final class RealTimeCapacity {
   private static final long SAMPLE_INTERVAL_NANOS = 900_000_000;
 
   /**
-   * A start that lasts this many samples is slow. Such a store, often a JVM, also burns CPU on each
-   * restart, which samples between faults miss.
+   * A store that needs this many CPU samples to start is slow, and gets only one run per processor.
+   * Such a store, often a JVM, also burns CPU on each restart, and samples between faults miss that.
    */
   private static final int SLOW_START_SAMPLES = 5;
 
@@ -60,9 +59,12 @@ final class RealTimeCapacity {
    * @param canShare whether the running cases and the new case can share a machine
    */
   boolean tryAdmit(int running, boolean isSteady, boolean canShare) {
-    if (fixedLimit.isPresent() || running == 0) {
-      return running < fixedLimit.orElse(1);
+    if (fixedLimit.isPresent()) {
+      return running < fixedLimit.getAsInt();
     }
+if (running == 0) {
+  return true;
+}
 
     if (clock.getAsLong() - sampledAt < SAMPLE_INTERVAL_NANOS) {
       return false;
@@ -70,15 +72,10 @@ final class RealTimeCapacity {
     double load = cpuLoad.getAsDouble();
     trackStartupTime(isSteady);
     // A sample is meaningless if a cluster was starting during it.
-    boolean hasCapacity =
-        canShare
-            && isSteady
-            && wasSteady
-            && load >= 0
-            && load < CPU_LOAD_MAX
-            && running < runsMax();
+    boolean isSampleUsable = isSteady && wasSteady && load >= 0;
+boolean hasCapacity = canShare && isSampleUsable && load < CPU_LOAD_MAX && running < runsMax();
     sampledAt = clock.getAsLong();
-    wasSteady = isSteady && !hasCapacity;
+    wasSteady = isSteady && !hasCapacity; // an admitted case starts during the next sample
     if (hasCapacity) {
       startupSamples = 0;
     }

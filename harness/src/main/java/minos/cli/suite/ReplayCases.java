@@ -70,7 +70,8 @@ record ReplayCases(
   private List<SuiteCase> of(TrackedFinding finding) throws BadArguments, FileAccessException {
     Scenario scenario = finding.example().scenario().orElseThrow();
     Deployment recorded = scenario.test().deployment();
-    SuiteCase templateCase =
+    // The replay inherits options from a case in the same world, preferably with the same flaws.
+SuiteCase templateCase =
         casesOf(finding)
             .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(recorded.world().label()))
             .max(Comparator.comparing(testCase -> flaws(testCase).equals(recorded.flaws())))
@@ -81,19 +82,19 @@ record ReplayCases(
     List<SuiteCase> cases = new ArrayList<>();
     cases.add(
         asCase(finding, scenario, templateCase, false).withAttemptLimit(replayCount(finding)));
-    // Also try plain kills, to tell a missing fsync from a store that loses all data on restart.
+    // Also replay with plain kills. That distinguishes a missing fsync from a store that loses all
+// its data on restart.
     Scenario weaker = withPlainKills(scenario);
-    if (finding.isOpen()
-        && finding.key().trigger().isPresent()
-        && !weaker.faultGroups().equals(scenario.faultGroups())) {
+    boolean hasKnownTrigger = finding.key().trigger().isPresent();
+if (finding.isOpen() && hasKnownTrigger && !weaker.faultGroups().equals(scenario.faultGroups())) {
       cases.add(asCase(finding, weaker, templateCase, true));
     }
     return cases;
   }
 
   /**
-   * Such findings are not replayed: the replay's name would escape the quarantine and fail the
-   * suite.
+   * Whether a quarantine of named cases covers the finding. A replay has a different name, so it
+   * would escape that quarantine and fail the suite.
    */
   private boolean isQuarantinedByCase(TrackedFinding finding) {
     return quarantine.stream().anyMatch(finding::hasCaseQuarantine);
@@ -124,11 +125,11 @@ record ReplayCases(
     Deployment recorded = test.deployment();
     Deployment stripped =
         new Deployment(
-                recorded.system(), recorded.world(), recorded.nodes(), flaws(templateCase), "")
+                recorded.system(), recorded.world(), recorded.nodes(), flaws(templateCase), /* image= */ "")
             .apart(recorded.latency())
             .inSwarm(recorded.swarm())
             .numberedFrom(recorded.firstNode())
-            .with(recorded.roles(), Map.of());
+            .with(recorded.roles(), /* values= */ Map.of());
     String name = "scenario of " + finding.fingerprint() + (isWeakened ? " with plain kills" : "");
     String file = name.replace(' ', '-') + ".json";
     folder.folder().write(file, scenario.with(test.with(stripped)).toJson());
@@ -142,7 +143,7 @@ record ReplayCases(
     optionValues.keySet().retainAll(INHERITED_OPTIONS.stream().map(RunOption::name).toList());
     optionValues.putAll(run.toStringMap());
     if (finding.key().symptom().kind() == Finding.Kind.CRASH) {
-      // A crash in a replay gives the same exit code as in the regular cases.
+      // Inherit --check-nodes, so that a crash gives the same exit code as in the regular cases.
       optionValues.put(
           RunOptions.CHECK_NODES.name(),
           templateCase.options().getOrDefault(RunOptions.CHECK_NODES.name(), "false"));
@@ -152,8 +153,7 @@ record ReplayCases(
             name + " [seed " + test.seed() + "]",
             optionValues,
             SuiteCase.Expectation.VALID,
-            true,
-            finding.fingerprint() + "/" + Scenario.FILE)
+            true, /* location= */ finding.fingerprint() + "/" + Scenario.FILE)
         .withStoreName(finding.store())
         .withReplay(Optional.of(new SuiteCase.Replay(finding.fingerprint(), isWeakened)))
         .withVariables(variables(finding, recorded, templateCase))
@@ -173,7 +173,7 @@ record ReplayCases(
         .forEach(testCase -> common.entrySet().retainAll(testCase.variables().entrySet()));
     Map<String, String> values = new TreeMap<>(recorded.variables());
     values.keySet().retainAll(parser.system(templateCase).variables().keySet());
-    // Replace values that the store no longer offers. Removing a buggy option counts as a fix.
+    // Replace values that the store no longer offers, so that removing a buggy one counts as a fix.
     varied.forEach((name, offered) ->
         values.computeIfPresent(
             name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));

@@ -13,7 +13,7 @@ import minos.report.Paint;
 final class SkipLines {
   /** Matches {@code --option value: reason}. */
   private static final Pattern REFUSED_OPTION =
-      Pattern.compile("(--[\\w-]+ )(\\S+)(: .*)", Pattern.DOTALL);
+      Pattern.compile("(?<prefix>--[\\w-]+ )(?<value>\\S+)(?<suffix>: .*)", Pattern.DOTALL);
 
   /** The text before and after the option's value. Without a value, the suffix is empty. */
   private record Cause(String prefix, String suffix) {}
@@ -26,10 +26,10 @@ final class SkipLines {
     for (String reason : reasons.stream().sorted().toList()) {
       Matcher parts = REFUSED_OPTION.matcher(reason);
       boolean hasValue = parts.matches();
-      Cause cause = hasValue ? new Cause(parts.group(1), parts.group(3)) : new Cause(reason, "");
+      Cause cause = hasValue ? new Cause(parts.group("prefix"), parts.group("suffix")) : new Cause(reason, "");
       valuesByCause
           .computeIfAbsent(cause, any -> new ArrayList<>())
-          .add(hasValue ? parts.group(2) : "");
+          .add(hasValue ? parts.group("value") : "");
     }
     return valuesByCause.entrySet().stream().map(it -> line(it.getKey(), it.getValue())).toList();
   }

@@ -58,15 +58,15 @@ final class StoreOverrideOptions {
         isOtherSystem || !userOptions.has(RunOptions.PROGRAM),
         "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
     HostsOption.validated(userOptions);
-    userOptions =
+    // Make --in explicit if --hosts implies it.
+userOptions =
         userOptions.world().isPresent()
             ? userOptions.with(RunOptions.IN, userOptions.world().get())
             : userOptions;
     if (!isOtherSystem) {
       return new StoreOverride(
           toOrderedMap(userOptions),
-          Stream.of(World.values()).map(World::label).toList(),
-          Optional.empty());
+          Stream.of(World.values()).map(World::label).toList(), /* fixedNodeCount= */ Optional.empty());
     }
     SystemUnderTest system =
         parser.system(userOptions.get(RunOptions.SYSTEM), userOptions.get(RunOptions.PROGRAM));

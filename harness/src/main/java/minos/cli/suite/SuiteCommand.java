@@ -281,11 +281,10 @@ public final class SuiteCommand implements Callable<Integer> {
           new ReplayCases(loaded.plan(), loaded.quarantine(), parser, folder)
               .of(pastFindings, request.shard()));
     }
-    SuiteReport initialReport =
-        (resumedFolder.isPresent()
+    SuiteReport baseReport = resumedFolder.isPresent()
                 ? folder.read().withBudget(Optional.ofNullable(budget))
-                : emptyReport(request, now))
-            .with(
+                : emptyReport(request, now);
+SuiteReport initialReport = baseReport.with(
                 cases.stream()
                     .map(testCase -> CaseReport.notRun(testCase, "not started yet"))
                     .toList(),
@@ -298,8 +297,9 @@ public final class SuiteCommand implements Callable<Integer> {
       List<AttemptJson.Line> attempts = folder.readAttempts();
       printHeader(initialReport, attempts, resumedFolder);
       folder.writeInitial(initialReport);
-      SuiteRunner.Config runnerConfig =
-          runnerConfig(loaded.suite(), initialReport, findingsFolder.isExplicit(), pastFindings);
+      boolean shouldShrink = findingsFolder.isExplicit();
+SuiteRunner.Config runnerConfig =
+          runnerConfig(loaded.suite(), initialReport, shouldShrink, pastFindings);
       SuitePrinter printer = new SuitePrinter(console);
       SuiteRunner runner = new SuiteRunner(runnerConfig, runFactory, folder, printer);
       runner.resume(attempts);
@@ -330,8 +330,7 @@ public final class SuiteCommand implements Callable<Integer> {
         Duration.ZERO,
         false,
         RunSuiteReportWriter.versions(),
-        List.of(),
-        List.of(),
+        /* problems= */ List.of(), /* cases= */ List.of(),
         FindingSummary.NONE);
   }
 

@@ -48,19 +48,23 @@ record SuiteFolder(RunFolder folder) {
       throws FileAccessException {
     for (SuiteFolder candidate : all(results, request.suite()).reversed()) {
       Optional<SuiteReport> report = candidate.readIfPossible();
-      if (report.isPresent()
-          && report.get().request().digest().equals(request.digest())
-          && report.get().request().shard().equals(request.shard())
-          && report.get().findingSummary().commit().or(() -> commit).equals(commit)) {
-        return !report.get().complete() || hasLargerBudget(report.get(), budget)
-            ? Optional.of(candidate)
+      if (report.isPresent() && isSameSuite(report.get(), request, commit)) {
+boolean isUnfinished = !report.get().complete() || hasLargerBudget(report.get(), budget);
+        return isUnfinished ? Optional.of(candidate)
             : Optional.empty();
       }
     }
     return Optional.empty();
   }
 
-  private static boolean hasLargerBudget(SuiteReport report, Optional<Duration> budget) {
+  private static boolean isSameSuite(SuiteReport report, SuiteReport.Request request, Optional<String> commit) {
+  Optional<String> recordedCommit = report.findingSummary().commit();
+  return report.request().digest().equals(request.digest())
+      && report.request().shard().equals(request.shard())
+      && (recordedCommit.isEmpty() || recordedCommit.equals(commit));
+}
+
+private static boolean hasLargerBudget(SuiteReport report, Optional<Duration> budget) {
     Optional<Duration> oldBudget = report.request().budget();
     return report.count(CaseStatus.NOT_RUN) > 0
         && oldBudget.isPresent()
@@ -114,7 +118,7 @@ record SuiteFolder(RunFolder folder) {
   /** Writes all reports, prints the summary, and returns the exit code. */
   int finish(SuiteReport report, CiReportOptions reports, Path results, Console console)
       throws FileAccessException {
-    CiReportFolder.writeReports(folder, report, "../../../");
+    CiReportFolder.writeReports(folder, report, /* runsPrefix= */ "../../../");
     reports.write(report, results, console);
     new SuitePrinter(console).printSummary(report, results, path());
     return report.verdict().exitCode();

@@ -72,7 +72,8 @@ final class SuiteLoader {
     try {
       Suite suite = reader.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);
-      requireRunnable(plan, suite.mustRun().minFraction() < 1, override, caseParser);
+      boolean expectsSkips = suite.mustRun().minFraction() < 1;
+requireRunnable(plan, expectsSkips, override, caseParser);
       rejectUnmatchedPatterns(
           source.file(),
           suite,
@@ -110,10 +111,12 @@ final class SuiteLoader {
       Optional<SuiteCase> overridden = override.applyTo(original);
       Optional<BadArguments> error =
           overridden.flatMap(testCase -> parseError(testCase, caseParser));
-      if (error.isPresent()
-          && !(expectsSkips && caseParser.lacksWorkload(original))
-          && (override.isNone() || parseError(original, caseParser).isPresent())) {
+      if (error.isPresent()) {
+  boolean isExpectedSkip = expectsSkips && caseParser.lacksWorkload(original);
+  boolean isTolerated = isExpectedSkip || isValidWithoutOverride(original, override, caseParser);
+  if (!isTolerated) {
         throw error.get();
+  }
       }
       canRun |= overridden.isPresent() && error.isEmpty();
       firstError = firstError.or(() -> error);
@@ -128,7 +131,11 @@ final class SuiteLoader {
     }
   }
 
-  private static Optional<BadArguments> parseError(SuiteCase testCase, CaseParser caseParser) {
+  private static boolean isValidWithoutOverride(SuiteCase original, StoreOverride override, CaseParser caseParser) {
+  return !override.isNone() && parseError(original, caseParser).isEmpty();
+}
+
+private static Optional<BadArguments> parseError(SuiteCase testCase, CaseParser caseParser) {
     try {
       ResolvedRun unused = caseParser.parse(testCase);
       return Optional.empty();

@@ -61,9 +61,9 @@ final class SuitePrinter {
   /** Outside a terminal, prints only if some cases have ended without a line of their own. */
   void printProgress(List<CaseReport> done, int cases, Duration elapsed) {
     long ranCount = done.stream().filter(each -> !each.status().isSkipped()).count();
-    boolean hasChanged = ranCount > printedCount;
-    if (elapsed.minus(printedAt).compareTo(PROGRESS_INTERVAL) >= 0
-        && (hasChanged || console.live())) {
+    boolean hasUnreportedCases = ranCount > printedCount;
+boolean isDue = elapsed.minus(printedAt).compareTo(PROGRESS_INTERVAL) >= 0;
+if (isDue && (hasUnreportedCases || console.live())) {
       printedAt = elapsed;
       printedCount = ranCount;
       long skipped = done.size() - ranCount;
@@ -145,7 +145,7 @@ final class SuitePrinter {
                       findingText.sparkline(),
                       findingText.rate(),
                       findingText.commitRange(),
-                      finding.quarantine().map(any -> ", quarantined").orElse(""))));
+                      finding.quarantine().isPresent() ? ", quarantined" : "")));
     }
     report
         .findingSummary()

@@ -37,7 +37,7 @@ final class SuiteRunner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final String FAIL_FAST_REASON = "an earlier case failed (--fail-fast)";
 
-  /** Delays after the budget expires, for three steps: stop clients, stop checks, abort runs. */
+  /** How long after the budget expires to stop the clients, stop the checks, and abort the runs. */
   private static final List<Duration> GRACE_PERIODS =
       List.of(Duration.ZERO, Duration.ofSeconds(45), Duration.ofSeconds(75));
 
@@ -83,7 +83,7 @@ final class SuiteRunner {
 
   /**
    * @param effectiveCase the case with this run's seed, faults and duration
-   * @param mergedCases the indexes of the cases merged into this run; see {@link LongerRuns}
+   * @param mergedCases the cases that this run replaces by running longer; see {@link LongerRuns}
    */
   private record ActiveRun(
       int index, SuiteCase effectiveCase, CaseRun run, List<Integer> mergedCases) {}
@@ -210,8 +210,11 @@ final class SuiteRunner {
     boolean isSameTimeMode =
         pool.activeJobs().stream()
             .allMatch(other -> config.cases().get(other.index()).isSimulated() == simulated);
-    if (!isSameTimeMode || simulated) {
-      return isSameTimeMode && pool.activeJobs().size() < config.parallel();
+    if (!isSameTimeMode) {
+      return false;
+    }
+    if (simulated) {
+      return pool.activeJobs().size() < config.parallel();
     }
     boolean canShare = runFactory.canRunInParallel(testCase);
     for (ActiveRun other : pool.activeJobs()) {
@@ -234,8 +237,8 @@ final class SuiteRunner {
   }
 
   /**
-   * Quarantined findings must not take time from must-run cases. They get shrinking time only if
-   * less than half of the cases must run.
+   * Reserves time to shrink the attempt's findings. A quarantined finding gets time only if fewer
+   * than half of the cases must run, so that it takes no time from them.
    */
   private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
     boolean hasSpareTime = config.suite().mustRun().minFraction() < 0.5;
@@ -267,18 +270,14 @@ final class SuiteRunner {
   }
 
   private boolean isBeingReplaced(int index) {
-    return pool.activeJobs().stream()
-        .anyMatch(activeRun -> activeRun.mergedCases().contains(index));
+    return pool.activeJobs().stream().anyMatch(job -> job.mergedCases().contains(index));
   }
 
   private void skipReplacedCases(ActiveRun passed) {
     pending.removeAll(passed.mergedCases());
-    passed
-        .mergedCases()
-        .forEach(index ->
-            finish(
-                index,
-                CaseReport.unavailable(config.cases().get(index), LongerRuns.REPLACED_REASON)));
+    for (int index : passed.mergedCases()) {
+      finish(index, CaseReport.unavailable(config.cases().get(index), LongerRuns.REPLACED_REASON));
+    }
   }
 
   private SuiteCase withoutKnownTriggers(int index) {
@@ -336,7 +335,8 @@ final class SuiteRunner {
       finish(index, caseAttempts.report(index));
     } else if (isReplay(index)) {
       // Replay round-robin, since time may run out before all scenarios finish.
-      pending.add((int) pending.stream().takeWhile(this::isReplay).count(), index);
+      int afterLastReplay = (int) pending.stream().takeWhile(this::isReplay).count();
+      pending.add(afterLastReplay, index);
     } else {
       printer.printRetry(ended.effectiveCase(), attempt);
       pending.addFirst(index);

@@ -1,5 +1,6 @@
 package minos.cli.suite;
 
+import java.util.function.Predicate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,18 +66,16 @@ final class SuiteShrinker {
       int symptomCount =
           (int) waiting.stream().map(it -> it.occurrence().symptom()).distinct().count();
       Candidate next = waiting.removeFirst();
-      try {
-        Occurrence shrunk =
-            shrink(
-                next,
-                isStopped
+      Duration timeLimit = isStopped
                     ? Duration.ZERO
-                    : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount));
+                    : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount);
+try {
+        Occurrence shrunk = shrink(next, timeLimit);
         CaseReport report = cases.get(next.index());
         cases.set(next.index(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
         config.matcher().add(shrunk);
       } catch (FileAccessException e) {
-        // Only warn: a failed shrink must not cost the verdict and the report.
+        // Only warn, so that the suite still gets its verdict and its report.
         printer.warnNotShrunk(String.valueOf(e.getMessage()));
       }
       // The newly found trigger may explain other failures.
@@ -95,7 +94,10 @@ final class SuiteShrinker {
     Optional.ofNullable(deadline).ifPresent(ShrinkDeadline::expireNow);
   }
 
-  /** Findings that fail the suite come first; then the runs that are easiest to shrink. */
+  /**
+ * Returns the findings to shrink, with quarantined ones last. Ties go to the run that is easiest to
+ * shrink: fewest possible causes, then shortest.
+ */
   private List<Candidate> candidates(List<CaseReport> cases) {
     List<Candidate> all = new ArrayList<>();
     for (int index = 0; index < cases.size(); index++) {
@@ -137,21 +139,16 @@ final class SuiteShrinker {
   }
 
   /**
-   * Removes absolute paths and default variable values from the scenario. A fix may change the
-   * defaults.
+   * Removes absolute paths and secrets from the scenario. Also drops the variables that the case does
+   * not set, since a fix may change their defaults.
    */
   private static Scenario makePortable(Scenario scenario, SuiteCase testCase, Secrets secrets) {
     Deployment deployment = scenario.test().deployment();
     Map<String, String> variables = new TreeMap<>(testCase.variables());
-    variables
-        .values()
-        .removeIf(value -> !secrets.mask(value).equals(value) || value.startsWith("/"));
-    return scenario.with(
-        scenario
-            .test()
-            .with(
-                deployment
-                    .running(deployment.program().stream().map(FindingsFolder::relativize).toList())
-                    .with(deployment.roles(), variables)));
+    Predicate<String> containsSecret = value -> !secrets.mask(value).equals(value);
+variables.values().removeIf(value -> containsSecret.test(value) || value.startsWith("/"));
+List<String> program = deployment.program().stream().map(FindingsFolder::relativize).toList();
+Deployment portable = deployment.running(program).with(deployment.roles(), variables);
+return scenario.with(scenario.test().with(portable));
   }
 }

@@ -30,7 +30,8 @@ record SuiteSource(String file, String text, SuiteParser.FileReader includeReade
       return onDisk(file);
     }
     Path folder = Path.of(System.getProperty("minos.suites", "workloads/suites"));
-    if (fileOrName.matches("[A-Za-z0-9_-]+")) {
+    boolean isPlainName = fileOrName.matches("[A-Za-z0-9_-]+");
+if (isPlainName) {
       Path bundledFile = folder.resolve(fileOrName + EXTENSION);
       if (Files.isRegularFile(bundledFile)) {
         return onDisk(bundledFile);
@@ -74,7 +75,6 @@ record SuiteSource(String file, String text, SuiteParser.FileReader includeReade
 
   private static Optional<String> bundledText(String name) {
     String resource = "/minos/suites/" + name;
-    return Optional.ofNullable(SuiteSource.class.getResource(resource))
-        .map(url -> BundledText.of(SuiteSource.class, resource));
+    return SuiteSource.class.getResource(resource) == null ? Optional.empty() : Optional.of(BundledText.of(SuiteSource.class, resource));
   }
 }

@@ -46,7 +46,7 @@ public final class TraceWriter {
       throws FileAccessException {
     RunFolder folder = run.folder();
     List<String> nodes = run.info().test().nodeNames();
-    List<Traced> events = new ArrayList<>(logs(run).events(line -> true, window::keeps));
+    List<Traced> events = new ArrayList<>(logs(run).events(/* lineFilter= */ line -> true, window::keeps));
     if (events.isEmpty()) {
       events.addAll(LeadershipReader.read(folder, run.info(), run.history()));
     }
@@ -109,16 +109,14 @@ public final class TraceWriter {
     }
     List<OperationSpan> counterexample = readCounterexample(folder);
     Set<Long> illegalIndices = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
-    illegalIndices.retainAll(
-        counterexample.stream().map(OperationSpan::index).toList()); // ignore other objects
+    // Ignore illegal operations on objects other than the counterexample's.
+illegalIndices.retainAll(counterexample.stream().map(OperationSpan::index).toList());
     TraceFocus focus = new TraceFocus(reasons(folder), counterexample, illegalIndices, from, to);
     List<NodeLogs.Line> all = logs(run).linesBetween(from, to);
     List<NodeLogs.Line> shown = NodeActivity.nearestLines(all, anchorTimes(trace, focus));
-    folder.write(
-        HTML_FILE,
-        TracePage.of(
-            run.info().test().name() + ": trace", trace, focus, shown, all.size() - shown.size()));
-    return all.size() - shown.size();
+    int omittedLines = all.size() - shown.size();
+folder.write(HTML_FILE, TracePage.of(run.info().test().name() + ": trace", trace, focus, shown, omittedLines));
+return omittedLines;
   }
 
   private static NodeLogs logs(RecordedRun run) {
@@ -148,12 +146,11 @@ public final class TraceWriter {
             focus.to());
     List<Long> anchorTimes =
         NodeActivity.anchorTimes(trace.faults(), focus.contradiction(), focus.from(), last);
-    return focus.contradiction().isEmpty()
-        ? Stream.concat(
-                Stream.of(focus.from()), anchorTimes.stream().filter(it -> it < last).sorted())
-            .limit(ANCHOR_TIMES_MAX)
-            .toList()
-        : anchorTimes.stream().sorted(Comparator.reverseOrder()).limit(ANCHOR_TIMES_MAX).toList();
+    if (focus.contradiction().isEmpty()) {
+Stream<Long> earliestFirst = anchorTimes.stream().filter(it -> it < last).sorted();
+return Stream.concat(Stream.of(focus.from()), earliestFirst).limit(ANCHOR_TIMES_MAX).toList();
+}
+return anchorTimes.stream().sorted(Comparator.reverseOrder()).limit(ANCHOR_TIMES_MAX).toList();
   }
 
   /** The operations of the counterexample in the run's folder. */

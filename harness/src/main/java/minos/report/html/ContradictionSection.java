@@ -68,7 +68,8 @@ final class ContradictionSection {
 
   private static void writeFaults(
       MarkupWriter markup, Timeline timeline, Contradiction contradiction) {
-    if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
+    // With several faults, StorySection lists them instead.
+if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
       return;
     }
     String nearbyFaults = timeline.faultsAround(contradiction);
@@ -83,18 +84,15 @@ final class ContradictionSection {
     markup.open("div", "class", "scroll").open("table", "class", "core");
     List<String> headings =
         List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
-    Html.headings(
-        markup,
-        (statesInOrder.isEmpty() ? headings.subList(1, headings.size() - 1) : headings).stream());
+    List<String> withoutOrderAndState = headings.subList(1, headings.size() - 1);
+Html.headings(markup, (statesInOrder.isEmpty() ? withoutOrderAndState : headings).stream());
     contradiction
         .excerpt(ROWS_MAX)
         .forEach(span -> writeRow(markup, contradiction, span, statesInOrder));
     markup.close().close();
-    if (contradiction.operations().size() > ROWS_MAX) {
-      Html.note(
-          markup,
-          contradiction.operations().size()
-              - ROWS_MAX
+    int omittedCount = contradiction.operations().size() - ROWS_MAX;
+if (omittedCount > 0) {
+      Html.note(markup, omittedCount
               + " more operations come before and after these"
               + file.map(name -> ", see " + name).orElse(""));
     }
@@ -106,10 +104,11 @@ final class ContradictionSection {
       OperationSpan span,
       SequencedMap<Long, String> statesInOrder) {
     boolean isIllegal = contradiction.illegalIndex() == span.index();
-    int step = List.copyOf(statesInOrder.keySet()).indexOf(span.index()) + 1;
+    int position = List.copyOf(statesInOrder.keySet()).indexOf(span.index());
     markup.open("tr", "class", isIllegal ? "refused" : "agreed");
     if (!statesInOrder.isEmpty()) {
-      markup.textTag("td", step == 0 ? isIllegal ? "✗" : "" : step, "class", "number");
+      String markIfUnordered = isIllegal ? "✗" : "";
+markup.textTag("td", position >= 0 ? position + 1 : markIfUnordered, "class", "number");
     }
     markup.textTag("td", formatSeconds(span.from()), "class", "number");
     String end = span.to() == Long.MAX_VALUE ? "open" : formatSeconds(span.to());

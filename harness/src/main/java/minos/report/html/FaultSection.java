@@ -61,10 +61,11 @@ final class FaultSection {
     markup.textTag("td", FaultImpact.percent(impact.availability()), "class", "number");
     markup.textTag("td", impact.recoveryLabel(), "class", "number");
     markup.open("td");
-    if (fault.effective() && fault.observed() && fault.proof().healed()) {
-      markup.open("details");
+    boolean hasProblem = !fault.effective() || !fault.observed() || !fault.proof().healed();
+if (hasProblem) {
+      markup.open("details", "open", "open"); // shown expanded
     } else {
-      markup.open("details", "open", "open");
+      markup.open("details");
     }
     markup.textTag("summary", fault.proof().lines().size() + " lines");
     fault.proof().lines().stream()

@@ -49,7 +49,7 @@ public record HistoryReport(
             .mapToObj(operation -> times.of(OperationSpan.of(history.operation(operation))))
             .toList();
     Timeline timeline =
-        new Timeline(spans, contradiction, List.of(), List.of(), 0, OptionalLong.empty());
+        new Timeline(spans, contradiction, /* faultPeriods= */ List.of(), /* nodes= */ List.of(), /* clientCount= */ 0, /* failingSince= */ OptionalLong.empty());
     List<String> reasons =
         CheckReportText.reasons(summary.verdict(), Optional.of(history), timeline::formatWithTimes);
     return new HistoryReport(summary, reasons, notes(history, first, end), timeline);
@@ -59,7 +59,7 @@ public record HistoryReport(
   public String toHtml() {
     Validity validity = summary.verdict().validity();
     String verdict = VerdictLine.verdict(validity, summary.property());
-    MarkupWriter markup = Html.openPage(verdict + " · " + summary.name(), PageScript.REPORT, "");
+    MarkupWriter markup = Html.openPage(verdict + " · " + summary.name(), PageScript.REPORT, /* moreStyle= */ "");
     markup.open("header", "class", "verdict " + validity.name().toLowerCase(Locale.ROOT));
     markup
         .open("h1")
@@ -74,7 +74,7 @@ public record HistoryReport(
     timeline
         .contradiction()
         .ifPresent(contradiction ->
-            ContradictionSection.write(markup, timeline, contradiction, Optional.empty()));
+            ContradictionSection.write(markup, timeline, contradiction, /* file= */ Optional.empty()));
     ChartSections.writeZoom(markup, timeline);
     ChartSections.writeOverview(markup, timeline);
     return markup.script(PageScript.REPORT.text()).close().close().document();

@@ -23,13 +23,13 @@ public final class HtmlReport {
 
   public static String of(RunReport run) {
     String title = VerdictLine.verdict(run) + " · " + run.test().name();
-    MarkupWriter markup = Html.openPage(title, PageScript.REPORT, "");
+    MarkupWriter markup = Html.openPage(title, PageScript.REPORT, /* moreStyle= */ "");
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
     FindingSection.write(markup, run);
     StorySection.write(markup, run);
-    Optional<String> file =
-        Optional.of(RunReport.COUNTEREXAMPLE_FILE).filter(run.context().files()::contains);
+    boolean hasCounterexampleFile = run.context().files().contains(RunReport.COUNTEREXAMPLE_FILE);
+Optional<String> file = hasCounterexampleFile ? Optional.of(RunReport.COUNTEREXAMPLE_FILE) : Optional.empty();
     run.contradiction().ifPresent(it -> ContradictionSection.write(markup, timeline, it, file));
     if (ZoomWindow.isAtFailure(timeline)) {
       ChartSections.writeZoom(markup, timeline);

@@ -47,7 +47,8 @@ final class LogSection {
         markup.textTag("td", formatSeconds(contradictionNanos), "class", "number");
         markup.textTag("td", "end of the contradiction", "colspan", 2).close();
       }
-      markup.open("tr", "data-t", line.nanos() / 1_000);
+      long micros = line.nanos() / 1_000;
+markup.open("tr", "data-t", micros);
       markup.textTag("td", formatSeconds(line.nanos()), "class", "number");
       markup.textTag("td", line.node()).textTag("td", line.text()).close();
     }

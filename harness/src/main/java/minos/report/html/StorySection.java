@@ -39,15 +39,17 @@ final class StorySection {
           "td",
           event.description()
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
-      for (int column = 0; column < story.nodes().size(); column++) {
+      long nextEventNanos = row + 1 < events.size() ? events.get(row + 1).nanos() : event.nanos();
+for (int column = 0; column < story.nodes().size(); column++) {
         String state = event.states().get(column);
-        markup.open("td", "class", state.replace(",", "")).textTag("b", state);
+        String cssClasses = state.replace(",", "");
+markup.open("td", "class", cssClasses).textTag("b", state);
         writeLogLines(
             markup,
             run,
             story.nodes().get(column),
             event.nanos(),
-            row + 1 < events.size() ? events.get(row + 1).nanos() : event.nanos());
+            nextEventNanos);
         markup.close();
       }
       markup.close();

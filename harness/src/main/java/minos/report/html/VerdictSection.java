@@ -139,16 +139,23 @@ final class VerdictSection {
     commands.put("repeat", run.info().repeatCommand(run.folder()));
     commands.put("check again", MinosCommandName.get() + " check " + folder);
 
-    boolean isInvalid = run.outcome().validity() == Validity.INVALID;
-    if (run.test().isSimulated()
-        ? isInvalid
-            && !run.outcome().storeFailure().equals(Optional.of(StoreFailure.DID_NOT_RECOVER))
-        : !run.outcome().findings().isEmpty()) {
+    
+    if (canShrink(run)) {
       commands.put("shrink", MinosCommandName.get() + " shrink " + folder);
     }
-    StoreFailureTrace.command(run)
-        .or(() -> Optional.of(MinosCommandName.get() + " trace " + folder).filter(any -> isInvalid))
-        .ifPresent(trace -> commands.put("look inside", trace));
+    Optional<String> traceCommand = StoreFailureTrace.command(run);
+if (traceCommand.isEmpty() && run.outcome().validity() == Validity.INVALID) {
+  traceCommand = Optional.of(MinosCommandName.get() + " trace " + folder);
+}
+traceCommand.ifPresent(command -> commands.put("look inside", command));
     return commands;
   }
+
+private static boolean canShrink(RunReport run) {
+  if (!run.test().isSimulated()) {
+    return !run.outcome().findings().isEmpty();
+  }
+  return run.outcome().validity() == Validity.INVALID
+      && !run.outcome().storeFailure().equals(Optional.of(StoreFailure.DID_NOT_RECOVER));
+}
 }

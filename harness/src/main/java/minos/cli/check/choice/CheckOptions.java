@@ -37,6 +37,8 @@ import picocli.CommandLine.Option;
 public final class CheckOptions {
   public static final String MODEL_PROGRAM = "--model-program";
 
+private static final String DEFAULT_PROGRAM_MODEL_NAME = "own";
+
   @Option(
       names = "--model",
       paramLabel = "NAME",
@@ -113,7 +115,7 @@ public final class CheckOptions {
   }
 
   /** The model for {@code --follow}, and the checker to name in the report. */
-  public record StreamModel(Model<?> modelName, ChosenChecker choice) {}
+  public record StreamModel(Model<?> model, ChosenChecker choice) {}
 
   public Algorithm algorithm() {
     return algorithm;
@@ -145,13 +147,14 @@ public final class CheckOptions {
           modelJar == null && initial == null,
           "--model-program cannot be combined with --model-jar or --initial; the program defines"
               + " the initial state");
-      modelName = Objects.requireNonNullElse(modelName, "own");
+      modelName = Objects.requireNonNullElse(modelName, DEFAULT_PROGRAM_MODEL_NAME);
     }
     if (modelJar != null && modelName == null) {
       throw new BadArguments("--model-jar needs --model NAME, to select one of its models");
     }
     if (modelName != null) {
-      Model<?> unused = loadModel(requestedModel(modelName));
+      // Loading throws if the model or its initial value is invalid.
+Model<?> unused = loadModel(requestedModel(modelName));
     }
     consistency.validate();
     if (usesKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
@@ -179,7 +182,7 @@ public final class CheckOptions {
    */
   public List<ChosenChecker> checkersForHistory(String file, Columns columns, JepsenTest test)
       throws BadArguments {
-    return chooseCheckers(file, columns, test, Optional.empty(), Linearizability::ofRecorded);
+    return chooseCheckers(file, columns, test, /* runModel= */ Optional.empty(), Linearizability::ofRecorded);
   }
 
   /**
@@ -224,10 +227,11 @@ public final class CheckOptions {
       return List.of(
           new ChosenChecker(
               consistency.checker(checkerChoice().txnInitialValue(columns), nilReads()),
-              new AssumedModel(consistency.label(), null, AssumedModel.Source.ASKED),
+              new AssumedModel(consistency.label(), /* initial= */ null, AssumedModel.Source.ASKED),
               consistency.property()));
     }
-    if (!columns.hasRealTime() && (modelName != null || consistency.needsRealTime())) {
+    boolean needsRealTime = modelName != null || consistency.needsRealTime();
+if (needsRealTime && !columns.hasRealTime()) {
       throw new BadArguments(
           file
               + " has only the order of transactions within each session, not in real time; use"

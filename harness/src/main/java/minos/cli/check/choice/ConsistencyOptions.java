@@ -61,13 +61,13 @@ final class ConsistencyOptions {
                   InstalledExtensions.STALENESS_PREFIX,
                   InstalledExtensions.STALENESS_PREFIX));
     }
-    if (consistency != null && !isNonTransactional() && isolation().isEmpty()) {
+    if (consistency != null && isTransactional() && isolation().isEmpty()) {
       throw new BadArguments(
           ClosestMatch.unknownMessage(
               "consistency model", consistency, InstalledExtensions.consistencyModels().keySet()));
     }
     for (String check : checks) {
-      String name = check.split(":", -1)[0];
+      String name = check.split(":", -1)[0]; // the check's options follow the colon
       if (!AggregateChecks.summaries().containsKey(name)) {
         throw new BadArguments(
             ClosestMatch.unknownMessage("check", name, AggregateChecks.summaries().keySet()));
@@ -88,22 +88,23 @@ final class ConsistencyOptions {
 
   /** Whether the check needs a model of the objects. */
   boolean needsModel() {
-    return isNonTransactional() && (consistency != null || checks.isEmpty());
+    boolean hasOnlyAggregateChecks = consistency == null && !checks.isEmpty();
+return !isTransactional() && !hasOnlyAggregateChecks;
   }
 
   /** Whether the check depends on the real-time order of operations across processes. */
   boolean needsRealTime() {
-    String name = consistency == null ? "" : consistency;
-    boolean isSessionLevel = name.startsWith("strong-session-");
-    return (!isSessionLevel && (name.startsWith("strong-") || name.startsWith("strict-")))
-        || (consistency != null && isNonTransactional());
+    if (consistency == null || consistency.startsWith("strong-session-")) {
+  return false;
+}
+return consistency.startsWith("strong-") || consistency.startsWith("strict-") || !isTransactional();
   }
 
-  private boolean isNonTransactional() {
-    return consistency == null
-        || consistency.equals(InstalledExtensions.LINEARIZABLE)
-        || consistency.equals(InstalledExtensions.SEQUENTIAL)
-        || isBoundedStaleness();
+  private boolean isTransactional() {
+    return consistency != null
+        && !consistency.equals(InstalledExtensions.LINEARIZABLE)
+        && !consistency.equals(InstalledExtensions.SEQUENTIAL)
+        && !isBoundedStaleness();
   }
 
   private boolean isBoundedStaleness() {
@@ -116,7 +117,8 @@ final class ConsistencyOptions {
         consistency == null
             ? ""
             : consistency.substring(InstalledExtensions.STALENESS_PREFIX.length());
-    if (bound.matches("[0-9]{1,4}")) {
+    boolean isVersionCount = bound.matches("[0-9]{1,4}");
+if (isVersionCount) {
       return Optional.of(model -> BoundedStaleness.byVersions(model, Integer.parseInt(bound)));
     }
     try {

@@ -50,7 +50,8 @@ final class UserModelJar {
       @SuppressWarnings("resource")
       URLClassLoader loader = new URLClassLoader(urls, Model.class.getClassLoader());
       for (Model<?> model : ServiceLoader.load(Model.class, loader)) {
-        if (loader.equals(model.getClass().getClassLoader())) {
+        boolean isFromJar = loader.equals(model.getClass().getClassLoader());
+if (isFromJar) {
           models.add(model);
         }
       }

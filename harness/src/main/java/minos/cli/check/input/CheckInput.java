@@ -114,7 +114,8 @@ public sealed interface CheckInput {
         String name = path.getFileName().toString();
         boolean isHistory =
             HistoryFormat.ofFileName(name).isPresent() || name.matches(DBCOP_FILE_REGEX);
-        if (isHistory && !name.equals("results.edn")) {
+        boolean isJepsenResults = name.equals("results.edn");
+if (isHistory && !isJepsenResults) {
           inputs.add(new HistoryFile(path));
         } else {
           skippedNames.add(name);

@@ -43,7 +43,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       Optional<JepsenResults> jepsen,
       List<String> hints) {
     public CheckResult(Verdict verdict, long nanos, String checkerNote) {
-      this(verdict, nanos, checkerNote, Optional.empty(), List.of());
+      this(verdict, nanos, checkerNote, /* jepsen= */ Optional.empty(), /* hints= */ List.of());
     }
 
     public CheckResult mapVerdict(UnaryOperator<Verdict> change) {
@@ -137,7 +137,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   /** Checks a history with Minos alone. */
   public CheckResult checkWithMinos(Columns columns, Checker checker) {
     TimedCheck.TimedVerdict timed = new TimedCheck(options.limits()).check(columns, checker);
-    return new CheckResult(timed.verdict(), timed.nanos(), "");
+    return new CheckResult(timed.verdict(), timed.nanos(), /* checkerNote= */ "");
   }
 
   private CheckResult checkWithKnossos(Columns columns, ChosenChecker choice) throws BadArguments {
@@ -180,7 +180,8 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     if (VerdictJson.jepsenAgrees(jepsenResults, validity)) {
       return " · Jepsen's results.edn agrees";
     }
-    if (jepsenResults.fields().size() == 1) {
+    boolean hasOnlyOverallVerdict = jepsenResults.fields().size() == 1;
+if (hasOnlyOverallVerdict) {
       return " · Jepsen's results.edn has no checker's result";
     }
     if (jepsenResults.hasStatelessModel()) {

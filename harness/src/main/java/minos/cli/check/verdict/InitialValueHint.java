@@ -76,15 +76,19 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
       if (!columns.isOk(operation)) {
         continue;
       }
-      boolean isCompletion = Events.isCompletion(columns.event(event));
+      // A write counts from its completion, and a read from its invocation.
+boolean isCompletion = Events.isCompletion(columns.event(event));
       if (isCompletion) {
         microOps(columns.argument(operation), "w")
             .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));
       } else {
-        microOps(columns.result(operation), "r")
-            .filter(read ->
-                seenRegisters.add(String.valueOf(read.getFirst())) && read.getLast() != null)
-            .forEach(read -> values.put(String.valueOf(read.getFirst()), read.getLast()));
+        microOps(columns.result(operation), "r").forEach(read -> {
+  String register = String.valueOf(read.getFirst());
+  boolean isFirstAccess = seenRegisters.add(register);
+  if (isFirstAccess && read.getLast() != null) {
+    values.put(register, read.getLast());
+  }
+});
       }
     }
     return values.isEmpty() || values.size() > LISTED_REGISTERS_MAX
@@ -92,7 +96,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         : tryInitialValue(values, verdict).filter(Hint::makesValid);
   }
 
-  private boolean hasRegisters() {
+  /** Whether the operations may be transactions on named registers. */
+private boolean hasRegisters() {
     return !(checker instanceof Linearizability linear) || linear.model() instanceof MultiRegister;
   }
 
@@ -136,16 +141,17 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     Map<Object, Integer> counts = new LinkedHashMap<>();
     values.forEach(value -> counts.merge(value, 1, Integer::sum));
     return counts.entrySet().stream()
-        .reduce((one, other) -> other.getValue() > one.getValue() ? other : one)
+        .reduce((best, next) -> next.getValue() > best.getValue() ? next : best)
         .map(Map.Entry::getKey);
   }
 
-  private static Optional<Object> unexplainedValue(Certificate certificate) {
-    if (certificate instanceof Certificate.Unfounded it) {
-      return Optional.ofNullable(it.value());
+  /** The value that was read although no write explains it, if the certificate reports one. */
+private static Optional<Object> unexplainedValue(Certificate certificate) {
+    if (certificate instanceof Certificate.Unfounded unfounded) {
+      return Optional.ofNullable(unfounded.value());
     }
-    if (certificate instanceof Certificate.Miscounted it && it.isTooMany() && it.count() <= 0) {
-      return it.read().completion().flatMap(read -> Optional.ofNullable(read.value()));
+    if (certificate instanceof Certificate.Miscounted miscounted && miscounted.isTooMany() && miscounted.count() <= 0) {
+      return miscounted.read().completion().flatMap(read -> Optional.ofNullable(read.value()));
     }
     return Optional.empty();
   }
@@ -156,14 +162,19 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         value instanceof Map<?, ?> byName
             ? byName.entrySet().stream().map(String::valueOf).collect(Collectors.joining(","))
             : value.toString();
-    if (trialChecker.isEmpty() || !value.equals(CheckerChoice.parseInitial(text, hasRegisters()))) {
+    if (trialChecker.isEmpty()) {
       return Optional.empty();
     }
+boolean canBePassedAsOption = value.equals(CheckerChoice.parseInitial(text, hasRegisters()));
+if (!canBePassedAsOption) {
+      return Optional.empty();
+    }
+boolean isShellSafe = text.matches("[\\w.,=-]+");
     String hint =
         "If the initial value was %s, add --initial %s"
             .formatted(
                 OperationFormatter.value(value),
-                text.matches("[\\w.,=-]+") ? text : "'" + text + "'");
+                isShellSafe ? text : "'" + text + "'");
     Verdict trial = new TimedCheck(limits).check(columns, trialChecker.get()).verdict();
     return switch (trial.validity()) {
       case VALID ->
@@ -192,10 +203,10 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     }
     Map<Object, Long> violationsBefore = violationIndexes(before);
     Map<Object, Long> violationsAfter = violationIndexes(trial);
-    return !violationsAfter.equals(violationsBefore)
-        && violationsAfter.entrySet().stream()
+    boolean noneIsEarlierOrNew = violationsAfter.entrySet().stream()
             .allMatch(entry ->
                 entry.getValue() >= violationsBefore.getOrDefault(entry.getKey(), Long.MAX_VALUE));
+return noneIsEarlierOrNew && !violationsAfter.equals(violationsBefore);
   }
 
   private static boolean hasGarbageReads(Verdict verdict) {
@@ -226,9 +237,10 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
             fallback.checkers().stream()
                 .flatMap(each -> startingWith(each, value).stream())
                 .toList();
-        yield adjusted.size() < fallback.checkers().size()
-            ? Optional.empty()
-            : Optional.of(new FallbackChecker(fallback.name(), adjusted));
+        boolean allSupportValue = adjusted.size() == fallback.checkers().size();
+yield allSupportValue
+            ? Optional.of(new FallbackChecker(fallback.name(), adjusted))
+            : Optional.empty();
       }
       default -> Optional.empty();
     };

@@ -86,9 +86,10 @@ public record ViolationHints(
         Verdicts.counterexamples(verdict)
             .flatMap(example -> example.core().stream())
             .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
-    if (!involvesNilRead
-        || choice.model().source() == AssumedModel.Source.RUN
-        || !(choice.checker() instanceof Linearizability linear
+    if (!involvesNilRead || choice.model().source() == AssumedModel.Source.RUN) {
+  return Optional.empty();
+}
+if (!(choice.checker() instanceof Linearizability linear
             && linear.model() instanceof OneValue model)) {
       return Optional.empty();
     }
@@ -116,11 +117,13 @@ public record ViolationHints(
                 .formatted(check));
   }
 
-  /** Tries weaker levels, since Jepsen's results do not record which level was tested. */
+  /**
+ * Tries weaker isolation levels if Jepsen found the transactions valid. Jepsen's results do not
+ * record which level it tested.
+ */
   private Optional<String> weakerIsolationHint() {
-    if (!jepsenTest.passed()
-        || choice.model().source() != AssumedModel.Source.OPERATIONS
-        || new TransactionSteps(columns).countKeys() == 0) {
+    boolean isLevelInferred = choice.model().source() == AssumedModel.Source.OPERATIONS;
+if (!jepsenTest.passed() || !isLevelInferred || !hasTransactions()) {
       return Optional.empty();
     }
     return Stream.of("serializable", "snapshot-isolation", "read-committed", "read-uncommitted")
@@ -131,7 +134,11 @@ public record ViolationHints(
                 .formatted(level));
   }
 
-  private boolean passes(Checker checker) {
+  private boolean hasTransactions() {
+  return new TransactionSteps(columns).countKeys() > 0;
+}
+
+private boolean passes(Checker checker) {
     return new TimedCheck(limits).check(columns, checker.brief()).verdict().validity()
         == Validity.VALID;
   }

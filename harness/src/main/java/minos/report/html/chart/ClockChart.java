@@ -20,6 +20,7 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   private static final long GAP_NANOS = 2_500_000_000L;
 
   private static final double NAME_WIDTH = 18;
+private static final int LINE_STYLE_COUNT = 6;
 
   /**
    * Label a line only if its peak exceeds this fraction of the largest offset, to avoid overlaps.
@@ -81,7 +82,7 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
       peak = Math.abs(reading.millis()) > Math.abs(peak.millis()) ? reading : peak;
       previous = reading;
     }
-    String cssClass = "clock c" + index % 6;
+    String cssClass = "clock c" + index % LINE_STYLE_COUNT;
     markup.open("g");
     markup.textTag("title", line.node() + ": at most " + label(peak.millis(), max));
     markup.emptyTag("path", "class", cssClass, "d", path);

@@ -13,8 +13,8 @@ import minos.report.picture.TimeAxis;
 import minos.time.Durations;
 
 /**
- * Draws operation latencies on a logarithmic scale. Many operations are binned into grid cells
- * instead of dots.
+ * Draws operation latencies on a logarithmic scale: a dot for each operation or, above {@link
+ * #DOTS_MAX} operations, a grid of cells.
  */
 record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double bottom) {
   private static final int DOTS_MAX = 5_000;
@@ -22,8 +22,8 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static final int ROWS = 60;
   private static final int RARE_OUTCOME_MAX = 1_000;
 
-  /** If fail or info is frequent, it is drawn only where it makes up over 1/4 of a cell. */
-  private static final int SHARE_DIVISOR = 4;
+  /** If fail or info is frequent, it is drawn only in cells where its share exceeds this. */
+  private static final double MIN_SHARE_OF_CELL = 0.25;
 
   void draw(MarkupWriter markup) {
     List<OperationSpan> completed = spans.stream().filter(span -> span.latency() >= 0).toList();
@@ -54,7 +54,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static String mark(Op.Type outcome, double x, double y) {
     String moveTo = String.format(Locale.ROOT, "M%.1f %.1f", x, y);
     return switch (outcome) {
-      case OK, INVOKE -> moveTo + "h0";
+      case OK, INVOKE -> moveTo + "h0"; // the round cap of a zero-length line is a dot
       case FAIL -> moveTo + "m-2 2l4-4";
       case INFO -> moveTo + "m-3-3l6 6m0-6l-6 6";
     };
@@ -62,7 +62,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
 
   /**
    * Bins operations into cells. Ok and rare outcomes are always drawn; for others, see {@link
-   * #SHARE_DIVISOR}.
+   * #MIN_SHARE_OF_CELL}.
    */
   private Map<Op.Type, StringBuilder> cells(List<OperationSpan> completed, Scale scale) {
     Map<Op.Type, int[][]> grids = new EnumMap<>(Op.Type.class);
@@ -79,20 +79,19 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     Map<Op.Type, StringBuilder> paths = new EnumMap<>(Op.Type.class);
     grids.forEach((outcome, grid) -> {
       long count = completed.stream().filter(span -> span.outcome() == outcome).count();
-      int shareDivisor =
-          outcome == Op.Type.OK || count <= RARE_OUTCOME_MAX ? Integer.MAX_VALUE : SHARE_DIVISOR;
-      paths.put(outcome, cellPath(grid, totals, shareDivisor, width, height));
+      boolean isAlwaysDrawn = outcome == Op.Type.OK || count <= RARE_OUTCOME_MAX;
+double minShare = isAlwaysDrawn ? 0 : MIN_SHARE_OF_CELL;
+      paths.put(outcome, cellPath(grid, totals, minShare, width, height));
     });
     return paths;
   }
 
   private StringBuilder cellPath(
-      int[][] grid, int[][] totals, int shareDivisor, double width, double height) {
+      int[][] grid, int[][] totals, double minShare, double width, double height) {
     StringBuilder path = new StringBuilder();
     for (int column = 0; column < COLUMNS; column++) {
       for (int row = 0; row < ROWS; row++) {
-        int count = grid[column][row];
-        if (count > 0 && totals[column][row] / count < shareDivisor) {
+        if (grid[column][row] > minShare * totals[column][row]) {
           double x = ChartFrame.LEFT + column * width;
           double y = top + (row + 0.5) * height;
           path.append(String.format(Locale.ROOT, "M%.1f %.1fh%.1f", x, y, width));
@@ -125,7 +124,8 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
       markup.open("g", "class", "axis");
       for (int power = minExponent; power <= maxExponent; power++) {
         long latency = (long) Math.pow(10, power);
-        Svg.gridLine(markup, y(latency), Durations.readable(latency).replaceAll("\\.0+ ", " "));
+        String label = Durations.readable(latency).replaceAll("\\.0+ ", " "); // 1.00 ms -> 1 ms
+Svg.gridLine(markup, y(latency), label);
       }
       markup.close();
     }

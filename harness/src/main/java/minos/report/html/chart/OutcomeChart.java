@@ -19,6 +19,10 @@ import minos.report.picture.TimeAxis;
 record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double bottom) {
   private static final int COLUMNS = 256;
   private static final double BAR_HEIGHT_MIN = 2.5;
+private static final double COLUMN_GAP = 0.6;
+
+/** The share of the chart's height that the tallest column fills. */
+private static final double HEIGHT_SHARE = 0.94;
   private static final List<Op.Type> STACKING_ORDER =
       List.of(Op.Type.OK, Op.Type.FAIL, Op.Type.INFO);
 
@@ -28,7 +32,8 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     int[] sums = new int[COLUMNS];
     counts.values().forEach(series -> Arrays.setAll(sums, i -> sums[i] + series[i]));
     int maxCount = Math.max(1, Arrays.stream(sums).max().orElse(1));
-    drawScale(markup, maxCount * 1e9 / columnNanos);
+    double maxPerSecond = maxCount * 1e9 / columnNanos;
+drawScale(markup, maxPerSecond);
     double[] stacked = new double[COLUMNS];
     for (Op.Type outcome : STACKING_ORDER) {
       int[] outcomeCounts = counts.getOrDefault(outcome, new int[COLUMNS]);
@@ -36,7 +41,7 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
       for (int i = 0; i < COLUMNS; i++) {
         if (outcomeCounts[i] > 0) {
           double height =
-              Math.max(BAR_HEIGHT_MIN, (bottom - top) * 0.94 * outcomeCounts[i] / maxCount);
+              Math.max(BAR_HEIGHT_MIN, (bottom - top) * HEIGHT_SHARE * outcomeCounts[i] / maxCount);
           path.append(columnPath(i, stacked[i], height));
           stacked[i] += height;
         }
@@ -53,9 +58,8 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     for (OperationSpan span : spans) {
       long endNanos = span.lastKnownTime();
       int column = (int) ((endNanos - axis.from()) / columnNanos);
-      counts
-          .computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS])[
-          Math.clamp(column, 0, COLUMNS - 1)]++;
+      int[] series = counts.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS]);
+series[Math.clamp(column, 0, COLUMNS - 1)]++;
     }
     return counts;
   }
@@ -65,13 +69,13 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     double x = ChartFrame.LEFT + column * width;
     double y = bottom - baseHeight;
     return String.format(
-        Locale.ROOT, "M%.1f %.1fv%.1fh%.1fv%.1fz", x, y, -height, width - 0.6, height);
+        Locale.ROOT, "M%.1f %.1fv%.1fh%.1fv%.1fz", x, y, -height, width - COLUMN_GAP, height);
   }
 
   private void drawScale(MarkupWriter markup, double perSecond) {
     markup.open("g", "class", "axis");
     for (double fraction : new double[] {0, 0.5, 1}) {
-      double y = bottom - fraction * (bottom - top) * 0.94;
+      double y = bottom - fraction * (bottom - top) * HEIGHT_SHARE;
 
       String label =
           String.format(Locale.ROOT, perSecond < 10 ? "%.1f/s" : "%,.0f/s", fraction * perSecond);

@@ -8,7 +8,8 @@ import minos.report.run.Timeline;
 
 /** Draws the whole run: latencies above, outcomes below, faults behind both. */
 public final class OverviewChart {
-  private static final double TOP = 16;
+  private static final double BANDS_TOP = 2;
+private static final double TOP = 16;
   private static final double LATENCY_BOTTOM = 216;
   private static final double OUTCOME_TOP = 232;
   private static final double BOTTOM = 322;
@@ -23,7 +24,7 @@ public final class OverviewChart {
         "Latency and outcome of all operations over the whole run",
         "id",
         "whole");
-    ChartFrame.drawBands(markup, axis, timeline.faultPeriods(), 2, BOTTOM);
+    ChartFrame.drawBands(markup, axis, timeline.faultPeriods(), BANDS_TOP, BOTTOM);
     ChartFrame.drawAxis(markup, axis, TOP, BOTTOM);
     new LatencyChart(timeline.spans(), axis, TOP, LATENCY_BOTTOM).draw(markup);
     new OutcomeChart(timeline.spans(), axis, OUTCOME_TOP, BOTTOM).draw(markup);

@@ -45,6 +45,15 @@ public final class ZoomChart {
   private static final double LANE_HEIGHT = 22;
 
   private static final int SIDE_LABEL_CHARS = 24;
+private static final int LANE_NAME_CHARS = 13;
+private static final long NANOS_PER_MICRO = 1_000;
+
+/** The drawing order of operations. Earlier layers get label space first. */
+private enum Layer {
+  BACKGROUND,
+  ILLEGAL_OPERATION,
+  REST_OF_CONTRADICTION
+}
 
   private final Timeline timeline;
   private final MarkupWriter markup;
@@ -60,7 +69,8 @@ public final class ZoomChart {
   private final LabelSpace labels = new LabelSpace();
   private final List<OperationSpan> drawnSpans;
   private final int operationsOnKey;
-  private final List<Integer> faultRows;
+  /** The row of each fault's strip; empty if the faults are drawn as full-height bands. */
+private final List<Integer> faultRows;
   private final double nodesTop;
   private final double lanesTop;
   private final double bottom;
@@ -89,7 +99,7 @@ public final class ZoomChart {
     drawnSpans =
         nearbySpans.stream()
             .filter(span -> clients.contains(client(span)))
-            .sorted(Comparator.comparingInt(this::layer).thenComparingLong(OperationSpan::from))
+            .sorted(Comparator.comparing(this::layer).thenComparingLong(OperationSpan::from))
             .toList();
     faultRows = ChartFrame.stripRows(timeline.faultPeriods());
     nodesTop =
@@ -117,8 +127,8 @@ public final class ZoomChart {
   }
 
   /**
-   * Maps a process to its client, since an unknown outcome starts a new process. Needs the client
-   * count.
+   * The client of an operation. After an unknown outcome, process p continues as p + clientCount. If
+   * the client count is unknown, each process counts as a client.
    */
   private int client(OperationSpan span) {
     return timeline.clientCount() == 0 ? span.process() : span.process() % timeline.clientCount();
@@ -133,8 +143,8 @@ public final class ZoomChart {
     List<Object> attributes = new ArrayList<>(List.of("id", "zoom"));
     attributes.addAll(List.of("data-left", ChartFrame.LEFT, "data-right", ChartFrame.RIGHT));
     attributes.addAll(
-        List.of("data-top", nodesTop, "data-bottom", bottom, "data-end", timeline.end() / 1_000));
-    attributes.addAll(List.of("data-from", axis.from() / 1_000, "data-to", axis.to() / 1_000));
+        List.of("data-top", nodesTop, "data-bottom", bottom, "data-end", timeline.end() / NANOS_PER_MICRO));
+    attributes.addAll(List.of("data-from", axis.from() / NANOS_PER_MICRO, "data-to", axis.to() / NANOS_PER_MICRO));
     Svg.open(
         markup,
         bottom + 22,
@@ -146,7 +156,7 @@ public final class ZoomChart {
     markup.open("g", "clip-path", "url(#plot)");
     IntStream.range(0, timeline.faultPeriods().size()).forEach(this::drawFault);
     drawNodeStates();
-    drawnSpans.stream().filter(span -> layer(span) > 0).forEach(this::reserveBarSpace);
+    drawnSpans.stream().filter(this::isInContradiction).forEach(this::reserveBarSpace);
     drawnSpans.forEach(this::drawOperation);
     markup.close();
     drawLaneNames();
@@ -182,8 +192,7 @@ public final class ZoomChart {
         openGroup(
             "node " + period.state().name().toLowerCase(Locale.ROOT),
             period.from(),
-            period.to(),
-            "");
+            period.to(), /* label= */ "");
         markup.textTag(
             "title",
             period.description()
@@ -208,17 +217,17 @@ public final class ZoomChart {
     markup.close();
   }
 
-  /**
-   * The drawing order: 0 for background operations, 1 for the illegal operation, 2 for the rest of
-   * the contradiction. Lower layers get label space first.
-   */
-  private int layer(OperationSpan span) {
+  private Layer layer(OperationSpan span) {
     String cssClass = cssClass(span);
     if (cssClass.endsWith(" refused")) {
-      return 1;
+      return Layer.ILLEGAL_OPERATION;
     }
-    return cssClass.endsWith(" core") ? 2 : 0;
+    return cssClass.endsWith(" core") ? Layer.REST_OF_CONTRADICTION : Layer.BACKGROUND;
   }
+
+private boolean isInContradiction(OperationSpan span) {
+  return layer(span) != Layer.BACKGROUND;
+}
 
   private void reserveBarSpace(OperationSpan span) {
     if (isVisible(span.from(), span.waitedUntil())) {
@@ -241,13 +250,13 @@ public final class ZoomChart {
   }
 
   /**
-   * Opens a group that the page's script can move. Open-ended groups omit {@code data-b}, the end
-   * time.
+   * Opens a group that the page's script can move: {@code data-a} is its start, {@code data-b} its
+   * end (omitted if it has none), and {@code data-l} its label.
    */
   private void openGroup(String cssClass, long from, long to, String label) {
-    List<Object> attributes = new ArrayList<>(List.of("class", cssClass, "data-a", from / 1_000));
+    List<Object> attributes = new ArrayList<>(List.of("class", cssClass, "data-a", from / NANOS_PER_MICRO));
     if (to != Long.MAX_VALUE) {
-      attributes.addAll(List.of("data-b", Math.max(from, to) / 1_000));
+      attributes.addAll(List.of("data-b", Math.max(from, to) / NANOS_PER_MICRO));
     }
     if (!label.isEmpty()) {
       attributes.addAll(List.of("data-l", label));
@@ -268,7 +277,7 @@ public final class ZoomChart {
     if (isVisible(from, to)) {
       Svg.rect(markup, left, top, Math.max(2, right - left), height);
     } else {
-      markup.emptyTag("rect", "y", top, "height", height);
+      markup.emptyTag("rect", "y", top, "height", height); // the script sets x and width
     }
   }
 
@@ -286,11 +295,12 @@ public final class ZoomChart {
     double left = axis.x(span.from());
     if (!innerLabel.isEmpty()) {
       markup.textTag("text", innerLabel, "x", left + 4, "y", y);
-    } else if (layer(span) > 0) {
+    } else if (isInContradiction(span)) {
       String sideLabel = BarLabel.ofOperation(label, SIDE_LABEL_CHARS);
       double width = sideLabel.length() * CHARACTER_WIDTH;
       double right = axis.x(span.waitedUntil()) + 6;
-      double x = right + width > ChartFrame.RIGHT ? left - 6 - width : right;
+      boolean overflowsRight = right + width > ChartFrame.RIGHT;
+double x = overflowsRight ? left - 6 - width : right;
       if (labels.tryReserve(lane, x, x + width)) {
         markup.textTag("text", sideLabel, "x", x, "y", y, "class", "over");
       }
@@ -313,7 +323,7 @@ public final class ZoomChart {
   }
 
   private void drawName(String text, double y) {
-    markup.textTag("text", ChartFrame.truncate(text, 13), "x", 4, "y", y);
+    markup.textTag("text", ChartFrame.truncate(text, LANE_NAME_CHARS), "x", 4, "y", y);
   }
 
   private String caption() {

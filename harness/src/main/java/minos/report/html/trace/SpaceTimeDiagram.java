@@ -32,6 +32,7 @@ final class SpaceTimeDiagram {
   private static final double RIGHT_MARGIN = 64;
 
   private static final double TOP = 22;
+private static final double HEADINGS_HEIGHT = 26;
   private static final double BAR_WIDTH = 9;
 
   private static final double CHARACTER_WIDTH = 5.3;
@@ -85,7 +86,7 @@ final class SpaceTimeDiagram {
     double width = lanes.right() + RIGHT_MARGIN;
     double height = axis.bottom() + TOP;
     markup.open("div", "class", "space", "tabindex", 0);
-    openSvg("heads", width, 26);
+    openSvg("heads", width, HEADINGS_HEIGHT);
     for (String name : lanes.names()) {
       Svg.text(markup, lanes.heading(name), lanes.x(name), 17, "text-anchor", lanes.anchor(name));
     }
@@ -96,8 +97,9 @@ final class SpaceTimeDiagram {
     states.forEach(this::drawStates);
     excerpt.period().cuts().forEach(cut -> drawGap(cut, width));
     excerpt.messages().forEach(this::drawMessageArrows);
-    if (excerpt.messages().stream()
-        .noneMatch(message -> TraceLanes.isClient(message.sent().from()))) {
+    boolean hasClientMessages = excerpt.messages().stream()
+        .anyMatch(message -> TraceLanes.isClient(message.sent().from()));
+if (!hasClientMessages) {
       excerpt.operations().forEach(this::drawRequestArrows);
     }
     excerpt.operations().forEach(this::drawOperation);
@@ -171,7 +173,7 @@ final class SpaceTimeDiagram {
     double x1 = lanes.x(message.sent().from());
     double y1 = axis.y(message.sent().nanos());
     double x2 = lanes.x(message.sent().to());
-    double tipX = x2 + Math.signum(x1 - x2) * BAR_WIDTH / 2;
+    double tipX = arrowTipX(x1, x2);
     openMessageGroup(message);
     for (long received : message.receiveTimes()) {
       double y2 = axis.y(received);
@@ -205,9 +207,14 @@ final class SpaceTimeDiagram {
   }
 
   private void drawArrow(String from, String to, double y) {
-    double end = lanes.x(to) + Math.signum(lanes.x(from) - lanes.x(to)) * BAR_WIDTH / 2;
-    Svg.line(markup, lanes.x(from), y, end, y, "marker-end", "url(#arrow)");
+    double tipX = arrowTipX(lanes.x(from), lanes.x(to));
+    Svg.line(markup, lanes.x(from), y, tipX, y, "marker-end", "url(#arrow)");
   }
+
+/** An arrow ends at the near edge of the receiver's bar. */
+private static double arrowTipX(double senderX, double receiverX) {
+  return receiverX + Math.signum(senderX - receiverX) * BAR_WIDTH / 2;
+}
 
   private void openMessageGroup(Message message) {
     String cssClass = "m t" + messageTypes.indexOf(message.type());
@@ -220,13 +227,13 @@ final class SpaceTimeDiagram {
     message.lost().ifPresent(lost -> ends.add(lost.nanos()));
     for (long end : ends) {
       if (excerpt.shows(end)) {
-        double start = lanes.x(message.sent().from());
-        double x = lanes.x(message.sent().to());
-        boolean fromLeft = start <= x;
-        x = message.lost().isPresent() ? start + LOST_ARROW_FRACTION * (x - start) : x;
+        double senderX = lanes.x(message.sent().from());
+        double receiverX = lanes.x(message.sent().to());
+        boolean fromLeft = senderX <= receiverX;
+        double arrowEndX = message.lost().isPresent() ? senderX + LOST_ARROW_FRACTION * (receiverX - senderX) : receiverX;
+        double x = fromLeft ? arrowEndX - 12 : arrowEndX + 12;
         openMessageGroup(message);
-        String name = shortened(message.type(), 30);
-        x += fromLeft ? -12 : 12;
+        String name = shortened(message.type(), /* margin= */ 30);
         Svg.text(
             markup,
             name,
@@ -245,18 +252,11 @@ final class SpaceTimeDiagram {
     String client = TraceExcerpt.CLIENT_PREFIX + span.process();
     double top = axis.y(span.from());
     double bottom = axis.y(span.waitedUntil());
-    String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
-    String cssClass =
-        focus.illegalIndices().contains(span.index())
-            ? outcome + " refused"
-            : focus.contradiction().isEmpty() || focus.isInContradiction(span)
-                ? outcome
-                : outcome + " dim";
-    markup.open("g", "class", cssClass);
+    markup.open("g", "class", cssClass(span));
     markup.textTag("title", ContradictionChart.tooltip(span));
     double x = lanes.x(client);
     Svg.rect(markup, x - BAR_WIDTH / 2, top, BAR_WIDTH, Math.max(4, bottom - top));
-    String label = shortened(ContradictionChart.label(span), 26);
+    String label = shortened(ContradictionChart.label(span), /* margin= */ 26);
     Svg.text(
         markup,
         label,
@@ -269,7 +269,16 @@ final class SpaceTimeDiagram {
     markup.close();
   }
 
-  /** Writes the events of all nodes; events of one node at the same instant share a line. */
+  private String cssClass(OperationSpan span) {
+  String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
+  if (focus.illegalIndices().contains(span.index())) {
+    return outcome + " refused";
+  }
+  boolean isBackground = !focus.contradiction().isEmpty() && !focus.isInContradiction(span);
+  return isBackground ? outcome + " dim" : outcome;
+}
+
+/** Writes the events of all nodes; events of one node at the same instant share a line. */
   private void drawNodeEvents() {
     Map<String, List<TracedNodeEvent>> byNodeAndTime = new LinkedHashMap<>();
     for (TracedNodeEvent event : excerpt.nodeEvents()) {
@@ -291,7 +300,7 @@ final class SpaceTimeDiagram {
     markup.textTag(
         "title", events.stream().map(TracedNodeEvent::line).collect(Collectors.joining("\n")));
     markup.emptyTag("circle", "cx", x, "cy", axis.y(first.nanos()), "r", 2.5);
-    Svg.text(markup, shortened(label, 20), x + BAR_WIDTH, y + 3);
+    Svg.text(markup, shortened(label, /* margin= */ 20), x + BAR_WIDTH, y + 3);
     markup.close();
   }
 
@@ -306,7 +315,7 @@ final class SpaceTimeDiagram {
         excerpt.messages().stream()
             .filter(message ->
                 lanes.labelColumn(message.sent().from(), message.sent().to())
-                    == lanes.indexOf(event.node()) + 1)
+                    == lanes.columnRightOf(event.node()))
             .flatMap(message -> message.receiveTimes().stream())
             .filter(received -> received == event.nanos())
             .count();

@@ -19,11 +19,13 @@ import minos.trace.TracedNodeEvent;
  */
 final class TimelineTable {
   private static final int OPERATIONS_MAX = 60;
+private static final int CLIENT_COLUMN = 0;
+private static final int ALL_COLUMNS = -1;
 
   /**
    * A row of the table.
    *
-   * @param column 0 for clients, then one for each node; -1 for the whole width
+   * @param column {@link #CLIENT_COLUMN}, {@link #ALL_COLUMNS}, or a node's column, from 1
    */
   private record Row(long nanos, int column, String text, String cssClass) {}
 
@@ -49,8 +51,8 @@ final class TimelineTable {
     long first = rows.stream().mapToLong(Row::nanos).min().orElse(focus.from());
     long last = rows.stream().mapToLong(Row::nanos).max().orElse(focus.to());
     for (TracedNodeEvent event : trace.nodeEvents()) {
-      if ((event.beginsLeadership() || event.endsLeadership())
-          && event.nanos() >= first
+      boolean changesLeadership = event.beginsLeadership() || event.endsLeadership();
+if (changesLeadership && event.nanos() >= first
           && event.nanos() <= last) {
         add(event.nanos(), event.node(), event.describe(), "leads");
       }
@@ -83,20 +85,20 @@ final class TimelineTable {
     for (OperationSpan span : spans) {
       String client = "process " + span.process() + ": ";
       String cssClass = focus.illegalIndices().contains(span.index()) ? "client refused" : "client";
-      rows.add(new Row(span.from(), 0, client + span.callText() + " …", cssClass));
+      rows.add(new Row(span.from(), CLIENT_COLUMN, client + span.callText() + " …", cssClass));
       if (span.waitedUntil() != Long.MAX_VALUE) {
         String completion = client + span.callText() + " → " + span.resultText();
         String node = span.node().isEmpty() ? "" : " (" + span.node() + ")";
-        rows.add(new Row(span.waitedUntil(), 0, completion + node, cssClass));
+        rows.add(new Row(span.waitedUntil(), CLIENT_COLUMN, completion + node, cssClass));
       }
     }
   }
 
   private void addFaultRows(FaultPeriod fault, long first, long last) {
     String since = fault.from() < first ? " since " + formatSeconds(fault.from()) : "";
-    rows.add(new Row(Math.max(first, fault.from()), -1, fault.label() + since, "fault"));
+    rows.add(new Row(Math.max(first, fault.from()), ALL_COLUMNS, fault.label() + since, "fault"));
     if (fault.to() <= last) {
-      rows.add(new Row(fault.to(), -1, "end of " + fault.label(), "fault"));
+      rows.add(new Row(fault.to(), ALL_COLUMNS, "end of " + fault.label(), "fault"));
     }
   }
 
@@ -109,14 +111,14 @@ final class TimelineTable {
     for (Row row : rows) {
       markup.open("tr", "class", row.cssClass());
       markup.textTag("td", formatSeconds(row.nanos()), "class", "number");
-      if (row.column() < 0) {
+      if (row.column() == ALL_COLUMNS) {
         markup.textTag("td", row.text(), "colspan", columns);
       } else {
-        // A line may use the columns to its right, which are empty.
+        // Pad up to the row's column. Its text then spans all columns to the right.
         for (int column = 0; column < row.column(); column++) {
           markup.textTag("td", "");
         }
-        String node = row.column() == 0 ? "" : trace.nodes().get(row.column() - 1);
+        String node = row.column() == CLIENT_COLUMN ? "" : trace.nodes().get(row.column() - 1);
         markup.textTag("td", row.text(), "colspan", columns - row.column(), "data-node", node);
       }
       markup.close();

@@ -116,31 +116,31 @@ record TraceExcerpt(
     NavigableSet<Long> eventTimes = new TreeSet<>(anchors);
     eventTimes.addAll(faultBoundaries(trace, eventTimes));
     drawn.forEach(message -> message.eventTimes().filter(focus::contains).forEach(eventTimes::add));
-    List<Cut> cuts = cuts(eventTimes, eligible.subList(drawn.size(), eligible.size()));
+    List<Message> omitted = eligible.subList(drawn.size(), eligible.size());
+List<Cut> cuts = cuts(eventTimes, omitted);
     Period period =
         eventTimes.isEmpty()
             ? new Period(cuts, focus.from(), focus.from())
             : new Period(cuts, eventTimes.first(), eventTimes.last());
     LongPredicate isDrawn = nanos -> !eventTimes.isEmpty() && period.shows(nanos);
-    return new TraceExcerpt(
-        clients.stream().sorted().toList(),
-        trace.nodes().stream().filter(nodes::contains).toList(),
-        drawn,
-        spans.stream()
+    List<OperationSpan> drawnOperations = spans.stream()
             .filter(span -> clients.contains(span.process()))
             .filter(span ->
                 focusOps.contains(span)
                     || isDrawn.test(span.from())
                     || isDrawn.test(span.waitedUntil()))
-            .toList(),
-        trace.nodeEvents().stream()
+            .toList();
+List<TracedNodeEvent> drawnNodeEvents = trace.nodeEvents().stream()
             .filter(
                 nodeEvent -> nodes.contains(nodeEvent.node()) && isDrawn.test(nodeEvent.nanos()))
             .sorted(Comparator.comparingLong(nodeEvent -> distance(nodeEvent.nanos(), anchors)))
             .limit(NODE_EVENTS_MAX)
             .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
-            .toList(),
-        period);
+            .toList();
+return new TraceExcerpt(
+        clients.stream().sorted().toList(),
+        trace.nodes().stream().filter(nodes::contains).toList(),
+        drawn, drawnOperations, drawnNodeEvents, period);
   }
 
   /** Whether a moment is within the drawn part. */
@@ -148,7 +148,7 @@ record TraceExcerpt(
     return period.shows(nanos);
   }
 
-  /** The start and end times of faults within the given time range. */
+  /** The start and end times of faults that lie between the first and the last event time. */
   private static List<Long> faultBoundaries(RunTrace trace, NavigableSet<Long> eventTimes) {
     return trace.faults().stream()
         .flatMap(fault -> Stream.of(fault.injectedNanos(), fault.healedNanos()))
@@ -267,14 +267,15 @@ record TraceExcerpt(
         .allMatch(endpoint -> endpoint.startsWith(CLIENT_PREFIX) || nodes.contains(endpoint));
   }
 
-  private static List<Cut> cuts(NavigableSet<Long> eventTimes, List<Message> omitted) {
+  /** Cuts out each gap between drawn times in which an omitted message was sent. */
+private static List<Cut> cuts(NavigableSet<Long> eventTimes, List<Message> omitted) {
     Map<Long, Cut> cuts = new TreeMap<>();
     for (Message message : omitted) {
       Long from = eventTimes.floor(message.sent().nanos());
       Long to = eventTimes.higher(message.sent().nanos());
       if (from != null && to != null) {
         cuts.merge(
-            from, new Cut(from, to, 1), (cut, added) -> new Cut(from, to, cut.messages() + 1));
+            from, new Cut(from, to, /* messages= */ 1), (cut, added) -> new Cut(from, to, cut.messages() + 1));
       }
     }
     return List.copyOf(cuts.values());

@@ -56,9 +56,18 @@ record TraceLanes(List<String> names, double left, double width) {
         : left + width * (indexOf(name) + 0.5);
   }
 
-  /** The column for a message's label: the gap on the sender's side of the receiver's lane. */
+  /** Labels are written in columns: column i is the space to the left of lane i. */
+int columnLeftOf(String name) {
+  return indexOf(name);
+}
+
+int columnRightOf(String name) {
+  return indexOf(name) + 1;
+}
+
+/** The column for a message's label: next to the receiver's lane, on the sender's side. */
   int labelColumn(String from, String to) {
-    return indexOf(to) + (x(from) <= x(to) ? 0 : 1);
+    return x(from) <= x(to) ? columnLeftOf(to) : columnRightOf(to);
   }
 
   double right() {

@@ -54,12 +54,12 @@ final class TraceLayout {
       double y = timeBasedY(mark.nanos(), cuts, top);
       int stackedLabels = mark.column() == NO_COLUMN ? 0 : labelCounts.merge(mark, 1, Integer::sum);
       if (stackedLabels > 1) {
+        // A further label at the same time and column goes below the others.
         lastYByColumn.put(mark.column(), y + (stackedLabels - 1) * LABEL_HEIGHT);
       } else if (stackedLabels == 1) {
-        for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
-          if (mark.column() == ALL_COLUMNS
-              || label.getKey() == ALL_COLUMNS
-              || label.getKey() == mark.column()) {
+        // The first label moves its time down, below any earlier label that it would overlap.
+for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
+          if (columnsOverlap(mark.column(), label.getKey())) {
             y = Math.max(y, label.getValue() + LABEL_HEIGHT);
           }
         }
@@ -69,7 +69,11 @@ final class TraceLayout {
     }
   }
 
-  /** The position by elapsed time, before making room for labels. */
+  private static boolean columnsOverlap(int column, int otherColumn) {
+  return column == otherColumn || column == ALL_COLUMNS || otherColumn == ALL_COLUMNS;
+}
+
+/** The position by elapsed time, before making room for labels. */
   private double timeBasedY(long nanos, List<TraceExcerpt.Cut> cuts, double top) {
     Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
     if (before == null) {
@@ -80,8 +84,8 @@ final class TraceLayout {
     }
     boolean crossesCut =
         cuts.stream().anyMatch(each -> each.from() < nanos && each.to() > before.getKey());
-    double spacing =
-        Math.clamp((nanos - before.getKey()) / 1e6 * PIXELS_PER_MILLI, SPACING_MIN, SPACING_MAX);
+    double elapsedMillis = (nanos - before.getKey()) / 1e6;
+double spacing = Math.clamp(elapsedMillis * PIXELS_PER_MILLI, SPACING_MIN, SPACING_MAX);
     return before.getValue() + (crossesCut ? CUT_HEIGHT : spacing);
   }
 
@@ -102,9 +106,12 @@ final class TraceLayout {
   double y(long nanos) {
     Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
     Map.Entry<Long, Double> after = yByNanos.ceilingEntry(nanos);
-    if (before == null || after == null) {
-      return before == null ? (after == null ? 0 : after.getValue()) : bottom();
-    }
+    if (after == null) {
+  return bottom();
+}
+if (before == null) {
+  return after.getValue();
+}
     long gap = after.getKey() - before.getKey();
     double fraction = gap == 0 ? 0 : (double) (nanos - before.getKey()) / gap;
     return before.getValue() + fraction * (after.getValue() - before.getValue());
@@ -138,7 +145,7 @@ final class TraceLayout {
     for (OperationSpan span : excerpt.operations()) {
       if (excerpt.shows(span.from())) {
         marks.add(
-            new Mark(span.from(), lanes.indexOf(TraceExcerpt.CLIENT_PREFIX + span.process())));
+            new Mark(span.from(), lanes.columnLeftOf(TraceExcerpt.CLIENT_PREFIX + span.process())));
       }
       if (excerpt.shows(span.waitedUntil())) {
         marks.add(new Mark(span.waitedUntil(), NO_COLUMN));
@@ -146,7 +153,7 @@ final class TraceLayout {
     }
     excerpt
         .nodeEvents()
-        .forEach(event -> marks.add(new Mark(event.nanos(), lanes.indexOf(event.node()) + 1)));
+        .forEach(event -> marks.add(new Mark(event.nanos(), lanes.columnRightOf(event.node()))));
     for (FaultPeriod fault : faults) {
       for (long edge : new long[] {fault.from(), fault.to()}) {
         if (excerpt.shows(edge)) {
