@@ -17,8 +17,8 @@ import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 
 /**
- * Shrinks a suite's failed run to find the triggering faults and build a regression test. Prints
- * nothing.
+ * Shrinks a suite's failed run to find the triggering faults and build a scenario: a fault script
+ * that serves as a regression test. Prints nothing.
  */
 public record OccurrenceShrinker(
     RecordedRun recorded, Workload workload, SystemUnderTest system, ShrinkDeadline deadline) {
@@ -29,7 +29,7 @@ public record OccurrenceShrinker(
    */
   public Occurrence shrink(Occurrence occurrence) throws FileAccessException {
     if (deadline.hasExpired()) {
-      return withWholeRun(occurrence, 0);
+      return withWholeRun(occurrence, /* passedRuns= */ 0);
     }
 
     Optional<Finding> targetFinding =
@@ -37,7 +37,7 @@ public record OccurrenceShrinker(
             .filter(it -> hasSameSymptom(it, occurrence))
             .findFirst();
     if (targetFinding.isEmpty()) {
-      return withWholeRun(occurrence, 0);
+      return withWholeRun(occurrence, /* passedRuns= */ 0);
     }
     try (TemporaryResultsFolder tempFolder = TemporaryResultsFolder.create()) {
       RecordedFailure.ShrinkOutcome shrunk =
@@ -68,7 +68,8 @@ public record OccurrenceShrinker(
     Test scripted =
         test.with(test.faults().withScript(faults))
             .withNodeChecks(occurrence.symptom().kind() == Finding.Kind.CRASH);
-    return occurrence.with(Optional.of(Scenario.of(scripted, 0, passedRuns, Optional.empty())));
+    Scenario scenario = Scenario.of(scripted, /* failedRuns= */ 0, passedRuns, /* finding= */ Optional.empty());
+    return occurrence.with(Optional.of(scenario));
   }
 
   private static Occurrence withShrunkRun(

@@ -44,7 +44,8 @@ public record RecordedFailure(
    * The result of shrinking.
    *
    * @param isComplete whether all smaller candidates were tried
-   * @param isMinimal see {@link Shrinker#hasMinimalGroups}
+   * @param isMinimal whether minimizing the fault groups finished; see {@link Shrinker#hasMinimalGroups}
+ * @param otherTriggers other kinds of faults that also trigger the failure
    * @param otherFindingRuns the first run for each unrelated finding, keyed by title
    */
   public record ShrinkOutcome(
@@ -71,8 +72,8 @@ public record RecordedFailure(
    */
   public static List<Finding> findings(
       RecordedRun recorded, Workload workload, ShrinkDeadline deadline) throws FileAccessException {
-    Limits limits =
-        new Limits(Duration.ofNanos(deadline.budgetNanos() / 2), Limits.DEFAULT.memoryBytes());
+    Duration halfOfBudget = Duration.ofNanos(deadline.budgetNanos() / 2);
+    Limits limits = new Limits(halfOfBudget, Limits.DEFAULT.memoryBytes());
     Checker checker =
         RunChecker.of(workload, recorded.testWithoutUnusedBallast().workloadOptions());
     Verdict verdict = new TimedCheck(limits).check(recorded.history(), checker).verdict();
@@ -83,7 +84,7 @@ public record RecordedFailure(
             .distinctFindings();
     if (findings.isEmpty()
         && VerdictJson.readValidity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
-      // This recheck had a shorter time limit, so trust the stored verdict.
+      // The recheck found nothing, but had less time than the original check. Trust the latter.
       return List.of(
           Finding.of(RunCheck.HISTORY, true, VerdictJson.readReasons(recorded.folder())));
     }
@@ -104,7 +105,7 @@ public record RecordedFailure(
             ShrinkCandidateRun.findingNanos(
                 targetFinding, VerdictJson.wrongBallastNanos(recorded.folder())),
             ShrinkCandidateRun.messageFaults(recorded.folder(), test),
-            Optional.empty()));
+            /* recording= */ Optional.empty()));
   }
 
   /** The operations and faults of a run; faults target nodes by role. */
@@ -136,31 +137,27 @@ public record RecordedFailure(
             tempFolder,
             targetFinding,
             isForSuite,
-            new ConcurrentSkipListMap<>());
+            /* otherFindingRuns= */ new ConcurrentSkipListMap<>());
+    boolean keepsOperations = !system.clientsSwitchNodes();
     RealTrials<Optional<FinishedRun>> trials =
         new RealTrials<>(
             isForSuite ? originalRun.asScenario() : originalRun,
-            !system.clientsSwitchNodes(),
+            keepsOperations,
             parallelism(),
             deadline,
             schedule -> new ShrinkCandidateRun(context, schedule),
             progress);
     boolean fixedNodes = system.definedNodes().isPresent() || system.roles().areNamed();
-    Shrinker shrinker =
-        new Shrinker(
-            originalRun.schedule(),
-            trials,
-            false,
-            fixedNodes,
-            (reduction, before, after, runs) -> {});
+    Shrinker.Listener ignoreReductions = (reduction, before, after, runs) -> {};
+    Shrinker shrinker = new Shrinker(originalRun.schedule(), trials, false, fixedNodes, ignoreReductions);
     List<String> otherTriggers = List.of();
     if (isForSuite) {
       shrinker.withoutNewPauses().reduceFaultGroups();
-      otherTriggers =
-          targetFinding.kind() == Finding.Kind.CONTRADICTION
-              ? trials.findOtherTriggers()
-              : List.of();
+      if (targetFinding.kind() == Finding.Kind.CONTRADICTION) {
+        otherTriggers = trials.findOtherTriggers();
+      }
     }
+    // The result comes from the trials, which keep the smallest failed run.
     RunSchedule unused = shrinker.run();
     boolean isComplete = !trials.isTimeUp();
     return new ShrinkOutcome(

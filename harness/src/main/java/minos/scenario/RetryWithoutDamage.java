@@ -24,7 +24,9 @@ import minos.shrink.WeakerFaults;
 public final class RetryWithoutDamage {
   private RetryWithoutDamage() {}
 
-  /** Returns the retry with the recorded faults; unchanged if all damaged nodes restarted. */
+  /** Returns the retry with the recorded faults; unchanged if all damaged nodes restarted.
+   *
+   * @param unknownRun the run that is retried because its verdict was unknown */
   public static RunRequest of(RunRequest retry, RunFolder unknownRun) throws FileAccessException {
     List<FaultRecord> records = FaultsJson.readRecords(unknownRun);
     if (!hasUnhealedDamagedNode(records)) {
@@ -40,7 +42,8 @@ public final class RetryWithoutDamage {
             .toList();
     FaultScript script = new FaultScript(FaultScript.SHRUNK_SOURCE, faults).withoutConflicts();
     FaultSelection selected = retry.test().faults();
-    // Under the name "available", a crash point that is not reached again leaves no doubt.
+    // Keep the selected names, which withScript replaces. If the name is "available", a crash point
+    // that the retry does not reach again does not make the verdict unknown.
     return retry.with(
         retry.test().with(selected.withScript(Optional.of(script)).withNames(selected.names())));
   }

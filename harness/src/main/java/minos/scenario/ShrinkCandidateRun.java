@@ -83,26 +83,27 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     List<Finding> findings = finished.outcome().distinctFindings();
     Optional<Finding> matchingFinding = findings.stream().filter(this::matchesTarget).findFirst();
     if (matchingFinding.isEmpty()) {
-      if (findings.isEmpty()
-          || execution.isAborted()
-          || context.otherFindingRuns().containsKey(findings.getFirst().title())) {
-        TemporaryResultsFolder.delete(finished.folder());
-      } else {
+      boolean hasNewOtherFinding = !findings.isEmpty()
+          && !execution.isAborted()
+          && !context.otherFindingRuns().containsKey(findings.getFirst().title());
+      if (hasNewOtherFinding) {
         context.otherFindingRuns().put(findings.getFirst().title(), finished);
+      } else {
+        TemporaryResultsFolder.delete(finished.folder());
       }
       return execution.isAborted() ? new Ending.Aborted<>("", true) : new Ending.Passed<>();
     }
     RunSchedule executed = schedule.executedPrefix(finished.history());
+    List<Long> wrongBallastNanos = finished.coverage().background().ballast().contradiction().stream()
+                    .map(BackgroundResults.Answer::nanos)
+                    .toList();
     return new Ending.Failed<>(
         new FailedRun<>(
             executed,
             finished.history(),
             contradiction(matchingFinding.get()),
             findingNanos(
-                matchingFinding.get(),
-                finished.coverage().background().ballast().contradiction().stream()
-                    .map(BackgroundResults.Answer::nanos)
-                    .toList()),
+                matchingFinding.get(), wrongBallastNanos),
             messageFaults(finished.folder(), context.templateTest()),
             Optional.of(withExecutedSchedule(executed, finished))));
   }
@@ -120,15 +121,15 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   }
 
   /**
-   * May match by symptom class, since removing a later read makes a stale read look like a lost
-   * write.
+   * Whether the finding reproduces the target. If the run repeats fixed operations, the same symptom
+   * class is enough, since removing a later read makes a stale read look like a lost write.
    */
   private boolean matchesTarget(Finding finding) {
     boolean repeatsOperations =
         schedule.generatedLoad().isEmpty() && context.targetFinding().check() == RunCheck.HISTORY;
+    boolean isSameClassEnough = repeatsOperations || context.matchesBySymptomClass();
     return context.targetFinding().matches(finding)
-        || ((repeatsOperations || context.matchesBySymptomClass())
-            && finding.symptomClass().equals(context.targetFinding().symptomClass()));
+        || (isSameClassEnough && finding.symptomClass().equals(context.targetFinding().symptomClass()));
   }
 
   /** The operations of the history that show a finding. */
@@ -138,7 +139,10 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
         : List.of();
   }
 
-  /** Returns the times at which a finding outside the history became visible. */
+  /** Returns the times at which a finding outside the history became visible.
+   *
+   * @param wrongBallastNanos the times of the contradicting responses to the ballast, the background
+   *     load that the history does not record */
   static List<Long> findingNanos(Finding finding, List<Long> wrongBallastNanos) {
     return finding.check() == RunCheck.BALLAST
         ? wrongBallastNanos

@@ -18,6 +18,7 @@ import minos.text.UrlPath;
 /** Compares the settings and results of two runs, and marks differences. */
 final class ComparePage {
   private static final String NANOS_SUFFIX = "Nanos";
+  private static final long NEVER_RECOVERED = Long.MAX_VALUE;
 
   private ComparePage() {}
 
@@ -75,7 +76,7 @@ final class ComparePage {
   private static Map<String, String> testRows(Path run) throws IOException {
     Map<String, String> rows = new TreeMap<>();
     JsonNode info = readJson(run, StoredJsonFormat.RUN);
-    flatten("", info.path("test"), rows);
+    flatten(/* prefix= */ "", info.path("test"), rows);
     flatten("version of ", info.path("versions"), rows);
     rows.put("command", info.path("repeat").asText());
     return rows;
@@ -100,13 +101,13 @@ final class ComparePage {
       JsonNode nanos = fault.path("recoveryNanos");
       recovery.merge(
           fault.path("fault").asText(),
-          nanos.isNumber() ? nanos.asLong() : Long.MAX_VALUE,
+          nanos.isNumber() ? nanos.asLong() : NEVER_RECOVERED,
           Math::max);
     }
     recovery.forEach((fault, nanos) ->
         rows.put(
             "recovery from " + fault,
-            nanos == Long.MAX_VALUE ? "never" : RunTable.formatNanos(nanos)));
+            nanos == NEVER_RECOVERED ? "never" : RunTable.formatNanos(nanos)));
     return rows;
   }
 

@@ -29,6 +29,8 @@ final class FilesPage {
       "sandbox allow-scripts; default-src 'none'; style-src 'unsafe-inline';"
           + " script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
 
+  private static final String FILE_SECURITY_POLICY = "sandbox; default-src 'none'";
+  private static final long UNKNOWN_LENGTH = -1;
   private static final String REPORT_SUFFIX = "/report.html";
   private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
   private static final Map<String, String> CONTENT_TYPES =
@@ -56,7 +58,7 @@ final class FilesPage {
     }
     Path path = resolved.get();
     return Files.isDirectory(path)
-        ? WebResponse.page(folderListing(resolver, path, ""))
+        ? WebResponse.page(folderListing(resolver, path, /* note= */ ""))
         : serveFile(path);
   }
 
@@ -67,12 +69,14 @@ final class FilesPage {
     String name = file.getFileName().toString();
     boolean isPage = PAGES.contains(name);
     int dot = name.lastIndexOf('.');
-    String type = CONTENT_TYPES.getOrDefault(dot < 0 ? "" : name.substring(dot), PLAIN_TEXT);
+    String extension = dot < 0 ? "" : name.substring(dot);
+    String type = CONTENT_TYPES.getOrDefault(extension, PLAIN_TEXT);
+    String downloadName = type.equals(PLAIN_TEXT) ? "" : name;
     return new WebResponse(
         200,
         isPage ? "text/html; charset=utf-8" : type,
-        isPage ? REPORT_SECURITY_POLICY : "sandbox; default-src 'none'",
-        type.equals(PLAIN_TEXT) ? "" : name,
+        isPage ? REPORT_SECURITY_POLICY : FILE_SECURITY_POLICY,
+        downloadName,
         Files.size(file),
         out -> Files.copy(file, out));
   }
@@ -88,9 +92,9 @@ final class FilesPage {
     return new WebResponse(
         200,
         "application/zip",
-        "sandbox; default-src 'none'",
+        FILE_SECURITY_POLICY,
         name,
-        -1,
+        UNKNOWN_LENGTH,
         out -> writeZip(root, out));
   }
 
@@ -121,12 +125,12 @@ final class FilesPage {
     }
     markup.close().textTag("p", note).open("ul");
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file :
-          files
+      List<Path> listed = files
               .filter(file -> !file.getFileName().toString().startsWith("."))
               .sorted()
               .limit(LISTED_FILES_MAX)
-              .toList()) {
+              .toList();
+      for (Path file : listed) {
         String name = file.getFileName() + (Files.isDirectory(file) ? "/" : "");
         String pathPrefix = urlPath.isEmpty() ? "" : urlPath + "/";
         markup.open("li").textTag("a", name, "href", "/files/" + pathPrefix + UrlPath.encode(name));

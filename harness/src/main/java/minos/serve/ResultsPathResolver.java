@@ -13,6 +13,7 @@ import minos.text.UrlPath;
  */
 record ResultsPathResolver(Path results) {
   private static final int LENGTH_MAX = 2_000;
+  private static final int ASCII_DELETE = 0x7f;
 
   /**
    * Resolves the path of a file or folder.
@@ -53,6 +54,6 @@ record ResultsPathResolver(Path results) {
   }
 
   private static boolean isSafeName(String name) {
-    return name.chars().noneMatch(c -> c < ' ' || c == '/' || c == '\\' || c == ':' || c == 0x7f);
+    return name.chars().noneMatch(c -> c < ' ' || c == ASCII_DELETE || c == '/' || c == '\\' || c == ':');
   }
 }

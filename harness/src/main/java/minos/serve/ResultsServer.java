@@ -22,6 +22,10 @@ public final class ResultsServer implements AutoCloseable {
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final int BACKLOG = 50;
 
+  // Special lengths for HttpExchange.sendResponseHeaders.
+  private static final long NO_BODY = -1;
+  private static final long CHUNKED = 0;
+
   private final HttpServer http;
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
   private final PageRouter router;
@@ -102,10 +106,12 @@ public final class ResultsServer implements AutoCloseable {
    */
   private boolean hasAllowedHost(HttpExchange exchange) {
     String host = exchange.getRequestHeaders().getFirst("Host");
-    if (host == null || !http.getAddress().getAddress().isLoopbackAddress()) {
-      return host != null;
+    if (host == null) {
+      return false;
     }
-    return LOOPBACK.contains(host.replaceFirst(":\\d+$", ""));
+    boolean listensOnLoopback = http.getAddress().getAddress().isLoopbackAddress();
+    String hostWithoutPort = host.replaceFirst(":\\d+$", "");
+    return !listensOnLoopback || LOOPBACK.contains(hostWithoutPort);
   }
 
   private static void send(HttpExchange exchange, WebResponse response) throws IOException {
@@ -121,9 +127,10 @@ public final class ResultsServer implements AutoCloseable {
           "attachment; filename=\"" + safeFileName(response.downloadName()) + "\"");
     }
     boolean isHead = exchange.getRequestMethod().equals("HEAD");
-    long length = isHead || response.length() == 0 ? -1 : Math.max(0, response.length());
-    exchange.sendResponseHeaders(response.status(), length);
-    if (!isHead && response.length() != 0) {
+    boolean hasBody = !isHead && response.length() != 0;
+    long bodyLength = response.length() < 0 ? CHUNKED : response.length();
+    exchange.sendResponseHeaders(response.status(), hasBody ? bodyLength : NO_BODY);
+    if (hasBody) {
       try (OutputStream out = exchange.getResponseBody()) {
         response.body().writeTo(out);
       }

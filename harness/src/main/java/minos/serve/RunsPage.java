@@ -12,7 +12,7 @@ import minos.text.UrlPath;
 /** Lists runs, 1,000 per page. */
 final class RunsPage {
   private static final int RUNS_PER_PAGE = 1_000;
-  private static final int TIMESTAMP_CHARS = 19;
+  private static final int TIMESTAMP_CHARS = "2026-11-20 14:30:59".length();
 
   /** Headings and their sort keys. */
   private static final Map<String, String> HEADINGS = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ final class RunsPage {
   static String of(List<RunSummary> runs, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Runs");
     PageLayout.writeSearchForm(markup, "/", query);
-    int pages = Math.max(1, (runs.size() + RUNS_PER_PAGE - 1) / RUNS_PER_PAGE);
+    int pages = Math.max(1, Math.ceilDiv(runs.size(), RUNS_PER_PAGE));
     int page = Math.min(query.getInt("page"), pages - 1);
     List<RunSummary> shown =
         runs.subList(page * RUNS_PER_PAGE, Math.min(runs.size(), (page + 1) * RUNS_PER_PAGE));
@@ -75,9 +75,11 @@ final class RunsPage {
   }
 
   private static void writeHeadings(MarkupWriter markup, QueryString query) {
+    // The radio buttons in columns a and b select the two runs to compare.
     markup.open("tr").textTag("th", "a").textTag("th", "b");
     HEADINGS.forEach((heading, sort) -> {
-      String nextSort = query.getString("sort").equals("-" + sort) ? sort : "-" + sort;
+      String descending = "-" + sort;
+      String nextSort = query.getString("sort").equals(descending) ? sort : descending;
       markup.open("th").textTag("a", heading, "href", "/" + query.with("sort", nextSort)).close();
     });
     markup.textTag("th", "").close();

@@ -33,7 +33,7 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
   /**
    * One run of a suite.
    *
-   * @param verdict empty if the run is not complete
+   * @param verdict empty if the run is not complete; the error if its file is unreadable
    * @param groups the result of each group of cases that differ only in their seeds
    */
   record SuiteRun(
@@ -65,12 +65,11 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
             CaseStatus.NOT_RUN);
 
     static GroupResult of(CaseReport report) {
-      String folder =
-          report.attempts().stream()
+      String lastFolder = report.attempts().stream()
               .flatMap(attempt -> attempt.folder().stream())
               .reduce("", (earlier, later) -> later);
       int casesRun = report.status() == CaseStatus.NOT_RUN ? 0 : 1;
-      return new GroupResult(report.status(), report.reason(), folder, casesRun, 1);
+      return new GroupResult(report.status(), report.reason(), lastFolder, casesRun, /* cases= */ 1);
     }
 
     private GroupResult merge(GroupResult other) {
@@ -84,7 +83,10 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
   static SuiteResults of(Path results) throws IOException, FileAccessException {
     Map<String, List<SuiteRun>> suites = new TreeMap<>();
     Path root = results.resolve("suites");
-    for (Path suite : Files.isSymbolicLink(root) ? List.<Path>of() : RunFolder.foldersIn(root)) {
+    if (Files.isSymbolicLink(root)) {
+      return new SuiteResults(suites);
+    }
+    for (Path suite : RunFolder.foldersIn(root)) {
       List<SuiteRun> runs = new ArrayList<>();
       for (Path run : RunFolder.foldersIn(suite).reversed().stream().limit(RUNS_MAX).toList()) {
         Path file = run.resolve(StoredJsonFormat.SUITE.fileName());

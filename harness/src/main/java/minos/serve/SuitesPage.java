@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows each suite as tables: a row per finding or group of cases, a column per suite run. */
 final class SuitesPage {
-  private static final int TIMESTAMP_CHARS = 16;
+  private static final int TIMESTAMP_CHARS = "2026-11-20 14:30".length();
 
   private SuitesPage() {}
 
@@ -58,7 +58,8 @@ final class SuitesPage {
   }
 
   /**
-   * Writes the table of findings. The data comes from the findings folder, so it includes runs on
+   * Writes the table of findings, with a column per night, that is, per run of the suite. The data
+   * comes from the findings folder, so it includes runs on
    * other machines.
    */
   private static void writeFindings(MarkupWriter markup, List<TrackedFinding> findings) {

@@ -10,10 +10,13 @@ import minos.results.runs.RunSummary;
  * Draws one measured value, such as the latency, over a series of runs.
  *
  * @param runCount the number of runs, including those without a value
- * @param axisMax the value at the top of the chart, or 0 to use the largest measured value
+ * @param axisMax the value at the top of the chart, or {@link #AUTO_SCALE}
  */
 record TrendChart(
     List<Point> points, int runCount, double axisMax, Function<Double, String> formatter) {
+  /** As {@code axisMax}, puts the largest measured value at the top of the chart. */
+  static final double AUTO_SCALE = 0;
+
   private static final double LEFT = 64;
   private static final double RIGHT = 380;
   private static final double TOP = 8;
@@ -44,11 +47,12 @@ record TrendChart(
     markup.close();
     StringBuilder line = new StringBuilder();
     for (Point point : points) {
+      String moveOrLineTo = line.isEmpty() ? "M" : "L";
       line.append(
           String.format(
               Locale.ROOT,
               "%s%.1f %.1f",
-              line.isEmpty() ? "M" : "L",
+              moveOrLineTo,
               x(point),
               y(point, scaleMax)));
     }

@@ -21,7 +21,7 @@ final class TrendsPage {
   /**
    * A metric to draw.
    *
-   * @param axisMax the value at the top of the chart, or 0 to use the largest measured value
+   * @param axisMax the value at the top of the chart, or {@link TrendChart#AUTO_SCALE}
    */
   private record Metric(
       String name,
@@ -32,7 +32,7 @@ final class TrendsPage {
   private static final List<Metric> METRICS =
       List.of(
           new Metric(
-              "availability", 1, run -> run.metrics().availability(), RunTable::formatPercent),
+              "availability", /* axisMax= */ 1, run -> run.metrics().availability(), RunTable::formatPercent),
           durationMetric("longest recovery", run -> run.metrics().recoveryNanos()),
           durationMetric("p99 latency of successful operations", run -> run.metrics().p99Nanos()),
           durationMetric("time until the contradiction", run -> run.metrics().detectedNanos()));
@@ -50,9 +50,8 @@ final class TrendsPage {
     Map<String, List<RunSummary>> tests = new TreeMap<>();
     for (RunSummary run : runs) {
       String flaws = run.setup().flaws().isEmpty() ? "" : " · flaw " + run.setup().flaws();
-      List<RunSummary> testRuns =
-          tests.computeIfAbsent(
-              run.setup().name() + " · " + run.setup().world() + flaws, none -> new ArrayList<>());
+      String title = run.setup().name() + " · " + run.setup().world() + flaws;
+      List<RunSummary> testRuns = tests.computeIfAbsent(title, key -> new ArrayList<>());
       if (testRuns.size() < RUNS_MAX) {
         testRuns.add(run);
       }
@@ -103,6 +102,6 @@ final class TrendsPage {
   }
 
   private static Metric durationMetric(String name, Function<RunSummary, @Nullable Number> value) {
-    return new Metric(name, 0, value, nanos -> RunTable.formatNanos(nanos.longValue()));
+    return new Metric(name, TrendChart.AUTO_SCALE, value, nanos -> RunTable.formatNanos(nanos.longValue()));
   }
 }

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 /**
  * An HTTP response.
  *
- * @param contentType content type
  * @param securityPolicy the content security policy
  * @param downloadName file name of a download, or "" to show the content
  * @param length in bytes; -1 if unknown
@@ -35,7 +34,7 @@ record WebResponse(
     return ofString(200, HTML, STRICT_SECURITY_POLICY, html);
   }
 
-  /** Creates an error response with a message of one line. */
+  /** Creates a plain-text response, usually for an error. */
   static WebResponse error(int status, String line) {
     return ofString(status, "text/plain; charset=utf-8", STRICT_SECURITY_POLICY, line + "\n");
   }
@@ -44,6 +43,6 @@ record WebResponse(
       int status, String contentType, String securityPolicy, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return new WebResponse(
-        status, contentType, securityPolicy, "", bytes.length, out -> out.write(bytes));
+        status, contentType, securityPolicy, /* downloadName= */ "", bytes.length, out -> out.write(bytes));
   }
 }

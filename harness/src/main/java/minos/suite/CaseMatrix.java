@@ -23,8 +23,8 @@ public record CaseMatrix(
     boolean isOptional,
     String location) {
   /**
-   * Each nightly run gets its own seed range. A power of ten, so a seed's leading digits are the
-   * night number.
+   * The size of each nightly run's own seed range. It is a power of ten, so a seed's leading digits
+   * are the number of the night.
    */
   private static final long SEEDS_PER_NIGHT = 1_000_000;
 
@@ -42,9 +42,8 @@ public record CaseMatrix(
    * planted flaw keeps its seeds, since not every seed reveals the flaw.
    */
   CaseMatrix forNight(long night) {
-    return expectation == SuiteCase.Expectation.INVALID
-        ? this
-        : new CaseMatrix(
+    boolean expectsViolation = expectation == SuiteCase.Expectation.INVALID;
+    return expectsViolation ? this : new CaseMatrix(
             withShiftedSeeds(options, night),
             excludes.stream().map(exclude -> withShiftedSeeds(exclude, night)).toList(),
             includes.stream().map(include -> withShiftedSeeds(include, night)).toList(),
@@ -85,6 +84,7 @@ public record CaseMatrix(
 
   private static List<Map<String, String>> product(Map<String, List<String>> options) {
     List<Map<String, String>> product = new ArrayList<>(List.of(Map.of()));
+    // The first option varies slowest. The seed starts there, and moves to the end afterwards.
     for (Map.Entry<String, List<String>> option : seedFirst(options).entrySet()) {
       List<Map<String, String>> extended = new ArrayList<>();
       for (Map<String, String> partial : product) {

@@ -20,12 +20,12 @@ public record CaseReport(
 
   /** The report of a case that did not run. */
   public static CaseReport notRun(SuiteCase testCase, String why) {
-    return new CaseReport(testCase, CaseStatus.NOT_RUN, why, List.of());
+    return new CaseReport(testCase, CaseStatus.NOT_RUN, why, /* attempts= */ List.of());
   }
 
   /** The report of a case that cannot run in this environment. */
   public static CaseReport unavailable(SuiteCase testCase, String why) {
-    return new CaseReport(testCase, CaseStatus.UNAVAILABLE, why, List.of());
+    return new CaseReport(testCase, CaseStatus.UNAVAILABLE, why, /* attempts= */ List.of());
   }
 
   /**
@@ -59,13 +59,13 @@ public record CaseReport(
   public static Optional<Quarantine> quarantineOf(
       SuiteCase testCase, List<Quarantine> quarantine, LocalDate today) {
     return quarantine.stream()
-        .filter(entry ->
-            entry.casePattern().filter(testCase::matchesName).isPresent()
-                && !entry.isExpired(today))
+        .filter(entry -> entry.casePattern().filter(testCase::matchesName).isPresent())
+        .filter(entry -> !entry.isExpired(today))
         .findFirst();
   }
 
-  /** An inconclusive replay leaves its finding open, but does not fail the suite. */
+  /** Reports a replay of an earlier finding that did not fail again. Without a valid attempt, the
+   * replay counts as unavailable: the finding stays open, but the suite does not fail. */
   private static CaseReport replayWithoutFinding(SuiteCase testCase, List<CaseRunResult> attempts) {
     return countValid(attempts) > 0
         ? new CaseReport(
@@ -167,11 +167,9 @@ public record CaseReport(
     if (attempts.size() == 1) {
       return "";
     }
+    // Each attempt that missed an expected violation advanced the seed.
     int missed = testCase.expectation() == SuiteCase.Expectation.INVALID ? countValid(attempts) : 0;
-    return "passed on attempt "
-        + attempts.size()
-        + (missed == 0
-            ? ""
-            : ", with seed " + testCase.forNextAttempt(missed).option(SuiteCase.SEED));
+    String seedNote = missed == 0 ? "" : ", with seed " + testCase.forNextAttempt(missed).option(SuiteCase.SEED);
+    return "passed on attempt " + attempts.size() + seedNote;
   }
 }

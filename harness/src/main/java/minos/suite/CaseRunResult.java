@@ -84,6 +84,7 @@ public record CaseRunResult(
       Optional<String> knownBug,
       List<Occurrence> occurrences) {
 
+    /** A copy with the fingerprint and the first sighting of the tracked finding. */
     public Finding trackedAs(TrackedFinding tracked) {
       Optional<Instant> first =
           tracked.status().isNewOrReturned()
@@ -154,13 +155,13 @@ public record CaseRunResult(
     return new CaseRunResult(
         ending,
         List.of(why),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        new Times(ended, wallTime, Duration.ZERO),
+        /* command= */ Optional.empty(),
+        /* folder= */ Optional.empty(),
+        /* finding= */ Optional.empty(),
+        /* secondOpinion= */ Optional.empty(),
+        new Times(ended, wallTime, /* checkTime= */ Duration.ZERO),
         Metrics.NONE,
-        List.of());
+        /* notTested= */ List.of());
   }
 
   /** The most important reason for the verdict. */

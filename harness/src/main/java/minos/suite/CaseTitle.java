@@ -14,12 +14,14 @@ final class CaseTitle {
   /** The default duration, which titles omit. */
   private static final String DEFAULT_TIME = "30s";
 
+  /** Matches the end of {@code my case [seed 3]}. */
   private static final Pattern SEED_SUFFIX = Pattern.compile(" ?\\[seed (-?\\d+)]$");
 
   private CaseTitle() {}
 
   static String of(SuiteCase testCase) {
-    return testCase.name().equals(SuitePlan.caseName(testCase.options()))
+    boolean hasGeneratedName = testCase.name().equals(SuitePlan.caseName(testCase.options()));
+    return hasGeneratedName
         ? String.join(", ", titleParts(testCase.options()))
         : SEED_SUFFIX.matcher(testCase.name()).replaceFirst(", seed $1");
   }

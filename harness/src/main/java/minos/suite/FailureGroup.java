@@ -19,13 +19,13 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
   public static List<FailureGroup> of(List<CaseReport> failures) {
     Map<Object, List<CaseReport>> groups = new LinkedHashMap<>();
     for (CaseReport failure : failures) {
-      Object finding =
-          failure
+      // A failure without a finding forms a group of its own.
+      Object findingOrCase = failure
               .finding()
               .<Object>map(CaseRunResult.Finding::fingerprint)
               .orElse(failure.testCase());
       groups
-          .computeIfAbsent(List.of(failure.status(), finding), any -> new ArrayList<>())
+          .computeIfAbsent(List.of(failure.status(), findingOrCase), any -> new ArrayList<>())
           .add(failure);
     }
     return groups.values().stream()
@@ -36,14 +36,15 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
 
   /** Names the other cases; empty if there are none. */
   public Optional<String> describeOthers() {
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
     String titles =
         others.stream()
             .limit(LISTED_CASES_MAX)
             .map(each -> each.testCase().title())
             .collect(Collectors.joining("; "));
-    return others.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
+    return Optional.of(
             "the same symptom in %d more %s: %s%s"
                 .formatted(
                     others.size(),

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param suite the name of the suite
  * @param pods the number of pods and shards
  * @param podCommand the command of each pod, without {@code --results}
- * @param finalExitCodes the exit codes that are final; a pod with any other exit code is retried
+ * @param finalExitCodes the exit codes that are never retried
  * @param casesNeedingDocker how many cases need a Docker engine
  */
 public record KubernetesJob(

@@ -28,18 +28,17 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   /** How many other cases the run of this case should replace. */
   public int casesToReplace(SuiteCase testCase) {
     Duration overhead = forecast.overhead(testCase);
-    return canExtend(testCase) && overhead.compareTo(SLOW_OVERHEAD) >= 0
-        ? Math.clamp(
-                Math.ceilDiv(LOAD_PER_OVERHEAD * overhead.toNanos(), time(testCase).toNanos()),
-                1,
-                CASES_MAX)
-            - 1
-        : 0;
+    if (!canExtend(testCase) || overhead.compareTo(SLOW_OVERHEAD) < 0) {
+      return 0;
+    }
+    long targetLoadNanos = LOAD_PER_OVERHEAD * overhead.toNanos();
+    int casesPerRun = Math.clamp(Math.ceilDiv(targetLoadNanos, time(testCase).toNanos()), 1, CASES_MAX);
+    return casesPerRun - 1;
   }
 
   /**
-   * The remaining budget needed to start this case. Optional cases use an optimistic estimate, and
-   * risk being cut off. Otherwise one outlier, such as the first run, could leave much of the
+   * The remaining budget needed to start this case. A case that can be extended gets an optimistic estimate, and
+   * risks being cut off. The cautious estimate follows the slowest recent run, such as the first one, and could leave much of the
    * budget unused.
    */
   public Duration timeNeeded(SuiteCase testCase) {
@@ -48,8 +47,9 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
     if (!canExtend(testCase) || overhead.isZero()) {
       return cautious;
     }
-    Duration likely = time(testCase).plus(overhead.multipliedBy(3).dividedBy(2));
-    return likely.compareTo(cautious) < 0 ? likely : cautious;
+    Duration overheadWithMargin = overhead.multipliedBy(3).dividedBy(2);
+    Duration optimistic = time(testCase).plus(overheadWithMargin);
+    return optimistic.compareTo(cautious) < 0 ? optimistic : cautious;
   }
 
   public boolean canReplace(SuiteCase testCase, SuiteCase other) {
@@ -67,8 +67,8 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   }
 
   private boolean canExtend(SuiteCase testCase) {
-    return required.minFraction() < 1
-        && !testCase.isSimulated()
+    boolean maySkipCases = required.minFraction() < 1;
+    return maySkipCases && !testCase.isSimulated()
         && testCase.expectation() == SuiteCase.Expectation.VALID
         && testCase.replay().isEmpty()
         && testCase.option("fault-schedule").equals("dense");

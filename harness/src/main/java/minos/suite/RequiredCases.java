@@ -26,17 +26,16 @@ public record RequiredCases(double minFraction, List<String> patterns) {
   }
 
   /**
-   * Returns messages about required cases that did not run. Ignores replays and unavailable cases.
+   * Returns messages about required cases that did not run. Ignores replays and unavailable cases. A case that a longer run replaced counts as run.
    *
    * @param file the suite's file, as the user named it
    */
   List<String> notRunProblems(List<CaseReport> reports, String file) {
     List<CaseReport> runnable =
         reports.stream()
-            .filter(each ->
-                (each.status() != CaseStatus.UNAVAILABLE
+            .filter(each -> each.status() != CaseStatus.UNAVAILABLE
                         || each.reason().equals(LongerRuns.REPLACED_REASON))
-                    && each.testCase().replay().isEmpty())
+            .filter(each -> each.testCase().replay().isEmpty())
             .toList();
     List<SuiteCase> notRun =
         runnable.stream()
@@ -57,7 +56,8 @@ public record RequiredCases(double minFraction, List<String> patterns) {
                   requiredButNotRun.size() > LISTED_CASES_MAX ? ", ..." : ""));
     }
     int ranCount = runnable.size() - notRun.size();
-    return runnable.isEmpty() || (double) ranCount / runnable.size() >= minFraction
+    boolean ranEnough = runnable.isEmpty() || (double) ranCount / runnable.size() >= minFraction;
+    return ranEnough
         ? List.of()
         : List.of(
             String.format(

@@ -31,16 +31,17 @@ public final class ShardMerger {
             "%s and %s are not shards of the same suite; run all shards with the same file and options"
                 .formatted(shardName(firstReport), shardName(shardReport)));
       }
-      if (Stream.of(firstReport, shardReport)
+      long distinctCommits = Stream.of(firstReport, shardReport)
               .flatMap(it -> it.findingSummary().commit().stream())
               .distinct()
-              .count()
-          > 1) {
+              .count();
+      if (distinctCommits > 1) {
         throw new IllegalArgumentException(
             "%s and %s have tested different commits; run all shards on the same one"
                 .formatted(shardName(firstReport), shardName(shardReport)));
       }
-      if (byIndex.put(shard(shardReport).index(), shardReport) != null) {
+      SuiteReport duplicate = byIndex.put(shard(shardReport).index(), shardReport);
+      if (duplicate != null) {
         throw new IllegalArgumentException(
             shardName(shardReport) + " is given twice; name each shard once");
       }
@@ -56,12 +57,14 @@ public final class ShardMerger {
       if (!shardReport.complete()) {
         problems.add("Shard " + index + "/" + count + " did not finish.");
       }
+      // Whether enough cases ran is decided below, for all shards together.
       shardReport.problems().stream()
           .filter(each -> !problems.contains(each) && !shardReport.notRunProblems().contains(each))
           .forEach(problems::add);
       cases.addAll(shardReport.cases());
     }
     SuiteReport merged = merged(firstReport, shardReports, problems, cases);
+    // The merged report shares this list.
     problems.addAll(merged.notRunProblems());
     return merged;
   }
@@ -89,7 +92,7 @@ public final class ShardMerger {
   }
 
   private static SuiteShard shard(SuiteReport shardReport) {
-    return shardReport.request().shard().orElse(new SuiteShard(1, 1));
+    return shardReport.request().shard().orElse(new SuiteShard(/* index= */ 1, /* count= */ 1));
   }
 
   private static String shardName(SuiteReport shardReport) {

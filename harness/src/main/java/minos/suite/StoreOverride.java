@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param options the {@code minos run} options, by name without dashes; empty to keep the options
  *     in the file
- * @param worlds the worlds that the store runs in, the preferred world first
+ * @param worlds the worlds that the store runs in, such as {@code docker}; the preferred world first
  * @param fixedNodeCount the value of {@code --nodes} if the store fixes it, for example because it
  *     has no peers or has roles
  */
@@ -33,7 +33,8 @@ public record StoreOverride(
   }
 
   /**
-   * Returns a copy of the case for the new store, marked to be skipped if unsupported.
+   * Returns a copy of the case for the new store. The copy is optional, so it is skipped if that
+   * store cannot run it.
    *
    * @return empty if the case plants a bug, which works only in the original store
    */

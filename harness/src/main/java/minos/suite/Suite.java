@@ -8,7 +8,7 @@ import minos.quarantine.Quarantine;
 /**
  * A suite as described by its file.
  *
- * @param scenarios named cases, which run first
+ * @param scenarios individually named cases, which run before the cases of the matrices
  * @param budget the wall time limit in the file, if any
  * @param mustRun the cases that must run regardless of the budget
  * @param retries how often to retry after an error or unknown verdict; store failures are never
@@ -52,6 +52,6 @@ public record Suite(
     /**
      * The default tolerance: larger than the usual differences between machines and times of day.
      */
-    public static final Tolerance DEFAULT = new Tolerance(0.05, 1.0, 1.0, 2.0);
+    public static final Tolerance DEFAULT = new Tolerance(/* availability= */ 0.05, /* recovery= */ 1.0, /* p99= */ 1.0, /* check= */ 2.0);
   }
 }

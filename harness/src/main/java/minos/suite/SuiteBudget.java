@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Divides a suite's time budget: at most a third for replays, at most half for shrinking, and the
+ * Divides a suite's time budget: at most a third for replays of earlier findings, at most half for shrinking, and the
  * rest for cases.
  *
  * @param total the total budget; empty for no limit
@@ -22,8 +22,8 @@ public record SuiteBudget(Optional<Duration> total) {
    * @param end when the replay would end, measured from the start of the suite
    */
   public boolean allowsReplay(Duration elapsed, Duration end) {
-    return allowsCase(end, 0)
-        && total.map(it -> elapsed.compareTo(it.dividedBy(3)) < 0).orElse(true);
+    boolean isInFirstThird = total.isEmpty() || elapsed.compareTo(total.get().dividedBy(3)) < 0;
+    return allowsCase(end, /* pendingShrinks= */ 0) && isInFirstThird;
   }
 
   /**
@@ -32,33 +32,32 @@ public record SuiteBudget(Optional<Duration> total) {
    * @param pendingShrinks the number of findings that still have to be shrunk
    */
   public boolean allowsCase(Duration end, int pendingShrinks) {
-    return total
-        .map(it ->
-            end.plus(min(it.dividedBy(2), defaultShrinkTime().multipliedBy(pendingShrinks)))
-                    .compareTo(it)
-                <= 0)
-        .orElse(true);
+    if (total.isEmpty()) {
+      return true;
+    }
+    Duration reservedForShrinking = min(total.get().dividedBy(2), defaultShrinkTime().multipliedBy(pendingShrinks));
+    return end.plus(reservedForShrinking).compareTo(total.get()) <= 0;
   }
 
   /**
-   * Returns the time for shrinking the next pending finding. One complete shrink is better than two
-   * half-finished ones.
+   * Returns the time for shrinking the next pending finding. The remaining time is divided among only as many findings as can
+   * get {@link #SHRINK_MIN} each, since one complete shrink is better than two half-finished ones.
    */
   public Duration shrinkTime(Duration elapsed, int pendingShrinks) {
     if (total.isEmpty()) {
       return defaultShrinkTime();
     }
     Duration remaining = total.get().minus(elapsed);
-    Duration share =
-        remaining.dividedBy(Math.clamp(remaining.dividedBy(SHRINK_MIN), 1, pendingShrinks));
+    int affordableShrinks = Math.clamp(remaining.dividedBy(SHRINK_MIN), 1, pendingShrinks);
+    Duration share = remaining.dividedBy(affordableShrinks);
     return remaining.compareTo(USEFUL_SHRINK_MIN) < 0
         ? Duration.ZERO
         : min(share, defaultShrinkTime());
   }
 
   private Duration defaultShrinkTime() {
-    long seconds = total.orElse(Duration.ZERO).dividedBy(6).toSeconds();
-    return Duration.ofSeconds(Math.clamp(seconds, SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
+    long sixthOfBudget = total.orElse(Duration.ZERO).dividedBy(6).toSeconds();
+    return Duration.ofSeconds(Math.clamp(sixthOfBudget, SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
   }
 
   private static Duration min(Duration one, Duration other) {

@@ -50,9 +50,10 @@ public record SuiteCase(
   /** Large enough that an attempt rarely gets the seed of another case. */
   private static final long ATTEMPT_SEED_STEP = 1000;
 
+  /** Matches the end of {@code my case [seed 3]}. */
   private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed -?\\d+]$");
 
-  /** Matches the option {@code part-seed} as it appears in names and titles. */
+  /** Matches the option {@code part-seed} in a name or a title: {@code part-seed=faults=3}. */
   private static final Pattern PART_SEEDS = Pattern.compile(",? part[- ]seed[= ][\\w=,-]*\\w");
 
   /** The verdict that counts as passed. */
@@ -86,8 +87,8 @@ public record SuiteCase(
         isOptional,
         location,
         options.getOrDefault(SYSTEM, ""),
-        1,
-        Optional.empty());
+        /* attemptLimit= */ 1,
+        /* replay= */ Optional.empty());
   }
 
   /** A copy with another name for the store. */
@@ -108,8 +109,8 @@ public record SuiteCase(
   public SuiteCase with(String option, String value) {
     Map<String, String> newOptions = new LinkedHashMap<>(options);
     newOptions.put(option, value);
-    String renamed =
-        name.equals(SuitePlan.caseName(options)) ? SuitePlan.caseName(newOptions) : name;
+    boolean hasGeneratedName = name.equals(SuitePlan.caseName(options));
+    String renamed = hasGeneratedName ? SuitePlan.caseName(newOptions) : name;
     return new SuiteCase(
         suite,
         renamed,
@@ -122,7 +123,7 @@ public record SuiteCase(
         replay);
   }
 
-  /** The variables set by the {@code var} option. */
+  /** The variables of the store's description that the {@code var} option sets. */
   public Map<String, String> variables() {
     return option(VAR).isEmpty()
         ? Map.of()
@@ -174,12 +175,12 @@ public record SuiteCase(
     return expectation == Expectation.INVALID && option(SYSTEM).contains("@");
   }
 
-  /** The class name for JUnit reports: {@code <suite>.<system>.<workload>}. */
+  /** Returns {@code <suite>.<system>.<workload>}, the {@code classname} in {@code suite.json}. */
   public String classname() {
     return suite + "." + options.get(SYSTEM) + "." + options.get(WORKLOAD);
   }
 
-  /** The class name with the name of the store: {@code <suite>.<store>.<workload>}. */
+  /** Returns {@code <suite>.<store>.<workload>}, the {@code classname} in {@code junit.xml}. */
   public String storeClassname() {
     return suite + "." + store.replace('.', '-') + "." + options.get(WORKLOAD);
   }

@@ -45,13 +45,12 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
    */
   public static SuitePlan of(Suite suite) throws DuplicateCase {
     List<PositionedCase> positionedCases = new ArrayList<>();
-    suite.scenarios().forEach(scenario -> positionedCases.add(new PositionedCase(0, scenario)));
+    suite.scenarios().forEach(scenario -> positionedCases.add(new PositionedCase(/* position= */ 0, scenario)));
     for (CaseMatrix matrix : suite.matrices()) {
       List<Map<String, String>> combinations = matrix.combinations();
       for (int i = 0; i < combinations.size(); i++) {
-        positionedCases.add(
-            new PositionedCase(
-                (i + 0.5) / combinations.size(),
+        double position = (i + 0.5) / combinations.size();
+        positionedCases.add(new PositionedCase(position,
                 asCase(suite.name(), matrix, combinations.get(i))));
       }
     }
@@ -138,7 +137,7 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
     }
   }
 
-  /** Thrown if two cases have the same name; the message contains their positions. */
+  /** Thrown if two cases have the same name; the message names their files and lines. */
   public static final class DuplicateCase extends Exception {
     DuplicateCase(String message) {
       super(message);

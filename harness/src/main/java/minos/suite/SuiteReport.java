@@ -56,7 +56,7 @@ public record SuiteReport(
 
     /** A copy for all shards together. */
     Request withoutShard() {
-      return new Request(suite, file, digest, Optional.empty(), budget, mustRun);
+      return new Request(suite, file, digest, /* shard= */ Optional.empty(), budget, mustRun);
     }
   }
 
@@ -93,13 +93,11 @@ public record SuiteReport(
     if (count(CaseStatus.ERROR) > 0) {
       return SuiteVerdict.ERROR;
     }
-    boolean isUnknown =
-        !complete
+    boolean ranRegularCase = cases.stream().anyMatch(each -> !each.status().isSkipped() && each.testCase().replay().isEmpty());
+    boolean isUnknown = !complete
             || count(CaseStatus.UNKNOWN) + count(CaseStatus.MISSED) > 0
             || !problems.isEmpty()
-            || cases.stream()
-                .allMatch(
-                    each -> each.status().isSkipped() || each.testCase().replay().isPresent());
+            || !ranRegularCase;
     return isUnknown ? SuiteVerdict.UNKNOWN : SuiteVerdict.VALID;
   }
 
@@ -130,6 +128,7 @@ public record SuiteReport(
         request, started, wallTime, complete, versions, problems, newCases, summary);
   }
 
+  /** The cases that replay earlier findings. */
   public List<SuiteCase> replays() {
     return cases.stream().map(CaseReport::testCase).filter(it -> it.replay().isPresent()).toList();
   }
@@ -148,12 +147,10 @@ public record SuiteReport(
    * stopped the suite early.
    */
   public List<String> notRunProblems() {
-    return casesFailingSuite().isEmpty()
-        ? request
-            .mustRun()
-            .map(required -> required.notRunProblems(cases, request.file()))
-            .orElse(List.of())
-        : List.of();
+    if (!casesFailingSuite().isEmpty()) {
+      return List.of();
+    }
+    return request.mustRun().map(required -> required.notRunProblems(cases, request.file())).orElse(List.of());
   }
 
   /** The cases that make the suite fail, in the order of the plan. */
@@ -176,15 +173,14 @@ public record SuiteReport(
   public Map<String, List<String>> notTested() {
     Map<String, List<List<NotTested>>> byStore = new TreeMap<>();
     for (CaseReport each : cases) {
-      each.lastAttempt()
-          .filter(last ->
-              last.ending() == CaseRunResult.Ending.VALID
-                  && each.status() == CaseStatus.PASSED
-                  && each.testCase().replay().isEmpty())
+      if (each.status() == CaseStatus.PASSED && each.testCase().replay().isEmpty()) {
+        each.lastAttempt()
+          .filter(last -> last.ending() == CaseRunResult.Ending.VALID)
           .ifPresent(last ->
               byStore
                   .computeIfAbsent(each.testCase().store(), any -> new ArrayList<>())
                   .add(last.notTested()));
+      }
     }
     Map<String, List<String>> lines = new TreeMap<>();
     for (String store : stores()) {
@@ -203,7 +199,8 @@ public record SuiteReport(
     return lines;
   }
 
-  /** A fault after which the store always fails is in no passed case, and yet was tested. */
+  /** Whether the gap is a fault that a failed run did test. If the store always fails after a fault, no
+   * passed case contains that fault. */
   private boolean isFaultOfFailedRun(String store, NotTested gap) {
     return gap.kind() == NotTested.Kind.FAULTS
         && cases.stream()

@@ -29,6 +29,7 @@ import minos.history.Op;
  */
 public final class MessageLogReader {
   private static final TypeReference<Map<String, Object>> MAP_TYPE = new TypeReference<>() {};
+  /** Matches the number at the end of a client's name, such as {@code c12}. */
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}$");
 
   private final Set<String> nodeNames;
@@ -38,7 +39,7 @@ public final class MessageLogReader {
 
   private final List<Traced> events = new ArrayList<>();
 
-  /** Events buffered until {@link #runStartNanos} is known. */
+  /** Events that wait for {@link #runStartNanos}; each is a function of that start time. */
   private final List<LongFunction<Traced>> pendingEvents = new ArrayList<>();
 
   private final TraceWindow window;
@@ -48,6 +49,7 @@ public final class MessageLogReader {
   /** When the run began, by the clock of the log. */
   private OptionalLong runStartNanos = OptionalLong.empty();
 
+  /** A client's number in the log minus its process number in the history. */
   private int clientNumberOffset;
 
   private MessageLogReader(List<String> nodes, History history, TraceWindow window) {
@@ -80,7 +82,7 @@ public final class MessageLogReader {
         throw new IllegalArgumentException("line %d is not JSON".formatted(lineNumber), e);
       }
     }
-    return new RunTrace(List.copyOf(log.nodeNames), history, List.of(), log.events);
+    return new RunTrace(List.copyOf(log.nodeNames), history, /* faults= */ List.of(), log.events);
   }
 
   private void flushPendingEvents() {
@@ -96,6 +98,7 @@ public final class MessageLogReader {
 
   private void add(JsonNode line, Optional<Instant> start) {
     long nanos = line.path("time").asLong();
+    // A line with "wall" is no message: it relates the log's clock to the wall clock.
     if (line.has("wall")) {
       start.ifPresent(time -> {
         Instant wall = Instant.parse(line.path("wall").asText());
@@ -106,7 +109,8 @@ public final class MessageLogReader {
     String source = line.path("source").asText();
     String target = line.path("target").asText();
     if (!nodeNames.contains(source) && !clientNames.containsKey(source)) {
-      addClient(source, nanos); // An unknown sender that has not received anything yet is a client.
+      // An unknown name that sends before it has received anything belongs to a client.
+      addClient(source, nanos);
     }
     if (!clientNames.containsKey(target)) {
       nodeNames.add(target);
@@ -134,7 +138,7 @@ public final class MessageLogReader {
     return switch (line.path("event").asText()) {
       case "sent" -> new Traced.Sent(nanos, id, source, target, body(line.path("message")));
       case "arrived" -> new Traced.Received(nanos, id);
-      default -> new Traced.Dropped(nanos, id, line.path("event").asText());
+      default -> new Traced.Dropped(nanos, id, /* why= */ line.path("event").asText());
     };
   }
 

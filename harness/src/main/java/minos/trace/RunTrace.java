@@ -22,7 +22,8 @@ public record RunTrace(
   public RunTrace {
     nodes = List.copyOf(nodes);
     faults = List.copyOf(faults);
-    events = events.stream().sorted(Comparator.comparingLong(Traced::nanos)).toList(); // stable
+    // The sort is stable, so simultaneous events keep their order.
+    events = events.stream().sorted(Comparator.comparingLong(Traced::nanos)).toList();
   }
 
   public List<Op> ops() {
@@ -42,11 +43,12 @@ public record RunTrace(
 
   /** The type of a message, ignoring its envelope. */
   public static String messageType(Object body) {
-    return MessageBodyConverter.of(body) instanceof Map<?, ?> map
-        ? map.get("message") instanceof Map<?, ?> innerMessage
-                && innerMessage.containsKey(MessageBodyConverter.TYPE)
-            ? String.valueOf(innerMessage.get(MessageBodyConverter.TYPE))
-            : String.valueOf(map.get(MessageBodyConverter.TYPE))
-        : body.getClass().getSimpleName();
+    if (!(MessageBodyConverter.of(body) instanceof Map<?, ?> fields)) {
+      return body.getClass().getSimpleName();
+    }
+    if (fields.get("message") instanceof Map<?, ?> innerMessage && innerMessage.containsKey(MessageBodyConverter.TYPE)) {
+      return String.valueOf(innerMessage.get(MessageBodyConverter.TYPE));
+    }
+    return String.valueOf(fields.get(MessageBodyConverter.TYPE));
   }
 }

@@ -51,7 +51,7 @@ public final class SimulationTracer {
           });
       hasDiverged = comparedOps != recordedOps.size();
     } catch (RunAbortedException e) {
-      // The rest of the run is not needed.
+      // Thrown by checkNextOp: the history has diverged, or the window has ended.
     }
     return hasDiverged ? Optional.empty() : Optional.of(events);
   }

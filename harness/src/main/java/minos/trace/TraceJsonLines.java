@@ -27,7 +27,7 @@ public final class TraceJsonLines {
     return Stream.concat(
             trace.events().stream().map(event -> new Line(event.nanos(), () -> node(event))),
             trace.ops().stream().map(op -> new Line(op.time(), () -> node(op))))
-        .sorted(Comparator.comparingLong(Line::nanos)) // The sort is stable.
+        .sorted(Comparator.comparingLong(Line::nanos)) // Stable: ties keep their order.
         .map(line -> line.node().get().toString());
   }
 

@@ -17,7 +17,7 @@ import minos.history.Op;
  * The periods of a run for which messages are traced. Each operation causes dozens of events, so a
  * full trace of a long run takes too much memory and time.
  *
- * @param periods start to end, in nanoseconds since the run began; periods do not overlap
+ * @param periods maps the start of each period to its end, in nanoseconds since the run began; periods do not overlap
  */
 public record TraceWindow(NavigableMap<Long, Long> periods) {
   public static final TraceWindow WHOLE =
@@ -39,15 +39,15 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
     if (history.size() <= WHOLE_HISTORY_LINES_MAX) {
       return WHOLE;
     }
-    NavigableMap<Long, Long> periods = new TreeMap<>();
     if (to.isPresent()) {
       return new TraceWindow(new TreeMap<>(Map.of(from, to.getAsLong())));
     }
+    NavigableMap<Long, Long> periods = new TreeMap<>();
     List<Long> anchors = moments.stream().filter(moment -> moment >= from).sorted().toList();
     for (long moment : anchors.isEmpty() ? List.of(from) : anchors) {
       int line = firstLineAt(history, moment);
-      long start =
-          Math.max(from, line <= CONTEXT_LINES ? 0 : history.get(line - CONTEXT_LINES).time());
+      long contextStart = line <= CONTEXT_LINES ? 0 : history.get(line - CONTEXT_LINES).time();
+      long start = Math.max(from, contextStart);
       long end =
           line + CONTEXT_LINES < history.size()
               ? history.get(line + CONTEXT_LINES).time()
@@ -89,7 +89,7 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
         || (event instanceof Traced.Noted noted && TracedNodeEvent.isAboutLeadership(noted.line()));
   }
 
-  /** Keeps only the faults, and the whole operations that begin or end in the window. */
+  /** Keeps all faults, and only the client operations that begin or end in the window, each with both of its lines. */
   public History restrict(History history) {
     if (isWhole()) {
       return history;

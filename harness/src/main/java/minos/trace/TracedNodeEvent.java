@@ -11,6 +11,8 @@ import minos.json.JsonTrees;
  * An event that a node reported, such as a won election.
  *
  * @param event name of the event, such as {@code election-won}
+ * @param term the event's term; 0 if it has none
+ * @param index the event's log index; 0 if it has none
  * @param line the whole event as JSON
  */
 public record TracedNodeEvent(

@@ -1,6 +1,6 @@
 /**
  * What happens inside a cluster during a run: messages, node events, operations and faults on one
- * timeline. Imports {@code run} and the packages below it. Read {@link minos.trace.RunTrace} first.
+ * timeline. Depends on {@code run} and lower packages. Read {@link minos.trace.RunTrace} first.
  */
 @NullMarked
 package minos.trace;

@@ -16,7 +16,7 @@ public record EarlierOccurrences(int searchedCount, List<RunSummary> matchingRun
 
   private static final int RUNS_MAX = 200;
 
-  /** Searches earlier runs for the anomaly of this run; returns nothing if this run has none. */
+  /** Searches earlier runs for the anomaly of this run; returns {@link #NONE} if it has no anomaly. */
   public static EarlierOccurrences of(RunReport run) throws FileAccessException {
     if (run.contradiction().isEmpty()) {
       return NONE;

@@ -21,7 +21,7 @@ import minos.trace.TracedNodeEvent;
  * States and log lines of the nodes in a run.
  *
  * @param nodes the states of each node
- * @param log all nodes' lines in time order. They cover the contradiction, the store's failure, or
+ * @param log all nodes' lines in time order. They cover the consistency violation, the store's failure, or
  *     the end of the run
  * @param omittedLines the number of lines left out of that period
  */
@@ -35,7 +35,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
   /**
    * Reads the node states and the relevant log lines of a run.
    *
-   * @param run the report so far
+   * @param run the report, which still lacks its node activity
    */
   public static NodeActivity of(RunReport run) throws FileAccessException {
     FinishedRun finished = run.finished();
@@ -53,13 +53,13 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
     }
     OptionalLong failureNanos = StoreFailureTrace.startNanos(run);
     long detectedNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.end());
-    long from = run.contradiction().map(Story::start).orElse(run.end());
+    long storyStartNanos = run.contradiction().map(Story::start).orElse(run.end());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
         failureNanos.isPresent()
             ? logs.linesBetween(failureNanos.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
             : logs.linesBetween(
-                Math.max(from - MARGIN_NANOS, detectedNanos - LOOKBACK_MAX_NANOS),
+                Math.max(storyStartNanos - MARGIN_NANOS, detectedNanos - LOOKBACK_MAX_NANOS),
                 detectedNanos + MARGIN_NANOS);
     List<Long> anchorTimes =
         failureNanos.isPresent()
@@ -67,15 +67,15 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
             : anchorTimes(
                 finished.faults(),
                 run.contradiction().map(Contradiction::operations).orElse(List.of()),
-                from,
-                detectedNanos);
+                storyStartNanos,
+detectedNanos);
     List<NodeLogs.Line> shown = nearestLines(lines, anchorTimes);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
   }
 
   /**
-   * The times around which to show log lines: {@code to}, operation completions, and fault starts
-   * and ends.
+   * The times between {@code from} and {@code to} around which to show log lines: the ends of the
+   * operations, the starts and ends of the faults, and {@code to} itself.
    */
   public static List<Long> anchorTimes(
       List<FaultRecord> faults, List<OperationSpan> contradiction, long from, long to) {
@@ -93,21 +93,20 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
   /** Selects about the same number of lines around each given time. */
   public static List<NodeLogs.Line> nearestLines(
       List<NodeLogs.Line> lines, List<Long> anchorTimes) {
-    int[] lineIndexes =
+    int[] anchorIndexes =
         anchorTimes.stream()
             .mapToInt(moment -> (int) lines.stream().filter(line -> line.nanos() <= moment).count())
             .toArray();
     return IntStream.range(0, lines.size())
         .boxed()
-        .sorted(
-            Comparator.comparingInt(line ->
-                IntStream.of(lineIndexes)
-                    .map(anchor -> Math.abs(anchor - line))
-                    .min()
-                    .orElse(line)))
+        .sorted(Comparator.comparingInt(index -> distanceToNearestAnchor(index, anchorIndexes)))
         .limit(LINES_MAX)
         .sorted()
         .map(lines::get)
         .toList();
+  }
+
+  private static int distanceToNearestAnchor(int index, int[] anchorIndexes) {
+    return IntStream.of(anchorIndexes).map(anchor -> Math.abs(anchor - index)).min().orElse(index);
   }
 }

@@ -82,12 +82,10 @@ public record NodeStates(String node, List<StatePeriod> periods) {
             .map(Finding::evidence)
             .filter(crash -> crash.node().equals(Optional.of(node)))
             .flatMapToLong(crash -> crash.nanos().stream())
+            // The end of a period is exclusive; + 1 keeps the node down at the end of the run.
             .mapToObj(nanos ->
-                endAtFirstSuccess(
-                    node,
-                    new StatePeriod(
-                        State.DOWN, nanos, Math.max(nanos, end) + 1, node + " has exited"),
-                    spans))
+                new StatePeriod(State.DOWN, nanos, Math.max(nanos, end) + 1, node + " has exited"))
+            .map(period -> endAtFirstSuccess(node, period, spans))
             .toList();
     Stream<StatePeriod> others =
         periods.stream()
@@ -124,7 +122,8 @@ public record NodeStates(String node, List<StatePeriod> periods) {
         spans.stream()
             .filter(span -> span.from() > period.from() && span.from() < period.to())
             .filter(span -> span.outcome() == Op.Type.OK && span.node().equals(node))
-            // A paused node delays a request, but a node that is down refuses it.
+            // A node that is down refuses requests, so it was up when this one was sent. A paused
+            // node only delays them, so only the response proves that it resumed.
             .mapToLong(span -> isDown ? span.from() : Math.min(span.to(), period.to()))
             .min()
             .orElse(period.to());
@@ -143,7 +142,8 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     if (fault.value() instanceof FaultValue.CutLinks(Grudge grudge)) {
       long reachable =
           nodes.stream().filter(it -> !grudge.cuts(node, it) && !grudge.cuts(it, node)).count();
-      if (2 * reachable > nodes.size()) {
+      boolean reachesMajority = 2 * reachable > nodes.size();
+      if (reachesMajority) {
         return Optional.empty();
       }
       return Optional.of(

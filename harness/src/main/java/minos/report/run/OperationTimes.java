@@ -21,14 +21,15 @@ import minos.report.picture.RecordedTimes;
 
 /**
  * Formats references to operations by time, to match tables and charts: {@code process 6 read 3 at
- * 14.213 s}. Unknown operations are cited by index.
+ * 14.213 s}. Operations that are not in {@code spans} are cited by index.
  *
  * @param spans the operations, with their display times
  */
 public record OperationTimes(List<OperationSpan> spans) {
   /**
-   * Returns a formatter for a reason, or empty if times cannot tell its operations apart. That
-   * happens in histories without times, and with microsecond in-memory calls.
+   * Returns a formatter for the operations that {@code reason} cites, or empty if their printed
+   * times are not distinct. That happens in histories without times, and with in-memory calls that
+   * take microseconds.
    *
    * @param history empty if only the contradiction is available
    * @param core the contradiction's operations, with their display times
@@ -37,14 +38,19 @@ public record OperationTimes(List<OperationSpan> spans) {
       Reason reason, Optional<Columns> history, List<OperationSpan> core) {
     Map<Long, OperationSpan> spans = new HashMap<>();
     core.forEach(span -> spans.put(span.index(), span));
-    history.ifPresent(columns ->
-        reason
-            .references()
-            .flatMap(reference -> find(columns, reference.index()).stream())
-            .map(RecordedTimes.of(columns)::of)
-            .forEach(span -> spans.putIfAbsent(span.index(), span)));
-    Set<String> times = new HashSet<>(Set.of(formatSeconds(0)));
-    return spans.values().stream().allMatch(span -> times.add(formatSeconds(span.waitedUntil())))
+    if (history.isPresent()) {
+      Columns columns = history.get();
+      RecordedTimes displayTimes = RecordedTimes.of(columns);
+      reason
+          .references()
+          .flatMap(reference -> find(columns, reference.index()).stream())
+          .map(displayTimes::of)
+          .forEach(span -> spans.putIfAbsent(span.index(), span));
+    }
+    Set<String> times = new HashSet<>();
+    spans.values().forEach(span -> times.add(formatSeconds(span.waitedUntil())));
+    boolean areDistinctAndNonZero = times.size() == spans.size() && !times.contains(formatSeconds(0));
+    return areDistinctAndNonZero
         ? Optional.of(new OperationTimes(List.copyOf(spans.values())))
         : Optional.empty();
   }
@@ -81,7 +87,7 @@ public record OperationTimes(List<OperationSpan> spans) {
             .map(completion -> " at " + formatSeconds(completion.time()));
   }
 
-  /** The operation that has an event with this index. */
+  /** Finds the operation whose invocation or completion has this index, by binary search. */
   private static Optional<OperationSpan> find(Columns history, long index) {
     int low = 0;
     int high = history.events() - 1;

@@ -74,7 +74,7 @@ public record RunReport(
         statistics,
         ReplicationStatistics.of(finished.info(), statistics, spans),
         new Availability(spans, periods),
-        new FolderContext(List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
+        new FolderContext(/* files= */ List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
   }
 
   /** A copy with links to these files of the run. */
@@ -171,9 +171,8 @@ public record RunReport(
   /** The findings that come from the servers: crashes, error reports and stack dumps. */
   public List<Finding> serverFindings() {
     return outcome().distinctFindings().stream()
-        .filter(it ->
-            it.kind() != Finding.Kind.CONTRADICTION
-                && (it.hasSpecificSignature() || !it.evidence().report().isEmpty()))
+        .filter(it -> it.kind() != Finding.Kind.CONTRADICTION)
+        .filter(it -> it.hasSpecificSignature() || !it.evidence().report().isEmpty())
         .toList();
   }
 
@@ -184,24 +183,29 @@ public record RunReport(
 
   /** The data for the charts of this run. */
   public Timeline timeline() {
-    long lastIndex = spans.isEmpty() ? -1 : spans.getLast().index();
-    // Ballast (background) operations are not in the history, so add them.
-    List<OperationSpan> drawn =
-        contradiction.isPresent() && !outcome().findingsOf(RunCheck.BALLAST).isEmpty()
-            ? Stream.concat(
-                    spans.stream(),
-                    contradiction.get().operations().stream()
-                        .filter(span -> span.index() > lastIndex))
-                .sorted(Comparator.comparingLong(OperationSpan::from))
-                .toList()
-            : spans;
     return new Timeline(
-        drawn,
+        spansWithBallast(),
         contradiction(),
         faultPeriods,
         context.nodeActivity().nodes(),
         test().clients().concurrency(),
         StoreFailureTrace.startNanos(this));
+  }
+
+  /**
+   * The history's operations, plus the ballast operations of the contradiction. Ballast is
+   * background load that the history does not record.
+   */
+  private List<OperationSpan> spansWithBallast() {
+    if (contradiction.isEmpty() || outcome().findingsOf(RunCheck.BALLAST).isEmpty()) {
+      return spans;
+    }
+    long lastIndex = spans.isEmpty() ? -1 : spans.getLast().index();
+    Stream<OperationSpan> ballast =
+        contradiction.get().operations().stream().filter(span -> span.index() > lastIndex);
+    return Stream.concat(spans.stream(), ballast)
+        .sorted(Comparator.comparingLong(OperationSpan::from))
+        .toList();
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */

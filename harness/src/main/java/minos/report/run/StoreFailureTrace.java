@@ -21,10 +21,10 @@ public final class StoreFailureTrace {
 
   /** The command that shows the servers' logs; empty if there is no such failure. */
   public static Optional<String> command(RunReport run) {
-    Duration start = Duration.ofSeconds(Duration.ofNanos(startNanos(run).orElse(0)).toSeconds());
-    String from = start.isZero() ? "" : " --from " + Durations.label(start);
+    long startSeconds = Duration.ofNanos(startNanos(run).orElse(0)).toSeconds();
+    String fromOption = startSeconds == 0 ? "" : " --from " + Durations.label(Duration.ofSeconds(startSeconds));
     return failure(run)
-        .map(failure -> MinosCommandName.get() + " trace " + ShellText.quote(run.folder()) + from);
+        .map(failure -> MinosCommandName.get() + " trace " + ShellText.quote(run.folder()) + fromOption);
   }
 
   /**
@@ -35,6 +35,7 @@ public final class StoreFailureTrace {
     return failure(run).map(finding -> startNanos(run, finding)).orElseGet(OptionalLong::empty);
   }
 
+  /** The run's first finding, if the store failed or the finding names a node. */
   private static Optional<Finding> failure(RunReport run) {
     return run.outcome().distinctFindings().stream()
         .findFirst()
@@ -55,8 +56,8 @@ public final class StoreFailureTrace {
   }
 
   /**
-   * min(last success, start of the last fault), because a store may recover for only some
-   * operations.
+   * The last success or the start of the last fault, whichever is earlier. A success after that
+   * fault does not prove health, because a store may recover for only some operations.
    */
   private static long lastHealthyNanos(RunReport run) {
     long lastOk = lastOkNanos(run.spans().stream()).orElse(0);

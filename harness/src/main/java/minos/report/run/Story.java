@@ -28,12 +28,14 @@ public record Story(
   private static final long DAMAGE_DELAY_NANOS = 3_000_000_000L;
 
   private static final int OPERATIONS_MAX = 6;
+  private static final Story EMPTY = new Story(List.of(), List.of(), 0, List.of());
 
   public enum Kind {
     FAULT,
     HEALING,
     ELECTION,
     OPERATION,
+    /** The operation whose result the model does not allow. */
     REFUSED_OPERATION
   }
 
@@ -61,7 +63,7 @@ public record Story(
   public static Story of(Timeline timeline, int eventsMax) {
     Optional<Contradiction> contradiction = timeline.contradiction();
     if (contradiction.isEmpty() && timeline.failingSince().isEmpty()) {
-      return new Story(List.of(), List.of(), 0, List.of());
+      return EMPTY;
     }
     long failureNanos = timeline.failingSince().orElse(0);
     long start = contradiction.map(Story::start).orElse(failureNanos - DAMAGE_DELAY_NANOS);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param faultPeriods the faults, ordered by request time
  * @param nodes the states of each node
  * @param clientCount the number of clients, or 0 if unknown; after an unknown outcome, process p
- *     continues as process p + clients
+ *     continues as process p + clientCount
  * @param failingSince the start of a failure other than a consistency violation, such as a crash
  */
 public record Timeline(
@@ -31,7 +31,7 @@ public record Timeline(
     int clientCount,
     OptionalLong failingSince) {
 
-  /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
+  /** The time at which the last operation or fault ended, in nanoseconds since the run began; at least 1. */
   public long end() {
     long lastOperationEnd =
         spans.stream().mapToLong(OperationSpan::lastKnownTime).reduce(1, Math::max);
@@ -57,18 +57,18 @@ public record Timeline(
     List<String> healed = new ArrayList<>();
     for (FaultPeriod fault : faultPeriods) {
       if (fault.overlaps(Story.start(violation), violation.endNanos())) {
-        // A fault may take effect before it is proven.
+        // from() is when the fault was proven, but it may have taken effect since its request. So
+        // if the proof came after the violation, show the time of the request, too.
         String requestNote =
             fault.from() > violation.endNanos()
                 ? ", requested at " + formatSeconds(fault.requestedNanos())
                 : "";
-        (fault.to() < illegalStartNanos ? healed : active).add(labelWithTimes(fault) + requestNote);
+        List<String> group = fault.to() < illegalStartNanos ? healed : active;
+        group.add(labelWithTimes(fault) + requestNote);
       }
     }
-    return (active.isEmpty()
-            ? "no fault was active"
-            : "active faults: " + String.join("; ", active))
-        + (healed.isEmpty() ? "" : "; healed before: " + String.join("; ", healed));
+    String activeText = active.isEmpty() ? "no fault was active" : "active faults: " + String.join("; ", active);
+    return activeText + (healed.isEmpty() ? "" : "; healed before: " + String.join("; ", healed));
   }
 
   /** Formats a fault with its times: {@code kill-one n2 (1.000 s to 2.500 s)}. */

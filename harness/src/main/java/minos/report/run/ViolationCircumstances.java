@@ -15,8 +15,8 @@ import minos.report.run.NodeStates.StatePeriod;
  */
 public final class ViolationCircumstances {
   /**
-   * Fault families, the most harmful first; a partition merely exposes the damage from other
-   * faults.
+   * Fault families, the most harmful first. Partitions rank low because they merely expose the
+   * damage from other faults.
    */
   private static final List<String> FAMILIES_BY_SEVERITY =
       List.of(
@@ -81,9 +81,7 @@ public final class ViolationCircumstances {
     if (leadership == null || leadership.to() < nanos) {
       return Optional.of("a follower");
     }
-    return Optional.of(
-        lastLeaderships.values().stream().anyMatch(other -> other.from() > leadership.from())
-            ? "a deposed leader"
-            : "the leader");
+    boolean hasNewerLeader = lastLeaderships.values().stream().anyMatch(other -> other.from() > leadership.from());
+    return Optional.of(hasNewerLeader ? "a deposed leader" : "the leader");
   }
 }

@@ -17,13 +17,17 @@ public final class Availability {
   /** Start times of successful operations, ascending. */
   private final long[] okStarts;
 
+  /** End times of the same operations, in the order of {@link #okStarts}. */
   private final long[] okEnds;
 
   /** {@code earliestEnd[i] = min(okEnds[i..])}. */
   private final long[] earliestEnd;
 
   private final long sliceNanos;
+  /** For each slice of time, whether an operation was pending. */
   private final boolean[] busySlices;
+
+  /** For each slice of time, whether an operation succeeded. */
   private final boolean[] servedSlices;
 
   /** The faults, ordered by start time. */
@@ -61,13 +65,11 @@ public final class Availability {
         i++) {
       ok += okEnds[i] <= fault.to() ? 1 : 0;
     }
-    int firstAfter = firstStartAtOrAfter(fault.to());
-    return new FaultImpact(
-        ok,
-        firstAfter < okStarts.length
-            ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEnd[firstAfter]))
-            : OptionalLong.empty(),
-        fraction(fault.from(), fault.to()));
+    int firstAfterHeal = firstStartAtOrAfter(fault.to());
+    OptionalLong nanosToFirstOk = firstAfterHeal < okStarts.length
+            ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEnd[firstAfterHeal]))
+            : OptionalLong.empty();
+    return new FaultImpact(ok, nanosToFirstOk, fraction(fault.from(), fault.to()));
   }
 
   /** The time within a period during which no fault was active. */
@@ -75,7 +77,8 @@ public final class Availability {
     long total = 0;
     long cursor = from;
     for (FaultPeriod fault : faults) {
-      total += Math.clamp(fault.from() - cursor, 0, to - cursor);
+      long gapBeforeFault = Math.clamp(fault.from() - cursor, 0, to - cursor);
+      total += gapBeforeFault;
       cursor = Math.clamp(fault.to(), cursor, to);
     }
     return total + to - cursor;

@@ -41,8 +41,8 @@ final class ElementVisibilityLatency {
             .filter(span -> !returnedLists(span).isEmpty())
             .sorted(Comparator.comparingLong(OperationSpan::from).reversed())
             .toList();
-    return Optional.of(Percentiles.of(latencies(reads, firstKnownAt(spans, reads))))
-        .filter(all -> all.count() > 0);
+    List<Long> latencies = latencies(reads, firstKnownAt(spans, reads));
+    return latencies.isEmpty() ? Optional.empty() : Optional.of(Percentiles.of(latencies));
   }
 
   /** The list that a read returned; a read of all nodes returns one per node. */
@@ -88,6 +88,7 @@ final class ElementVisibilityLatency {
         if (lists.stream().allMatch(list -> list.contains(element.getKey()))) {
           seenInLaterReads.add(element.getKey());
         } else {
+          // This is the last read that misses the element.
           iterator.remove();
           if (seenInLaterReads.contains(element.getKey())) {
             latencies.add(Math.max(0, read.from() - element.getValue()));
@@ -95,6 +96,7 @@ final class ElementVisibilityLatency {
         }
       }
     }
+    // No read missed the remaining elements.
     unmeasured.keySet().stream()
         .filter(seenInLaterReads::contains)
         .forEach(element -> latencies.add(0L));

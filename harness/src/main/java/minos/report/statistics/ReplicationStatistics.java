@@ -18,6 +18,7 @@ import minos.time.Durations;
  * @param okShare the share of the operations that succeeded
  * @param messages the number of messages between nodes; empty if unknown
  * @param messagesPerOperation the average number of these messages per operation
+ * @param stableLatency how long it takes until every read finds an added element
  */
 public record ReplicationStatistics(
     double okShare,

@@ -24,6 +24,9 @@ import minos.time.Durations;
 public final class CheckReportText {
   private static final String INDENT = "  ";
 
+  /** Where the user finds the reasons that are not shown. */
+  private static final String FULL_LIST_SOURCE = "--json";
+
   private CheckReportText() {}
 
   /**
@@ -83,7 +86,7 @@ public final class CheckReportText {
     Function<Reason, String> reasonFormatter =
         reasonFormatter(shownContradiction, history, Reason::toString);
     int width = columns - INDENT.length();
-    VerdictReasons.of(verdict, shownContradiction, "--json", reasonFormatter)
+    VerdictReasons.of(verdict, shownContradiction, FULL_LIST_SOURCE, reasonFormatter)
         .forEach(reason -> lines.addAll(WordWrap.of(Paint.harmless(reason), width)));
     shownContradiction.ifPresent(contradiction -> {
       lines.addAll(
@@ -107,7 +110,7 @@ public final class CheckReportText {
     return VerdictReasons.of(
         verdict,
         shownContradiction,
-        "--json",
+        FULL_LIST_SOURCE,
         reasonFormatter(shownContradiction, history, fallbackFormatter));
   }
 
@@ -124,6 +127,10 @@ public final class CheckReportText {
 
   private static Optional<Contradiction> contradiction(Verdict verdict, Optional<Columns> history) {
     Optional<Contradiction> recorded = Contradiction.of(verdict);
-    return history.isEmpty() ? recorded : recorded.map(RecordedTimes.of(history.get())::of);
+    if (history.isEmpty()) {
+      return recorded;
+    }
+    RecordedTimes displayTimes = RecordedTimes.of(history.get());
+    return recorded.map(displayTimes::of);
   }
 }

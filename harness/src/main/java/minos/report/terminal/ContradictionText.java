@@ -78,11 +78,9 @@ final class ContradictionText {
   /** A table of some or all of the operations. */
   static List<String> table(Contradiction contradiction, List<OperationSpan> shown, Paint paint) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        (shown.size() < contradiction.operations().size()
-                ? "part of the smallest contradiction"
-                : "the smallest contradiction")
-            + (contradiction.key() == null ? "" : ", key " + contradiction.key()));
+    boolean isExcerpt = shown.size() < contradiction.operations().size();
+    String title = isExcerpt ? "part of the smallest contradiction" : "the smallest contradiction";
+    lines.add(title + (contradiction.key() == null ? "" : ", key " + contradiction.key()));
     List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
     // Without times, the indices of the events show what was concurrent.
     boolean hasTimes =

@@ -53,7 +53,7 @@ public final class CoverageText {
 
   static Optional<String> leaderChanges(Coverage coverage) {
     return coverage.leaderChanges().stream()
-        .mapToObj(changes -> changes + (changes == 1 ? " leader change" : " leader changes"))
+        .mapToObj(count -> count + (count == 1 ? " leader change" : " leader changes"))
         .findFirst();
   }
 
@@ -64,12 +64,12 @@ public final class CoverageText {
         .collect(Collectors.joining(" · "));
   }
 
-  /** Lists what the run did not test. Empty if it has a finding, which no gap invalidates. */
+  /** Lists what the run did not test. Empty if it has a finding, since that holds regardless. */
   public static List<String> notTested(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
-    return !run.outcome().findings().isEmpty()
-        ? List.of()
-        : NotTestedText.briefLines(entries, "verdict.json");
+    return run.outcome().findings().isEmpty()
+        ? NotTestedText.briefLines(entries, "verdict.json")
+        : List.of();
   }
 
   /** Formats {@code 412 of 412 changed objects read back at n1, n2, n3}. */
@@ -88,7 +88,7 @@ public final class CoverageText {
         + (nodes.isEmpty() ? "" : " at " + nodeList);
   }
 
-  /** Formats {@code ballast: 8,120 changes, values up to 1 MB · 1,302 keys read back at n1, n2}. */
+  /** Formats the background writes that are not in the history: {@code ballast: 8,120 changes, values up to 1 MB · 1,302 keys read back at n1, n2}. */
   private static String ballast(BackgroundResults.Ballast ballast) {
     List<String> nodes = ballast.readBackAt();
     String values =

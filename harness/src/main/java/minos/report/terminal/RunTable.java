@@ -76,9 +76,11 @@ public final class RunTable {
   }
 
   private static String shortened(String line, List<String> row, int columns) {
-    boolean keepsWholeLine =
-        row.getFirst().equals(RunSummary.UNREADABLE) || row.getLast().isEmpty();
-    int max = Math.max(columns, line.length() - row.getLast().length() + REASON_WIDTH_MIN);
+    String verdict = row.getFirst();
+    String reason = row.getLast();
+    boolean keepsWholeLine = verdict.equals(RunSummary.UNREADABLE) || reason.isEmpty();
+    int reasonStart = line.length() - reason.length();
+    int max = Math.max(columns, reasonStart + REASON_WIDTH_MIN);
     return keepsWholeLine || line.length() <= max ? line : line.substring(0, max - 1) + "…";
   }
 

@@ -65,9 +65,8 @@ public final class StatisticsText {
         proven.stream()
             .collect(
                 Collectors.groupingBy(FaultPeriod::family, TreeMap::new, Collectors.counting()));
-    StringJoiner topFamilies =
-        new StringJoiner(", ", " (", families.size() > FAMILIES_MAX ? ", ...)" : ")")
-            .setEmptyValue("");
+    String suffix = families.size() > FAMILIES_MAX ? ", ...)" : ")";
+    StringJoiner topFamilies = new StringJoiner(", ", " (", suffix).setEmptyValue("");
     families.entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .limit(FAMILIES_MAX)

@@ -53,18 +53,17 @@ public final class TerminalReport {
     lines.addAll(labelled("why", run.mainReasons(), columns));
     lines.addAll(findings(run, columns));
     lines.addAll(knownBug(run));
-    run.contradiction()
-        .ifPresentOrElse(
-            contradiction -> {
-              lines.add("");
-              int width = columns - INDENT.length();
-              Stream.concat(
-                      ContradictionText.brief(contradiction, FULL_LIST_HINT, paint, width).stream(),
-                      faults(run, contradiction, width).stream())
-                  .forEach(line -> lines.add(INDENT + line));
-              lines.add("");
-            },
-            () -> eventTable(run).forEach(line -> lines.add(INDENT + line)));
+    Optional<Contradiction> contradiction = run.contradiction();
+    if (contradiction.isPresent()) {
+      lines.add("");
+      int width = columns - INDENT.length();
+      ContradictionText.brief(contradiction.get(), FULL_LIST_HINT, paint, width)
+          .forEach(line -> lines.add(INDENT + line));
+      faults(run, contradiction.get(), width).forEach(line -> lines.add(INDENT + line));
+      lines.add("");
+    } else {
+      eventTable(run).forEach(line -> lines.add(INDENT + line));
+    }
     lines.addAll(labelled("disk", powerLossDamage(run), columns));
     lines.addAll(labelled("also", run.doubts(), columns));
     run.missedFlawNote()
@@ -116,9 +115,8 @@ public final class TerminalReport {
       return Optional.of(minos + " shrink " + ShellText.quote(run.folder()));
     }
     Deployment deployment = run.test().deployment();
-    return run.outcome().validity() == Validity.VALID
-            && deployment.system().equals("exec")
-            && !deployment.world().isRemote()
+    boolean isUsersLocalStore = deployment.system().equals("exec") && !deployment.world().isRemote();
+    return run.outcome().validity() == Validity.VALID && isUsersLocalStore
         ? Optional.of(
             minos + " suite store-gate --program " + ShellText.quoteAll(deployment.program()))
         : Optional.empty();
@@ -214,10 +212,10 @@ public final class TerminalReport {
   }
 
   private static List<String> faults(RunReport run, Contradiction contradiction, int columns) {
-    List<String> story = eventTable(run);
-    return story.isEmpty()
+    List<String> table = eventTable(run);
+    return table.isEmpty()
         ? WordWrap.of(Paint.harmless(run.timeline().faultsAround(contradiction)), columns)
-        : story;
+        : table;
   }
 
   /** Lists the files that a power loss changed. They often show where an fsync is missing. */

@@ -56,6 +56,9 @@ public final class VerdictLine {
                 .map(name -> injectedFaultName(name, run))
                 .distinct()
                 .collect(Collectors.joining(","));
+    String counts = isHistoryTooLong(run)
+                ? ""
+                : " · " + OperationCounts.formatOutcomes(ops.ok(), ops.fail(), ops.info());
     return " · %s%s · %s x%s%s · %s · seed %s%s"
         .formatted(
             test.clients().workload(),
@@ -64,14 +67,12 @@ public final class VerdictLine {
             test.deployment().nodes(),
             flaws,
             faults,
-            test.seed(),
-            isHistoryTooLong(run)
-                ? ""
-                : " · " + OperationCounts.formatOutcomes(ops.ok(), ops.fail(), ops.info()));
+            test.seed(), counts);
   }
 
   /**
-   * Whether the history did not fit in the heap. The verdict then comes from the online checker.
+   * Whether the history did not fit in the heap. The report then has no operations, but still has a
+   * verdict, from the online checker.
    */
   private static boolean isHistoryTooLong(RunReport run) {
     return run.statistics().ops() == 0 && run.outcome().validity() != Validity.UNKNOWN;
@@ -84,7 +85,8 @@ public final class VerdictLine {
   private static String injectedFaultName(String selected, RunReport run) {
     Set<String> injectedKinds =
         run.faultPeriods().stream().map(FaultPeriod::kind).collect(Collectors.toSet());
-    return injectedKinds.contains(selected) || !selected.contains("-")
+    boolean namesVariant = selected.contains("-");
+    return injectedKinds.contains(selected) || !namesVariant
         ? selected
         : Fault.fromRecordedLabel(selected)
             .map(fault -> fault.leaderlessVariant().label())

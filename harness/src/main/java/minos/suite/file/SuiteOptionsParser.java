@@ -58,6 +58,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
           SuiteCase.SEED,
           "part-seed");
 
+  /** Matches a range of seeds, such as {@code 1..20}. */
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
   private static final long SEEDS_MAX = 100_000;
 
@@ -77,7 +78,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   /** Parses a scenario into one case for each of its seeds. */
   List<SuiteCase> parseScenario(YamlFields section, String suite) {
     section.requireKnownKeys(optionNamesPlus("name", EXPECT, ATTEMPTS, IF_AVAILABLE));
-    String name = section.requiredString("name", "'stale reads of a deposed leader'");
+    String name = section.requiredString("name", /* example= */ "'stale reads of a deposed leader'");
     Map<String, List<String>> values = withDefaults(explicitOptions(section));
     for (Map.Entry<String, List<String>> option : values.entrySet()) {
       if (option.getValue().size() > 1 && !option.getKey().equals(SuiteCase.SEED)) {
@@ -143,9 +144,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
 
   private CaseMatrix baseMatrix(YamlFields section, Map<String, List<String>> values) {
     return new CaseMatrix(
-        values,
-        List.of(),
-        List.of(),
+        values, /* excludes= */ List.of(), /* includes= */ List.of(),
         expectation(section),
         section.flag(IF_AVAILABLE),
         section.location());

@@ -40,6 +40,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
           "matrix",
           Quarantine.KEY);
   private static final int CASES_MAX = 100_000;
+  private static final int DEFAULT_RETRIES = 1;
 
   /**
    * The options that cases can have, without their dashes.
@@ -69,7 +70,8 @@ public record SuiteParser(Options options, FileReader includeReader) {
    */
   public Suite read(String file, String text) {
     YamlFields root = parseRoot(file, text);
-    String name = root.requiredString("suite", "nightly");
+    String name = root.requiredString("suite", /* example= */ "nightly");
+    // Called only for its check of the name.
     root.stringMatching("suite", "[A-Za-z0-9_-]+", "use only letters, digits, - and _");
     Content mainContent = parseContent(root, name);
     List<Content> all =
@@ -82,7 +84,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
     List<CaseMatrix> matrices = all.stream().flatMap(it -> it.matrices.stream()).toList();
     if (scenarios.isEmpty() && matrices.isEmpty()) {
       throw new MalformedYamlException(
-          file, 1, "nothing to run; add scenarios, a matrix, or another suite under 'also'");
+          file, /* line= */ 1, "nothing to run; add scenarios, a matrix, or another suite under 'also'");
     }
     return new Suite(
         name,
@@ -92,12 +94,12 @@ public record SuiteParser(Options options, FileReader includeReader) {
         mustRun(root),
         root.stringMatching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
             .map(Integer::parseInt)
-            .orElse(1),
+            .orElse(DEFAULT_RETRIES),
         tolerance(root),
         all.stream().flatMap(it -> it.quarantine.stream()).toList(),
-        root.stringMatching("seeds", "file|commit", "expected file or commit")
+        /* seedsFromCommit= */ root.stringMatching("seeds", "file|commit", "expected file or commit")
             .equals(Optional.of("commit")),
-        root.stringMatching("variables", "first|vary", "expected first or vary")
+        /* randomizesVariables= */ root.stringMatching("variables", "first|vary", "expected first or vary")
             .equals(Optional.of("vary")));
   }
 
@@ -105,8 +107,8 @@ public record SuiteParser(Options options, FileReader includeReader) {
     YamlFields root =
         YamlFields.of(
             file,
-            YamlParser.read(file, text, "a suite needs scenarios or a matrix"),
-            "the file",
+            YamlParser.read(file, text, /* emptyFileHint= */ "a suite needs scenarios or a matrix"),
+            /* subject= */ "the file",
             (key, known) -> ClosestMatch.unknownMessage("key", key, known));
     root.requireKnownKeys(KEYS);
     return root;
@@ -159,7 +161,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
       return RequiredCases.ALL;
     }
     if (root.node(MUST_RUN).orElseThrow() instanceof YamlNode.Scalar) {
-      return new RequiredCases(shareOfCases(root, MUST_RUN), List.of());
+      return new RequiredCases(shareOfCases(root, MUST_RUN), /* patterns= */ List.of());
     }
     YamlFields section = root.firstSection(MUST_RUN);
     section.requireKnownKeys("share", "cases");

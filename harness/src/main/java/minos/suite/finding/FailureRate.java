@@ -18,8 +18,8 @@ public record FailureRate(int failed, int runs) {
   }
 
   /**
-   * The number of consecutive passes that rule the bug out: P(streak | bug exists) &le;
-   * errorProbability.
+   * The number of consecutive passes that rule the bug out. If the bug still exists, that many
+   * passes have a probability of at most {@code errorProbability}.
    */
   public long passesToRuleOut(double errorProbability) {
     return ConfidenceInterval.of(failed, runs).missesToRuleOut(errorProbability);

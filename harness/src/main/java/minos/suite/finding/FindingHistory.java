@@ -7,8 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * A finding's results in recent nights (suite runs), oldest first. No entries are added while it is
- * gone.
+ * A finding's results in recent nights (suite runs), oldest first. No entries are added while the finding has the status GONE.
  */
 public record FindingHistory(List<Entry> nights) {
   public static final FindingHistory EMPTY = new FindingHistory(List.of());
@@ -49,8 +48,8 @@ public record FindingHistory(List<Entry> nights) {
   /** The nights from the finding's latest NEW or RETURNED status to its latest failure. */
   public FindingHistory failingPeriod() {
     int first = Math.max(0, lastIndexOf(it -> it.status().isNewOrReturned()));
-    return new FindingHistory(
-        nights.subList(Math.min(first, lastFailureIndex() + 1), lastFailureIndex() + 1));
+    int end = lastFailureIndex() + 1;
+    return new FindingHistory(nights.subList(Math.min(first, end), end));
   }
 
   public FindingHistory sinceLastFailure() {

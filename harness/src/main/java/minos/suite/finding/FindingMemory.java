@@ -36,10 +36,8 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   public FindingMemory plus(PassedRuns tonight) {
     Stream<PassedRuns> otherStoreRuns =
         passedRuns.stream().filter(it -> !it.store().equals(tonight.store()));
-    return new FindingMemory(
-        findings,
-        Stream.concat(otherStoreRuns, Night.append(passedRunsOf(tonight.store()), tonight).stream())
-            .toList());
+    List<PassedRuns> sameStoreRuns = Night.append(passedRunsOf(tonight.store()), tonight);
+    return new FindingMemory(findings, Stream.concat(otherStoreRuns, sameStoreRuns.stream()).toList());
   }
 
   /**
@@ -55,17 +53,18 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
     long passesNeeded = finding.caseRate().passesToRuleOut(BLAME_ERROR_PROBABILITY);
     for (PassedRuns earlier : nights.reversed()) {
       Night night = earlier.night();
-      if (night.started().isBefore(first.started()) && !night.commit().equals(first.commit())) {
+      boolean testedEarlierCommit = night.started().isBefore(first.started()) && !night.commit().equals(first.commit());
+      if (testedEarlierCommit) {
         passesNeeded -= earlier.countWithFaults(finding.example().faultGroups());
         if (passesNeeded <= 0 || lastGoneNight.equals(Optional.of(night))) {
           return night.commit();
         }
       }
     }
-    // Old nights may have been dropped, so fall back to the stored commit.
-    return nights.size() < Night.NIGHTS_KEPT
-        ? Optional.empty()
-        : finding.span().lastGoodCommit().or(() -> lastGoneNight.flatMap(Night::commit));
+    boolean mayHaveDroppedNights = nights.size() >= Night.NIGHTS_KEPT;
+    return mayHaveDroppedNights
+        ? finding.span().lastGoodCommit().or(() -> lastGoneNight.flatMap(Night::commit))
+        : Optional.empty();
   }
 
   private List<PassedRuns> passedRunsOf(String store) {

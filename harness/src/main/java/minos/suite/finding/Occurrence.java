@@ -12,9 +12,10 @@ import minos.results.Scenario;
  * A finding as it occurred in one run.
  *
  * @param reason a sentence, which may quote a server
- * @param faultGroups the fault groups injected before the failure; shrinking reduces them
+ * @param faultGroups the fault groups (such as kills or network faults) injected before the failure; shrinking reduces them
  * @param isMinimal whether all runs with fewer or weaker groups passed
  * @param otherTriggers alternative fault groups that each reproduce the failure alone
+ * @param scenario a fault script that replays the failure, once shrinking has made one
  */
 public record Occurrence(
     Symptom symptom,
@@ -26,7 +27,7 @@ public record Occurrence(
 
   /** Creates an occurrence that has not been shrunk. */
   public Occurrence(Symptom symptom, String reason, List<String> faultGroups) {
-    this(symptom, reason, faultGroups, false, List.of(), Optional.empty());
+    this(symptom, reason, faultGroups, false, /* otherTriggers= */ List.of(), /* scenario= */ Optional.empty());
   }
 
   /** All sets of fault groups that are known to reproduce the finding. */
@@ -57,8 +58,8 @@ public record Occurrence(
   }
 
   public FindingKey key() {
-    return new FindingKey(
-        symptom, isMinimal && symptom.needsTrigger() ? Optional.of(faultGroups) : Optional.empty());
+    boolean hasTrigger = isMinimal && symptom.needsTrigger();
+    return new FindingKey(symptom, hasTrigger ? Optional.of(faultGroups) : Optional.empty());
   }
 
   /**

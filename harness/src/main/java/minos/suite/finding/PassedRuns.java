@@ -9,7 +9,7 @@ import minos.fault.FaultGroups;
  * The valid runs of a store in one suite run. Used to find the last good commit when a bug appears
  * later.
  *
- * @param countsByFaultGroup the number of runs with each fault group
+ * @param countsByFaultGroup the number of runs with each fault group or a stronger one
  * @param situations how often the runs reached each {@link minos.fault.Situation}, by its label
  */
 public record PassedRuns(
@@ -32,7 +32,7 @@ public record PassedRuns(
           .distinct()
           .forEach(group -> counts.merge(group, 1, Integer::sum));
     }
-    return new PassedRuns(night, store, runs.size(), counts, Map.of());
+    return new PassedRuns(night, store, runs.size(), counts, /* situations= */ Map.of());
   }
 
   public PassedRuns withSituations(Map<String, Integer> counts) {

@@ -9,7 +9,7 @@ import minos.suite.finding.FindingHistory.Entry;
  * A finding tracked across nights (suite runs), as stored in its folder.
  *
  * @param formerFingerprint the provisional fingerprint that it had before shrinking, if any
- * @param example the occurrence with the best scenario
+ * @param example the occurrence with the best scenario, which is the fault script for replays
  * @param quarantine a description of its quarantine entry in the latest night, if any
  */
 public record TrackedFinding(
@@ -79,8 +79,8 @@ public record TrackedFinding(
       return replaysUntilGone() <= 0;
     }
     int runs = passedNights.sum(Entry::cases).runs();
-    return runs >= caseRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)
-        || (runs > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT);
+    boolean passedInAllKeptNights = runs > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT;
+    return runs >= caseRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK) || passedInAllKeptNights;
   }
 
   private FailureRate scenarioRate() {

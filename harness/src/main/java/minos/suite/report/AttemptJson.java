@@ -13,7 +13,7 @@ import minos.suite.CaseRunResult;
 import minos.untested.NotTestedJson;
 
 /**
- * Converts an attempt to and from JSON, for {@code suite.json} and the lines of {@code
+ * Converts an attempt (one run of a case) to and from JSON, for {@code suite.json} and the lines of {@code
  * results.jsonl}.
  */
 public final class AttemptJson {
@@ -103,26 +103,16 @@ public final class AttemptJson {
   }
 
   static CaseRunResult read(JsonNode node) {
-    return new CaseRunResult(
-        node.path(FAULT_UNAVAILABLE).asBoolean()
+    CaseRunResult.Ending ending = node.path(FAULT_UNAVAILABLE).asBoolean()
             ? CaseRunResult.Ending.FAULT_UNAVAILABLE
             : CaseRunResult.Ending.valueOf(
-                JsonTrees.requiredString(node, "ending").toUpperCase(Locale.ROOT)),
+                JsonTrees.requiredString(node, "ending").toUpperCase(Locale.ROOT));
+    return new CaseRunResult(ending,
         JsonTrees.strings(node.path("why")),
         SuiteJson.optionalString(node, "command"),
         SuiteJson.optionalString(node, "folder"),
         SuiteJson.optionalString(node, "fingerprint")
-            .map(fingerprint ->
-                new CaseRunResult.Finding(
-                    SuiteJson.optionalString(node, "anomaly").orElse(""),
-                    SuiteJson.optionalString(node, CIRCUMSTANCES).orElse(""),
-                    fingerprint,
-                    SuiteJson.optionalString(node, "firstSeen").map(Instant::parse),
-                    SuiteJson.optionalString(node, KNOWN_BUG),
-                    node.path(OCCURRENCES)
-                        .valueStream()
-                        .map(FindingJson::readOccurrence)
-                        .toList())),
+            .map(fingerprint -> readFinding(node, fingerprint)),
         SuiteJson.optionalString(node, SECOND_OPINION),
         new CaseRunResult.Times(
             Instant.parse(JsonTrees.requiredString(node, "ended")),
@@ -130,6 +120,16 @@ public final class AttemptJson {
             Duration.ofMillis(node.path("checkMillis").asLong())),
         metrics(node),
         NotTestedJson.read(node));
+  }
+
+  private static CaseRunResult.Finding readFinding(JsonNode node, String fingerprint) {
+    return new CaseRunResult.Finding(
+                    SuiteJson.optionalString(node, "anomaly").orElse(""),
+                    SuiteJson.optionalString(node, CIRCUMSTANCES).orElse(""),
+                    fingerprint,
+                    SuiteJson.optionalString(node, "firstSeen").map(Instant::parse),
+                    SuiteJson.optionalString(node, KNOWN_BUG),
+                    node.path(OCCURRENCES).valueStream().map(FindingJson::readOccurrence).toList());
   }
 
   private static CaseRunResult.FaultCounts faults(JsonNode node) {

@@ -18,6 +18,9 @@ import minos.suite.SuiteReport;
  */
 public final class BaselineComparison {
   private static final int RUNS_MIN = 3;
+  private static final String AVAILABILITY = "availability";
+  private static final String P99 = "p99 in ms";
+  private static final String CHECK_TIME = "check time in ms";
 
   /** Shorter check times depend more on the machine than on the checker. */
   private static final double CHECK_MIN_MILLIS = 100;
@@ -62,10 +65,11 @@ public final class BaselineComparison {
   private static boolean isWorse(
       String metric, double current, double baseline, Tolerance tolerance) {
     return switch (metric) {
-      case "availability" -> current < baseline * (1 - tolerance.availability());
-      case "p99 in ms" -> current > baseline * (1 + tolerance.p99());
-      case "check time in ms" ->
+      case AVAILABILITY -> current < baseline * (1 - tolerance.availability());
+      case P99 -> current > baseline * (1 + tolerance.p99());
+      case CHECK_TIME ->
           current > Math.max(CHECK_MIN_MILLIS, baseline) * (1 + tolerance.check());
+      // All other metrics are recovery times, one per fault family.
       default -> current > baseline * (1 + tolerance.recovery());
     };
   }
@@ -87,10 +91,10 @@ public final class BaselineComparison {
     for (CaseRunResult each : attempts) {
       CaseRunResult.Metrics figures = each.metrics();
       if (figures.ops() > 0) {
-        add(values, "availability", (double) figures.ok() / figures.ops());
+        add(values, AVAILABILITY, (double) figures.ok() / figures.ops());
       }
-      figures.p99Micros().ifPresent(micros -> add(values, "p99 in ms", micros / 1e3));
-      add(values, "check time in ms", (double) each.times().checkTime().toMillis());
+      figures.p99Micros().ifPresent(micros -> add(values, P99, micros / 1e3));
+      add(values, CHECK_TIME, (double) each.times().checkTime().toMillis());
       figures
           .recoveryMillis()
           .forEach((family, millis) -> add(values, "recovery from " + family + " in ms", millis));

@@ -15,6 +15,7 @@ import minos.suite.SuiteReport;
 /**
  * A report row for cases that differ only in their seeds.
  *
+ * @param classname {@code <suite>.<store>.<workload>}
  * @param title what the cases test
  * @param casesRun the number of cases that ran
  * @param otherResults counts of the non-passing cases: {@code 1 unknown, 2 not run}

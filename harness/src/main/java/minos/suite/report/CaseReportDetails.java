@@ -13,6 +13,7 @@ import minos.suite.SuiteCase;
  */
 final class CaseReportDetails {
   private static final int REASONS_MAX = 8;
+  private static final int DATE_CHARS = "2026-11-20".length();
 
   private CaseReportDetails() {}
 
@@ -56,7 +57,7 @@ final class CaseReportDetails {
         + finding.fingerprint()
         + finding
             .firstSeen()
-            .map(first -> ", first seen " + first.toString().substring(0, 10))
+            .map(first -> ", first seen " + first.toString().substring(0, DATE_CHARS))
             .orElse("");
   }
 }

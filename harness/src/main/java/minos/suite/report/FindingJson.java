@@ -78,7 +78,7 @@ public final class FindingJson {
         .put("title", finding.example().describe());
     finding.formerFingerprint().ifPresent(old -> node.put("formerly", old));
     finding.quarantine().ifPresent(description -> node.put("quarantine", description));
-    writeFields(node, finding.example().with(Optional.empty()));
+    writeFields(node, finding.example().with(/* newScenario= */ Optional.empty()));
     finding.span().lastGoodCommit().ifPresent(commit -> node.put("lastCommitWithout", commit));
     putNight(node, "firstSeen", "firstCommit", finding.span().first());
     putNight(node, "lastSeen", "lastCommit", finding.span().last());
@@ -112,6 +112,7 @@ public final class FindingJson {
   private static FindingHistory.Entry entry(JsonNode node) {
     FailureRate replays =
         new FailureRate(node.path("failedReplays").asInt(), node.path("replays").asInt());
+    // "failed" and "runs" are totals that include the replays.
     FailureRate cases =
         new FailureRate(
             node.path("failed").asInt() - replays.failed(),
@@ -178,7 +179,7 @@ public final class FindingJson {
     return new FindingSummary(
         optionalString(root, "commit"),
         root.path("quarantine").valueStream().map(FindingJson::quarantine).toList(),
-        Optional.empty(),
+        /* folder= */ Optional.empty(),
         root.path("tracked").valueStream().map(FindingJson::readFinding).toList(),
         JsonTrees.strings(root.path("warnings")));
   }

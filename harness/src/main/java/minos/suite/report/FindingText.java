@@ -1,5 +1,6 @@
 package minos.suite.report;
 
+import minos.suite.finding.Night;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,8 +66,8 @@ public record FindingText(TrackedFinding finding) {
     if (rate.failed() == 0) {
       return rate.runs() == 0 ? "?" : "·";
     }
-    return String.valueOf(
-        BARS.charAt(Math.ceilDiv(BARS.length() * rate.failed(), rate.runs()) - 1));
+    int height = Math.ceilDiv(BARS.length() * rate.failed(), rate.runs());
+    return String.valueOf(BARS.charAt(height - 1));
   }
 
   /**
@@ -88,7 +89,8 @@ public record FindingText(TrackedFinding finding) {
   public String commitRange() {
     TrackedFinding.Span span = finding.span();
     if (!finding.isOpen()) {
-      return range(span.last().commit(), finding.history().nights().getLast().night().commit())
+      Night goneNight = finding.history().nights().getLast().night();
+      return range(span.last().commit(), goneNight.commit())
           .map("fixed in "::concat)
           .orElse("last seen " + span.last().date());
     }
@@ -112,10 +114,9 @@ public record FindingText(TrackedFinding finding) {
   /** The command that runs the finding's regression test, if any. */
   public Optional<String> replayCommand(String minosCommand, String folder) {
     String file = String.join("/", folder, finding.fingerprint(), Scenario.FILE);
-    return finding
-        .example()
-        .scenario()
-        .map(any -> minosCommand + " replay " + ShellText.quote(file));
+    return finding.example().scenario().isPresent()
+        ? Optional.of(minosCommand + " replay " + ShellText.quote(file))
+        : Optional.empty();
   }
 
   /**

@@ -32,8 +32,9 @@ public final class GitHubAnnotations {
     if (lines.size() <= SHOWN_MAX) {
       return lines;
     }
-    int omitted = lines.size() - SHOWN_MAX + 1;
+    // The last annotation counts the omitted failures.
     List<String> shown = new ArrayList<>(lines.subList(0, SHOWN_MAX - 1));
+    int omitted = lines.size() - shown.size();
     shown.add(annotation(report.request().suite(), omitted + " more failures, see the summary"));
     return shown;
   }

@@ -79,6 +79,8 @@ public final class HtmlSummary {
   }
 
   private void addHeader() {
+    // 2026-11-20T14:30:59Z becomes 2026-11-20 14:30 UTC.
+    String started = report.started().toString().replaceFirst("T(..:..).*", " $1 UTC");
     page.append(HEAD);
     add("<title>%s: %s</title>\n", report.request().suite(), verdict());
     add("<h1><span class=\"%s\">%s</span></h1>\n", cssClass(), verdict());
@@ -86,7 +88,7 @@ public final class HtmlSummary {
         "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n",
         report.request().suite(),
         report.formatCounts(),
-        report.started().toString().replaceFirst("T(..:..).*", " $1 UTC"),
+        started,
         SuiteReport.formatDuration(report.wallTime()),
         report.request().shard().map(shard -> ", shard " + shard.label()).orElse(""),
         report.versions().getOrDefault("minos", ""));
@@ -199,7 +201,8 @@ public final class HtmlSummary {
             .filter(each -> !isLogReport(each))
             .map(HtmlSummary::storeFailure)
             .collect(Collectors.toSet());
-    if (storeFailures.contains(Optional.<StoreFailure>empty())) {
+    boolean hasConsistencyViolation = storeFailures.contains(Optional.<StoreFailure>empty());
+    if (hasConsistencyViolation) {
       return "the store gave wrong answers";
     }
     return storeFailures.contains(Optional.of(StoreFailure.DID_NOT_RECOVER))

@@ -28,6 +28,7 @@ public final class IssueText {
                 + finding.example().describe()
                 + "\n\n"
                 + finding.example().reason()));
+    boolean knowsCommit = finding.span().first().commit().isPresent();
     page.append(
 """
 - Status: %s
@@ -39,7 +40,7 @@ public final class IssueText {
                 finding.status().label(),
                 finding.span().first().date(),
                 finding.span().last().date(),
-                finding.span().first().commit().map(any -> "; " + text.commitRange()).orElse(""),
+                knowsCommit ? "; " + text.commitRange() : "",
                 text.rate(),
                 text.sparkline()));
     finding
@@ -56,17 +57,10 @@ public final class IssueText {
                 .append(":\n\n")
                 .append(codeBlock(String.join("\n", scenario.description()))));
     if (finding.isOpen()) {
-      page.append("## Quarantine\n\n")
-          .append(
-              finding
-                  .quarantine()
-                  .map(IssueText::codeBlock)
-                  .orElse(
-                      "To accept it until it is fixed, add this to the store's description:\n\n"
-                          + codeBlock(
-                              "quarantine:\n  "
-                                  + Quarantine.lineToPaste(
-                                      finding.fingerprint(), finding.span().last().date()))));
+      String entry = Quarantine.lineToPaste(finding.fingerprint(), finding.span().last().date());
+      String howToQuarantine = "To accept it until it is fixed, add this to the store's description:\n\n"
+                          + codeBlock("quarantine:\n  " + entry);
+      page.append("## Quarantine\n\n").append(finding.quarantine().map(IssueText::codeBlock).orElse(howToQuarantine));
     }
     return page.toString().strip() + "\n";
   }
@@ -76,6 +70,7 @@ public final class IssueText {
     while (content.contains(fence)) {
       fence += "`";
     }
-    return fence + "text\n" + content.replaceAll("[\\p{Cc}&&[^\\n]]", " ") + "\n" + fence + "\n\n";
+    String controlCharExceptNewline = "[\\p{Cc}&&[^\\n]]";
+    return fence + "text\n" + content.replaceAll(controlCharExceptNewline, " ") + "\n" + fence + "\n\n";
   }
 }

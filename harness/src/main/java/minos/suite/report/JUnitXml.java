@@ -22,6 +22,12 @@ import minos.suite.SuiteReport;
 public final class JUnitXml {
   private static final XMLOutputFactory FACTORY = XMLOutputFactory.newFactory();
 
+  // Indentation depths.
+  private static final int ROOT_DEPTH = 0;
+  private static final int SUITE_DEPTH = 1;
+  private static final int CASE_DEPTH = 2;
+  private static final int DETAIL_DEPTH = 3;
+
   private final SuiteReport report;
   private final XMLStreamWriter xml;
 
@@ -72,32 +78,33 @@ public final class JUnitXml {
 
   private void write() throws XMLStreamException {
     xml.writeStartDocument("UTF-8", "1.0");
-    open(0, "testsuites");
-    open(1, "testsuite", "name", report.request().suite());
+    open(ROOT_DEPTH, "testsuites");
+    open(SUITE_DEPTH, "testsuite", "name", report.request().suite());
     long failures = report.count(CaseStatus.VIOLATION) + report.count(CaseStatus.MISSED);
     writeAttributes("tests", report.cases().size() + suiteProblems.size());
     writeAttributes("failures", failures + suiteProblems.size());
     writeAttributes("errors", report.count(CaseStatus.UNKNOWN) + report.count(CaseStatus.ERROR));
     writeAttributes("skipped", report.count(CaseStatus.QUARANTINED) + report.skippedCases().size());
     writeAttributes("time", seconds(report.wallTime()));
+    // Without fraction and zone: 2026-11-20T14:30:59.
     writeAttributes("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
-    open(3, "properties");
+    open(DETAIL_DEPTH, "properties");
     for (Map.Entry<String, String> version : report.versions().entrySet()) {
-      emptyElement(4, "property", "name", version.getKey(), "value", version.getValue());
+      emptyElement(DETAIL_DEPTH + 1, "property", "name", version.getKey(), "value", version.getValue());
     }
-    close(3);
+    close(DETAIL_DEPTH);
     for (CaseReport caseReport : report.cases()) {
       writeTestCase(caseReport);
     }
     // These problems are written as test cases, since CI systems show nothing else.
     for (int i = 0; i < suiteProblems.size(); i++) {
       openCase(report.request().suite(), "finding " + (i + 1), Duration.ZERO);
-      writeResult("failure", "finding", suiteProblems.get(i), "");
-      close(2);
+      writeResult("failure", "finding", suiteProblems.get(i), /* text= */ "");
+      close(CASE_DEPTH);
     }
-    close(1);
-    close(0);
-    newLine(0);
+    close(SUITE_DEPTH);
+    close(ROOT_DEPTH);
+    newLine(ROOT_DEPTH);
     xml.writeEndDocument();
   }
 
@@ -112,15 +119,15 @@ public final class JUnitXml {
       case UNKNOWN, ERROR -> writeProblem("error", caseReport);
       case QUARANTINED, UNAVAILABLE, NOT_RUN ->
           emptyElement(
-              3, "skipped", "message", caseReport.status().label() + ": " + caseReport.reason());
+              DETAIL_DEPTH, "skipped", "message", caseReport.status().label() + ": " + caseReport.reason());
     }
     writeProperties(CaseReportDetails.of(caseReport));
-    close(2);
+    close(CASE_DEPTH);
   }
 
   private void openCase(String classname, String name, Duration wallTime)
       throws XMLStreamException {
-    open(2, "testcase", "classname", classname, "name", name, "time", seconds(wallTime));
+    open(CASE_DEPTH, "testcase", "classname", classname, "name", name, "time", seconds(wallTime));
   }
 
   /** Puts the reason and the command first, since CI systems show only the first lines. */
@@ -134,9 +141,9 @@ public final class JUnitXml {
     if (caseReport.testCase().replay().isPresent()) {
       return;
     }
-    for (CaseRunResult attempt :
-        caseReport.attempts().subList(0, caseReport.attempts().size() - 1)) {
-      writeResult("flakyError", attempt.ending().label(), attempt.reason(), "");
+    List<CaseRunResult> retriedAttempts = caseReport.attempts().subList(0, caseReport.attempts().size() - 1);
+    for (CaseRunResult attempt : retriedAttempts) {
+      writeResult("flakyError", attempt.ending().label(), attempt.reason(), /* text= */ "");
     }
   }
 
@@ -145,12 +152,12 @@ public final class JUnitXml {
    * Strict parsers reject per-case property elements.
    */
   private void writeProperties(Map<String, String> properties) throws XMLStreamException {
-    open(3, "system-out");
+    open(DETAIL_DEPTH, "system-out");
     for (Map.Entry<String, String> property : properties.entrySet()) {
       xml.writeCharacters(
           sanitize("\n[[PROPERTY|" + property.getKey() + "=" + property.getValue() + "]]"));
     }
-    close(3);
+    close(DETAIL_DEPTH);
   }
 
   private void newLine(int depth) throws XMLStreamException {
@@ -159,7 +166,7 @@ public final class JUnitXml {
 
   private void writeResult(String element, String type, String message, String text)
       throws XMLStreamException {
-    open(3, element, "type", type, "message", message);
+    open(DETAIL_DEPTH, element, "type", type, "message", message);
     xml.writeCharacters(sanitize(text));
     xml.writeEndElement();
   }

@@ -19,6 +19,9 @@ public final class MarkdownSummary {
 
   private static final int CELL_CHARS_MAX = 300;
 
+  /** Kept free for the lines that end a table, such as the count of omitted rows. */
+  private static final int RESERVED_BYTES = 300;
+
   private final StringBuilder page = new StringBuilder();
   private final int bytesMax;
   private int bytes;
@@ -195,7 +198,7 @@ public final class MarkdownSummary {
   }
 
   private boolean fits(String markdown) {
-    return bytes + utf8Length(markdown) + CELL_CHARS_MAX <= bytesMax;
+    return bytes + utf8Length(markdown) + RESERVED_BYTES <= bytesMax;
   }
 
   private void add(String markdown) {
@@ -215,7 +218,7 @@ public final class MarkdownSummary {
     };
   }
 
-  /** Escapes markup in values, which may come from histories. */
+  /** Truncates a value and escapes its HTML and Markdown characters; it may come from a history. */
   private static String escape(String value) {
     return truncate(value)
         .replace("&", "&amp;")

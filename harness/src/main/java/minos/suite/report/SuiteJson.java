@@ -53,6 +53,7 @@ public final class SuiteJson {
     ObjectNode counts = root.putObject("counts");
     Stream.of(CaseStatus.values())
         .forEach(status -> counts.put(status.label(), report.count(status)));
+    // The key "findings" holds the problems; tracked findings are under "tracked".
     report.problems().forEach(root.putArray("findings")::add);
     FindingJson.writeFields(root, report.findingSummary());
     var cases = root.putArray("cases");
@@ -72,16 +73,16 @@ public final class SuiteJson {
     String suite = JsonTrees.requiredString(root, "suite");
     List<CaseReport> cases = new ArrayList<>();
     root.path("cases").forEach(each -> cases.add(caseReport(suite, each)));
+    JsonNode budgetMillis = root.path("budgetMillis");
+    JsonNode required = root.path(MUST_RUN);
     return new SuiteReport(
         new SuiteReport.Request(
             suite,
             JsonTrees.requiredString(root, "file"),
             JsonTrees.requiredString(root, "digest"),
-            optionalString(root, "shard").map(shard -> SuiteShard.parse(shard, Map.of())),
-            Optional.of(root.path("budgetMillis"))
-                .filter(JsonNode::isNumber)
-                .map(millis -> Duration.ofMillis(millis.asLong())),
-            Optional.of(root.path(MUST_RUN)).filter(JsonNode::isObject).map(SuiteJson::mustRun)),
+            optionalString(root, "shard").map(shard -> SuiteShard.parse(shard, /* environment= */ Map.of())),
+            budgetMillis.isNumber() ? Optional.of(Duration.ofMillis(budgetMillis.asLong())) : Optional.empty(),
+            required.isObject() ? Optional.of(mustRun(required)) : Optional.empty()),
         Instant.parse(JsonTrees.requiredString(root, "started")),
         Duration.ofMillis(root.path("wallMillis").asLong()),
         root.path("complete").asBoolean(),
@@ -161,6 +162,7 @@ public final class SuiteJson {
   }
 
   static Optional<String> optionalString(JsonNode node, String field) {
-    return Optional.of(node.path(field)).filter(JsonNode::isTextual).map(JsonNode::textValue);
+    JsonNode value = node.path(field);
+    return value.isTextual() ? Optional.of(value.textValue()) : Optional.empty();
   }
 }

@@ -36,9 +36,13 @@ public final class FindingMatcher {
   private final FindingMemory pastFindings;
   private final List<Quarantine> quarantine;
   private final LocalDate today;
+  /** All known findings, of earlier suite runs and of this one. */
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
+
+  // The replays and shrinks of this suite run only.
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Map<FindingKey, Occurrence> shrunkOccurrences = new HashMap<>();
+
   private final Set<FindingKey> guessedKeys = new LinkedHashSet<>();
 
   /**
@@ -64,9 +68,8 @@ public final class FindingMatcher {
   public void add(SuiteCase testCase, CaseRunResult run) {
     boolean hasFailed = reproducesFinding(testCase, run);
     if (hasFailed || run.ending() == CaseRunResult.Ending.VALID) {
-      replayedFinding(testCase)
-          .ifPresent(key ->
-              replayRates.merge(key, new FailureRate(hasFailed ? 1 : 0, 1), FailureRate::plus));
+      FailureRate oneRun = new FailureRate(hasFailed ? 1 : 0, /* runs= */ 1);
+      replayedFinding(testCase).ifPresent(key -> replayRates.merge(key, oneRun, FailureRate::plus));
     }
     occurrences(testCase, run).forEach(this::add);
   }
@@ -87,27 +90,27 @@ public final class FindingMatcher {
   }
 
   /**
-   * Guesses the trigger by comparing each possible trigger's fingerprint with the quarantine
-   * entries. There are few: kills plus clock jumps give four. This makes quarantines work without
+   * Guesses the trigger of an occurrence that is not shrunk: tries each subset of its fault groups, and keeps those
+   * whose fingerprint is quarantined. There are few subsets: kills plus clock jumps give four. This makes quarantines work without
    * the findings folder, as in pre-merge CI or after a cache miss.
    */
   private void guessQuarantinedKey(Occurrence occurrence) {
-    List<List<String>> triggers = new ArrayList<>(List.of(List.of()));
+    List<List<String>> subsets = new ArrayList<>(List.of(List.of()));
     for (String group : occurrence.possibleCauses()) {
-      triggers.addAll(
-          triggers.stream()
+      List<List<String>> subsetsWithGroup = subsets.stream()
               .filter(it -> it.size() < GUESSED_GROUPS_MAX)
               .map(it -> Stream.concat(it.stream(), Stream.of(group)).toList())
-              .toList());
+              .toList();
+      subsets.addAll(subsetsWithGroup);
     }
-    triggers.stream()
-        .map(it -> new FindingKey(occurrence.symptom(), Optional.of(it)))
+    subsets.stream()
+        .map(trigger -> new FindingKey(occurrence.symptom(), Optional.of(trigger)))
         .filter(key -> quarantineOf(key).isPresent())
         .forEach(guessedKeys::add);
     guessedKeys.forEach(this::register);
   }
 
-  /** The finding that the case replays; empty for a weakened replay. */
+  /** The finding that the case replays; empty if it is no replay, or a replay with weaker faults. */
   Optional<FindingKey> replayedFinding(SuiteCase testCase) {
     return testCase
         .replay()
@@ -117,10 +120,9 @@ public final class FindingMatcher {
   }
 
   public boolean reproducesFinding(SuiteCase testCase, CaseRunResult run) {
-    return replayedFinding(testCase)
-        .filter(
-            key -> run.occurrences().stream().anyMatch(it -> it.symptom().matches(key.symptom())))
-        .isPresent();
+    Optional<FindingKey> replayed = replayedFinding(testCase);
+    return replayed.isPresent()
+        && run.occurrences().stream().anyMatch(it -> it.symptom().matches(replayed.get().symptom()));
   }
 
   /**
@@ -129,16 +131,18 @@ public final class FindingMatcher {
    */
   FindingKey keyOf(SuiteCase testCase, Occurrence occurrence) {
     if (!occurrence.symptom().needsTrigger()) {
+      Comparator<FindingKey> pastThenFewestFrames =
+              Comparator.comparing((FindingKey key) -> pastFindings.find(key).isEmpty())
+                  .thenComparingInt(key -> key.symptom().signature().frames().size());
       return fingerprints.keySet().stream()
           .filter(key -> key.symptom().matches(occurrence.symptom()))
-          .min(
-              Comparator.comparing((FindingKey key) -> pastFindings.find(key).isEmpty())
-                  .thenComparingInt(key -> key.symptom().signature().frames().size()))
+          .min(pastThenFewestFrames)
           .orElse(occurrence.key());
     }
     if (!occurrence.key().isProvisional()) {
       return occurrence.key();
     }
+    // For each criterion, true is likelier than false; finally, a larger trigger is likelier.
     Comparator<FindingKey> likelihood =
         Comparator.comparing(this::isStillPresent)
             .thenComparing(key -> replayedFinding(testCase).equals(Optional.of(key)))
@@ -147,17 +151,23 @@ public final class FindingMatcher {
             .thenComparingInt(key -> key.trigger().orElseThrow().size());
     return fingerprints.keySet().stream()
         .filter(key -> canCause(key, occurrence))
-        .filter(key -> isStillPresent(key) || (isConfirmed(key) && !failedToReproduce(occurrence)))
+        .filter(key -> isStillPresent(key) || hasReturned(key, occurrence))
         .max(likelihood)
         .orElse(occurrence.key());
   }
 
-  public boolean isKnownTrigger(Symptom symptom, String group) {
-    return fingerprints.keySet().stream()
-        .anyMatch(key ->
-            isStillPresent(key) && canCause(key, new Occurrence(symptom, "", List.of(group))));
+  /** Whether a finding that was believed fixed is back, and may explain the occurrence. */
+  private boolean hasReturned(FindingKey key, Occurrence occurrence) {
+    return isConfirmed(key) && !failedToReproduce(occurrence);
   }
 
+  /** Whether this fault group alone triggers an unfixed finding with this symptom. */
+  public boolean isKnownTrigger(Symptom symptom, String group) {
+    Occurrence afterGroup = new Occurrence(symptom, /* reason= */ "", List.of(group));
+    return fingerprints.keySet().stream().anyMatch(key -> isStillPresent(key) && canCause(key, afterGroup));
+  }
+
+  /** Whether the occurrence has the finding's symptom, and all faults of one of its triggers. */
   boolean canCause(FindingKey key, Occurrence occurrence) {
     return key.symptom().equals(occurrence.symptom())
         && triggers(key).stream().anyMatch(occurrence.possibleCauses()::containsAll);
@@ -171,8 +181,7 @@ public final class FindingMatcher {
   }
 
   /**
-   * Whether shrinking could not reproduce the failure. If so, it is probably not a reproducible bug
-   * coming back.
+   * Whether shrinking could not reproduce the failure. If so, the failure is probably not the return of an earlier bug that was reproducible.
    */
   private boolean failedToReproduce(Occurrence provisional) {
     FailureRate rate =
@@ -180,13 +189,14 @@ public final class FindingMatcher {
     return rate.failed() == 0 && rate.runs() > 0;
   }
 
+  /** Whether this suite run has shrunk the finding, or has seen a replay of it fail. */
   private boolean isConfirmed(FindingKey key) {
     return shrunkOccurrences.containsKey(key)
         || replayRates.getOrDefault(key, FailureRate.NONE).failed() > 0;
   }
 
   /**
-   * Whether the bug is believed to exist: it was just shrunk, or it is open and replays have not
+   * Whether the bug is believed to exist: it is new or was just shrunk, or it is open and replays have not
    * ruled it out.
    */
   private boolean isStillPresent(FindingKey key) {
@@ -194,9 +204,8 @@ public final class FindingMatcher {
     if (tracked == null || shrunkOccurrences.containsKey(key)) {
       return true;
     }
-    return tracked.isOpen()
-        && (isConfirmed(key)
-            || replayRates.getOrDefault(key, FailureRate.NONE).runs() < tracked.replaysUntilGone());
+    int replayCount = replayRates.getOrDefault(key, FailureRate.NONE).runs();
+    return tracked.isOpen() && (isConfirmed(key) || replayCount < tracked.replaysUntilGone());
   }
 
   /**
@@ -208,10 +217,10 @@ public final class FindingMatcher {
     boolean hasScenario =
         isStillPresent(key)
             && pastFindings.find(key).filter(TrackedFinding::isReproducible).isPresent();
-    return occurrence.scenario().isEmpty()
-        && !shrunkOccurrences.containsKey(key)
-        && !shrunkOccurrences.containsKey(occurrence.key())
-        && (key.isProvisional() || !hasScenario);
+    boolean isAlreadyShrunk = occurrence.scenario().isPresent()
+        || shrunkOccurrences.containsKey(key)
+        || shrunkOccurrences.containsKey(occurrence.key());
+    return !isAlreadyShrunk && (key.isProvisional() || !hasScenario);
   }
 
   String fingerprint(FindingKey key) {
@@ -254,6 +263,7 @@ public final class FindingMatcher {
       return baseReport.quarantinedBy(entry.get());
     }
     boolean isFirst = decisiveOccurrence.equals(attempts.getLast().occurrences().getFirst());
+    // The reason in the base report describes the first occurrence, which may be quarantined.
     return isFirst
         ? baseReport
         : new CaseReport(testCase, baseReport.status(), decisiveOccurrence.reason(), attempts);
@@ -268,7 +278,8 @@ public final class FindingMatcher {
             key.symptom().store().equals(store)
                 && isStillPresent(key)
                 && quarantineOf(key).isPresent())
-        // Keep testing a trigger that has no scenario to replay, to notice when it is fixed.
+        // Without a scenario to replay, only the regular cases can notice a fix. So they keep such
+        // a trigger, unless it was guessed from a quarantine entry.
         .filter(key ->
             guessedKeys.contains(key)
                 || pastFindings.find(key).flatMap(it -> it.example().scenario()).isPresent())

@@ -74,9 +74,9 @@ public final class Triage {
     failures.forEach(
         (key, matchingFailures) -> tonightsFindings.add(trackSeen(key, matchingFailures)));
     for (TrackedFinding known : previousMemory.findings()) {
-      if (failures.containsKey(known.key())
-          || successorOf(known).isPresent()
-          || known.history().nights().isEmpty()) {
+      boolean isTrackedAbove = failures.containsKey(known.key()) || successorOf(known).isPresent();
+      // The history is empty if only an earlier pass over this same night saw the finding.
+      if (isTrackedAbove || known.history().nights().isEmpty()) {
         continue;
       }
       if (known.isOpen() && report.stores().contains(known.store())) {
@@ -101,13 +101,12 @@ public final class Triage {
             folder,
             tonightsFindings,
             allFindings.stream().flatMap(this::warnings).toList());
-    return new Result(
-        report.with(
-            report.cases().stream().map(each -> reevaluate(each, summary)).toList(), summary),
-        updatedMemory);
+    List<CaseReport> cases = report.cases().stream().map(each -> reevaluate(each, summary)).toList();
+    return new Result(report.with(cases, summary), updatedMemory);
   }
 
   private TrackedFinding trackSeen(FindingKey key, List<Failure> matchingFailures) {
+    // The same bug may be stored under a provisional key, from before it was shrunk.
     Optional<TrackedFinding> predecessor =
         previousMemory.findings().stream()
             .filter(it -> successorOf(it).equals(Optional.of(key)))
@@ -117,15 +116,13 @@ public final class Triage {
     FindingStatus status = history.statusIfSeen();
     Span span =
         known.isEmpty() || status.isNewOrReturned()
-            ? new Span(Optional.empty(), night, night)
+            ? new Span(/* lastGoodCommit= */ Optional.empty(), /* first= */ night, /* last= */ night)
             : known.get().span();
     Occurrence example = chooseExample(key, matchingFailures);
-    TrackedFinding finding =
-        new TrackedFinding(
-            matcher.fingerprint(key),
-            predecessor
+    Optional<String> formerFingerprint = predecessor
                 .map(TrackedFinding::fingerprint)
-                .or(() -> known.flatMap(TrackedFinding::formerFingerprint)),
+                .or(() -> known.flatMap(TrackedFinding::formerFingerprint));
+    TrackedFinding finding = new TrackedFinding(matcher.fingerprint(key), formerFingerprint,
             example,
             span,
             history.plus(nightEntry(example, status, matchingFailures)),
@@ -133,8 +130,8 @@ public final class Triage {
                 .quarantineOf(key)
                 .or(() -> findCaseQuarantine(matchingFailures))
                 .map(Quarantine::description));
-    // Keep the old last-seen date if a bug with a weaker trigger could explain this failure. That
-    // bug would hide a fix.
+    // Keep the old last-seen date if another of tonight's findings could explain this failure.
+    // That finding would make this one look present even after a fix.
     boolean isMasked =
         failures.keySet().stream()
             .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
@@ -155,12 +152,12 @@ public final class Triage {
   }
 
   private TrackedFinding withPassingNight(TrackedFinding known, FindingStatus status) {
-    return known.with(known.history().plus(nightEntry(known.example(), status, List.of())));
+    return known.with(known.history().plus(nightEntry(known.example(), status, /* matchingFailures= */ List.of())));
   }
 
   /**
-   * Returns the shrunk finding that replaces an unshrunk, provisional finding. Requires that the
-   * provisional finding failed in its latest night; a rarer bug is probably unrelated.
+   * Returns tonight's shrunk finding that replaces a provisional one, whose trigger was unknown. The
+   * provisional finding must have failed in its latest night; otherwise it is probably a different, rarer bug.
    */
   private Optional<FindingKey> successorOf(TrackedFinding known) {
     if (!known.key().isProvisional()
@@ -178,7 +175,7 @@ public final class Triage {
   }
 
   /**
-   * Chooses a finding's example. A new scenario replaces the stored scenario only if it is
+   * Chooses a finding's example. A new scenario (the fault script for replays) replaces the stored one only if it is
    * reproducible.
    */
   private Occurrence chooseExample(FindingKey key, List<Failure> matchingFailures) {
@@ -203,7 +200,7 @@ public final class Triage {
         best.reason(),
         key.trigger().orElse(best.faultGroups()),
         key.trigger().isPresent(),
-        List.of(),
+        /* otherTriggers= */ List.of(),
         best.scenario());
   }
 
@@ -214,9 +211,8 @@ public final class Triage {
     int failedReplays =
         (int) matchingFailures.stream().map(Failure::testCase).filter(isOwnReplay).count();
     int failedCases = matchingFailures.size() - failedReplays;
-    int passedCases =
-        passedRuns(example.symptom().store())
-            .countWithFaults(example.isMinimal() ? example.faultGroups() : List.of());
+    List<String> requiredFaults = example.isMinimal() ? example.faultGroups() : List.of();
+    int passedCases = passedRuns(example.symptom().store()).countWithFaults(requiredFaults);
     return new FindingHistory.Entry(
         night,
         status,
@@ -262,8 +258,9 @@ public final class Triage {
   private Stream<String> warnings(TrackedFinding finding) {
     List<String> warnings = new ArrayList<>();
     String fingerprint = finding.fingerprint();
-    if (previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isEmpty()
-        && matcher.quarantineOf(finding.key()).isEmpty()) {
+    boolean wasQuarantined = previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isPresent();
+    boolean hasOwnQuarantine = matcher.quarantineOf(finding.key()).isPresent();
+    if (!wasQuarantined && !hasOwnQuarantine) {
       findCaseQuarantine(failures.getOrDefault(finding.key(), List.of()))
           .ifPresent(entry ->
               warnings.add(
@@ -293,8 +290,8 @@ public final class Triage {
   /** Re-evaluates a failed case, now that all runs of the night are known. */
   private CaseReport reevaluate(CaseReport caseReport, FindingSummary summary) {
     SuiteCase testCase = caseReport.testCase();
-    // The last attempt decides, so move unquarantined failures last. They may have looked
-    // quarantined at the time, and been retried.
+    // A failure that looked quarantined at the time was retried, but may now turn out not to be
+    // quarantined. The last attempt decides, so sort such attempts to the end.
     List<CaseRunResult> attempts =
         caseReport.attempts().stream()
             .sorted(Comparator.comparing(run -> hasUnquarantinedFailure(testCase, run)))
@@ -304,8 +301,8 @@ public final class Triage {
     }
     return matcher
         .decisiveOccurrence(testCase, attempts.getLast())
-        .flatMap(
-            occurrence -> summary.find(matcher.fingerprint(matcher.keyOf(testCase, occurrence))))
+        .map(occurrence -> matcher.keyOf(testCase, occurrence))
+        .flatMap(key -> summary.find(matcher.fingerprint(key)))
         .map(tracked ->
             matcher
                 .report(testCase, attempts)
