@@ -25,7 +25,7 @@ public final class ApplicationCommands implements SubcommandSource {
         TryCommand::new,
         InitCommand::new,
         console -> new MaelstromCommand(),
-        new Child("maelstrom", MaelstromTestCommand::new));
+        new Child(/* parent= */ "maelstrom", MaelstromTestCommand::new));
   }
 
   private record Child(String parent, Subcommand child) implements Subcommand {

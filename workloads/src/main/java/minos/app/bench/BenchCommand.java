@@ -41,7 +41,7 @@ public final class BenchCommand implements Runnable {
             new SimBenchCommand(console, extensions),
             new ShrinkBenchCommand(console, extensions),
             new RaftBenchCommand(console))
-        .forEach(benchmark -> command.addSubcommand(null, new CommandLine(benchmark)));
+        .forEach(benchmark -> command.addSubcommand(/* name= */ null, new CommandLine(benchmark)));
   }
 
   @Override

@@ -27,6 +27,7 @@ import minos.wire.FrameCodec;
  */
 final class BenchConnection implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 20;
+  private static final int CONNECT_TIMEOUT_MILLIS = 1000;
 
   private final SocketChannel channel = SocketChannel.open();
   private final KeySequence keys;
@@ -35,10 +36,11 @@ final class BenchConnection implements AutoCloseable {
   private final long session;
 
   /**
-   * The start time of each outstanding request, by pipeline slot; parallel to {@code sequences}.
+   * The start time of each outstanding request, by pipeline slot.
    */
   private long[] startNanos = {};
 
+  /** The session's sequence number of each outstanding write, by slot; 0 if there is none. */
   private long[] sequences = {};
   private long lastSequence;
   private long requestCount;
@@ -55,10 +57,10 @@ final class BenchConnection implements AutoCloseable {
       throws IOException {
     this.keys = keys;
     try {
-      channel.socket().connect(address, 1000);
+      channel.socket().connect(address, CONNECT_TIMEOUT_MILLIS);
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      write(new Frame.Hello(Optional.empty(), Optional.of(server)));
-      write(new Frame.Ask(new ClientRequest.Propose(0, new OpenSession())));
+      write(new Frame.Hello(/* server= */ Optional.empty(), /* to= */ Optional.of(server)));
+      write(new Frame.Ask(new ClientRequest.Propose(/* id= */ 0, new OpenSession())));
       flush();
       ClientResponse response = awaitResponse();
       if (!(response
@@ -99,7 +101,9 @@ final class BenchConnection implements AutoCloseable {
   }
 
   private void writeRequest(int slot, BenchLoad.Kind kind, long now) throws IOException {
-    long id = slot + sequences.length * ++requestCount;
+    requestCount++;
+    // The id is unique, and id % (number of slots) gives the slot of the response.
+    long id = slot + sequences.length * requestCount;
     startNanos[slot] = now;
     switch (kind) {
       case PUT -> {
@@ -172,6 +176,7 @@ final class BenchConnection implements AutoCloseable {
         && (reply instanceof Reply.Done || reply instanceof Reply.Value);
   }
 
+  /** Reads the next length-prefixed response, skipping other frames; empty if it is incomplete. */
   private Optional<ClientResponse> readResponse() throws IOException {
     if (in.remaining() < Integer.BYTES
         || in.remaining() < Integer.BYTES + in.getInt(in.position())) {

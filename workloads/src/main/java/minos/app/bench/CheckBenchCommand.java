@@ -48,6 +48,8 @@ import picocli.CommandLine.Option;
 final class CheckBenchCommand implements Callable<Integer> {
 
   private static final int ROUNDS = 5;
+  private static final int TRANSACTION_CLIENTS = 20;
+  private static final long SEED = 1;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(20);
 
@@ -146,6 +148,7 @@ final class CheckBenchCommand implements Callable<Integer> {
     int smallOps = Math.min(ops, 10_000);
 
     List<HistoryShape> shapes = new ArrayList<>();
+    // Each shape takes the kind of object, the number of operations and the number of clients.
     shapes.add(multiKeyShape(Kind.REGISTER, ops, 5));
     shapes.add(multiKeyShape(Kind.REGISTER, ops, 20));
     shapes.add(multiKeyShape(Kind.REGISTER, ops, 20).withDistinctValues(5));
@@ -189,7 +192,7 @@ final class CheckBenchCommand implements Callable<Integer> {
   }
 
   private void measureSequential() {
-    HistoryShape valid = HistoryShape.of(Kind.REGISTER, Math.min(ops, 10_000), 10);
+    HistoryShape valid = HistoryShape.of(Kind.REGISTER, Math.min(ops, 10_000), /* processes= */ 10);
     for (HistoryShape shape : List.of(valid, valid.falsified())) {
       measure(
           "sequential: " + name(shape),
@@ -207,7 +210,7 @@ final class CheckBenchCommand implements Callable<Integer> {
       }
     }
     for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
-      Columns history = HardTransactionGenerator.ofSnapshots(kind, ops, 20, 1);
+      Columns history = HardTransactionGenerator.ofSnapshots(kind, ops, TRANSACTION_CLIENTS, SEED);
       for (String level : List.of("read-atomic", "causal")) {
         measure(
             "%s, %,d transactions that lose updates, %s"
@@ -226,7 +229,7 @@ final class CheckBenchCommand implements Callable<Integer> {
    */
   private void measureTransactions(
       HardTransactionGenerator.Kind kind, int count, boolean hasStaleReads) throws IOException {
-    Columns history = HardTransactionGenerator.of(kind, count, 20, hasStaleReads, 1);
+    Columns history = HardTransactionGenerator.of(kind, count, TRANSACTION_CLIENTS, hasStaleReads, SEED);
     String name = "transactions on %s, %,d, 20 clients".formatted(displayName(kind.name()), count);
     measure(
         hasStaleReads ? name + ", early reads" : name,
@@ -240,14 +243,15 @@ final class CheckBenchCommand implements Callable<Integer> {
   private void measure(String name, Checker checker, Columns history) {
     double firstMillis = 0;
     double bestMillis = Double.MAX_VALUE;
-    Verdict verdict = Verdict.unknown(name, "");
+    Verdict verdict = Verdict.unknown(name, /* reason= */ "");
     for (int round = 0; round < ROUNDS; round++) {
       long startNanos = CpuTime.nanos();
       verdict = checker.check(history, new Budget(CHECK_TIME_LIMIT, CpuTime::nanos));
       double millis = (CpuTime.nanos() - startNanos) / NANOS_PER_MILLI;
       firstMillis = round == 0 ? millis : firstMillis;
       bestMillis = Math.min(bestMillis, millis);
-      if (millis > CHECK_TIME_LIMIT.toMillis() / 4.0) {
+      boolean isTooSlowToRepeat = millis > CHECK_TIME_LIMIT.toMillis() / 4.0;
+      if (isTooSlowToRepeat) {
         break;
       }
     }

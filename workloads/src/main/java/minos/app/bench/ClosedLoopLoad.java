@@ -24,6 +24,7 @@ import minos.raft.NodeId;
  */
 final class ClosedLoopLoad implements AutoCloseable {
   private static final long DRAIN_NANOS = 5_000_000_000L;
+  private static final long SELECT_TIMEOUT_MILLIS = 100;
 
   private final List<BenchConnection> connections = new ArrayList<>();
   private final Selector selector = Selector.open();
@@ -131,15 +132,15 @@ final class ClosedLoopLoad implements AutoCloseable {
       if (systemNanos() > deadline) {
         throw new IOException("requests without an answer 5 s after the last one was sent");
       }
-      pollOnce(Optional.empty(), ignored);
+      pollOnce(/* nextRequests= */ Optional.empty(), ignored);
     }
   }
 
-  private void pollOnce(Optional<BenchLoad.Kind> kind, LatencySamples samples) throws IOException {
-    selector.select(100);
+  private void pollOnce(Optional<BenchLoad.Kind> nextRequests, LatencySamples samples) throws IOException {
+    selector.select(SELECT_TIMEOUT_MILLIS);
     long now = systemNanos();
     for (SelectionKey key : selector.selectedKeys()) {
-      failures += ((BenchConnection) key.attachment()).processResponses(kind, now, samples);
+      failures += ((BenchConnection) key.attachment()).processResponses(nextRequests, now, samples);
     }
     selector.selectedKeys().clear();
   }

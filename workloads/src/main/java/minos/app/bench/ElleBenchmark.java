@@ -44,7 +44,8 @@ record ElleBenchmark(String classPath, BenchOutput out) {
               .withArguments("-cp", classPath, "clojure.main", script.toString())
               .withArguments(
                   kind.name().toLowerCase(Locale.ROOT), file.toString(), String.valueOf(rounds))
-              .runRedirected(Duration.ofDays(1), Optional.empty(), Optional.of(resultFile));
+              .runRedirected(Duration.ofDays(1), /* input= */ Optional.empty(), /* output= */ Optional.of(resultFile));
+      // The script prints the verdict, and the first and best milliseconds: "true 812.5 640.1".
       String[] fields = Files.readString(resultFile).strip().split(" ", -1);
       if (fields.length != 3) {
         out.printLine(

@@ -18,6 +18,7 @@ final class EtcdBenchCluster extends BenchCluster {
 
   private final H2loadClient client;
 
+  /** The client ports of all servers, then their peer ports. */
   private final List<Integer> ports = new ArrayList<>();
 
   EtcdBenchCluster(Path folder) throws IOException {

@@ -26,7 +26,7 @@ record FailoverBenchmark(RaftServers servers) {
     LatencySamples samples = new LatencySamples();
     try (SocketClient client =
         new SocketClient(
-            servers.addresses(), Credentials.NONE, TIMEOUT, 1, RealTime::systemNanos)) {
+            servers.addresses(), Credentials.NONE, TIMEOUT, /* seed= */ 1, RealTime::systemNanos)) {
       for (int i = 0; i < kills; i++) {
         write(client, i);
         samples.add(timeFailover(client, i));

@@ -15,6 +15,10 @@ import minos.time.Polling;
 final class H2loadClient {
   private static final String SERVICE = "/etcdserverpb.KV/";
 
+  // Protobuf tags of the length-delimited fields 1 and 2.
+  private static final int KEY_TAG = 0x0a;
+  private static final int VALUE_TAG = 0x12;
+
   private final Path folder;
   private long cpuNanos;
 
@@ -106,20 +110,19 @@ final class H2loadClient {
   }
 
   /**
-   * Encodes a PutRequest (field 1 is the key, field 2 the value) or RangeRequest (field 1 is the
-   * key) of etcdserverpb.
+   * Encodes a PutRequest or RangeRequest of etcdserverpb.
    */
   private static byte[] request(BenchLoad.Kind kind) {
-    Encoder request = new Encoder().octet(0x0a).string(BenchLoad.KEY);
+    Encoder request = new Encoder().octet(KEY_TAG).string(BenchLoad.KEY);
     return switch (kind) {
-      case PUT -> request.octet(0x12).string(BenchLoad.VALUE).toBytes();
+      case PUT -> request.octet(VALUE_TAG).string(BenchLoad.VALUE).toBytes();
       case GET -> request.toBytes();
     };
   }
 
   /** Adds the gRPC frame: a flag for no compression, and the length. */
   private static byte[] grpcFrame(byte[] message) {
-    return ByteBuffer.allocate(5 + message.length)
+    return ByteBuffer.allocate(Byte.BYTES + Integer.BYTES + message.length)
         .put((byte) 0)
         .putInt(message.length)
         .put(message)

@@ -92,7 +92,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
 
   private static Cluster cluster(RealTime time) {
     InMemoryRegisterSystem system = new InMemoryRegisterSystem();
-    Deployment deployment = new Deployment(system.name(), World.SIM, 1, List.of(), "");
+    Deployment deployment = new Deployment(system.name(), World.SIM, /* nodes= */ 1, /* flaws= */ List.of(), /* image= */ "");
     return system.start(new Setup("bench", deployment, SEED), time);
   }
 
@@ -106,21 +106,21 @@ final class HarnessBenchCommand implements Callable<Integer> {
                   Long key = (long) seed.below(KEYS);
                   return seed.next().flip()
                       ? new Invocation("write", key, number)
-                      : new Invocation("read", key, null);
+                      : new Invocation("read", key, /* value= */ null);
                 }));
     return new RunPlan(
-        new RunPlan.Operations(load, Optional.empty(), Generators.nothing(), read -> read),
-        new RunPlan.Clients(CONCURRENCY, 1, 1, false, Optional.empty()),
+        new RunPlan.Operations(load, /* script= */ Optional.empty(), /* finalReads= */ Generators.nothing(), /* nextAttempt= */ read -> read),
+        new RunPlan.Clients(CONCURRENCY, /* pipelineDepth= */ 1, /* surgeFactor= */ 1, false, /* adaptiveLoad= */ Optional.empty()),
         new FaultPlan(
-            List.of(),
+            /* kinds= */ List.of(),
             FaultSchedule.NONE,
-            Optional.empty(),
+            /* script= */ Optional.empty(),
             new Seed(SEED),
             true,
             true,
-            List.of(),
+            /* unscheduled= */ List.of(),
             new StoreMemory()),
-        Duration.ofDays(1),
+        /* loadDuration= */ Duration.ofDays(1),
         RunTimeouts.DEFAULT,
         RunPlan.BackgroundPlan.NONE);
   }

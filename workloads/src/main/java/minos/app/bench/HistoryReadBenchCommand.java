@@ -84,6 +84,7 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
         Writer log = Files.newBufferedWriter(folder.resolve("jepsen.log"))) {
       int number = 0;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        // Spread the lines, two per operation, over one minute.
         int millis = (int) (60_000L * number++ / (2L * ops));
         log.write(
             "2026-02-26 23:39:%02d,%03d{GMT}\tINFO\t[jepsen worker 1] jepsen.util: %s\n"

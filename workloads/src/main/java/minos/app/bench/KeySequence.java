@@ -14,7 +14,7 @@ final class KeySequence {
     return name(last);
   }
 
-  /** Returns the name of a key; all names have the same length. */
+  /** Returns the name of a key, padded with zeros to a fixed length: {@code key-0000042}. */
   static String name(int number) {
     return "key-" + Integer.toString(10_000_000 + number).substring(1);
   }

@@ -11,7 +11,7 @@ import minos.raft.NodeId;
 record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
   private static final int OUTSTANDING = 64;
   private static final BenchLoad PUTS =
-      new BenchLoad(BenchLoad.Kind.PUT, OUTSTANDING, Duration.ZERO, Duration.ZERO);
+      new BenchLoad(BenchLoad.Kind.PUT, OUTSTANDING, /* warmUp= */ Duration.ZERO, /* duration= */ Duration.ZERO);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** The minimum sampling time, both during and between snapshots. */

@@ -46,6 +46,7 @@ final class OnlineCheckBenchmark {
     out.printLine(
         "checked while operations arrive: milliseconds, most events held at once, heap used at "
             + "the end; then milliseconds to check the whole history afterwards");
+    // Each shape takes the kind of object, the number of operations and the number of clients.
     measure(multiKeyShape(Kind.REGISTER, ops, 20).withCrashRate(0.001), true);
     measure(HistoryShape.of(Kind.REGISTER, ops, 20).withCrashRate(0.01), true);
     measure(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01), true);
@@ -63,7 +64,7 @@ final class OnlineCheckBenchmark {
     checkNanos = 0;
     peakRetainedEvents = 0;
     LinearizabilityMonitor monitor =
-        LinearizabilityMonitor.ofRecorded(shape.kind().model(), Long.MAX_VALUE);
+        LinearizabilityMonitor.ofRecorded(shape.kind().model(), /* memoryBytes= */ Long.MAX_VALUE);
     HardHistoryGenerator.record(
         shape,
         op -> {

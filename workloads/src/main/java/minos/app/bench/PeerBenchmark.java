@@ -88,6 +88,7 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
   private static List<HistoryShape> shapes(int operationsMax) {
     int mediumOps = Math.min(operationsMax, 100_000);
     int smallOps = Math.min(operationsMax, 10_000);
+    // Each shape takes the kind of object, the number of operations and the number of clients.
     return List.of(
         multiKeyShape(Kind.REGISTER, mediumOps, 5),
         multiKeyShape(Kind.REGISTER, mediumOps, 20),
@@ -105,7 +106,7 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
     for (int timeoutPercent : new int[] {0, 2}) {
       for (boolean isFalsified : new boolean[] {false, true}) {
         History history =
-            new SampleClients(operations, 8, timeoutPercent / 100.0, isFalsified, 1)
+            new SampleClients(operations, /* clients= */ 8, timeoutPercent / 100.0, isFalsified, /* seed= */ 1)
                 .history(object);
         BenchHistories.write(Columns.of(history), HistoryFormat.JSON_LINES, file);
         String name =
@@ -138,7 +139,8 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
       long startNanos = RealTime.systemNanos();
       validity = check.run();
       best = Math.min(best, RealTime.systemNanos() - startNanos);
-      if (best >= CHECK_TIME_LIMIT.toNanos() / 2) {
+      boolean isTooSlowToRepeat = best >= CHECK_TIME_LIMIT.toNanos() / 2;
+      if (isTooSlowToRepeat) {
         break;
       }
     }
@@ -155,10 +157,11 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
   }
 
   private static Validity checkWithPeer(String command, Path file) throws BadArguments {
+    // The file is passed as $1, so that its name needs no quoting.
     String script = "exec 2>/dev/null; " + command.replace("{}", "\"$1\"");
     CommandResult result =
         LocalProgram.of("sh", "-c", script, "sh", file.toString())
-            .runRedirected(CHECK_TIME_LIMIT, Optional.empty(), Optional.empty());
+            .runRedirected(CHECK_TIME_LIMIT, /* input= */ Optional.empty(), /* output= */ Optional.empty());
     BadArguments.unless(!result.isProgramMissing(), "--peer: the shell cannot start " + command);
     if (result.succeeded()) {
       return Validity.VALID;

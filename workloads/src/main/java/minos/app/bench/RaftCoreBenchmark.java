@@ -36,7 +36,7 @@ final class RaftCoreBenchmark {
   RaftCoreBenchmark() {
     List<NodeId> ids = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
     for (int i = 0; i < ids.size(); i++) {
-      RaftConfig config = RaftConfig.of(ids.get(i), ids, i);
+      RaftConfig config = RaftConfig.of(ids.get(i), ids, /* seed= */ i);
       cores.put(
           ids.get(i),
           new RaftCore(config, RecoveredState.EMPTY, RaftRules.OF_THE_PAPER, virtualNanos));
@@ -51,7 +51,8 @@ final class RaftCoreBenchmark {
     steps = 0;
     while (clock.getAsLong() < deadline) {
       for (int i = 0; i < BATCH_SIZE; i++) {
-        pendingEvents.add(new PendingEvent(leader, new Event.Proposed(++requests, COMMAND)));
+        requests++;
+        pendingEvents.add(new PendingEvent(leader, new Event.Proposed(requests, COMMAND)));
         drainEvents();
       }
     }

@@ -124,8 +124,8 @@ final class RaftServers extends BenchCluster {
 
   @Override
   BenchResult measure(BenchLoad load) throws IOException {
-    try (ClosedLoopLoad loop = connect(load, new KeySequence(1))) {
-      // This process is the client.
+    try (ClosedLoopLoad loop = connect(load, new KeySequence(/* count= */ 1))) {
+      // Count the CPU time of the servers, and of this process, which is the client.
       return loop.measure(() -> cpuNanos() + cpuNanos(ProcessHandle.current()));
     }
   }

@@ -54,6 +54,7 @@ final class RepeatedValueBenchmark {
   }
 
   private static HistoryShape shape(int seed) {
+    // The clients change with every seed, the crash rate less often, the operations least often.
     int cycle = seed / CLIENTS.length;
     return HistoryShape.of(
             Kind.REGISTER,

@@ -51,10 +51,10 @@ final class RouterBenchCommand implements Callable<Integer> {
     BadArguments.unless(!duration.isZero(), "--time 0s: must be longer than 0, such as 5s");
     RealTime clock = new RealTime();
     Deployment deployment =
-        new Deployment("cat", World.PROCESS, PROGRAMS, List.of(), "").running(List.of("cat"));
+        new Deployment("cat", World.PROCESS, PROGRAMS, /* flaws= */ List.of(), /* image= */ "").running(List.of("cat"));
     EchoRingProtocol ring = new EchoRingProtocol(deployment.nodeNames());
     MessagingProgramCluster cluster =
-        MessagingProgramCluster.start(ring, new Setup("bench", deployment, 1), clock);
+        MessagingProgramCluster.start(ring, new Setup("bench", deployment, /* seed= */ 1), clock);
     try (cluster) {
       boolean[] answered = {false};
       ring.ping(() -> answered[0] = true);
@@ -63,17 +63,21 @@ final class RouterBenchCommand implements Callable<Integer> {
           "router: %d programs answer %s after they were started",
           PROGRAMS, Durations.readable(clock.nanos()));
       ring.start(MESSAGES_IN_FLIGHT);
-      clock.await(duration, () -> false);
+      runEventLoop(clock); // warm-up
       measure(ring, clock);
     }
     return ExitCode.VALID;
+  }
+
+  private void runEventLoop(RealTime clock) {
+    clock.await(duration, /* condition= */ () -> false);
   }
 
   private void measure(EchoRingProtocol ring, RealTime clock) {
     long countBefore = ring.messageNetwork().nodeMessageCount();
     long startNanos = clock.nanos();
     long cpuBefore = BenchCluster.cpuNanos(ProcessHandle.current());
-    clock.await(duration, () -> false);
+    runEventLoop(clock);
     long nanos = clock.nanos() - startNanos;
     long cpuNanos = BenchCluster.cpuNanos(ProcessHandle.current()) - cpuBefore;
     long relayedMessages = ring.messageNetwork().nodeMessageCount() - countBefore;

@@ -51,6 +51,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
       List.of(
           RunDescription.EMPTY.get(RunOptions.FAULTS), "kill-all", "kill-leader,partition-leader");
 
+  /** The numbers are the widths of the columns. */
   private static final TextTable TABLE = new TextTable(4, 46, 13, 8, 8, 9, 8, 0);
 
   private final RealTime clock = new RealTime();
@@ -149,7 +150,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
           History history = new History(run.history());
           Optional<FailureReproducer.Reproduction> reproduction =
               FailureReproducer.reproduce(
-                      test, history, run.faults(), workload, system, () -> false)
+                      test, history, run.faults(), workload, system, /* shouldAbort= */ () -> false)
                   .filter(it -> it.reproducer().detector() == detector);
           if (reproduction.isPresent()) {
             shrink(flaw, workload.name() + ", " + faults + ", seed " + seed, reproduction.get());
@@ -165,17 +166,13 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   private void shrink(String flaw, String runLabel, FailureReproducer.Reproduction reproduction) {
     long startNanos = clock.nanos();
     RunSchedule original = reproduction.schedule();
-    RunSchedule minimal =
-        new Shrinker(
-                original,
-                new SimulatedTrials(
+    SimulatedTrials trials = new SimulatedTrials(
                     reproduction.reproducer(),
-                    () -> clock.nanos() - startNanos > budget.toNanos(),
-                    Runtime.getRuntime().availableProcessors()),
-                reproduction.reproducer().system().tellsWhoLeads(),
-                false,
-                (what, before, after, trials) -> {})
-            .run();
+                    /* isTimeUp= */ () -> clock.nanos() - startNanos > budget.toNanos(),
+                    Runtime.getRuntime().availableProcessors());
+    boolean reportsLeader = reproduction.reproducer().system().tellsWhoLeads();
+    Shrinker.Listener ignoreReductions = (reduction, before, after, runs) -> {};
+    RunSchedule minimal = new Shrinker(original, trials, reportsLeader, false, ignoreReductions).run();
     shrunkRuns.add(minimal);
     console.say(
         TABLE.formatRow(

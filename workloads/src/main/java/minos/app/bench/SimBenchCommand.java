@@ -127,7 +127,7 @@ final class SimBenchCommand implements Callable<Integer> {
 
   private Validity runSequentially(RunRequest request) throws FileAccessException, ClusterFailed {
     List<RepeatedRuns.Result> results = new ArrayList<>();
-    new RepeatedRuns(request, runs, 1, RunListener.NONE).run(results::add);
+    new RepeatedRuns(request, runs, /* threads= */ 1, RunListener.NONE).run(results::add);
     List<Long> nanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
     printLine(
         "%s runs of %s one by one: first %s, median %s, longest %s"
@@ -174,7 +174,7 @@ final class SimBenchCommand implements Callable<Integer> {
     long steps = results.stream().mapToLong(RepeatResult::steps).sum();
     long nanos = Math.max(1, results.stream().mapToLong(RepeatResult::nanos).sum());
     printLine(
-        "%,d protocol steps per second and thread".formatted(Math.round(steps * 1e9 / nanos)));
+        "%,d protocol steps per second per thread".formatted(Math.round(steps * 1e9 / nanos)));
     long mismatches = results.stream().filter(result -> result.digest().isEmpty()).count();
     MessageDigest totalDigest = Sha256.newDigest();
     results.forEach(result ->
@@ -198,8 +198,9 @@ final class SimBenchCommand implements Callable<Integer> {
       Consumer<Traced> counter =
           event -> {
             if (event instanceof Traced.Sent sent) {
-              sentToNodes.set((int) sent.message(), nodes.contains(sent.to()));
-            } else if (event instanceof Traced.Received it && sentToNodes.get((int) it.message())) {
+              int messageId = (int) sent.message();
+              sentToNodes.set(messageId, nodes.contains(sent.to()));
+            } else if (event instanceof Traced.Received received && sentToNodes.get((int) received.message())) {
               steps.increment();
             }
           };
@@ -207,7 +208,8 @@ final class SimBenchCommand implements Callable<Integer> {
       long startNanos = clock.nanos();
       SimulatedRun run = SimulatedRun.of(test, workload, system);
       long nanos = clock.nanos() - startNanos;
-      Optional<String> digest = Optional.of(digest(run)).filter(firstDigest::equals);
+      boolean areEqual = digest(run).equals(firstDigest);
+      Optional<String> digest = areEqual ? Optional.of(firstDigest) : Optional.empty();
       return new RepeatResult(digest, steps.sum(), nanos);
     } catch (ClusterFailed e) {
       throw new IllegalStateException(e);

@@ -45,6 +45,7 @@ final class SnapshotWatch implements AutoCloseable {
 
   private void watch() {
     long lastPoll = systemNanos();
+    // Start as if the last snapshot had already settled.
     long lastBusy = lastPoll - SETTLE_NANOS;
     while (!closed) {
       Polling.pause(POLL_INTERVAL);
