@@ -58,7 +58,7 @@ class FailingProgramTest {
 
     assertEquals(ExitCode.INVALID, first, out::toString);
     assertEquals(ExitCode.INVALID, again, out::toString);
-    assertTrue(out.toString().contains("not linearizable in 2 of 2 runs"), out::toString);
+    assertTrue(out.toString().contains("a violation in 2 of 2 runs"), out::toString);
     assertEquals(ExitCode.INVALID, least, out::toString);
     assertTrue(out.toString().contains("repeated, it failed in "), out::toString);
     Matcher shrunk = LEAST.matcher(out.toString());

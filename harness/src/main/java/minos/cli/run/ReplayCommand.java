@@ -139,7 +139,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Test test =
         recordedFolder.isPresent()
             ? testFor(recordedFolder.get())
-            : testFor(Long.parseLong(runOrSeed));
+            : testFor(parseSeed(runOrSeed));
     if (recordedFolder.isPresent()) {
       warnIfOtherVersion(RunInfo.read(recordedFolder.get()).versions().minos());
     }
@@ -170,6 +170,14 @@ if (recordedFolder.isPresent()) {
       printFailureRate(failed, times);
     }
     return historiesMatch ? ExitCode.of(worst) : ExitCode.FAILED;
+  }
+
+  private static long parseSeed(String digits) throws BadArguments {
+    try {
+      return Long.parseLong(digits);
+    } catch (NumberFormatException e) {
+      throw new BadArguments("seed " + digits + " does not fit in 64 bits; copy it from the report of the run");
+    }
   }
 
   private int replayScenario(Path file) throws BadArguments, FileAccessException, ClusterFailed {
@@ -217,7 +225,7 @@ if (recordedFolder.isPresent()) {
   private void printFailureRate(int failed, int times) {
     ConfidenceInterval rate = ConfidenceInterval.of(failed, times);
     console.say(
-        "not linearizable in %d of %d runs: a failure rate of %.0f to %.0f %% (95 %% confidence)"
+        "a violation in %d of %d runs: a failure rate of %.0f to %.0f %% (95 %% confidence)"
             .formatted(failed, times, 100 * rate.low(), 100 * rate.high()));
   }
 

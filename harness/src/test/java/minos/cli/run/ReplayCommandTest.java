@@ -108,7 +108,7 @@ class ReplayCommandTest {
 
     assertEquals(0, again.code(), again.err());
     assertTrue(
-        again.out().contains("not linearizable in 0 of 2 runs: a failure rate of 0 to 66 %"),
+        again.out().contains("a violation in 0 of 2 runs: a failure rate of 0 to 66 %"),
         again.out());
   }
 
@@ -137,6 +137,7 @@ class ReplayCommandTest {
     "shrink nowhere, 255, no such run folder: nowhere",
     "trace nowhere, 255, no such run folder: nowhere",
     "replay latest --times 0, 254, --times 0: must be at least 1",
+    "replay 99999999999999999999, 254, does not fit in 64 bits",
     "shrink latest --budget 0s, 254, --budget 0s",
   })
   void refuse_what_cannot_be_in_one_line(String command, int code, String line) {
