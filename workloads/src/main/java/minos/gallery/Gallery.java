@@ -27,7 +27,8 @@ record Gallery(List<GalleryStore> stores) {
       throw new IllegalStateException(README + " is missing in this build; build Minos with Maven");
     }
     try {
-      return read(path(readme.toURI()).resolveSibling(""));
+      Path root = path(readme.toURI()).resolveSibling(""); // the README's folder
+return read(root);
     } catch (IOException | URISyntaxException | MalformedYamlException e) {
       throw new IllegalStateException("the gallery cannot be read: " + e.getMessage(), e);
     }

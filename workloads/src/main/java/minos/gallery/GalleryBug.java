@@ -57,7 +57,8 @@ record GalleryBug(
 
   /** Whether this bug fully accounts for a violation. The caller must check the version. */
   boolean explains(ObservedViolation violation) {
-    return violation.workload().equals(options.getOrDefault("workload", violation.workload()))
-        && symptoms.match(violation);
+    String requiredWorkload = options.get("workload");
+boolean workloadMatches = requiredWorkload == null || requiredWorkload.equals(violation.workload());
+return workloadMatches && symptoms.match(violation);
   }
 }

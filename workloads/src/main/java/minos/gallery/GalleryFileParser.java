@@ -84,8 +84,8 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return new GalleryStore(
         folder.getFileName().toString(),
         folder,
-        root.requiredString("promise", "linearizable writes"),
-        parseCount(root, MIN_NODES, 1),
+        root.requiredString("promise", /* example= */ "linearizable writes"),
+        parseCount(root, MIN_NODES, /* defaultValue= */ 1),
         root.flag(NEEDS_CONTAINERS),
         List.copyOf(versions),
         bugs);
@@ -118,10 +118,10 @@ record GalleryFileParser(YamlFields root, Path folder) {
           VERSIONS,
           "has nothing to fetch for '" + name + "'; add 'debian', 'maven', 'npm' or 'conda'");
     }
-    String defaultValue = root.requiredString(DESCRIPTION, "store.yaml");
+    String defaultFile = root.requiredString(DESCRIPTION, /* example= */ "store.yaml");
     return new GalleryVersion(
         name,
-        requireDescriptionFile(fields, fields.string(DESCRIPTION).orElse(defaultValue)),
+        requireDescriptionFile(fields, fields.string(DESCRIPTION).orElse(defaultFile)),
         stringMap(fields, VARIABLES),
         new StorePackages(
             debian, packages.string(RELEASE).orElse(""), withoutVariant(name), maven, npm, conda));
@@ -145,7 +145,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
         VERSION, "violation", "shows", "fixed", "report", RUN, "needs", ATTEMPTS, CLEAN, "quick");
     String version =
         requireKnownVersion(
-            section, section.requiredString(VERSION, versions.getFirst()), versions);
+            section, section.requiredString(VERSION, /* example= */ versions.getFirst()), versions);
     Map<String, String> options = stringMap(section, RUN);
     List<String> anomalies = section.strings("shows");
     if (anomalies.isEmpty()) {
@@ -154,12 +154,12 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return new GalleryBug(
         version,
         new KnownBug(
-            section.requiredString("violation", "reads return old values"),
-            section.requiredString("report", "https://example.org/issues/1")),
+            section.requiredString("violation", /* example= */ "reads return old values"),
+            section.requiredString("report", /* example= */ "https://example.org/issues/1")),
         new GalleryBug.Symptoms(anomalies, section.strings("needs")),
         section.string("fixed").orElse(""),
         options,
-        parseCount(section, ATTEMPTS, 3),
+        parseCount(section, ATTEMPTS, /* defaultValue= */ 3),
         parseCleanRun(section, version, options, versions),
         section.flag("quick"));
   }

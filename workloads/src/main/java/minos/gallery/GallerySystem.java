@@ -57,7 +57,7 @@ final class GallerySystem extends DescribedStoreSystem {
   private static StoreDescription readDescription(Path file, Map<String, String> variables) {
     try {
       return StoreDescriptionParser.reread(
-          StoreDescriptionParser.read(file), new StoreChoices(variables, Map.of()));
+          StoreDescriptionParser.read(file), new StoreChoices(variables, /* nodeCounts= */ Map.of()));
     } catch (MalformedYamlException | TextFiles.EncodingException | IOException e) {
       throw new IllegalStateException(
           file + " comes with Minos but cannot be read: " + e.getMessage(), e);
@@ -107,19 +107,15 @@ final class GallerySystem extends DescribedStoreSystem {
     Map<String, String> options =
         new LinkedHashMap<>(
             Map.of("in", (store.needsContainers() ? World.DOCKER : World.PROCESS).label()));
-    store.bugs(version).stream()
-        .map(GalleryBug::options)
-        .findFirst()
-        .or(() ->
-            store.bugs().stream()
-                .map(GalleryBug::cleanRun)
-                .filter(run -> run.version().equals(version.name()))
-                .map(GalleryBug.CleanRun::options)
-                .findFirst())
-        .or(() -> Optional.of(super.defaultOptions()))
-        .ifPresent(options::putAll);
-    return options;
-  }
+    Optional<Map<String, String>> bugOptions = store.bugs(version).stream().map(GalleryBug::options).findFirst();
+options.putAll(bugOptions.or(this::cleanRunOptions).orElseGet(super::defaultOptions));
+return options;
+}
+
+/** The options of the first control run that uses this version. */
+private Optional<Map<String, String>> cleanRunOptions() {
+  return store.bugs().stream() .map(GalleryBug::cleanRun) .filter(run -> run.version().equals(version.name())) .map(GalleryBug.CleanRun::options) .findFirst();
+}
 
   @Override
   public Optional<KnownBug> explain(ObservedViolation violation) {
@@ -150,8 +146,8 @@ final class GallerySystem extends DescribedStoreSystem {
     } catch (IOException | SQLException e) {
       throw new ClusterFailed("cannot use the JDBC driver of " + name() + ": " + e.getMessage(), e);
     }
-    return new DescribedStoreSystem(
-            readDescription(folder.resolve(version.descriptionFile()), Map.of()))
+    // Use the cache's copy of the description, so that its paths point to the fetched packages.
+return new DescribedStoreSystem( readDescription(folder.resolve(version.descriptionFile()), /* variables= */ Map.of()))
         .choosing(new StoreChoices(variables(), roles().counts()))
         .start(setup, time);
   }

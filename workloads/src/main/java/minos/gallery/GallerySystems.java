@@ -27,8 +27,9 @@ public final class GallerySystems implements VersionedSystems {
     return summaries;
   }
 
-  @Override
-  public Optional<SystemUnderTest> find(String name) {
+  /** Finds {@code nats@2.9.10}; a name without a version means the newest one. */
+@Override
+public Optional<SystemUnderTest> find(String name) {
     int at = name.indexOf(SEPARATOR);
     String storeName = at < 0 ? name : name.substring(0, at);
     for (GalleryStore store : LazyGallery.GALLERY.stores()) {

@@ -84,7 +84,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
               progress);
       adapter =
           new LibraryLoader(folder.resolve("lib"))
-              .loadClass(version.descriptionFile().replace(".java", ""));
+              .loadClass(version.adapterClassName());
       ADAPTERS.put(key, adapter);
     }
     return adapter;

@@ -62,8 +62,9 @@ public final class Etcd implements SystemUnderTest {
     return Set.of(World.DOCKER);
   }
 
-  @Override
-  public Optional<String> refuses(String workload) {
+  /** For an unsupported workload, returns the list of supported ones. */
+@Override
+public Optional<String> refuses(String workload) {
     List<String> supportedWorkloads = LazySystem.SYSTEM.workloads();
     return supportedWorkloads.contains(workload)
         ? Optional.empty()

@@ -44,17 +44,17 @@ record HttpNodeControl(String node, NodeHttp http) implements NodeControl {
         json.path("failed").asLong());
   }
 
-  private static Clocks clocks(JsonNode json) {
+  private static Clocks parseClocks(JsonNode json) {
     return new Clocks(json.path("wallMillis").asLong(), json.path("monotonicNanos").asLong());
   }
 
   @Override
   public Clocks clocks() throws FaultNotInjected {
-    return clocks(post("report"));
+    return parseClocks(post("report"));
   }
 
   @Override
   public Clocks clocksAfter(long millis) throws FaultNotInjected {
-    return clocks(post("wait " + millis));
+    return parseClocks(post("wait " + millis));
   }
 }

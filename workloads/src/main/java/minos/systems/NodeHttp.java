@@ -41,7 +41,7 @@ record NodeHttp(
       throws FaultNotInjected, IOException, InterruptedException {
     if (servers.keepsClientsFrom(node)) {
       return new HostHttp(servers.host(node).orElseThrow(), port)
-          .send(method, path, Map.of(), body, timeout);
+          .send(method, path, /* headers= */ Map.of(), body, timeout);
     }
     InetSocketAddress address = Objects.requireNonNull(endpoints.get(node));
     URI uri =

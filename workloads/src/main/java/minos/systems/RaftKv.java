@@ -82,8 +82,9 @@ public final class RaftKv implements SystemUnderTest {
     return flaws;
   }
 
-  @Override
-  public Map<String, Set<String>> sights() {
+  /** For each flaw, where it is visible, such as to clients. */
+@Override
+public Map<String, Set<String>> sights() {
     return Flaws.all().stream()
         .map(Flaw::card)
         .collect(
@@ -95,8 +96,9 @@ public final class RaftKv implements SystemUnderTest {
                         .collect(Collectors.toSet())));
   }
 
-  @Override
-  public Optional<String> refuses(String workload) {
+  /** For an unsupported workload, returns a description of the supported ones. */
+@Override
+public Optional<String> refuses(String workload) {
     return MAELSTROM_WORKLOADS.contains(workload) || UNSUPPORTED_WORKLOADS.contains(workload)
         ? Optional.of("workloads of registers, sets, counters, queues, lists and locks")
         : Optional.empty();
@@ -117,7 +119,7 @@ public final class RaftKv implements SystemUnderTest {
     unavailable.put(Capability.UPGRADE, NO_UPGRADE_REASON);
     unavailable.put(Capability.SPARES, "raft-kv has no spare nodes");
     if (world.isRemote()) {
-      StoreWorld.of(world).unavailableFaults(Optional.empty()).forEach(unavailable::putIfAbsent);
+      StoreWorld.of(world).unavailableFaults(/* store= */ Optional.empty()).forEach(unavailable::putIfAbsent);
       unavailable.keySet().removeAll(RaftKvWorlds.BUILT_IN_FAULTS);
       return unavailable;
     }
@@ -131,7 +133,8 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> means(World world) {
-    return world.runsImages() && !world.isRemote() ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
+    boolean isDocker = world.runsImages() && !world.isRemote();
+return isDocker ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
   }
 
   @Override
@@ -187,7 +190,7 @@ public final class RaftKv implements SystemUnderTest {
         time);
   }
 
-  /** Whether clients read at any server, instead of only at the leader. */
+  /** Whether clients read from any server, instead of only from the leader. */
   static boolean allowsFollowerReads(Setup setup) {
     return new WorkloadSettings(setup.settings()).readsFromAll();
   }

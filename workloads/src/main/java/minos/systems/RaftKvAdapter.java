@@ -67,7 +67,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     if (needsFaultCommands(setup)) {
       Function<String, NodeControl> control = node -> new HttpNodeControl(node, http);
       if (servers instanceof Containers containers) {
-        containers.control(control, hasClockFaults(setup));
+        containers.control(control, /* hasFaketime= */ hasClockFaults(setup));
       } else {
         setup.nodes().forEach(node -> servers.node(node).use(control.apply(node)));
       }
@@ -116,8 +116,9 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     return leaderLookup.claimedLeaders();
   }
 
-  @Override
-  public Map<Capability, String> lacks() {
+  /** Prepares the clock faults on machines, and returns those that do not work there, with reasons. */
+@Override
+public Map<Capability, String> lacks() {
     return hasClockFaults(setup) && servers instanceof Machines
         ? servers.prepareClocks(setup.nodes())
         : Map.of();

@@ -53,7 +53,8 @@ record RaftKvImage(Engine engine, StartProgress progress) {
     try {
       return build(fingerprint, hostRuntime);
     } catch (ClusterFailed e) {
-      if (!hostRuntime.copiesLibraries()) {
+      // Fall back only if the copied glibc may have caused the failure.
+if (!hostRuntime.copiesLibraries()) {
         throw e;
       }
       return buildWithPublicJdk(fingerprint, String.valueOf(e.getMessage()));

@@ -41,7 +41,7 @@ record RaftKvWorlds(Setup setup, Time time) {
   private static final List<Integer> PORTS = List.of(RaftKvAdapter.PORT, RaftKvAdapter.ADMIN_PORT);
   private static final String IMAGE_DATA_FOLDER = "/data";
 
-  /** Collected with the logs. Not in the data folder, since that disk may fail. */
+  /** The server's event log. It is outside the data folder, since faults may hit that disk. */
   private static final String IMAGE_EVENTS_FILE = "/opt/minos/events.jsonl";
 
   private static final List<String> JAVA_OPTIONS =
@@ -106,13 +106,10 @@ record RaftKvWorlds(Setup setup, Time time) {
                     node,
                     RaftKvAdapter.hasClockFaults(setup)
                         ? ContainerSpec.withClocks(commandInImage(node))
-                        : commandInImage(node),
-                    Map.of(),
-                    PORTS,
+                        : commandInImage(node), /* environment= */ Map.of(), PORTS,
                     IMAGE_DATA_FOLDER,
                     List.of(IMAGE_EVENTS_FILE),
-                    RaftKvWorlds::matchesFileKind,
-                    0))
+                    RaftKvWorlds::matchesFileKind, /* diskMegabytes= */ 0))
             .toList();
     return new ContainerSpec(setup.run(), image, nodes, setup.keep());
   }
@@ -124,7 +121,7 @@ record RaftKvWorlds(Setup setup, Time time) {
         Pods.create(
             setup.nodes().stream()
                 .map(node ->
-                    new PodSpec(node, image, PORTS, List.of(IMAGE_DATA_FOLDER), List.of(), "", ""))
+                    new PodSpec(node, image, PORTS, List.of(IMAGE_DATA_FOLDER), /* hostNames= */ List.of(), /* user= */ "", /* workingFolder= */ ""))
                 .toList(),
             (node, addresses) ->
                 launchSpec(commandInImage(node), IMAGE_DATA_FOLDER, IMAGE_EVENTS_FILE),
@@ -140,8 +137,7 @@ record RaftKvWorlds(Setup setup, Time time) {
           new MachineInstallation(
               "raft-kv",
               ImageBuildContext.fingerprint(),
-              RaftKvWorlds::pack,
-              Optional.empty(),
+              RaftKvWorlds::pack, /* privatePacker= */ Optional.empty(),
               INSTALL_SCRIPT),
           setup.nodes(),
           false,
@@ -201,11 +197,7 @@ record RaftKvWorlds(Setup setup, Time time) {
   private static ServerLaunch launchSpec(
       List<String> command, String dataFolder, String eventsFile) {
     return new ServerLaunch(
-        "",
-        command,
-        Map.of(),
-        List.of(),
-        Path.of(dataFolder),
+        /* prelude= */ "", command, /* environment= */ Map.of(), /* files= */ List.of(), Path.of(dataFolder),
         List.of(new FileGlob(eventsFile)),
         RaftKvWorlds::matchesFileKind);
   }
@@ -275,15 +267,16 @@ record RaftKvWorlds(Setup setup, Time time) {
       arguments.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
     if (RaftKvAdapter.hasClockFaults(setup)) {
-      arguments.addAll(
-          List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
+      long driftPercent = Math.round(RaftKvSimulation.LEASE_DRIFT * 100);
+arguments.addAll(List.of("--lease-reads", String.valueOf(driftPercent)));
     }
     if (setup.needsAny(
         Capability.CRASH_POINT,
         Capability.DISK_SLOW,
         Capability.DISK_TROUBLE,
         Capability.DISK_ROT)) {
-      arguments.addAll(List.of("--snapshot-after", "1k", "--keep-log", "1k", "--segment", "64k"));
+      // Small limits, so that the faults also hit snapshots and new log segments.
+arguments.addAll(List.of("--snapshot-after", "1k", "--keep-log", "1k", "--segment", "64k"));
     }
     return arguments;
   }

@@ -133,7 +133,8 @@ public final class CourseCommand implements Callable<Integer> {
           } catch (FileAccessException e) {
             failures.add(e);
           }
-          if (result.scored().isEmpty() && result.planned().equals(plannedTests.getFirst())) {
+          boolean firstTestFailedToStart = result.scored().isEmpty() && result.planned().equals(plannedTests.getFirst());
+if (firstTestFailedToStart) {
             runs.stop(); // the program would fail to start in every test
           }
         });
@@ -153,7 +154,7 @@ public final class CourseCommand implements Callable<Integer> {
     try {
       FinishedRun finished = runs.execute(request, listener);
       return new TestOutcome(
-          planned, Optional.of(ScoredRun.of(planned.config(), planned.seed(), finished)), "");
+          planned, Optional.of(ScoredRun.of(planned.config(), planned.seed(), finished)), /* failure= */ "");
     } catch (ClusterFailed e) {
       return new TestOutcome(planned, Optional.empty(), String.valueOf(e.getMessage()));
     }

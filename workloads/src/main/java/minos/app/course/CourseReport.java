@@ -20,7 +20,8 @@ import minos.text.TextTable;
 
 /** Prints a line for each test, a report of each failure, and the totals. */
 final class CourseReport {
-  private static final TextTable TABLE = new TextTable(14, -6, 16, -11, -11, -11, -14);
+  /** The column widths; a negative width means right-aligned. */
+private static final TextTable TABLE = new TextTable(14, -6, 16, -11, -11, -11, -14);
 
   private final Console console;
   private final List<Validity> verdicts = new ArrayList<>();
@@ -75,23 +76,19 @@ final class CourseReport {
 
   private static String cell(ScoredRun run, CourseMetric metric) {
     double value = run.scores().valueOf(metric);
-    String formatted =
-        metric == CourseMetric.MEDIAN_LATENCY
-            ? Double.isInfinite(value) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * value)
-            : String.format(Locale.ROOT, "%,.0f", value);
+String formatted = metric == CourseMetric.MEDIAN_LATENCY ? formatLatency(value) : String.format(Locale.ROOT, "%,.0f", value);
     Grade grade = run.grades().get(metric);
     return grade == null ? formatted : formatted + " (" + grade.number() + ")";
   }
 
-  private void printRow(List<Object> cells) {
+  private static String formatLatency(double seconds) {
+  return Double.isInfinite(seconds) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * seconds);
+}
+
+private void printRow(List<Object> cells) {
     console.say(TABLE.formatRow(cells.toArray()));
   }
 
-  /**
-   * Prints the totals.
-   *
-   * @param plannedCount number of planned tests
-   */
   void printTotals(int plannedCount) {
     String gradeSummary =
         Stream.of(Grade.values())

@@ -53,10 +53,10 @@ final class CourseTestBuilder {
     Optional<FaultScript> script = faults(config);
     int keys = Math.clamp(config.load().requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
     return new Test(
-        new Deployment("cs3700", World.PROCESS, config.replicas(), List.of(), "")
+        new Deployment("cs3700", World.PROCESS, config.replicas(), /* flaws= */ List.of(), /* image= */ "")
             .running(program)
             .numberedFrom(Cs3700.FIRST_NODE),
-        new ClientPlan("read-write", CLIENTS, 0, keys)
+        new ClientPlan("read-write", CLIENTS, /* rate= */ 0, keys)
             .withOps(requests(config.load(), keys, new Seed(seed).child("requests"))),
         new FaultSelection(
             script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
@@ -78,22 +78,19 @@ final class CourseTestBuilder {
       boolean isNewKey = writtenKeys.add(key);
       boolean isRead =
           !isNewKey && requestSeed.child("mix").uniform() < configuredLoad.readFraction();
-      load.add(
-          new Invocation(isRead ? "read" : "write", key, isRead ? null : (Long) (request + 1L))
-              .op(
-                  request,
-                  nanos(configuredLoad.startWait() + request * secondsPerRequest),
-                  request % CLIENTS));
+      Invocation invocation = isRead ? new Invocation("read", key, null) : new Invocation("write", key, request + 1L);
+long startNanos = nanos(configuredLoad.startWait() + request * secondsPerRequest);
+load.add(invocation.op(request, startNanos, request % CLIENTS));
       requestSeed = requestSeed.next();
     }
     // This unscored read keeps the test running until its end.
-    load.add(read(configuredLoad.requests(), endNanos(configuredLoad), 0));
-    List<Op> finalReads = LongStream.range(0, keys).mapToObj(key -> read(0, 0, key)).toList();
+    load.add(read(configuredLoad.requests(), endNanos(configuredLoad), /* key= */ 0));
+    List<Op> finalReads = LongStream.range(0, keys).mapToObj(key -> read(/* index= */ 0, /* nanos= */ 0, key)).toList();
     return new OpScript(load, finalReads);
   }
 
   private static Op read(int index, long nanos, long key) {
-    return new Op(index, nanos, 0, Op.Type.INVOKE, "read", key, null, Map.of());
+    return new Op(index, nanos, /* process= */ 0, Op.Type.INVOKE, "read", key, /* value= */ null, Map.of());
   }
 
   /** The time at which the test ends, in nanoseconds since its start; later events do not count. */
@@ -110,7 +107,7 @@ final class CourseTestBuilder {
           .forEach(node -> amounts.put(node, Math.round(PERMILLE * dropRate)));
       Fault loss =
           new Fault.Resolved(faultByLabel("packets-loss-all"), new FaultValue.Amounts(amounts));
-      entries.add(new Entry(loss, 0, OptionalLong.empty()));
+      entries.add(new Entry(loss, /* startNanos= */ 0, /* endNanos= */ OptionalLong.empty()));
     }
     List<Event> events = config.faults().events();
     for (int index = 0; index < events.size(); index++) {
@@ -120,7 +117,7 @@ final class CourseTestBuilder {
             new Entry(
                 fault(event.kind()),
                 eventNanos(config, event),
-                endNanos(config, event.kind(), index)));
+                faultEndNanos(config, event.kind(), index)));
       }
     }
     return entries.isEmpty()
@@ -142,7 +139,7 @@ final class CourseTestBuilder {
    * A fault's end time. Kills never end. A partition ends at the next partition event, as in the
    * course.
    */
-  private static OptionalLong endNanos(CourseTestConfiguration config, Kind kind, int index) {
+  private static OptionalLong faultEndNanos(CourseTestConfiguration config, Kind kind, int index) {
     List<Event> events = config.faults().events();
     return kind.isKill()
         ? OptionalLong.empty()

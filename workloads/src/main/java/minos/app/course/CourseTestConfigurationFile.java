@@ -85,21 +85,18 @@ final class CourseTestConfigurationFile {
     int requests = requiredInt("requests", 1, REQUESTS_MAX);
     double startWait =
         root.has("wait")
-            ? number(root, "wait", 2, 0, DAY_SECONDS)
-            : number(root, "start_wait", 5, 0, DAY_SECONDS);
-    double endWait = number(root, "end_wait", 2, 0, DAY_SECONDS);
+            ? secondsOrDefault("wait", 2) : secondsOrDefault("start_wait", 5);
+double endWait = secondsOrDefault("end_wait", 2);
     JsonNode tests = root.path("tests");
     CourseTestConfiguration configuration =
         new CourseTestConfiguration(
             name,
             replicas,
             root.path("seed").asLong(0),
-            new Load(requests, number(root, "mix", 0.8, 0, 1), startWait, lifetime, endWait),
-            new Faults(number(root, "drops", 0, 0, 1), events(lifetime, replicas)),
+            new Load(requests, fractionOrDefault(root, "mix", 0.8), startWait, lifetime, endWait),
+            new Faults(fractionOrDefault(root, "drops", 0), events(lifetime, replicas)),
             new Tolerance(
-                number(tests, "maximum_get_fail_fraction", 0.5, 0, 1),
-                number(tests, "maximum_put_fail_fraction", 0.5, 0, 1),
-                number(tests, "maximum_get_generation_fail_fraction", 0.1, 0, 1)),
+                fractionOrDefault(tests, "maximum_get_fail_fraction", 0.5), fractionOrDefault(tests, "maximum_put_fail_fraction", 0.5), fractionOrDefault(tests, "maximum_get_generation_fail_fraction", 0.1)),
             gradeLimits(tests.path("benchmarks")));
     BadArguments.unless(errors.isEmpty(), String.join("\n", errors));
     return configuration;
@@ -128,7 +125,8 @@ final class CourseTestConfigurationFile {
       }
     }
     long kills = events.stream().filter(event -> event.kind().isKill()).count();
-    if (2 * (replicas - kills) <= replicas) {
+    long survivors = replicas - kills;
+if (2 * survivors <= replicas) {
       addError("events", "%d kills of %d replicas leave no majority".formatted(kills, replicas));
     }
     return events.stream().sorted(Comparator.comparingDouble(Event::time)).toList();
@@ -162,8 +160,16 @@ final class CourseTestConfigurationFile {
       addError(field, "is missing");
       return max;
     }
-    return number(root, field, max, min, max);
-  }
+    return number(root, field, /* defaultValue= */ max, min, max);
+}
+
+private double secondsOrDefault(String field, double defaultValue) {
+  return number(root, field, defaultValue, 0, DAY_SECONDS);
+}
+
+private double fractionOrDefault(JsonNode node, String field, double defaultValue) {
+  return number(node, field, defaultValue, 0, 1);
+}
 
   private int requiredInt(String field, double min, double max) {
     double number = requiredNumber(field, min, max);

@@ -21,7 +21,7 @@ import minos.schema.StoredJsonFormat;
 /**
  * The result of a course test: Minos's verdict and the course's scores.
  *
- * @param shortfalls see {@link Scores#shortfalls}
+ * @param shortfalls the unmet requirements of the course, one line each
  * @param grades the grade of each metric that has limits
  */
 record ScoredRun(
@@ -75,8 +75,8 @@ record ScoredRun(
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode message = JSON.readTree(line);
         long time = message.path("time").asLong();
-        if (message.path("event").asText().equals("sent")
-            && time - accumulator.firstRequestNanos().orElse(time) < cutoffNanos) {
+        long sinceFirstRequest = time - accumulator.firstRequestNanos().orElse(time);
+if (message.path("event").asText().equals("sent") && sinceFirstRequest < cutoffNanos) {
           accumulator.addMessage(
               time,
               message.path("source").asText(),
@@ -92,9 +92,7 @@ record ScoredRun(
   }
 
   /**
-   * The scoring cutoff: the time from the first request to just before the final reads. If the
-   * first request is sent late, the final reads appear earlier, so a margin (up to half the
-   * preceding pause) is subtracted.
+   * How long after the first request messages still count: until just before the final reads. If the first request is sent late, the final reads follow it sooner than the history suggests. So the cutoff leaves a margin of up to half the pause before those reads.
    *
    * @param requestCount number of requests before the final reads
    */

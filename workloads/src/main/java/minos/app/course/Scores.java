@@ -102,9 +102,11 @@ record Scores(
     }
 
     void addMessage(long nanos, String source, String target, String type, String messageId) {
-      if (!nodes.contains(source)) {
-        firstRequestNanos =
-            firstRequestNanos.isPresent() ? firstRequestNanos : OptionalLong.of(nanos);
+      boolean isFromClient = !nodes.contains(source);
+if (isFromClient) {
+  if (firstRequestNanos.isEmpty()) {
+    firstRequestNanos = OptionalLong.of(nanos);
+  }
         requestsById.put(messageId, new SentRequest(type, nanos, false));
         requests.merge(type, 1L, Long::sum);
         return;

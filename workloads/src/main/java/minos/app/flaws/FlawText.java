@@ -34,7 +34,7 @@ final class FlawText {
   private static List<String> summary(Card card, int columns) {
     List<String> lines = new ArrayList<>();
     lines.addAll(WordWrap.hanging("  " + pad(card.id(), 6), card.title(), columns));
-    lines.addAll(WordWrap.hanging(CARD_INDENT + "shows:  ", card.schedule(), columns));
+    lines.addAll(WordWrap.hanging(CARD_INDENT + "when:   ", card.schedule(), columns));
     lines.addAll(WordWrap.hanging(CARD_INDENT + "source: ", card.citation(), columns));
     return lines;
   }

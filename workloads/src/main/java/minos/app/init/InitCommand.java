@@ -95,9 +95,9 @@ public final class InitCommand implements Callable<Integer> {
         Files.isDirectory(folder), "cannot write " + file + ": there is no folder " + folder);
     BadArguments.unless(
         !Files.exists(file), file + " exists and was not changed; rename it, or name another file");
-    BadArguments.unless(
-        writeCommand.isEmpty() == readCommand.isEmpty()
-            && (readCommand.isEmpty() || !startCommands.isEmpty()),
+    boolean hasNoExamples = writeCommand.isEmpty() && readCommand.isEmpty();
+boolean hasBothExamples = !writeCommand.isEmpty() && !readCommand.isEmpty();
+BadArguments.unless(hasNoExamples || (hasBothExamples && !startCommands.isEmpty()),
         "--write and --read must be given together, and require --start");
     WatchedDescription.Result description;
     try {
@@ -118,7 +118,8 @@ public final class InitCommand implements Callable<Integer> {
     }
     long trialStartMillis = WallClock.now().toEpochMilli();
     int exitCode = new TryCommand(console).perform(file, RunDescription.EMPTY);
-    Optional<Path> reusedDataFile =
+    // The trial gives each server a new data folder, so the original files should not change.
+Optional<Path> reusedDataFile =
         description.dataFiles().stream()
             .filter(it -> it.toFile().lastModified() > trialStartMillis)
             .findFirst();
@@ -144,7 +145,7 @@ public final class InitCommand implements Callable<Integer> {
     }
     if (startCommands.isEmpty()) {
       return new WatchedDescription.Result(
-          DescriptionDraft.of(folder, console::complain), List.of());
+          DescriptionDraft.of(folder, console::complain), /* dataFiles= */ List.of());
     }
     List<String> examples = readCommand.isEmpty() ? List.of() : List.of(writeCommand, readCommand);
     return WatchedDescription.of(folder, commands, examples, console::say);
@@ -176,17 +177,17 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> ask(BufferedReader in, String question, List<String> suggestions)
+  /** Returns the command that the user types, or the suggestions whose numbers the user lists. */
+private List<String> ask(BufferedReader in, String question, List<String> suggestions)
       throws IOException {
     console.print(question);
     String answer = Objects.requireNonNullElse(in.readLine(), "").strip();
     boolean isNumberList = answer.matches("[\\d ,]+");
     return Stream.of(answer.split(isNumberList ? "[ ,]+" : "\n"))
         .filter(it -> !it.isEmpty())
-        .map(it ->
-            it.matches("[1-9]\\d?") && Integer.parseInt(it) <= suggestions.size()
-                ? suggestions.get(Integer.parseInt(it) - 1)
-                : it)
-        .toList();
-  }
+        .map(word -> {
+  boolean isSuggestionNumber = word.matches("[1-9]\\d?") && Integer.parseInt(word) <= suggestions.size();
+  return isSuggestionNumber ? suggestions.get(Integer.parseInt(word) - 1) : word;
+})
+.toList(); }
 }

@@ -67,7 +67,7 @@ public final class TryCommand implements Callable<Integer> {
   /** Returns the exit code. */
   int perform(Path file, RunDescription options) throws BadArguments, ClusterFailed {
     StoreTrial trial =
-        ArgumentChecks.parseOrReject("", () -> StoreTrial.of(file, options.storeChoices()));
+        ArgumentChecks.parseOrReject(/* prefix= */ "", () -> StoreTrial.of(file, options.storeChoices()));
     World world = ArgumentChecks.parseOrReject("", () -> trial.chooseWorld(options.world()));
     int nodeCount = ArgumentChecks.parseOrReject("", () -> trial.nodeCount(options));
     console.say("starting " + trial.name() + " ...");
@@ -85,7 +85,9 @@ public final class TryCommand implements Callable<Integer> {
   }
 
   private final class Printer implements StoreTrial.Listener {
-    private String step = "";
+    private static final int LABEL_WIDTH = 14;
+
+private String step = "";
 
     /** Prints each step once, although it may be reported repeatedly. */
     @Override
@@ -113,7 +115,7 @@ public final class TryCommand implements Callable<Integer> {
           step.answer()
               .lines()
               .map(Paint::harmless)
-              .collect(Collectors.joining("\n" + " ".repeat(14)));
+              .collect(Collectors.joining("\n" + " ".repeat(LABEL_WIDTH)));
       console.say("  received    " + (answer.isEmpty() ? "nothing" : answer));
       console.say("  understood  " + step.interpretation());
       if (!step.problem().isEmpty()) {

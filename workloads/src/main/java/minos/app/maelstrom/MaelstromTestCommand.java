@@ -49,7 +49,9 @@ import picocli.CommandLine.Spec;
       "      --availability total --nemesis partition"
     })
 public final class MaelstromTestCommand implements Callable<Integer> {
-  private final Console console;
+  private static final int DEFAULT_NODE_COUNT = 5;
+
+private final Console console;
 
   @SuppressWarnings("NullAway.Init") // set by picocli
   @Spec
@@ -172,7 +174,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
 
   private List<String> runArguments(List<String> notes) throws BadArguments {
     rejectUnicodeDashes();
-    int nodes = nodeCount == null ? ignoredOptions.nodeCount().orElse(5) : nodeCount;
+    int nodes = nodeCount == null ? ignoredOptions.nodeCount().orElse(DEFAULT_NODE_COUNT) : nodeCount;
     List<String> runArguments = new ArrayList<>(List.of("run", "--system", "maelstrom"));
     addOption(runArguments, "--workload", workload);
     addOption(runArguments, "--program", program());
@@ -235,7 +237,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     return latencyDistribution.equals("constant") ? mean : latencyDistribution + ":" + mean;
   }
 
-  /** Returns the value of {@code --program}; Maelstrom's {@code --bin} does not search the PATH. */
+  /** Returns the value of {@code --program}. A bare file name gets {@code ./}, since Maelstrom's {@code --bin} does not search the PATH. */
   private String program() throws BadArguments {
     Path program = Path.of(bin);
     BadArguments.unless(Files.isRegularFile(program), "--bin " + bin + ": there is no such file");
@@ -258,7 +260,8 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     return concurrency.endsWith("n") ? number * nodes : number;
   }
 
-  private static String formatMillis(String option, double millis) throws BadArguments {
+  /** Formats a duration for {@code minos run}: {@code 1500ms} for 1500, {@code 2s} for 2000. */
+private static String formatMillis(String option, double millis) throws BadArguments {
     BadArguments.unless(
         millis >= 1 && Double.isFinite(millis), option + ": must be greater than 0");
     return String.format(Locale.ROOT, "%dms", Math.round(millis)).replaceFirst("000ms$", "s");

@@ -123,7 +123,8 @@ public final class ShellCommand implements Callable<Integer> {
     BadArguments.unless(
         !seedAddresses.isEmpty() || !hasCredentials,
         "--tls-... and --client-token-file need --connect");
-    boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
+    // The launcher script sets minos.keyboard if the standard input is a terminal.
+boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
     try (ShellCluster cluster = openCluster()) {
       Thread shutdownHook = new Thread(() -> closeQuietly(cluster), "end-of-shell");
       Runtime.getRuntime().addShutdownHook(shutdownHook);
@@ -155,7 +156,7 @@ public final class ShellCommand implements Callable<Integer> {
     }
     try {
       return new LogAndSecurityOptions(
-              Optional.empty(), tls, Optional.ofNullable(tokenFile), List.of(), false)
+              /* eventFile= */ Optional.empty(), tls, Optional.ofNullable(tokenFile), /* notes= */ List.of(), false)
           .loadCredentials();
     } catch (IOException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
@@ -181,7 +182,7 @@ public final class ShellCommand implements Callable<Integer> {
   }
 
   private int runScript(ShellCluster cluster) throws IOException {
-    String ignored = awaitLeaderForBanner(cluster); // waits for a leader
+    String unusedBanner = awaitLeaderForBanner(cluster); // a script needs only the wait
     try (ShellSession session = new ShellSession(cluster, console::say, false)) {
       ShellInterpreter interpreter = new ShellInterpreter(session, console::say);
       BufferedReader lines =

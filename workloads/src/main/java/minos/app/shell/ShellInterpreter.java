@@ -26,7 +26,8 @@ record ShellInterpreter(ShellSession session, Consumer<String> out) {
     } catch (IllegalArgumentException | ClusterFailed | IOException e) {
       result = new VerbResult.Failed(String.valueOf(e.getMessage()));
     } catch (IllegalStateException e) {
-      if (!Thread.interrupted()) {
+      boolean wasCtrlC = Thread.interrupted();
+if (!wasCtrlC) {
         throw e;
       }
       result = new VerbResult.Unknown("interrupted");

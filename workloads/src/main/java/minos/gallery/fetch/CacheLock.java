@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Locks a folder of the cache against other threads and other processes. */
 final class CacheLock {
-  /** File locks are per process, so a second thread would fail instead of waiting. */
+  /** Makes other threads wait. A file lock is per process, and throws if a second thread takes it. */
   private static final ConcurrentMap<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
   private CacheLock() {}

@@ -58,7 +58,7 @@ final class DebianBasePackages {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Sets Multi-Arch, since packages depend on {@code perl:any}. */
+  /** The entry has Multi-Arch, since some packages depend on {@code perl:any}. */
   private static String statusEntry(String name) {
     return """
     Package: %s

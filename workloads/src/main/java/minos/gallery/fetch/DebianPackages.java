@@ -29,7 +29,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
           "unpacking the store",
           "this store needs a machine with Debian, or a container with it");
 
-  /** What apt prints for a package that it would install. */
+  /** What apt prints for a package that it would install: {@code Inst redis (5:7.0.15-1 ...)}. */
   private static final Pattern INSTALL_LINE = Pattern.compile("Inst (\\S+) \\((\\S+) .*");
 
   private static final Path KEYRING = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
@@ -71,10 +71,10 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
     for (String line : runApt(aptFolder, arguments.toArray(String[]::new))) {
       Matcher installLine = INSTALL_LINE.matcher(line);
       if (installLine.matches()) {
-        if (installLine.group(1).equals(packages.getFirst())) {
-          requireVersion(installLine.group(1), installLine.group(2), version);
-        }
-        downloadArgs.add(installLine.group(1) + "=" + installLine.group(2));
+        String name = installLine.group(1);
+String offeredVersion = installLine.group(2);
+if (name.equals(packages.getFirst())) { requireVersion(name, offeredVersion, version); }
+downloadArgs.add(name + "=" + offeredVersion);
       }
     }
     downloadArgs.addFirst("download");
@@ -136,7 +136,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
    */
   private void requireVersion(String name, String actual, String wanted)
       throws PackagesUnavailableException {
-    String upstream = actual.replaceFirst("^\\d+:", "");
+    String upstream = actual.replaceFirst("^\\d+:", ""); // drops the epoch, such as "5:"
     if (!upstream.matches(Pattern.quote(wanted) + "([^0-9].*)?")) {
       throw new PackagesUnavailableException(
           "Debian %s has version %s of %s, not %s any more"

@@ -53,7 +53,8 @@ final class MavenPackages {
             artifacts.stream().map(MavenPackages::dependency).collect(Collectors.joining("\n")));
   }
 
-  private static String dependency(String artifact) {
+  /** Converts {@code group:name:version}, with or without {@code @jar}, to XML. */
+private static String dependency(String artifact) {
     boolean isJarOnly = artifact.endsWith(JAR_ONLY_SUFFIX);
     String[] parts = artifact.replace(JAR_ONLY_SUFFIX, "").split(":", -1);
     return "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s</dependency>"

@@ -76,7 +76,7 @@ public record StoreCache(Path root, String searchPath) {
   public Path ensureFetched(
       String store, StorePackages packages, Path galleryFolder, StartProgress progress)
       throws PackagesUnavailableException {
-    return ensureFetched(store, packages, galleryFolder, Optional.empty(), progress);
+    return ensureFetched(store, packages, galleryFolder, /* minosClassPath= */ Optional.empty(), progress);
   }
 
   /**
@@ -117,7 +117,8 @@ public record StoreCache(Path root, String searchPath) {
     }
     copy(galleryFolder, folder);
     if (!sources(folder).isEmpty()) {
-      if (minosClassPath.isEmpty()) {
+      boolean isStandaloneServer = minosClassPath.isEmpty();
+if (isStandaloneServer) {
         copy(galleryFolder.resolveSibling(SHARED_SOURCES), folder);
       }
       compile(folder, minosClassPath, runner);
@@ -183,11 +184,12 @@ public record StoreCache(Path root, String searchPath) {
   private static void copy(Path galleryFolder, Path folder) throws IOException {
     for (Path file : Folders.files(galleryFolder)) {
       Path target = folder.resolve(galleryFolder.relativize(file).toString());
-      if (Files.exists(target) && Files.mismatch(file, target) < 0) {
+      boolean isUpToDate = Files.exists(target) && Files.mismatch(file, target) < 0;
+if (isUpToDate) {
         continue;
       }
       Files.createDirectories(target.getParent());
-      // A server may be reading the old file.
+      // Replace the file by a rename, since a server may be reading the old one.
       Path temporaryFile = Files.createTempFile(target.getParent(), ".copy", "");
       Files.copy(file, temporaryFile, StandardCopyOption.REPLACE_EXISTING);
       Files.move(temporaryFile, target, StandardCopyOption.REPLACE_EXISTING);

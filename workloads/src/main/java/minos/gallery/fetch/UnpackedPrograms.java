@@ -17,11 +17,13 @@ import minos.store.request.StoreCommandFactory;
  * uses the unpacked libraries, since the system's may be missing or incompatible.
  */
 final class UnpackedPrograms {
-  private static final String ROOT_PREFIX = "\"${0%/*}/../../root/";
+  /** The folder of the unpacked packages, as a shell expression relative to the wrapper script. */
+private static final String ROOT_FROM_SCRIPT = "${0%/*}/../../root/";
   private static final int HEADER_BYTES = 1 << 14;
 
   private final Path root;
-  private final String loader;
+  /** The unpacked dynamic loader, relative to {@code root}; empty if there is none. */
+private final String loader;
   private final String libraryPath;
 
   private UnpackedPrograms(Path root) throws IOException {
@@ -57,13 +59,9 @@ final class UnpackedPrograms {
   }
 
   private String script(Path program) throws IOException {
-    String name = ROOT_PREFIX + root.relativize(program) + "\"";
-    return "#!/bin/sh\nexec %s%s \"$@\"\n"
-        .formatted(
-            loader.isEmpty() || !needsLoader(program)
-                ? ""
-                : ROOT_PREFIX + loader + "\" --library-path \"" + libraryPath + "\" ",
-            name);
+    boolean usesLoader = !loader.isEmpty() && needsLoader(program);
+String loaderCommand = usesLoader ? "\"%s\" --library-path \"%s\" ".formatted(ROOT_FROM_SCRIPT + loader, libraryPath) : "";
+return "#!/bin/sh\nexec %s\"%s\" \"$@\"\n".formatted(loaderCommand, ROOT_FROM_SCRIPT + root.relativize(program));
   }
 
   /** Whether the program is dynamically linked. */
@@ -81,7 +79,7 @@ final class UnpackedPrograms {
           .map(file -> root.relativize(file.getParent()).toString())
           .distinct()
           .sorted()
-          .map(folder -> "${0%/*}/../../root/" + folder)
+          .map(folder -> ROOT_FROM_SCRIPT + folder)
           .collect(Collectors.joining(":"));
     }
   }

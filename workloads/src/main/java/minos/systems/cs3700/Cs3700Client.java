@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Like the course's own clients, it avoids replicas that have exited. A redirected {@code get}
  * is retried. A redirected or failed {@code put} has an unknown outcome, since a deposed leader may
- * redirect a request that other replicas commit later. This prevents false alarms for correct
- * replicas.
+ * redirect a request that other replicas commit later. Counting such a put as failed would cause false alarms for correct replicas.
  */
 final class Cs3700Client implements Client {
   /** The maximum number of redirects that a read follows; reached only during an election. */
@@ -50,7 +49,7 @@ final class Cs3700Client implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    send(invocation, protocol.chooseReplica(process, lastLeader, network::hasReceiver), 0, done);
+    send(invocation, protocol.chooseReplica(process, lastLeader, network::hasReceiver), /* redirects= */ 0, done);
   }
 
   private void send(Op op, String node, int redirects, Consumer<Completion> done) {

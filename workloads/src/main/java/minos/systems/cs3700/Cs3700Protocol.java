@@ -177,7 +177,7 @@ final class Cs3700Protocol implements MessageProtocol {
         : List.of();
   }
 
-  /** The nodes that claim to be leader, by descending follower count. */
+  /** The nodes that claim to be leader: first by most followers, then by most recent message. */
   @Override
   public List<String> primaries() {
     Map<String, String> reportedLeaders = reportedLeaders();

@@ -41,7 +41,12 @@ public final class RaftKvMembers implements Members {
     this.peerAddress = peerAddress;
   }
 
-  private record AdminRequest(String f, String value) {}
+  private record AdminRequest(String f, String value) {
+  /** {@code add n4} for {@code add n4=n4:7000}. */
+  String withoutAddresses() {
+    return f + " " + value.replaceAll("=[^,]*", "");
+  }
+}
 
   @Override
   public SortedSet<String> voters() throws FaultNotInjected {
@@ -57,12 +62,7 @@ public final class RaftKvMembers implements Members {
     List<AdminRequest> requests = changes.stream().map(this::toRequest).toList();
     List<Completion> answers = sendAll(requests);
     return IntStream.range(0, requests.size())
-        .mapToObj(i ->
-            requests.get(i).f()
-                + " "
-                + requests.get(i).value().replaceAll("=[^,]*", "")
-                + ": "
-                + describe(answers.get(i)))
+        .mapToObj(i -> requests.get(i).withoutAddresses() + ": " + describe(answers.get(i)))
         .toList();
   }
 
@@ -116,6 +116,6 @@ public final class RaftKvMembers implements Members {
 
   private static Op operation(AdminRequest request) {
     return new Op(
-        0, 0, 0, Op.Type.INVOKE, request.f(), null, request.value(), Map.of("object", "cluster"));
+        /* index= */ 0, /* time= */ 0, /* process= */ 0, Op.Type.INVOKE, request.f(), /* key= */ null, request.value(), Map.of("object", "cluster"));
   }
 }

@@ -32,7 +32,7 @@ public record SocketKvClient(SocketClient client, boolean readsAnywhere, Time ti
 
   private void onOutcome(
       KvOperationTranslator translator, CallOutcome outcome, Consumer<Completion> done) {
-    switch (translator.nextStep(outcome, Optional.empty())) {
+    switch (translator.nextStep(outcome, /* node= */ Optional.empty())) {
       case KvOperationTranslator.Step.NextRequest(KvOperationTranslator next) -> send(next, done);
       case KvOperationTranslator.Step.End(Completion completion) -> done.accept(completion);
     }

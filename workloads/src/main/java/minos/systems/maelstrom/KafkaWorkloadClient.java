@@ -55,9 +55,10 @@ final class KafkaWorkloadClient {
     JsonNode value = JSON.valueToTree(op.value());
     return switch (op.f()) {
       case "send" -> {
-        logs.add(value.path(0).asText());
-        ObjectNode send = request("send").put("key", value.path(0).asText());
-        yield send.set("msg", value.path(1));
+        String log = value.path(0).asText();
+logs.add(log);
+ObjectNode send = request("send").put("key", log);
+yield send.set("msg", value.path(1));
       }
       case "assign" -> {
         ObjectNode list = request("list_committed_offsets");
@@ -103,6 +104,7 @@ final class KafkaWorkloadClient {
       case "poll_ok" -> {
         Map<String, Long> lastOffsets = recordMessages(answer.path("msgs"));
         if (!lastOffsets.isEmpty()) {
+// A poll commits what it has read; poll-all polls again until nothing is new.
           return Optional.of(
               op.f().equals("poll")
                   ? offsetsRequest("commit_offsets", lastOffsets)
@@ -110,8 +112,8 @@ final class KafkaWorkloadClient {
         }
         result = Map.copyOf(messagesByLog);
       }
-      default -> {
-        positions.putAll(pendingPositions);
+      default -> { // commit_offsets_ok
+positions.putAll(pendingPositions);
         result = Map.copyOf(messagesByLog);
       }
     }

@@ -48,7 +48,8 @@ sealed interface KvConsistency {
     private final RandomGenerator random;
     private final Map<JsonNode, NavigableMap<Long, JsonNode>> versions = new HashMap<>();
     private final Map<String, Long> lastSeenByClient = new HashMap<>();
-    private long latestState;
+    /** The number of the latest state; each write creates the next state. */
+private long latestState;
 
     Sequential(RandomGenerator random) {
       this.random = random;
@@ -81,7 +82,8 @@ sealed interface KvConsistency {
       NavigableMap<Long, JsonNode> keyVersions =
           versions.computeIfAbsent(key, newKey -> new TreeMap<>());
       keyVersions.put(latestState, value);
-      Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
+      // Drop the versions that no retained state can see.
+Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
       if (oldest != null) {
         keyVersions.headMap(oldest, false).clear();
       }
@@ -100,7 +102,8 @@ sealed interface KvConsistency {
     private final List<Map<JsonNode, TimestampedValue>> replicas =
         Stream.<Map<JsonNode, TimestampedValue>>generate(HashMap::new).limit(REPLICAS).toList();
     private final long[] clocks = new long[REPLICAS];
-    private int chosenReplica;
+    /** The replica that serves the current request; {@link #visibleValue} picks it. */
+private int chosenReplica;
 
     private record TimestampedValue(long time, JsonNode value) {}
 
@@ -123,7 +126,8 @@ sealed interface KvConsistency {
 
     @Override
     public void replace(String client, JsonNode key, JsonNode value) {
-      replicas.get(chosenReplica).put(key, new TimestampedValue(++clocks[chosenReplica], value));
+      clocks[chosenReplica]++;
+replicas.get(chosenReplica).put(key, new TimestampedValue(clocks[chosenReplica], value));
     }
 
     private void gossip(JsonNode key) {

@@ -48,10 +48,11 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
       return errorOnVisible;
     }
     ObjectNode errorOnLatest = casError(consistency.latestValue(client, key), key, request);
-    if (errorOnLatest == null) {
-      consistency.replace(client, key, value(request, "to"));
-    }
-    return errorOnLatest == null ? ok("cas") : errorOnLatest;
+    if (errorOnLatest != null) {
+  return errorOnLatest;
+}
+consistency.replace(client, key, value(request, "to"));
+return ok("cas");
   }
 
   private static @Nullable ObjectNode casError(

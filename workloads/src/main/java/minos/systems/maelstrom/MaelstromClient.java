@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A client that uses Maelstrom's protocol. It never retries. */
 final class MaelstromClient implements Client {
   private final String name;
-  private int node;
+  private int nodeIndex;
   private final MaelstromProtocol protocol;
   private final MessageNetwork network;
   private final Optional<KafkaWorkloadClient> kafkaClient;
@@ -40,7 +40,7 @@ final class MaelstromClient implements Client {
 
   MaelstromClient(String name, int process, MaelstromProtocol protocol, MessageNetwork network) {
     this.name = name;
-    this.node = process % protocol.nodes().size();
+    this.nodeIndex = process % protocol.nodes().size();
     this.protocol = protocol;
     this.network = network;
     this.kafkaClient = protocol.newKafkaClient();
@@ -52,11 +52,11 @@ final class MaelstromClient implements Client {
     PendingOperation next =
         new PendingOperation(invocation, new HashMap<>(), new TreeMap<>(), done);
     pending = next;
-    node = Client.position(invocation, protocol.nodes(), node);
+    nodeIndex = Client.position(invocation, protocol.nodes(), nodeIndex);
     List<String> targets =
         WorkloadRpcTranslator.isReadAll(invocation)
             ? protocol.nodes()
-            : List.of(protocol.nodes().get(node));
+            : List.of(protocol.nodes().get(nodeIndex));
     for (String target : targets) {
       send(
           next,
@@ -88,9 +88,8 @@ final class MaelstromClient implements Client {
     String type = body.path("type").asText();
     JsonNode id = body.path("in_reply_to");
     if (!id.isIntegralNumber()) {
-      return operation.openRequests.values().stream()
-              .anyMatch(request -> request.node.equals(from) && type.equals(request.type + "_ok"))
-          ? Optional.of("answered a client without 'in_reply_to'")
+      boolean looksLikeReply = operation.openRequests.values().stream() .anyMatch(request -> request.node.equals(from) && type.equals(request.type + "_ok"));
+return looksLikeReply ? Optional.of("answered a client without 'in_reply_to'")
           : Optional.empty();
     }
     OpenRequest request = operation.openRequests.get(id.asLong());
@@ -111,11 +110,13 @@ final class MaelstromClient implements Client {
   private void receive(ObjectNode message) {
     JsonNode body = message.path("body");
     PendingOperation operation = pending;
-    OpenRequest request =
-        operation == null ? null : operation.openRequests.remove(body.path("in_reply_to").asLong());
-    if (operation == null || request == null) {
-      return;
-    }
+    if (operation == null) {
+  return;
+}
+OpenRequest request = operation.openRequests.remove(body.path("in_reply_to").asLong());
+if (request == null) {
+  return; // a late answer, or a duplicate
+}
     if (protocol.translator().hasZeroRead(body)) {
       protocol.addRemark(
           "the program returned 0 for keys that do not exist; Maelstrom's protocol asks for null");

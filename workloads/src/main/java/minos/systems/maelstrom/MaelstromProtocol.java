@@ -159,7 +159,7 @@ final class MaelstromProtocol implements MessageProtocol {
   private Interpretation interpretHandshake(String node, ObjectNode body) {
     Long id = pendingHandshakes.get(node);
     if (id == null) {
-      return new Interpretation.Forward(List.of());
+      return new Interpretation.Forward(List.of()); // to nobody
     }
     String requestType = id == INIT_MESSAGE_ID ? "init" : "topology";
     String type = body.path("type").asText();

@@ -70,7 +70,8 @@ final class MaelstromServices {
     JsonNode request = message.path("body");
     Optional<ObjectNode> answer =
         Objects.requireNonNull(services.get(name)).answer(client, request);
-    if (answer.isEmpty() && reportedServices.add(name)) {
+    if (answer.isEmpty() && !reportedServices.contains(name)) {
+  reportedServices.add(name);
       protocol.addRemark(
           "%s ignored messages of unknown type, first '%s' from %s"
               .formatted(name, request.path("type").asText(), client));

@@ -46,6 +46,9 @@ record WorkloadRpcTranslator(String workload) {
 
   private static final String READ = "read";
 
+/** The position of the value in a transaction step, such as {@code ["r", key, value]}. */
+private static final int VALUE_INDEX = 2;
+
   /** Operations that change no data, so that any error counts as a definite failure. */
   private static final Set<String> READ_ONLY_OPS =
       Set.of(READ, READ_ALL, "assign", "poll", "poll-all");
@@ -122,15 +125,14 @@ record WorkloadRpcTranslator(String workload) {
 
   private static boolean isReadOfZero(JsonNode step) {
     return step.path(0).asText().equals("r")
-        && step.path(2).isIntegralNumber()
-        && step.path(2).asLong() == 0;
+        && step.path(VALUE_INDEX).isIntegralNumber() && step.path(VALUE_INDEX).asLong() == 0;
   }
 
   private static JsonNode withNullForZero(JsonNode transaction) {
     ArrayNode steps = transaction.deepCopy();
     for (JsonNode step : steps) {
       if (isReadOfZero(step)) {
-        ((ArrayNode) step).setNull(2);
+        ((ArrayNode) step).setNull(VALUE_INDEX);
       }
     }
     return steps;

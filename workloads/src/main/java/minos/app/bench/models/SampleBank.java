@@ -37,11 +37,10 @@ final class SampleBank implements SampleObject<List<Long>> {
     int from = arguments.get(0).intValue();
     int to = arguments.get(1).intValue();
     long amount = arguments.get(2);
-    return state.get(from) < amount
-        ? new Effect<>(state, false)
-        : new Effect<>(
-            withElement(
-                withElement(state, from, state.get(from) - amount), to, state.get(to) + amount),
-            true);
+    if (state.get(from) < amount) {
+  return new Effect<>(state, false);
+}
+List<Long> debited = withElement(state, from, state.get(from) - amount);
+return new Effect<>(withElement(debited, to, state.get(to) + amount), true);
   }
 }

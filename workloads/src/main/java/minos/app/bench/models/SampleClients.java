@@ -26,9 +26,10 @@ public record SampleClients(
     while (calls.size() < operations) {
       int client = random.nextInt(clients);
       long start = idleSince[client];
-      if (start > ++now) {
-        continue;
-      }
+      now++;
+if (start > now) {
+  continue; // the client's previous call has not returned yet
+}
       long end = now + random.nextInt(1, clients + 1);
       idleSince[client] = end + 1;
       Call call = object.randomCall(state, random);
@@ -47,7 +48,9 @@ public record SampleClients(
                 returnsWrongValue ? -1L : effect.result(),
                 start,
                 end));
-        needsWrongRead &= !returnsWrongValue;
+        if (returnsWrongValue) {
+  needsWrongRead = false;
+}
         state = effect.state();
       }
     }

@@ -46,7 +46,8 @@ final class SampleFencedLog implements SampleObject<List<Long>> {
     if (f.equals("fence")) {
       return new Effect<>(withElement(state, 0, token), true);
     }
-    long checksum = (31 * state.get(2) + arguments.getLast()) % PRIME;
-    return new Effect<>(List.of(state.getFirst(), state.get(1) + 1, checksum), state.get(1));
+    long length = state.get(1);
+long checksum = (31 * state.get(2) + arguments.getLast()) % PRIME;
+return new Effect<>(List.of(state.getFirst(), length + 1, checksum), length);
   }
 }

@@ -46,14 +46,14 @@ public interface SampleObject<S> {
         this::initial,
         (state, call) -> {
           Effect<S> effect = apply(state, call);
-          return !call.known() || effect.result().equals(call.result())
-              ? Optional.of(effect.state())
+          boolean isLegal = !call.known() || effect.result().equals(call.result());
+return isLegal ? Optional.of(effect.state())
               : Optional.empty();
         });
   }
 
   static Call call(String f, Long... arguments) {
-    return new Call(f, List.of(arguments), false, null);
+    return new Call(f, List.of(arguments), /* known= */ false, /* result= */ null);
   }
 
   static List<Long> withElement(List<Long> state, long index, long value) {

@@ -26,15 +26,15 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
     for (String name : ComposeFile.STANDARD_FILE_NAMES) {
       if (Files.isRegularFile(folder.resolve(name))) {
         ComposeFile compose = ComposeFile.read(folder.resolve(name), Map.of());
-        List<String> ignoredSettings = compose.ignoredFeatures(compose.startedServices(List.of()));
-        return Optional.of(new ComposeCluster(name, ServiceGroup.of(compose), ignoredSettings))
-            .filter(it -> it.groups.stream().anyMatch(ServiceGroup::isFaultTarget));
+        List<String> ignoredSettings = compose.ignoredFeatures(compose.startedServices(/* extraProfiles= */ List.of()));
+        List<ServiceGroup> groups = ServiceGroup.of(compose);
+return groups.stream().anyMatch(ServiceGroup::isFaultTarget) ? Optional.of(new ComposeCluster(name, groups, ignoredSettings)) : Optional.empty();
       }
     }
     return Optional.empty();
   }
 
-  /** The group that clients most likely talk to. */
+  /** The group that clients most likely talk to: the largest of the best-ranked kind. */
   ServiceGroup clientFacingGroup() {
     return Collections.min(
         groups,
@@ -43,10 +43,7 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
   }
 
   boolean isCluster() {
-    return groups.stream()
-            .filter(ServiceGroup::isFaultTarget)
-            .mapToInt(ServiceGroup::containerCount)
-            .sum()
-        > 1;
+    int serverCount = groups.stream() .filter(ServiceGroup::isFaultTarget) .mapToInt(ServiceGroup::containerCount) .sum();
+return serverCount > 1;
   }
 }

@@ -50,7 +50,8 @@ public final class DescriptionDraft {
     Path dockerfile = folder.resolve(DockerfileFacts.FILE_NAME);
     Optional<ComposeCluster> compose = Optional.empty();
     try {
-      compose =
+  // If the compose file starts only one server, a Dockerfile takes precedence.
+  compose =
           ComposeCluster.readFrom(folder)
               .filter(it -> it.isCluster() || !Files.isRegularFile(dockerfile));
     } catch (MalformedYamlException | TextFiles.EncodingException e) {
@@ -89,7 +90,7 @@ public final class DescriptionDraft {
     ServiceGroup clientFacingGroup = compose.clientFacingGroup();
     if (compose.groups().size() == 1) {
       text.line("nodes: " + names(clientFacingGroup), "the services that are its nodes");
-      writePort("", clientFacingGroup, true);
+      writePort(/* indent= */ "", clientFacingGroup, true);
       return;
     }
     text.line("roles:", "guessed from the names and images of the services");
@@ -119,11 +120,10 @@ public final class DescriptionDraft {
   /** Writes a role's client port. Omits it if it is the default (the service's first port). */
   private void writePort(String indent, ServiceGroup group, boolean servesClients) {
     Optional<String> port = group.clientPort();
-    if (group.declaredPorts().isEmpty()
-        ? !servesClients
-        : port.equals(group.declaredPorts().stream().findFirst())) {
-      return;
-    }
+    Optional<String> defaultPort = group.declaredPorts().stream().findFirst();
+boolean needsNoPort = defaultPort.isEmpty() && !servesClients;
+boolean usesDefaultPort = defaultPort.isPresent() && port.equals(defaultPort);
+if (needsNoPort || usesDefaultPort) { return; }
     text.line(
         indent + "ports: [{client: " + port.orElse("8080") + "}]",
         port.isPresent()

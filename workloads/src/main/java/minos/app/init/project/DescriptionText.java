@@ -26,7 +26,8 @@ public final class DescriptionText {
     String name = String.valueOf(folder.getFileName()).replaceAll("[^\\p{L}\\p{N} ._-]", "-");
     line("# How Minos starts the servers of this store, and how it reads and writes there.");
     line("# Test it: minos try. Every key: docs/reference/store-descriptions.md of Minos.");
-    String trimmed = name.replaceFirst("^[^\\p{L}\\p{N}]*(.{0,60}).*", "$1");
+    // Keeps at most 60 characters, from the first letter or digit on.
+String trimmed = name.replaceFirst("^[^\\p{L}\\p{N}]*(.{0,60}).*", "$1");
     line("name: " + quoted(trimmed.isEmpty() ? "store" : trimmed));
   }
 
@@ -59,7 +60,8 @@ public final class DescriptionText {
   }
 
   private static boolean isPlainYamlScalar(String value) {
-    return value.matches("(?!null$|.*(: | #))[\\p{L}./].*[^ :]");
+    // Starts with a letter, "." or "/"; does not end with " " or ":"; has no ": " or " #".
+return value.matches("(?!null$|.*(: | #))[\\p{L}./].*[^ :]");
   }
 
   @Override

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServer) {
   static final String FILE_NAME = "Dockerfile";
 
-  private static final Pattern INSTRUCTION = Pattern.compile("\\s*([A-Za-z]+)\\s+(.*)");
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
+  private static final Pattern INSTRUCTION = Pattern.compile("\\s*(?<keyword>[A-Za-z]+)\\s+(?<arguments>.*)");
+  /** Matches {@code $PORT} or {@code ${PORT:-8080}}; the groups are the name and the default. */
+private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
 
   static DockerfileFacts of(String dockerfile) {
     List<String> ports = new ArrayList<>();
@@ -29,13 +30,13 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
         continue;
       }
 
-      switch (line.group(1).toUpperCase(Locale.ROOT)) {
+      switch (line.group("keyword").toUpperCase(Locale.ROOT)) {
         case "FROM" -> {
           ports.clear();
           hasVolume = false;
           startsServer = false;
         }
-        case "EXPOSE" -> ports.addAll(tcpPorts(line.group(2), dockerfile));
+        case "EXPOSE" -> ports.addAll(tcpPorts(line.group("arguments"), dockerfile));
         case "VOLUME" -> hasVolume = true;
         case "CMD", "ENTRYPOINT" -> startsServer = true;
         default -> {}
@@ -59,9 +60,9 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
     if (!variable.matches()) {
       return word;
     }
-    Matcher value =
-        Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)")
-            .matcher(dockerfile);
-    return value.find() ? value.group(1) : String.valueOf(variable.group(2));
+    // Matches ENV PORT=8080 or ARG PORT="8080".
+Matcher definition = Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)") .matcher(dockerfile);
+String defaultValue = String.valueOf(variable.group(2));
+return definition.find() ? definition.group(1) : defaultValue;
   }
 }

@@ -17,8 +17,9 @@ public record DocumentedCommands(Path folder) {
   private static final int SUGGESTIONS_MAX = 12;
   private static final int FIRST_PORT = 5000;
   private static final int PORT_STEP = 100;
+private static final String PROMPT_OR_BACKTICKS = "^([$>] |`+)|`+$";
 
-  /** Matches a common start command, or a command with an argument that looks like a port. */
+  /** Matches a common start command ({@code ./start.sh}, {@code go run .}), or a command with an argument that looks like a port ({@code ./server 8001}). */
   private static final Pattern START_COMMAND =
       Pattern.compile(
           "(\\w+=\\S+ +)*(\\S*(start|run|cluster)\\S*\\.sh|npm start|(go|cargo) run|\\S+ --?config"
@@ -43,7 +44,7 @@ public record DocumentedCommands(Path folder) {
     for (String name : List.of("README.md", "README", "README.rst", "README.txt", "readme.md")) {
       if (lines.isEmpty() && Files.isRegularFile(folder.resolve(name))) {
         lines(folder.resolve(name))
-            .map(line -> line.replaceAll("^([$>] |`+)|`+$", ""))
+            .map(line -> line.replaceAll(PROMPT_OR_BACKTICKS, ""))
             .distinct()
             .forEach(lines::add);
       }

@@ -29,7 +29,8 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
       Pattern.compile(
           "(^|[-_.])(master|primary|leader|seed|first|slave|replica|secondary|follower|standby|arbiter|node|one|two|three)s?(?=$|[-_.])");
 
-  private static final Pattern JOB =
+  // These patterns guess the kind of a service from its name or its image.
+private static final Pattern JOB =
       Pattern.compile(".*(init|setup|bootstrap|migrat|create|provision|configur).*");
   private static final Pattern TOOL =
       Pattern.compile(
@@ -74,9 +75,10 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     JOB
   }
 
-  static List<ServiceGroup> of(ComposeFile file) {
+  /** Groups the services that have the same image and name stem. Each job is a group of its own. */
+static List<ServiceGroup> of(ComposeFile file) {
     Map<List<Object>, List<ComposeService>> groups =
-        file.startedServices(List.of()).stream()
+        file.startedServices(/* extraProfiles= */ List.of()).stream()
             .collect(
                 Collectors.groupingBy(
                     service ->
@@ -87,15 +89,14 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
                     Collectors.toList()));
     boolean hasCluster =
         groups.values().stream().anyMatch(group -> ComposeFile.containerCount(group) > 1);
-    Set<String> usedNames = new HashSet<>(List.of("env", "var"));
+    // Reserved, since placeholders such as {env.HOME} begin with these names.
+Set<String> usedNames = new HashSet<>(List.of("env", "var"));
     List<ServiceGroup> all = new ArrayList<>();
     for (List<ComposeService> group : groups.values()) {
       String first = group.getFirst().name();
       String stem = stem(first).isEmpty() ? "node" : stem(first);
-      boolean isTaken =
-          usedNames.contains(stem)
-              || (file.serviceNames().contains(stem)
-                  && group.stream().noneMatch(it -> it.name().equals(stem)));
+      boolean namesServiceOutsideGroup = file.serviceNames().contains(stem) && group.stream().noneMatch(it -> it.name().equals(stem));
+boolean isTaken = usedNames.contains(stem) || namesServiceOutsideGroup;
       String name = group.size() == 1 || isTaken ? first : stem;
       usedNames.add(name);
       all.add(new ServiceGroup(name, group, kind(file, group, hasCluster)));
@@ -103,13 +104,15 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     return all;
   }
 
-  private static String stem(String name) {
+  /** The name without its number and replica words: {@code redis} for {@code redis-replica-2}. */
+private static String stem(String name) {
     String unnumbered =
         name.toLowerCase(Locale.ROOT).replaceFirst("([-_.]?\\d+[a-z]?|[-_.][a-e])$", "");
     return REPLICA_WORD.matcher(unnumbered).replaceAll("").replaceFirst("^[-_.]+", "");
   }
 
-  private static String imageName(ComposeService service) {
+  /** The image without its registry and tag: {@code etcd} for {@code quay.io/coreos/etcd:v3.5}. */
+private static String imageName(ComposeService service) {
     return service.image().name().orElse("").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
   }
 
@@ -134,9 +137,8 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     if (COORDINATOR.matcher(nameAndImage).matches()) {
       return Kind.COORDINATOR;
     }
-    return ComposeFile.containerCount(group) > 1 || !hasCluster || defaultPort(first).isPresent()
-        ? Kind.SERVER
-        : Kind.HELPER;
+    boolean isSingleBesideCluster = hasCluster && ComposeFile.containerCount(group) <= 1;
+return isSingleBesideCluster && defaultPort(first).isEmpty() ? Kind.HELPER : Kind.SERVER;
   }
 
   boolean isFaultTarget() {

@@ -31,8 +31,7 @@ import minos.text.Base64Text;
 record AnswerRules(ExampleRequest request, DescriptionText text) {
 
   /**
-   * Matches the probe value, the preceding word and the following character. The rest of a response
-   * may vary.
+   * Matches the probe value with the word before it and the character after it, as in {@code value=73519046;}. The rest of a response may vary.
    */
   private static final Pattern AROUND_VALUE =
       Pattern.compile("(\\{key}|[A-Za-z]*)[\\p{Punct} ]*" + VALUE + "( *[^\\s\\d])?");
@@ -84,23 +83,21 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
                 it -> !RequestProbe.hasValue(it) && it.status() != RequestProbe.NO_ANSWER_STATUS)
             .findFirst();
     Optional<Answer> sameStatusRefusal = refusal.filter(it -> it.status() == absentAnswer.status());
-    boolean isAmbiguous =
-        sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absentAnswer))).isPresent();
+    boolean refusalLooksAbsent = sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absentAnswer))).isPresent();
     JsonNode value = json(absentAnswer).at(valuePointer);
-    boolean isEmpty =
-        isSuccess(absentAnswer)
+    boolean hasEmptyValue = isSuccess(absentAnswer)
             && statusFlags(absentAnswer).containsAll(successFlags)
             && (value.isNull() || (value.isTextual() && value.asText().isBlank()));
-    // An empty value means "absent" anyway.
-    if (!isEmpty && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
+    // An empty value needs no rule, since Minos reads it as "absent" anyway.
+if (!hasEmptyValue && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
       String rule =
           absenceRule(
-              absentAnswer, valueAnswer, isAmbiguous ? Optional.empty() : sameStatusRefusal);
+              absentAnswer, valueAnswer, refusalLooksAbsent ? Optional.empty() : sameStatusRefusal);
       String question =
           rule.matches(NOT_FOUND_REGEX) ? "" : OPEN_PREFIX + "does an error never look like this? ";
       text.line("  absent: " + rule, question + "For an absent key, the store " + absentAnswer);
     }
-    if (isAmbiguous) {
+    if (refusalLooksAbsent) {
       text.line(
           "  # %sdo followers serve reads? For a key that exists, one %s; a run counts that as a stale read"
               .formatted(OPEN_PREFIX, refusal.orElseThrow()));
@@ -137,9 +134,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
             rule -> text.line("  ok: " + rule, "after any other answer, the outcome is unknown"));
     refusal
         .flatMap(it -> distinguishingRule(it, List.of(success)))
-        .ifPresent(rule ->
-            text.line(
-                (rule.matches(NOT_LEADER_REGEX) ? "  " : "  # ") + "fail: " + rule,
+        .ifPresent(rule -> text.line( (rule.matches(NOT_LEADER_REGEX) ? "  fail: " : "  # fail: ") + rule,
                 OPEN_PREFIX
                     + "does such a write never take effect? It did not when a follower "
                     + refusal.orElseThrow()));
@@ -155,7 +150,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     }
     Answer first = appliedWrites.getFirst();
     List<String> flags = commonFlags(appliedWrites);
-    if (!flags.isEmpty() && refusal.filter(it -> statusFlags(it).containsAll(flags)).isEmpty()) {
+    boolean refusalHasFlags = refusal.isPresent() && statusFlags(refusal.get()).containsAll(flags);
+if (!flags.isEmpty() && !refusalHasFlags) {
       return Optional.of(flagsRule(first, flags));
     }
     if (refusal.isPresent()) {
@@ -163,7 +159,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
           .or(() -> Optional.of(exactRule(first)));
     }
     boolean areIdentical = appliedWrites.stream().map(this::exactRule).distinct().count() == 1;
-    if (areIdentical && first.text().strip().matches("[^\\d\\n]{1,40}")) {
+    boolean isShortLineWithoutDigits = first.text().strip().matches("[^\\d\\n]{1,40}");
+if (areIdentical && isShortLineWithoutDigits) {
       return Optional.of(exactRule(first));
     }
     return request instanceof ClientCommand
@@ -200,8 +197,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   private String describeValue(Answer valueAnswer, long key) {
     Optional<String> pointer = valuePointer(json(valueAnswer));
     Matcher valueContext = AROUND_VALUE.matcher(valueAnswer.text().replace("" + key, "{key}"));
-    if (pointer.isEmpty()
-        && valueAnswer.text().lines().anyMatch(line -> line.strip().equals(VALUE))) {
+    boolean hasOwnLine = valueAnswer.text().lines().anyMatch(line -> line.strip().equals(VALUE));
+if (pointer.isEmpty() && hasOwnLine) {
       text.line(
           "  # "
               + OPEN_PREFIX
@@ -234,8 +231,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     List<String> flags = statusFlags(absentAnswer);
     boolean mentionsAbsence =
         phrases(absentAnswer).anyMatch(it -> it.matches("(?i).*no.*(found|exist).*"));
-    if (!mentionsAbsence
-        && otherAnswers.stream().noneMatch(it -> statusFlags(it).containsAll(flags))) {
+    boolean hasUniqueFlags = otherAnswers.stream().noneMatch(it -> statusFlags(it).containsAll(flags));
+if (!mentionsAbsence && hasUniqueFlags) {
       return flagsRule(absentAnswer, flags);
     }
     // Protobuf's JSON leaves out an optional field that is not set, such as the value.
@@ -277,7 +274,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
                     it.matches(NOT_LEADER_REGEX) || it.matches("(?i).*no.*(leader|found|exist).*"))
                 .thenComparingInt(String::length))
         .map(it -> rule(answer, it))
-        .or(() -> Optional.of(request.statusName(answer.status())).filter(any -> hasUniqueStatus));
+        .or(() -> hasUniqueStatus ? Optional.of(request.statusName(answer.status())) : Optional.empty());
   }
 
   /**
@@ -285,11 +282,12 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * last line that contains the key.
    */
   private Optional<String> keyLineRule(Answer answer) {
-    boolean hasLog =
-        answer.text().strip().contains("\n")
-            && answer.text().matches("(?s).*\\d\\d:\\d\\d:\\d\\d.*");
+    boolean hasTimestamp = answer.text().matches("(?s).*\\d\\d:\\d\\d:\\d\\d.*");
+if (!hasTimestamp || !answer.text().strip().contains("\n")) {
+  return Optional.empty();
+}
     return Pattern.compile("\\b" + RequestProbe.KEY_REGEX + "\\b(.+)")
-        .matcher(hasLog ? answer.text() : "")
+        .matcher(answer.text())
         .results()
         .reduce((earlier, later) -> later)
         .map(it -> rule(answer, "(?m)" + Pattern.quote(it.group(1)) + "$"));
@@ -300,7 +298,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * differ.
    */
   private String exactRule(Answer answer) {
-    String answerRegex =
+    // Each replacement interrupts the quotation with \E\d+\Q, which matches any number.
+String answerRegex =
         Pattern.quote(answer.text().strip())
             .replaceAll(RequestProbe.KEY_REGEX, "\\\\E\\\\d+\\\\Q")
             .replaceAll("(?i)((?:leader|term)[a-z_]*\\W+[a-z-]*)\\d+", "$1\\\\E\\\\d+\\\\Q");
@@ -352,7 +351,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     return answer.text() + "\n" + answer.errors();
   }
 
-  private static Optional<String> valuePointer(JsonNode node) {
+  /** The JSON pointer to the probe value, with a suffix if the value is in Base64. */
+private static Optional<String> valuePointer(JsonNode node) {
     if (node.isValueNode()) {
       return Optional.ofNullable(
           Map.of(VALUE, "", Base64Text.encode(VALUE), TextTemplate.BASE64)

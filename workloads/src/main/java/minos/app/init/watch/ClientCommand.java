@@ -13,6 +13,8 @@ import minos.store.request.TextTemplate;
 
 /** A command line for the store's CLI client, run once per operation. */
 record ClientCommand(String text) implements ExampleRequest {
+/** Matches {@code ./client} or {@code client.py}. */
+private static final String FILE_NAME_REGEX = "\\.\\S*|\\S+\\.[a-z]+";
 
   /**
    * Parses a command line.
@@ -57,7 +59,7 @@ record ClientCommand(String text) implements ExampleRequest {
     return CommandSplitter.split(text).stream()
         .skip(1)
         .map(word -> word.replaceFirst("^-[\\w.-]+", "").replaceAll("\\S*\\{client}|\\\\[rn]", " "))
-        .filter(word -> !word.matches("\\.\\S*|\\S+\\.[a-z]+"))
+        .filter(word -> !word.matches(FILE_NAME_REGEX))
         // An argument with spaces is either a value or a whole command, such as "SET foo bar".
         .flatMap(word -> ExampleRequest.tokenize(word.replace(' ', ',') + "," + word).stream())
         .filter(part -> part.matches("\\w.*") && !part.matches(LOCAL_HOST))
@@ -66,8 +68,9 @@ record ClientCommand(String text) implements ExampleRequest {
 
   /** The command, wrapped in bash if it uses pipes, variables or redirections. */
   private String command() {
-    boolean needsShell =
-        text.replaceAll("'[^']*'|\\|base64}", "").matches("(?s)\\w+=.*|.*[|&;<>$`].*");
+    // Ignore quoted text, and the "|" in a placeholder such as {key|base64}.
+String unquotedText = text.replaceAll("'[^']*'|\\|base64}", "");
+boolean needsShell = unquotedText.matches("(?s)\\w+=.*|.*[|&;<>$`].*");
     return needsShell ? ShellText.quoteAll(List.of("bash", "-c", text)) : text;
   }
 

@@ -26,7 +26,7 @@ import minos.text.Base64Text;
 record CurlCommand(String method, int port, String path, List<String> headers, String body)
     implements ExampleRequest {
   private static final Pattern URL =
-      Pattern.compile("(?:http://)?" + LOCAL_HOST + ":(\\d{1,5})([/?].*)?");
+      Pattern.compile("(?:http://)?" + LOCAL_HOST + ":(?<port>\\d{1,5})(?<path>[/?].*)?");
 
   /** Options that change only what curl prints, or how long it tries. */
   private static final Pattern IGNORED_FLAGS =
@@ -48,8 +48,9 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
     while (arguments.hasNext()) {
       String argument = arguments.next();
       if (argument.matches("(?s)-[^-].+")) { // split combined options, such as -sXPUT
-        arguments.pushBack(
-            (SHORT_WITH_VALUE.indexOf(argument.charAt(1)) < 0 ? "-" : "") + argument.substring(2));
+        boolean takesValue = SHORT_WITH_VALUE.indexOf(argument.charAt(1)) >= 0;
+String remainder = argument.substring(2);
+arguments.pushBack(takesValue ? remainder : "-" + remainder);
         argument = argument.substring(0, 2);
       }
       options.add(argument, arguments);
@@ -101,19 +102,19 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
             "expected a curl command for HTTP on this machine, such as 'curl"
                 + " localhost:8080/key/foo'");
       }
-      String path = Objects.requireNonNullElse(urlMatch.group(2), "").replaceFirst("^/?", "/");
+      String path = Objects.requireNonNullElse(urlMatch.group("path"), "").replaceFirst("^/?", "/");
       String body = hasDataInQuery ? "" : data.toString();
       if (hasDataInQuery && data.length() > 0) {
         path += (path.contains("?") ? "&" : "?") + data;
       }
-      if (body.matches("\\w+=.*")
-          && headers.stream().noneMatch(it -> it.matches("(?i)content-type:.*"))) {
+      boolean isFormData = body.matches("\\w+=.*");
+if (isFormData && headers.stream().noneMatch(it -> it.matches("(?i)content-type:.*"))) {
         headers.add("Content-Type: application/x-www-form-urlencoded");
       }
       String defaultMethod = body.isEmpty() ? "GET" : "POST";
       return new CurlCommand(
           method.isEmpty() ? defaultMethod : method,
-          Integer.parseInt(urlMatch.group(1)),
+          Integer.parseInt(urlMatch.group("port")),
           path,
           headers,
           body);
@@ -133,7 +134,8 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   @Override
   public CurlCommand withText(String newText) {
     String[] parts = newText.split(PART_SEPARATOR, -1);
-    return new CurlCommand(method, port, parts[1], parts[0].lines().toList(), parts[2]);
+    List<String> newHeaders = parts[0].lines().toList();
+return new CurlCommand(method, port, /* path= */ parts[1], newHeaders, /* body= */ parts[2]);
   }
 
   @Override
@@ -146,7 +148,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
     return new RequestTemplate.Http(
         method,
         new TextTemplate("http://" + PROBE_ADDRESS + path),
-        Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
+        body.isEmpty() ? Optional.empty() : Optional.of(new TextTemplate(body)),
         ExampleRequest.headersByName(headers));
   }
 

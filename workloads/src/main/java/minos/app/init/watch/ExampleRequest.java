@@ -62,7 +62,8 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
   default ExampleRequest withPlaceholder(String token, String placeholder) {
     // Also replace the token's Base64 padding.
     String padding = placeholder.contains(TextTemplate.BASE64) ? "=*" : "";
-    String lastMatchRegex =
+    // Matches up to the last occurrence that is a whole word, and not the name in a placeholder.
+String lastMatchRegex =
         "(?s)(.*)(?<![\\w-])"
             + Pattern.quote(token)
             + "(?![\\w-]|\\|base64})(?<!\\{key|\\{client)"

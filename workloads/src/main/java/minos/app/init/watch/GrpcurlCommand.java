@@ -36,8 +36,11 @@ record GrpcurlCommand(
     List<String> headers,
     String body)
     implements ExampleRequest {
-  private static final Pattern CALL =
-      Pattern.compile(LOCAL_HOST + "?:(\\d{1,5}) ([\\w.]+)[./](\\w+)");
+  /** Matches {@code localhost:50051 kv.KV/Get}. */
+private static final Pattern CALL = Pattern.compile(LOCAL_HOST + "?:(?<port>\\d{1,5}) (?<service>[\\w.]+)[./](?<method>\\w+)");
+
+/** The option name under which the positional arguments are collected. */
+private static final String POSITIONAL = "";
 
   /**
    * Parses the arguments of grpcurl.
@@ -47,7 +50,7 @@ record GrpcurlCommand(
   static GrpcurlCommand of(ToolArguments arguments, Path project) {
     Map<String, List<String>> options = options(arguments);
     Function<String, List<String>> valuesOf = name -> options.getOrDefault(name, List.of());
-    Matcher call = CALL.matcher(String.join(" ", valuesOf.apply("")));
+    Matcher call = CALL.matcher(String.join(" ", valuesOf.apply(POSITIONAL)));
     if (!call.matches()) {
       throw new IllegalArgumentException(
           "expected a call on this machine, such as 'localhost:50051 kv.KV/Get'");
@@ -57,11 +60,11 @@ record GrpcurlCommand(
           "init needs -plaintext; start the store without TLS, or write the description with 'tls'"
               + " yourself");
     }
-    String method = call.group(2) + "/" + call.group(3);
+    String method = call.group("service") + "/" + call.group("method");
     List<String> protos = protos(valuesOf.apply("-proto"), valuesOf.apply("-import-path"), project);
     try {
       return new GrpcurlCommand(
-          Integer.parseInt(call.group(1)),
+          Integer.parseInt(call.group("port")),
           method,
           protos,
           protos.isEmpty()
@@ -76,7 +79,7 @@ record GrpcurlCommand(
   }
 
   /**
-   * Groups the arguments by option name; positional arguments go under "". Like Go, treats {@code
+   * Groups the arguments by option name. Like Go, treats {@code
    * --d=x} as {@code -d x}.
    */
   private static Map<String, List<String>> options(ToolArguments arguments) {
@@ -84,20 +87,21 @@ record GrpcurlCommand(
     while (arguments.hasNext()) {
       String argument = arguments.next();
       String[] parts = argument.replaceFirst("^--", "-").split("=", 2);
-      String name = argument.startsWith("-") ? parts[0].replace("-rpc-header", "-H") : "";
-      if (parts.length == 2 && !name.isEmpty()) {
+      String name = argument.startsWith("-") ? parts[0].replace("-rpc-header", "-H") : POSITIONAL;
+boolean hasInlineValue = parts.length == 2 && !name.equals(POSITIONAL);
+if (hasInlineValue) {
         arguments.pushBack(parts[1]);
       }
       String value =
           switch (name) {
-            case "" -> argument;
+            case POSITIONAL -> argument;
             case "-d" -> arguments.nextBody(name);
             case "-H", "-proto", "-import-path", "-max-time", "-connect-timeout" ->
                 arguments.nextValue();
             case "-plaintext", "-emit-defaults", "-v", "-vv" ->
-                parts.length == 2 ? arguments.nextValue() : "";
+                hasInlineValue ? arguments.nextValue() : "";
             case "-cacert", "-cert", "-key" ->
-                arguments.nextValue(); // of() rejects TLS with a hint
+                arguments.nextValue(); // accepted here, so that of() can explain the error
             default -> throw ToolArguments.unknownOption(name);
           };
       options.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
@@ -142,7 +146,7 @@ record GrpcurlCommand(
   public GrpcurlCommand withText(String newText) {
     String[] parts = newText.split(PART_SEPARATOR, -1);
     return new GrpcurlCommand(
-        port, method, protos, definition, parts[0].lines().toList(), parts[1]);
+        port, method, protos, definition, /* headers= */ parts[0].lines().toList(), /* body= */ parts[1]);
   }
 
   /** Excludes JSON field names. */

@@ -19,8 +19,10 @@ enum KnownProtocol {
       "POST /v3/maintenance/status HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}",
       ".*(cluster_id|etcdserver).*",
       "2379"),
-  POSTGRESQL("\0\0\0\b\4\322\26/", "[SN]", "5432"),
-  MYSQL("", ".*_password.*", "3306");
+  /** Probed with an SSLRequest, which the server answers with S or N. */
+POSTGRESQL("\0\0\0\b\4\322\26/", "[SN]", "5432"),
+  /** The server speaks first, and names its login plugin, such as {@code mysql_native_password}. */
+MYSQL("", ".*_password.*", "3306");
 
   private static final int TIMEOUT_MILLIS = 1_000;
 

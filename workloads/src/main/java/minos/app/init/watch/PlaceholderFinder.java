@@ -18,6 +18,9 @@ import minos.store.request.Placeholders;
 final class PlaceholderFinder {
   private static final Pattern TOKEN = Pattern.compile("(?s)\\d+|[A-Za-z]+|.");
 
+/** The server index of a string that belongs to no particular server. */
+private static final int NO_SERVER = -1;
+
   /** For each server, its port numbers by name. */
   private final List<Map<String, Integer>> ports;
 
@@ -59,11 +62,10 @@ final class PlaceholderFinder {
       }
     }
     List<String> templates = templates(texts, mayRename);
-    // Undo the list replacement: a server still named A would not find itself in the list n1, n2,
-    // n3.
-    if (templates.size() > 1
-        && !memberTemplate.equals(oldTemplate)
-        && memberTemplate.orElse("").contains("{id}")) {
+    boolean listRenamesServers = !memberTemplate.equals(oldTemplate) && memberTemplate.orElse("").contains("{id}");
+// With several templates, a server may keep its name, such as A. It would not find itself in
+// the list n1, n2, n3, so undo the list replacement.
+if (templates.size() > 1 && listRenamesServers) {
       memberTemplate = oldTemplate;
       return templates(normalized, mayRename);
     }
@@ -87,7 +89,7 @@ final class PlaceholderFinder {
 
   /** Replaces ports with placeholders in a string that is not server-specific. */
   String replacePorts(String text) {
-    return commonTemplate(List.of(withLoopback(text)), List.of(-1), false).orElseThrow();
+    return commonTemplate(List.of(withLoopback(text)), List.of(NO_SERVER), false).orElseThrow();
   }
 
   /**
@@ -98,17 +100,18 @@ final class PlaceholderFinder {
     return text.replaceAll("(?:localhost|(?<![^\\s=,;'/@])):(" + anyPort + ")", "127.0.0.1:$1");
   }
 
-  /** Replaces a list of servers with a placeholder, if every string contains such a list. */
+  /**
+ * Replaces a list of servers with a placeholder, if every string contains such a list.
+ *
+ * @param group {@code members} for a list of all servers, {@code others} for a list without the server itself
+ */
   private List<String> replaceLists(List<String> texts, String separator, String group) {
     String elementChars = "[^\\s'\"\\[\\]" + separator + "]*";
     Pattern listPattern =
         Pattern.compile(
             "%1$s(?:%2$s%1$s)+".formatted(elementChars + anyPort + elementChars, separator));
-    String placeholder =
-        "{"
-            + group
-            + Map.of(",", "", ";", "|;", " ", Placeholders.SPREAD_SUFFIX).get(separator)
-            + "}";
+    Map<String, String> suffixBySeparator = Map.of(",", "", ";", "|;", " ", Placeholders.SPREAD_SUFFIX);
+String placeholder = "{" + group + suffixBySeparator.get(separator) + "}";
     Optional<String> elementTemplate = memberTemplate;
     List<String> replaced = new ArrayList<>();
     for (String text : texts) {
@@ -118,18 +121,21 @@ final class PlaceholderFinder {
               .filter(i -> i != serverIndex || group.equals(Placeholders.MEMBERS))
               .boxed()
               .toList();
-      for (MatchResult list : listPattern.matcher(text).results().toList()) {
+      boolean isReplaced = false;
+for (MatchResult list : listPattern.matcher(text).results().toList()) {
         List<String> elements = lastElements(list.group(), separator, listedServers.size());
-        Optional<String> candidate =
+        // A template for any member must not name a port of one node, such as {n1.client}.
+Optional<String> candidate =
             commonTemplate(elements, listedServers, true)
                 .filter(it -> !it.contains("{n1.") && elements.size() == listedServers.size());
         boolean fitsEarlierLists = elementTemplate.isEmpty() || elementTemplate.equals(candidate);
-        if (replaced.size() == serverIndex && candidate.isPresent() && fitsEarlierLists) {
+        if (!isReplaced && candidate.isPresent() && fitsEarlierLists) {
+  isReplaced = true;
           elementTemplate = candidate;
           replaced.add(text.replace(String.join(separator, elements), placeholder));
         }
       }
-      if (replaced.size() == serverIndex) {
+      if (!isReplaced) {
         return texts;
       }
     }
@@ -143,11 +149,14 @@ final class PlaceholderFinder {
    */
   private static List<String> lastElements(String list, String separator, int count) {
     List<String> elements = new ArrayList<>(List.of(list.split(separator)));
-    while (elements.getFirst().split("=", -1).length > elements.getLast().split("=", -1).length) {
+    while (countEqualsSigns(elements.getFirst()) > countEqualsSigns(elements.getLast())) {
       elements.set(0, elements.getFirst().split("=", 2)[1]);
     }
-    return elements.subList(Math.max(0, elements.size() - count), elements.size());
-  }
+    return elements.subList(Math.max(0, elements.size() - count), elements.size()); }
+
+private static long countEqualsSigns(String text) {
+  return text.chars().filter(it -> it == '=').count();
+}
 
   /**
    * Merges the servers' strings, token by token, into one template. Empty if they differ in a way
@@ -183,11 +192,13 @@ final class PlaceholderFinder {
     return Optional.of(template.toString());
   }
 
-  private Optional<String> generalizeToken(
+  /** Merges the tokens that the servers have at one position into a placeholder or a literal. */
+private Optional<String> generalizeToken(
       List<String> column, List<Integer> servers, boolean mayRename) {
-    for (String name : servers.getFirst() < 0 ? Set.<String>of() : ports.getFirst().keySet()) {
-      if (column.equals(
-          servers.stream().map(i -> String.valueOf(ports.get(i).get(name))).toList())) {
+    Set<String> portNames = servers.getFirst() == NO_SERVER ? Set.of() : ports.getFirst().keySet();
+for (String name : portNames) {
+  List<String> ownPorts = servers.stream().map(i -> String.valueOf(ports.get(i).get(name))).toList();
+  if (column.equals(ownPorts)) {
         return Optional.of("{" + name + "}");
       }
     }

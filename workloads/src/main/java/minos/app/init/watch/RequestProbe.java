@@ -38,16 +38,18 @@ final class RequestProbe {
   static final int NO_ANSWER_STATUS = -1;
 
   private static final String ID_VALUE_REGEX = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
-  private static final Pattern CLIENT_ID =
+  /** Matches {@code "client_id": "c1"}. Group 1 is everything before the value. */
+private static final Pattern CLIENT_ID =
       Pattern.compile("(?i)((?:client|clerk|session)(?:[-_]?id|(?=\"?[:=]))" + ID_VALUE_REGEX);
-  private static final Pattern REQUEST_ID =
+  /** Matches {@code request_id=7} or {@code seq: 7}. Group 1 is everything before the value. */
+private static final Pattern REQUEST_ID =
       Pattern.compile(
           "(?i)(\\b(?:(?:request|req|command|op|msg|message)[-_]?id|idempotency[-_]?key|(?:seq|sequence|serial)(?:[-_]?(?:num|number|no|id))?|nonce)"
               + ID_VALUE_REGEX);
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-  /** A client may start a JVM, or compile itself. */
+  /** Longer, since a client may start a JVM or compile itself. */
   private static final Duration CLIENT_COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration ROUND_PAUSE = Duration.ofSeconds(1);
@@ -99,7 +101,8 @@ final class RequestProbe {
             ELECTION_TIMEOUT, () -> hasValue(send(read, leaderPort, writtenKey))),
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
-    Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * clock.nanos());
+    long nanosUntilReadable = clock.nanos();
+Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * nanosUntilReadable);
     List<Answer> reads = new ArrayList<>(List.of(send(read, leaderPort, writtenKey)));
     appliedWrites.add(send(write, leaderPort, writtenKey));
     long absentKey = nextKey++;
@@ -107,7 +110,8 @@ final class RequestProbe {
 
     // Give each follower time to catch up before sampling its responses.
     List<Answer> refusedWrites = new ArrayList<>();
-    for (int port : ports.stream().filter(it -> it != leaderPort).limit(2).toList()) {
+    List<Integer> followerPorts = ports.stream().filter(it -> it != leaderPort).limit(2).toList();
+for (int port : followerPorts) {
       long freshKey = nextKey++;
       Answer answer = send(write, port, freshKey);
       boolean tookEffect =
@@ -125,7 +129,8 @@ final class RequestProbe {
     new AnswerRules(read, text).describeRead(reads, writtenKey, absent, absentKey);
     text.line("write:");
     new AnswerRules(write, text).describeWrite(appliedWrites, refusedWrites);
-    if (write.text().matches("(?is).*(seq|serial)[\\w-]*\\W+request-id.*")) {
+    boolean idIsSequenceNumber = write.text().matches("(?is).*(seq|serial)[\\w-]*\\W+request-id.*");
+if (idIsSequenceNumber) {
       text.line(
           "  # "
               + OPEN_PREFIX
@@ -149,9 +154,9 @@ final class RequestProbe {
    */
   private boolean probeDeduplication(WorkingRequests working) {
     RequestPair requests = working.requests();
-    if (requests.equals(requests.withIds())) {
-      return false;
-    }
+    boolean hasIdField = !requests.equals(requests.withIds());
+if (!hasIdField) { return false; }
+// Both writes have the example's fixed id, so a store that deduplicates drops the second.
     Answer unused = send(requests.write(), working.leaderPort(), nextKey++);
     long secondKey = nextKey++;
     unused = send(requests.write(), working.leaderPort(), secondKey);
@@ -172,7 +177,8 @@ final class RequestProbe {
               for (RequestPair candidate : candidates) {
                 for (int port : ports) {
                   if (tryWriteAndRead(candidate.withIds(), port)) {
-                    return matches.add(new WorkingRequests(candidate, port));
+                    matches.add(new WorkingRequests(candidate, port));
+return true;
                   }
                 }
               }
@@ -188,7 +194,8 @@ final class RequestProbe {
                   send(likeliest.write(), ports.getFirst(), nextKey),
                   send(likeliest.read(), ports.getFirst(), nextKey)));
     }
-    nextKey = firstKey + 2L * candidates.size() * ports.size();
+    // Skip all keys that a round may have used: two for each candidate and port.
+nextKey = firstKey + 2L * candidates.size() * ports.size();
     return matches.getFirst();
   }
 
@@ -205,12 +212,8 @@ final class RequestProbe {
     List<RequestPair> candidates = new ArrayList<>();
     for (String key : keys) {
       String keyPlaceholder = placeholder("key", key);
-      writeTokens.stream()
-          .filter(it ->
-              !readTokens.contains(it)
-                  || (it.equals(key)
-                      && Collections.frequency(writeTokens, it)
-                          > Collections.frequency(readTokens, it)))
+      boolean keyMayAlsoBeValue = Collections.frequency(writeTokens, key) > Collections.frequency(readTokens, key);
+writeTokens.stream() .filter(it -> !readTokens.contains(it) || (it.equals(key) && keyMayAlsoBeValue))
           .distinct()
           .forEach(value ->
               candidates.add(
@@ -269,8 +272,9 @@ final class RequestProbe {
   private Answer send(ExampleRequest request, int port, long requestKey) {
     RequestDescription call =
         new RequestDescription(
-            request.template(), true, false, List.of(), List.of(), List.of(), Optional.empty());
-    Map<String, String> placeholderValues =
+            request.template(), true, false, /* ok= */ List.of(), /* fail= */ List.of(), /* absent= */ List.of(), /* valueLocator= */ Optional.empty());
+    lastRequestId++;
+Map<String, String> placeholderValues =
         Map.of(
             "client",
             "" + port,
@@ -279,15 +283,15 @@ final class RequestProbe {
             "value",
             VALUE,
             Placeholders.REQUEST_ID,
-            "" + ++lastRequestId);
+            "" + lastRequestId);
     RequestResult result =
         sender.sendAndVerify(
             call,
             placeholderValues,
             request instanceof ClientCommand ? CLIENT_COMMAND_TIMEOUT : REQUEST_TIMEOUT,
-            new ExchangeLog(0));
+            new ExchangeLog(/* lengthMax= */ 0));
     return result instanceof Answer answer
         ? answer
-        : new Answer(NO_ANSWER_STATUS, "", result.describe());
+        : new Answer(NO_ANSWER_STATUS, /* text= */ "", result.describe());
   }
 }

@@ -10,8 +10,7 @@ import minos.local.CommandSplitter;
 import minos.local.LocalProgram;
 
 /**
- * Chooses a server command that is portable and runs the current code. The command line in /proc
- * may not be: it can name a cached build or a machine-specific interpreter.
+ * Chooses a server command that is portable and runs the current code. The command line in /proc is not always such a command: it can name a cached build or a machine-specific interpreter.
  */
 final class ServerCommand {
   /**
@@ -93,12 +92,12 @@ final class ServerCommand {
    * Empty for other commands.
    */
   static Optional<String> goRunInDataFolder(String command) {
-    return Optional.of(command.replaceFirst("\\bgo run ", "go run -exec 'env -C {data}' "))
-        .filter(it -> !it.equals(command));
+    String rewritten = command.replaceFirst("\\bgo run ", "go run -exec 'env -C {data}' ");
+return rewritten.equals(command) ? Optional.empty() : Optional.of(rewritten);
   }
 
   /**
-   * Returns an OPEN question for each file in the command that is machine-specific or was built
+   * Returns a question to the user for each file in the command that is machine-specific or was built
    * during startup.
    */
   static Stream<String> openQuestions(String command, Path project, Instant startTime) {
@@ -111,8 +110,8 @@ final class ServerCommand {
                 "what builds %s? Your --start command did, but a run will not, so it would test stale code"
                     .formatted(word));
           }
-          return word.matches("/(?!(usr|bin|etc)/).*")
-              ? Stream.of(
+          boolean isMachineSpecific = word.matches("/(?!(usr|bin|etc)/).*");
+return isMachineSpecific ? Stream.of(
                   "do other machines have %s? If not, name it from this folder".formatted(word))
               : Stream.empty();
         });

@@ -26,7 +26,8 @@ final class ServerPaths {
   private final WatchedServer server;
   private final Path project;
   private final Instant firstWriteTime;
-  private final Pattern pathPattern;
+  /** Matches a word that may be a path, such as {@code ./data/n1} or {@code db}, but not in a URL. */
+private final Pattern pathPattern;
 
   /** The placeholder for each data path. */
   private final Map<Path, String> dataPlaceholders = new LinkedHashMap<>();
@@ -84,21 +85,23 @@ final class ServerPaths {
             replacementFor(match.group(), text.substring(0, match.start()), otherServersTexts));
   }
 
-  private String replacementFor(String name, String prefix, List<String> otherServersTexts) {
+  /**
+ * Returns a placeholder if {@code name} is a data path, and otherwise the name itself.
+ *
+ * @param prefix the text before the name, such as {@code --dir=}
+ */
+private String replacementFor(String name, String prefix, List<String> otherServersTexts) {
     // Redis changes its working directory to the --dir folder.
     boolean isWorkingDirectory =
         prefix.matches("(?is).*dir\\W+") && server.folder().endsWith(Path.of(name).normalize());
     Path path = isWorkingDirectory ? server.folder() : resolve(name);
     boolean isFolder = Files.isDirectory(path);
     boolean isId = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
-    boolean isExclusive =
-        !otherServersTexts.isEmpty()
-            && otherServersTexts.stream().noneMatch(other -> other.contains(name))
-            && (isFolder || (!Files.exists(path) && name.matches(".*(/.+|\\.[a-z]{2,4})")));
-    if (isId
-        || isProgram(name)
-        || (server.folder().startsWith(path) && !isWorkingDirectory)
-        || (!isExclusive && filesWrittenUnder(path).isEmpty())) {
+    boolean hasSlashOrExtension = name.matches(".*(/.+|\\.[a-z]{2,4})");
+boolean isExclusive = !otherServersTexts.isEmpty() && otherServersTexts.stream().noneMatch(other -> other.contains(name)) && (isFolder || (hasSlashOrExtension && !Files.exists(path)));
+boolean containsServerFolder = server.folder().startsWith(path) && !isWorkingDirectory;
+boolean isData = !isId && !isProgram(name) && !containsServerFolder && (isExclusive || !filesWrittenUnder(path).isEmpty());
+if (!isData) {
       return Matcher.quoteReplacement(name);
     }
     return dataPlaceholders.computeIfAbsent(
@@ -125,8 +128,8 @@ final class ServerPaths {
    * for example, often uses the default folder.
    */
   static List<String> withDataOption(List<String> commands) {
-    String option =
-        commands.getLast().replaceFirst("(?s).*( -[\\w.-]+[ =]\\{data}\\S*).*|.*", "$1");
+    // For example " --dir={data}"; empty if the last command has no such option.
+String option = commands.getLast().replaceFirst("(?s).*( -[\\w.-]+[ =]\\{data}\\S*).*|.*", "$1");
     return commands.stream().map(it -> it.contains("{data}") ? it : it + option).toList();
   }
 
@@ -138,14 +141,18 @@ final class ServerPaths {
     // Knowing single data files is not enough: others, such as snapshots, may appear next to them.
     if (!dataPlaceholders.containsValue("{data}")
         && filesWrittenUnder(server.folder()).stream()
-            .anyMatch(it -> !it.toString().matches(".*\\.(out|log)") || containsProbeValue(it))) {
+            .anyMatch(ServerPaths::isDataFile)) {
       dataPlaceholders.put(server.folder(), "{data}");
     }
-    return dataPlaceholders.containsKey(server.folder());
-  }
+    return dataPlaceholders.containsKey(server.folder()); }
+
+private static boolean isDataFile(Path file) {
+  boolean isNamedLikeOutput = file.toString().matches(".*\\.(out|log)");
+  return !isNamedLikeOutput || containsProbeValue(file);
+}
 
   /**
-   * Converts a data file's path to a {@code {data}} glob; empty if the file is not this server's
+   * Converts a data file's path to a glob, such as {@code {data}/wal-*.log} for {@code n1/wal-7.log}; empty if the file is not this server's
    * data.
    */
   Optional<String> globFor(Path file) {
@@ -174,11 +181,10 @@ final class ServerPaths {
         Files.find(
             path,
             DEPTH_MAX,
-            (file, it) ->
-                it.isRegularFile() && it.lastModifiedTime().toInstant().isAfter(firstWriteTime))) {
+            (file, attributes) -> attributes.isRegularFile() && attributes.lastModifiedTime().toInstant().isAfter(firstWriteTime))) {
       return files.sorted().toList();
     } catch (IOException | UncheckedIOException e) {
-      return List.of(); // Most words are not paths.
+      return List.of(); // Expected, since most words of a command are not paths.
     }
   }
 

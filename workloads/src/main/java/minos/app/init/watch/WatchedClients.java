@@ -34,10 +34,7 @@ record WatchedClients(
               .getFirst()
               .findPort(servers.stream().flatMap(it -> it.ports().stream()).toList());
       return new WatchedClients(
-          examples,
-          Optional.empty(),
-          examplePort.orElse(listeningPorts.getFirst()),
-          examplePort.isEmpty());
+          examples, /* protocol= */ Optional.empty(), examplePort.orElse(listeningPorts.getFirst()), /* needsFixedPorts= */ examplePort.isEmpty());
     }
     return listeningPorts.stream()
         .map(port -> new WatchedClients(examples, KnownProtocol.detectAt(port), port, false))
@@ -85,7 +82,7 @@ record WatchedClients(
               + " nodes may never be asked");
     }
     cluster.clearStartupSyncs();
-    try (RequestSender sender = new RequestSender(project, Optional.empty())) {
+    try (RequestSender sender = new RequestSender(project, /* tls= */ Optional.empty())) {
       new RequestProbe(sender, ports, examples.getFirst(), examples.getLast())
           .probeAndDescribe(text);
     }

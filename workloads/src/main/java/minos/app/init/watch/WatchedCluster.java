@@ -27,7 +27,7 @@ import minos.time.Polling;
  * Runs the user's commands, finds their servers in /proc, and kills all their processes on close.
  */
 final class WatchedCluster implements AutoCloseable {
-  /** Runs a command; kills its process group when Minos closes the input, or dies. */
+  /** Runs the command $0 and writes its exit code to the file $1. Kills the process group when Minos closes the script's input or dies. */
   private static final String GUARD_SCRIPT =
       "(bash -c \"$0\" </dev/null; echo $? >\"$1\") & read _; kill -9 -$$";
 
@@ -44,7 +44,8 @@ final class WatchedCluster implements AutoCloseable {
   private static final String IGNORED_VARIABLES =
       "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|MFLAGS|NODE|INIT_CWD|COLOR|EDITOR)=.*";
 
-  private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
+  /** Also matches the empty name of a process that has just exited. */
+private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration LATE_SERVER_TIMEOUT = Duration.ofSeconds(30);
@@ -104,19 +105,7 @@ final class WatchedCluster implements AutoCloseable {
             () ->
                 !servers(started).isEmpty()
                     || (Files.exists(exitFile) && processes(started).isEmpty()));
-    unused =
-        Polling.until(
-            START_TIMEOUT,
-            () -> {
-              List<WatchedServer> before = servers(started);
-              Polling.pause(
-                  processes(started).isEmpty() || hasOpenedAllPorts(started)
-                      ? PAUSE_AFTER_STEP
-                      : QUIET_PERIOD);
-              return before.equals(servers(started))
-                  && processes(started).stream()
-                      .noneMatch(it -> readProcFile(it, "comm").equals("sleep\n"));
-            });
+    unused = Polling.until(START_TIMEOUT, () -> isSettledAfterPause(started));
     String exitCode = Files.exists(exitFile) ? Files.readString(exitFile).strip() : "0";
     BadArguments.unless(
         exitCode.equals("0"),
@@ -124,9 +113,17 @@ final class WatchedCluster implements AutoCloseable {
             .formatted(command, exitCode, CrashReasonFinder.reasonIn(readOrEmpty(log.toPath()))));
   }
 
-  /**
-   * Whether a later command has opened as many ports as the first command. If so, the quiet period
-   * is skipped. Some stores elect a leader only if their servers start close together, as in a run.
+  /** Pauses, and returns whether the servers are unchanged and no script of the command sleeps. */
+private boolean isSettledAfterPause(StartedCommand started) throws IOException {
+  List<WatchedServer> before = servers(started);
+  boolean expectsNoMorePorts = processes(started).isEmpty() || hasOpenedAllPorts(started);
+  Polling.pause(expectsNoMorePorts ? PAUSE_AFTER_STEP : QUIET_PERIOD);
+  return before.equals(servers(started)) && processes(started).stream().noneMatch(it -> readProcFile(it, "comm").equals("sleep\n"));
+}
+
+/**
+ * Whether a later command has opened as many ports as the first command. If so, the quiet period
+   * is skipped, because some stores elect a leader only if their servers start close together, as in a run.
    */
   private boolean hasOpenedAllPorts(StartedCommand started) throws IOException {
     StartedCommand first = commands.getFirst();
@@ -189,8 +186,9 @@ final class WatchedCluster implements AutoCloseable {
     List<String> variables =
         Stream.of(readProcFile(process, "environ").split("\0"))
             .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(IGNORED_VARIABLES))
-            .filter(it -> !it.split("=", 2)[1].equals(System.getenv(it.split("=", 2)[0])))
-            .filter(it ->
+            .filter(it -> !isInheritedFromMinos(it))
+// Keep PORT only if the server listens on it.
+.filter(it ->
                 !it.startsWith("PORT=") || it.matches(".*" + PlaceholderFinder.anyPortRegex(ports)))
             .sorted()
             .toList();
@@ -198,7 +196,12 @@ final class WatchedCluster implements AutoCloseable {
     return new WatchedServer(variables, commandLine(process), folder, ports);
   }
 
-  private static List<String> commandLine(ProcessHandle process) {
+  private static boolean isInheritedFromMinos(String assignment) {
+  String[] nameAndValue = assignment.split("=", 2);
+  return nameAndValue[1].equals(System.getenv(nameAndValue[0]));
+}
+
+private static List<String> commandLine(ProcessHandle process) {
     return List.of(readProcFile(process, "cmdline").split("\0"));
   }
 
@@ -208,10 +211,12 @@ final class WatchedCluster implements AutoCloseable {
    * @return the names of programs that never listened, excluding a server's children
    */
   List<String> awaitLateServers() throws IOException {
-    if (!nonListeningPrograms().isEmpty()
-        && Polling.until(LATE_SERVER_TIMEOUT, () -> nonListeningPrograms().isEmpty())) {
-      Polling.pause(QUIET_PERIOD); // let them open their remaining ports
-    }
+    if (!nonListeningPrograms().isEmpty()) {
+  boolean allListen = Polling.until(LATE_SERVER_TIMEOUT, () -> nonListeningPrograms().isEmpty());
+  if (allListen) {
+    Polling.pause(QUIET_PERIOD); // let them open their remaining ports
+  }
+}
     return nonListeningPrograms();
   }
 
@@ -275,10 +280,12 @@ final class WatchedCluster implements AutoCloseable {
   /** The processes that are in a command's session or have its label. */
   private static List<ProcessHandle> processes(StartedCommand started) {
     long session = started.guard().pid();
+// /proc/PID/stat reads "pid (name) state parent group session ..."; state Z is a zombie.
+String aliveInSessionRegex = "(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*";
     return ProcessHandle.allProcesses()
         .filter(it -> it.pid() != session)
         .filter(it ->
-            readProcFile(it, "stat").matches("(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*")
+            readProcFile(it, "stat").matches(aliveInSessionRegex)
                 || readProcFile(it, "environ").contains("MINOS_WATCHED=" + started.label() + "\0"))
         .sorted()
         .toList();
@@ -301,17 +308,14 @@ final class WatchedCluster implements AutoCloseable {
   public void close() {
     for (StartedCommand started : commands) {
       // Repeat, since a script may restart a server.
-      boolean unused =
-          Polling.until(
-              QUIET_PERIOD,
-              () ->
-                  processes(started).stream()
-                      .filter(ProcessHandle::destroyForcibly)
-                      .toList()
-                      .isEmpty());
+      boolean unused = Polling.until(QUIET_PERIOD, () -> killProcesses(started) == 0);
       started.guard().destroyForcibly();
     }
     recorders.forEach(FileCallRecorder::close);
-    Folders.deleteTemporary(tempFolder);
-  }
+    Folders.deleteTemporary(tempFolder); }
+
+/** Returns the number of killed processes. */
+private static int killProcesses(StartedCommand started) {
+  return processes(started).stream().filter(ProcessHandle::destroyForcibly).toList().size();
+}
 }

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import minos.app.init.project.DescriptionText;
@@ -26,7 +25,10 @@ import minos.time.WallClock;
 /** Infers a store description by observing its running cluster. */
 public final class WatchedDescription {
 
-  private static final Predicate<String> MENTIONS_SERVER = Pattern.compile("\\{n\\d").asPredicate();
+  /** Matches the start of a placeholder such as {@code {n2.client}}. */
+private static final Pattern SERVER_PLACEHOLDER = Pattern.compile("\\{n\\d");
+
+private static final int FILE_NAME_LENGTH_MAX = 255;
 
   private final Path project;
   private final Instant startTime;
@@ -56,8 +58,8 @@ public final class WatchedDescription {
                             clientPort, allServers.stream().map(WatchedServer::ports).toList())));
     this.project = project;
     this.text = new DescriptionText(project);
-    this.servers =
-        allServers.stream().filter(it -> it.ports().size() == targetServer.ports().size()).toList();
+    // Leave out servers with a different number of ports, which probably have another role.
+this.servers = allServers.stream().filter(it -> it.ports().size() == targetServer.ports().size()).toList();
     allServers.stream()
         .filter(it -> !servers.contains(it))
         .forEach(it ->
@@ -127,9 +129,8 @@ public final class WatchedDescription {
     Map<String, String> templates = new LinkedHashMap<>();
     List<String> lastServerConfig = new ArrayList<>(List.of(commands.getLast()));
     List<List<String>> configFiles = mapServers(i -> paths.get(i).configFiles(commands.get(i)));
-    for (int file = 0;
-        file < Collections.min(configFiles.stream().map(List::size).toList());
-        file++) {
+    int configFileCount = Collections.min(configFiles.stream().map(List::size).toList());
+for (int file = 0; file < configFileCount; file++) {
       int index = file;
       List<String> contents = mapServers(i -> paths.get(i).content(configFiles.get(i).get(index)));
       lastServerConfig.add(contents.getLast());
@@ -145,7 +146,7 @@ public final class WatchedDescription {
     }
     List<String> variants =
         finder.generalize(
-            ServerPaths.withDataOption(replaceDataPaths(paths, commands)), templates.isEmpty());
+            ServerPaths.withDataOption(replaceDataPaths(paths, commands)), /* mayRename= */ templates.isEmpty());
     boolean runsInData = paths.getLast().detectWorkingFolderData();
     if (runsInData) {
       // Servers that run in {data} need copies of the config files that they read implicitly.
@@ -190,8 +191,7 @@ public final class WatchedDescription {
   }
 
   /**
-   * Rewrites the member template to use relay ports if Minos cannot redirect connections, as in a
-   * default container. Skipped with {@code {members}}, where a server would try to bind its own
+   * Rewrites the member template to use the ports of Minos' TCP relay ({@code {peer.link}}) if Minos cannot redirect connections, as in a default container. Skipped with {@code {members}}, where a server would try to bind its own
    * relay port.
    */
   private static String withRelayPorts(String member, String allTemplates) {
@@ -233,31 +233,33 @@ public final class WatchedDescription {
           }
           return argv;
         });
-    // The first server often uses a default port. Make it explicit by copying the last server's
-    // port option.
-    List<String> first = commands.getFirst();
-    List<String> last = commands.getLast();
-    boolean isSameProgram = servers.getFirst().runsSameProgramAs(servers.getLast());
-    for (int i = 1; isSameProgram && i < last.size(); i++) {
+    if (servers.getFirst().runsSameProgramAs(servers.getLast())) {
+  addMissingPortOptions(commands.getFirst(), commands.getLast());
+}
+return commands.stream().map(ShellText::quoteAll).toList();
+}
+
+/**
+ * The first server often uses a default port. Makes that port explicit in the command {@code first}, by copying the option from the last server's command.
+ */
+private void addMissingPortOptions(List<String> first, List<String> last) {
+for (int i = 1; i < last.size(); i++) {
       for (List<Integer> numbers : ports.names().stream().map(ports::numbers).toList()) {
         String firstServerPort = numbers.getFirst().toString();
         String argument = last.get(i).replace(numbers.getLast().toString(), firstServerPort);
-        if (!argument.equals(last.get(i)) && !first.toString().contains(firstServerPort)) {
-          int from = last.get(i - 1).startsWith("-") && !argument.startsWith("-") ? i - 1 : i;
-          first.addAll(
-              Math.min(from, first.size()),
-              from < i ? List.of(last.get(from), argument) : List.of(argument));
-        }
-      }
-    }
-    return commands.stream().map(ShellText::quoteAll).toList();
+        boolean containsPort = !argument.equals(last.get(i));
+if (containsPort && !first.toString().contains(firstServerPort)) {
+  boolean isOptionValue = last.get(i - 1).startsWith("-") && !argument.startsWith("-");
+  int optionIndex = isOptionValue ? i - 1 : i;
+  first.addAll(Math.min(optionIndex, first.size()), isOptionValue ? List.of(last.get(optionIndex), argument) : List.of(argument));
+} } }
   }
 
   private String relativeToProject(Path folder, String argument) {
-    Path file =
-        argument.length() > 255 || argument.isEmpty()
-            ? folder
-            : folder.resolve(argument).normalize();
+    if (argument.length() > FILE_NAME_LENGTH_MAX || argument.isEmpty()) {
+  return argument;
+}
+Path file = folder.resolve(argument).normalize();
     boolean needsRebase = argument.startsWith("/") || !folder.equals(project);
     return needsRebase && Files.isRegularFile(file) && file.startsWith(project)
         ? "./" + project.relativize(file)
@@ -267,9 +269,8 @@ public final class WatchedDescription {
   private List<String> replaceDataPaths(List<ServerPaths> paths, List<String> texts) {
     return mapServers(i -> {
       List<String> otherServersTexts = new ArrayList<>(texts);
-      return paths
-          .get(i)
-          .replaceDataPaths(otherServersTexts.remove(/* index */ i), otherServersTexts);
+      String ownText = otherServersTexts.remove(/* index */ i);
+return paths.get(i).replaceDataPaths(ownText, otherServersTexts);
     });
   }
 
@@ -281,7 +282,7 @@ public final class WatchedDescription {
     DescriptionText steps = new DescriptionText();
     cluster.setupCommands().stream()
         .map(finder::replacePorts)
-        .filter(MENTIONS_SERVER)
+        .filter(SERVER_PLACEHOLDER.asPredicate())
         .forEach(step -> steps.line("  - within: 20s\n    command: " + quoted(step)));
     cluster.curlCalls().forEach(arguments -> addCurlStep(arguments, steps));
     return finder.replacePorts(steps.toString());
@@ -290,13 +291,13 @@ public final class WatchedDescription {
   private void addCurlStep(List<String> arguments, DescriptionText steps) {
     String command = "curl " + ShellText.quoteAll(arguments);
     // A request that names only its own destination is not a setup step.
-    if (finder.replacePorts(command).split("\\{n\\d", -1).length <= 2) {
+    if (SERVER_PLACEHOLDER.matcher(finder.replacePorts(command)).results().count() <= 1) {
       return;
     }
     steps.line("  - within: 20s");
     try {
       CurlCommand request = CurlCommand.of(new ToolArguments(arguments));
-      request.describe(steps, "    ", "127.0.0.1:" + request.port());
+      request.describe(steps, /* indent= */ "    ", "127.0.0.1:" + request.port());
     } catch (IllegalArgumentException e) {
       steps.line("    command: " + quoted(command));
     }

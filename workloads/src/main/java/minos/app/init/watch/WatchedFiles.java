@@ -15,7 +15,8 @@ import minos.host.syscall.FileCallRecorder.UseKind;
  * @param uses empty if system calls could not be watched
  */
 record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
-  private static final String CONFIG_FILE =
+  /** Matches {@code node.yaml} or {@code conf/node.toml}, but not {@code package.json}. */
+private static final String CONFIG_FILE =
       "(?!package\\.json)([\\w-]+/)?[\\w.-]+\\.(json|ya?ml|toml|ini|conf|cfg|properties|xml)";
 
   /** The config files that servers have read but not changed, relative to a folder. */
@@ -62,7 +63,8 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
     }
   }
 
-  private Stream<String> entry(String kind, Stream<Path> files) {
+  /** An entry such as {@code log: '{data}/wal'} for the first file with the probe's value, if any. */
+private Stream<String> entry(String kind, Stream<Path> files) {
     return files
         .filter(ServerPaths::containsProbeValue)
         .flatMap(file -> globFor(file).stream())

@@ -29,10 +29,11 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
       List<Integer> rest = new ArrayList<>(server.ports());
       Map<String, Integer> portsByName =
           new LinkedHashMap<>(Map.of(CLIENT, rest.remove(/* index */ clientIndex)));
-      rest.reversed()
-          .forEach(port ->
-              portsByName.put(
-                  portsByName.size() == 1 ? "peer" : "port-" + (portsByName.size() + 1), port));
+      // Reversed, since the likely peer ports come last. The names are peer, port-3, port-4, ...
+for (int port : rest.reversed()) {
+  int position = portsByName.size() + 1;
+  portsByName.put(position == 2 ? "peer" : "port-" + position, port);
+}
       ports.add(portsByName);
     }
     return new WatchedPorts(ports);
@@ -69,7 +70,8 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
         names().stream()
             .filter(name -> lastServerConfig.contains(numbers(name).getLast().toString()))
             .toList();
-    List<String> entries = new ArrayList<>(mentioned);
+    boolean keepsObservedPorts = lastServerConfig.isEmpty();
+List<String> entries = new ArrayList<>(mentioned);
     for (String name : names().stream().filter(it -> !mentioned.contains(it)).toList()) {
       Optional<String> derivedPort =
           mentioned.stream()
@@ -77,7 +79,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
                   PlaceholderFinder.offsetPlaceholder(base, numbers(name), numbers(base)).stream())
               .findFirst()
               .or(() -> fromNodeNumber(name));
-      if (derivedPort.isEmpty() && lastServerConfig.isEmpty()) {
+      if (derivedPort.isEmpty() && keepsObservedPorts) {
         entries.add("{%s: %s}".formatted(name, numbers(name)));
         continue;
       }

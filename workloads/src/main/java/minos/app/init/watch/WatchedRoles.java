@@ -24,7 +24,7 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
    */
   void describe(DescriptionText text, List<String> commands, boolean arePeers) {
     if (arePeers || servers.stream().allMatch(this::servesClients)) {
-      writeCommand(text, "", commands);
+      writeCommand(text, /* indent= */ "", commands);
       text.line("roles: {server: {count: %d}}".formatted(servers.size()), "as many as were seen");
       return;
     }
@@ -32,7 +32,8 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     List<String> clientRoles = new ArrayList<>();
     int number = 0;
     for (List<Integer> role : groupByProgram()) {
-      text.line("  role-%d:\n    count: %d".formatted(++number, role.size()));
+      number++;
+text.line("  role-%d:\n    count: %d".formatted(number, role.size()));
       writeCommand(
           text,
           "    ",
@@ -50,8 +51,7 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
   }
 
   /**
-   * Groups consecutive servers that run the same program. Grouping others would renumber the
-   * servers.
+   * Groups the indexes of servers that run the same program. Only consecutive servers form a group, so that every server keeps its number.
    */
   private List<List<Integer>> groupByProgram() {
     List<List<Integer>> roles = new ArrayList<>();

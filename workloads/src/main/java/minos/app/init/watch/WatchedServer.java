@@ -41,8 +41,8 @@ record WatchedServer(
     return program().equals(other.program());
   }
 
-  private String program() {
-    String file =
+  /** The name of the script, the jar or else the executable, without its folder and digits. */
+private String program() { String file =
         commandLine.stream()
             .filter(word -> word.matches("[^-:][^:]*\\.(py|js|ts|jar|rb|go)"))
             .findFirst()

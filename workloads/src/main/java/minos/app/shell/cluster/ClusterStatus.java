@@ -74,7 +74,11 @@ public record ClusterStatus(
     AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
     Polling.until(
         ELECTION_TIMEOUT,
-        () -> result.updateAndGet(previous -> extractor.apply(of(cluster))).isPresent());
+        () -> {
+  Optional<T> value = extractor.apply(of(cluster));
+  result.set(value);
+  return value.isPresent();
+});
     return result.get();
   }
 

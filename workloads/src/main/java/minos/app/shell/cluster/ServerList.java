@@ -130,10 +130,8 @@ final class ServerList {
   private void read() throws IOException, ClusterFailed {
     for (String line : Files.readAllLines(file)) {
       int separator = line.indexOf('=');
-      try {
-        entries.put(
-            new NodeId(line.substring(0, Math.max(0, separator))),
-            ServerEntry.parse(line.substring(separator + 1)));
+String name = separator < 0 ? "" : line.substring(0, separator);
+try { entries.put( new NodeId(name), ServerEntry.parse(line.substring(separator + 1)));
       } catch (IllegalArgumentException e) {
         throw new ClusterFailed(file + ": '" + line + "' does not have the form NAME=HOST:PORT", e);
       }

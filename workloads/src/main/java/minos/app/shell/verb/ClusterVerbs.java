@@ -64,11 +64,9 @@ final class ClusterVerbs {
     long fromIndex = Math.max(1, leader.log().lastIndex() - count + 1);
     long nextIndex = Math.max(leader.log().firstIndex(), fromIndex);
     while (nextIndex <= leader.log().lastIndex()) {
-      ServerAdminRequest request =
-          new ServerAdminRequest.Entries(
-              nextIndex, (int) (leader.log().lastIndex() - nextIndex + 1));
-      if (!(sendAdminRequest(session, leader.self(), request)
-              instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
+      int remaining = (int) (leader.log().lastIndex() - nextIndex + 1);
+ServerAdminResponse response = sendAdminRequest(session, leader.self(), new ServerAdminRequest.Entries(nextIndex, remaining));
+if (!(response instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
           || entries.isEmpty()
           || entries.getFirst().index() != nextIndex) {
         throw new ClusterFailed("the log of " + leader.self() + " has just changed; try again");

@@ -71,10 +71,7 @@ final class LeaderWait {
             serverStatus != null
                 && serverStatus.term() == it.term()
                 && serverStatus.leader().equals(Optional.of(it.self())))
-        .map(it ->
-            (it.self().equals(server) ? "leads" : "follows " + it.self() + " in")
-                + " term "
-                + it.term());
+        .map(it -> it.self().equals(server) ? "leads term " + it.term() : "follows " + it.self() + " in term " + it.term());
   }
 
   private static Optional<ServerStatus> leaderOtherThan(

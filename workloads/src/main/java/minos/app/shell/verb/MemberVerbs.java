@@ -72,7 +72,7 @@ final class MemberVerbs {
       }
       case "remove" -> {
         requireUsage(nodes.size() == 1, REMOVE_USAGE);
-        yield applyChange(session, removal(session, nodes), List.of(), MembershipChange::add);
+        yield applyChange(session, removal(session, nodes), /* newServers= */ List.of(), MembershipChange::add);
       }
       case "replace" -> {
         requireUsage(nodes.size() >= 2, REPLACE_USAGE);
@@ -89,7 +89,7 @@ final class MemberVerbs {
     };
   }
 
-  /** The change that removes a server. Rejects unknown names, which the cluster would ignore. */
+  /** The change that removes the first of the nodes. Rejects unknown names, which the cluster would ignore. */
   private static MembershipChange removal(ShellSession session, List<String> nodes)
       throws ClusterFailed {
     return MembershipChange.remove(ClusterVerbs.requireKnownNode(session, nodes.getFirst()));
@@ -112,7 +112,7 @@ final class MemberVerbs {
     }
     switch (session.cluster()) {
       case ConnectedCluster cluster ->
-          session.adoptMembership(view.membership()); // other clients may change it
+          session.adoptMembership(view.membership()); // another client may have changed it
       case EmbeddedCluster cluster -> {}
     }
     return new VerbResult.Ok(
@@ -194,7 +194,8 @@ final class MemberVerbs {
 
   private static String memberRole(Membership membership, NodeId node) {
     if (membership.voters().contains(node)) {
-      return membership.isJoint() && !membership.outgoing().contains(node) ? "joining" : "voter";
+      boolean isOnlyInNewConfiguration = membership.isJoint() && !membership.outgoing().contains(node);
+return isOnlyInNewConfiguration ? "joining" : "voter";
     }
     return membership.learners().contains(node) ? "learner" : "leaving";
   }

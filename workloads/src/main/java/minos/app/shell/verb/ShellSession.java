@@ -54,7 +54,7 @@ public final class ShellSession implements AutoCloseable {
         addresses,
         cluster.credentials(),
         CALL_TIMEOUT,
-        System.identityHashCode(this),
+        /* seed= */ System.identityHashCode(this),
         clock::nanos);
   }
 

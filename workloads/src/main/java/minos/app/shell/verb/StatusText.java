@@ -27,7 +27,8 @@ final class StatusText {
     return TextTable.formatRows(rows);
   }
 
-  private static List<String> row(NodeId node, ServerStatus status, Set<NodeId> learners) {
+  /** The last cell marks a server that {@code detach} has disconnected from its peers. */
+private static List<String> row(NodeId node, ServerStatus status, Set<NodeId> learners) {
     return List.of(
         node.name(),
         learners.contains(node) ? "learner" : status.role().name().toLowerCase(Locale.ROOT),

@@ -54,14 +54,14 @@ public record Verb(String name, List<String> parameters, String help, Action act
    * @param position starts at 1
    */
   public Optional<String> parameter(int position) {
-    boolean exists = position <= parameters.size() || isVariadic();
-    return exists
-        ? Optional.of(
-            parameters.get(Math.min(position, parameters.size()) - 1).replaceAll("[\\[\\].]", ""))
-        : Optional.empty();
+    if (position > parameters.size() && !isVariadic()) {
+  return Optional.empty();
+}
+String parameter = parameters.get(Math.min(position, parameters.size()) - 1);
+return Optional.of(parameter.replaceAll("[\\[\\].]", ""));
   }
 
   private boolean isVariadic() {
-    return !parameters.isEmpty() && parameters.getLast().matches(".*\\.\\.\\.]?");
+    return !parameters.isEmpty() && (parameters.getLast().endsWith("...") || parameters.getLast().endsWith("...]"));
   }
 }

@@ -38,7 +38,8 @@ final class WatchVerb {
 
   private static VerbResult watch(ShellSession session, List<String> arguments)
       throws ClusterFailed {
-    if (!session.isInteractive() && arguments.size() < 2) {
+    boolean hasCount = arguments.size() >= 2;
+if (!session.isInteractive() && !hasCount) {
       throw new IllegalArgumentException("COUNT is required in a script: watch FROM COUNT");
     }
     ClusterStatus clusterStatus = ClusterStatus.of(session.cluster());
@@ -47,7 +48,7 @@ final class WatchVerb {
     }
     long from =
         arguments.isEmpty() ? nextIndex(clusterStatus) : ShellWords.parseNumber(arguments.get(0));
-    long count = arguments.size() < 2 ? Long.MAX_VALUE : ShellWords.parseCount(arguments.get(1));
+    long count = hasCount ? ShellWords.parseCount(arguments.get(1)) : Long.MAX_VALUE;
     NodeId firstServer =
         clusterStatus
             .leader()
@@ -85,7 +86,7 @@ final class WatchVerb {
     return VerbResult.ok(printedCount + " entries; the next index is " + nextIndex);
   }
 
-  /** Picks another server after a lost connection. */
+  /** Picks another server after a lost connection, or the same one if no other answers. */
   private NodeId failOver(NodeId lostServer, String reason) throws ClusterFailed {
     Map<NodeId, ServerStatus> statuses = ClusterStatus.of(session.cluster()).statuses();
     NodeId other =
