@@ -33,7 +33,10 @@ public final class CodecTable<T> {
   /** Registers a record under a tag; its components are written in the given order. */
   public <R extends T> CodecTable<T> add(int tag, Class<R> subtype, String componentOrder) {
     Codec<R> content = RecordLayout.of(subtype, componentOrder, componentCodecs);
-    addWriter(subtype, (to, value) -> content.encode(value, to.octet(tag)));
+    addWriter(subtype, (to, value) -> {
+to.octet(tag);
+content.encode(value, to);
+});
     return addReader(tag, content::decode);
   }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * left.
  */
 public final class Decoder {
-  /** Replaces invalid UTF-8 when decoding, but can also occur in valid text. */
+  /** Java decodes invalid UTF-8 to this character, but valid text can contain it, too. */
   private static final char REPLACEMENT = '\uFFFD';
 
   private final byte[] bytes;
@@ -32,11 +32,13 @@ public final class Decoder {
     return bytes[position++] & 0xFF;
   }
 
-  public long varint() throws MalformedBytesException {
+  /** Reads an LEB128 varint: seven bits per byte, lowest first. The last byte has no high bit. */
+public long varint() throws MalformedBytesException {
     long value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
       int next = octet();
-      if (shift == 63 && next > 1) {
+      boolean overflows = shift == 63 && next > 1;
+if (overflows) {
         break;
       }
       value |= (long) (next & 0x7F) << shift;

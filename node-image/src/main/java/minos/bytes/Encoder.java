@@ -8,7 +8,9 @@ import java.util.function.Consumer;
 
 /** Encodes values one after the other; {@link Decoder} reads them in the same order. */
 public final class Encoder {
-  private byte[] bytes = new byte[64];
+  private static final int MAX_VARINT_BYTES = 10;
+
+private byte[] bytes = new byte[64];
   private int size;
 
   /** Writes an unsigned byte. */
@@ -20,7 +22,7 @@ public final class Encoder {
 
   /** Writes an LEB128 varint. Small numbers are short; negative numbers take ten bytes. */
   public Encoder varint(long value) {
-    ensureCapacity(10);
+    ensureCapacity(MAX_VARINT_BYTES);
     long rest = value;
     while ((rest & ~0x7FL) != 0) {
       bytes[size++] = (byte) ((rest & 0x7F) | 0x80);

@@ -53,7 +53,8 @@ public final class RecordLayout {
     List<RecordComponent> components = List.of(type.getRecordComponents());
     List<String> declared = components.stream().map(RecordComponent::getName).toList();
     List<String> listed = order.isEmpty() ? List.of() : List.of(order.split(" "));
-    if (listed.size() != declared.size() || !listed.containsAll(declared)) {
+    boolean listsEachOnce = listed.size() == declared.size() && listed.containsAll(declared);
+if (!listsEachOnce) {
       throw new IllegalArgumentException(type + " has " + declared + ", not " + listed);
     }
     for (String name : listed) {

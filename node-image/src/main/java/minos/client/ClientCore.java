@@ -61,7 +61,8 @@ public final class ClientCore {
   public static final int CALLS_MAX = 1_000;
 
   private static final long NEVER = Long.MAX_VALUE;
-  private static final int ATTEMPTS_PER_TIMEOUT = 5;
+  private static final long INTERNAL_CALL_NUMBER = 0;
+private static final int ATTEMPTS_PER_TIMEOUT = 5;
 
   private final long callTimeoutNanos;
   private final long attemptTimeoutNanos;
@@ -168,8 +169,9 @@ public final class ClientCore {
         effects.accept(new Effect.Send(to, request));
       }
     }
-    if (openSessionCall.isEmpty() && session.isEmpty() && unfinished.hasQueued()) {
-      PendingCall open = new PendingCall(++lastOrdinal, 0, new ClientCall.OpenSession(), NEVER);
+    boolean changesWaitForSession = session.isEmpty() && unfinished.hasQueued();
+if (changesWaitForSession && openSessionCall.isEmpty()) {
+PendingCall open = new PendingCall(++lastOrdinal, INTERNAL_CALL_NUMBER, new ClientCall.OpenSession(), /* deadline= */ NEVER);
       openSessionCall = Optional.of(open);
       unfinished.enqueue(open);
       sendQueued();
@@ -210,7 +212,7 @@ public final class ClientCore {
       case ClientResponse.NoSpace(long id) -> {
         pending.recordFailure("the leader's disk is full");
         unfinished.enqueue(pending);
-        routing.failOverFrom(from, pending, Optional.empty(), nowNanos);
+        routing.failOverFrom(from, pending, /* leader= */ Optional.empty(), nowNanos);
       }
       case ClientResponse.Indeterminate(long id, Optional<NodeId> leader) -> {
         pending.markInDoubt();
@@ -238,7 +240,9 @@ public final class ClientCore {
   /** The session has expired: this attempt had no effect, but an earlier one may have executed. */
   private void onNoSession(PendingCall pending) {
     pending.recordFailure("the client's session has expired");
-    session = session.filter(current -> !pending.isInSession(current));
+    if (session.isPresent() && pending.isInSession(session.get())) {
+session = Optional.empty();
+}
     if (pending.isInDoubt()) {
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     } else {
@@ -255,7 +259,7 @@ public final class ClientCore {
       if (mayHaveArrived) {
         pending.markInDoubt();
       }
-      routing.failOverFrom(server, pending, Optional.empty(), nowNanos);
+      routing.failOverFrom(server, pending, /* leader= */ Optional.empty(), nowNanos);
     }
     requeued.forEach(this::finishIfNotRetryable);
   }
@@ -272,7 +276,8 @@ public final class ClientCore {
   private void handleTimeouts() {
     while (!calls.isEmpty() && calls.firstEntry().getValue().deadline() <= nowNanos) {
       PendingCall overdue = calls.firstEntry().getValue();
-      if (unfinished.remove(overdue)) {
+      boolean wasInFlight = unfinished.remove(overdue);
+if (wasInFlight) {
         overdue.markInDoubt();
       }
       finish(overdue, timeoutOutcome(overdue));
@@ -293,7 +298,8 @@ public final class ClientCore {
   private CallOutcome timeoutOutcome(PendingCall overdue) {
     String why = overdue.lastFailure() + "; gave up after " + callTimeoutNanos / 1_000_000 + " ms";
     boolean isRead = overdue.clientCall() instanceof ClientCall.Read;
-    return failureOutcome(!isRead && rules.isUnknownAtTheLimit(overdue.mayHaveChangedState()), why);
+    boolean inDoubt = !isRead && rules.isUnknownAtTheLimit(overdue.mayHaveChangedState());
+return failureOutcome(inDoubt, why);
   }
 
   private static CallOutcome failureOutcome(boolean inDoubt, String why) {
@@ -322,7 +328,8 @@ public final class ClientCore {
   public long nextDeadlineNanos() {
     long callDeadline = calls.isEmpty() ? NEVER : calls.firstEntry().getValue().deadline();
     long backoffEnd = routing.backoffUntil();
-    long sendDeadline = unfinished.hasQueued() && nowNanos < backoffEnd ? backoffEnd : NEVER;
+    boolean waitsForBackoff = unfinished.hasQueued() && nowNanos < backoffEnd;
+long sendDeadline = waitsForBackoff ? backoffEnd : NEVER;
     return Math.min(callDeadline, Math.min(unfinished.nextDeadline(), sendDeadline));
   }
 }

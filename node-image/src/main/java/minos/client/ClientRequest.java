@@ -22,5 +22,6 @@ public sealed interface ClientRequest {
     }
   }
 
-  record Administer(long id, ClusterAdminRequest wish) implements ClientRequest {}
+  /** An operator's request to the cluster. */
+record Administer(long id, ClusterAdminRequest wish) implements ClientRequest {}
 }

@@ -65,7 +65,7 @@ final class PendingCall {
   }
 
   boolean isInSession(SessionSequence other) {
-    return session.filter(current -> current == other).isPresent();
+    return session.isPresent() && session.get() == other;
   }
 
   /**

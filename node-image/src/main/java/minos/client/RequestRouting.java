@@ -14,7 +14,7 @@ final class RequestRouting {
   private static final long BACKOFF_MIN_NANOS = Duration.ofMillis(10).toNanos();
   private static final long BACKOFF_MAX_NANOS = Duration.ofMillis(320).toNanos();
 
-  private final ServerSelector servers;
+  private final ServerSelector leaderSelector;
 
   /** Selects the server for follower reads; keeps the same server while it answers. */
   private final ServerSelector readSelector;
@@ -29,7 +29,7 @@ final class RequestRouting {
    * @param servers the servers to contact; the first is tried first
    */
   RequestRouting(List<NodeId> servers, long seed, long now) {
-    this.servers = new ServerSelector(servers);
+    this.leaderSelector = new ServerSelector(servers);
     this.readSelector = new ServerSelector(servers);
     this.random = new SplittableRandom(seed);
     this.backoffUntil = now;
@@ -64,7 +64,7 @@ final class RequestRouting {
   }
 
   private ServerSelector selectorFor(PendingCall call) {
-    return call.allowsAnyServer() ? readSelector : servers;
+    return call.allowsAnyServer() ? readSelector : leaderSelector;
   }
 
   /** Selects the server for follower reads; ignores an unknown server. */
@@ -85,9 +85,13 @@ final class RequestRouting {
   void failOverFrom(NodeId server, PendingCall call, Optional<NodeId> leader, long now) {
     ServerSelector selector = selectorFor(call);
     Optional<NodeId> hint = call.allowsAnyServer() ? Optional.empty() : leader;
-    if (server.equals(selector.target()) && !selector.followRedirect(hint)) {
-      backOff(now);
-    }
+    if (!server.equals(selector.target())) {
+return;
+}
+boolean wasRedirected = selector.followRedirect(hint);
+if (!wasRedirected) {
+backOff(now);
+}
   }
 
   /** Switches to the next server at once, because the current one does not answer. */

@@ -13,7 +13,7 @@ public sealed interface ServerAdminResponse {
   /**
    * The current state of a server.
    *
-   * @param detached whether {@link ServerAdminRequest.Detach} has isolated it
+   * @param detached whether {@link ServerAdminRequest.Detach} has cut it off from all other servers
    * @param servers the servers of its cluster, with their addresses
    * @param learners servers that do not vote
    */

@@ -13,8 +13,7 @@ final class ServerSelector {
   private int target;
 
   /**
-   * The round-robin position. Redirects leave it unchanged, so the client escapes two removed
-   * servers that redirect to each other.
+   * The round-robin position. Redirects leave it unchanged, so the client does not loop forever between two former members that redirect to each other.
    */
   private int roundRobinIndex;
 
@@ -58,11 +57,12 @@ final class ServerSelector {
   /**
    * Follows a redirect, or selects the next server.
    *
-   * @return whether to retry at once
+   * @return whether the redirect was followed, so that the client can retry at once
    */
   boolean followRedirect(Optional<NodeId> leader) {
     int leaderIndex = leader.map(servers::indexOf).orElse(-1);
-    if (leaderIndex < 0 || leaderIndex == target || redirects >= REDIRECTS_MAX) {
+    boolean namesAnotherKnownServer = leaderIndex >= 0 && leaderIndex != target;
+if (!namesAnotherKnownServer || redirects >= REDIRECTS_MAX) {
       redirects = 0;
       selectNext();
       return false;

@@ -54,20 +54,21 @@ final class UnfinishedCalls {
   }
 
   /**
-   * Removes and returns the call that this response answers. A timed-out attempt's result is still
-   * accepted, or a slow server could starve the client. Its rejection is ignored.
+   * Removes and returns the call that this response answers. A late response to a timed-out attempt counts only if it has a result, not if it is a rejection. If late results were ignored, no call to a slow server would ever succeed.
    */
   Optional<PendingCall> removeAnswered(NodeId server, ClientResponse response) {
     boolean isInFlight = inFlight.containsKey(response.id());
     Attempt attempt = isInFlight ? inFlight.get(response.id()) : timedOut.get(response.id());
-    if (attempt == null || !attempt.server.equals(server) || !(isInFlight || hasResult(response))) {
-      return Optional.empty();
-    }
-    if (isInFlight) {
-      inFlight.remove(response.id());
-    } else {
-      boolean ignored = remove(attempt.pending);
-    }
+    if (attempt == null || !attempt.server.equals(server)) {
+return Optional.empty();
+}
+if (isInFlight) {
+inFlight.remove(response.id());
+} else if (hasResult(response)) {
+boolean ignored = remove(attempt.pending);
+} else {
+return Optional.empty();
+}
     return Optional.of(attempt.pending);
   }
 

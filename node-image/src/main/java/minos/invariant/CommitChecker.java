@@ -28,7 +28,9 @@ public final class CommitChecker {
   /** The number of entries between state comparisons, since digests are expensive. */
   private static final int DIGEST_INTERVAL = 32;
 
-  private final List<CommittedEntry> entries = new ArrayList<>();
+  private static final long UNKNOWN_DIGEST = 0;
+
+private final List<CommittedEntry> entries = new ArrayList<>();
   private final List<Optional<Reply>> replies = new ArrayList<>();
   private final List<Long> digests = new ArrayList<>();
   private final StoreModel model;
@@ -63,7 +65,7 @@ public final class CommitChecker {
         entry.kind() == Entry.Kind.COMMAND
             ? Optional.of(model.apply(entry.index(), decodeCommand(entry.payload())))
             : Optional.empty());
-    digests.add(entry.index() % DIGEST_INTERVAL == 0 ? model.digest() : 0);
+    digests.add(entry.index() % DIGEST_INTERVAL == 0 ? model.digest() : UNKNOWN_DIGEST);
     return true;
   }
 
@@ -105,9 +107,11 @@ public final class CommitChecker {
   }
 
   private void compareStates(NodeId server, long index, long digest) {
-    long expected = digests.set((int) index - 1, digest);
+    int position = (int) index - 1;
+long expected = digests.get(position);
+digests.set(position, digest);
     PropertyViolationError.throwUnless(
-        expected == 0 || expected == digest, "Equal states", server, index);
+        expected == UNKNOWN_DIGEST || expected == digest, "Equal states", server, index);
   }
 
   /** The number of leaders' snapshots that servers have installed. */

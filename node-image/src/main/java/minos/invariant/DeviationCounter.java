@@ -11,7 +11,7 @@ import minos.raft.flaw.Flaw;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often a flaw (a planted bug) decides differently from the Raft paper. While the count
+ * Counts how often a flaw (a planted bug) makes a different decision than the Raft paper prescribes. Each decision is a rule: a method of {@link RaftRules}. While the count
  * is 0, the servers behave correctly, so no test can detect the flaw. Not thread-safe.
  */
 public final class DeviationCounter {
@@ -78,8 +78,7 @@ public final class DeviationCounter {
   }
 
   /**
-   * Whether the flaw's result differs from correct Raft's. Randomized rules always count as
-   * different, since calling them again would change the run.
+   * Whether the flaw's result differs from correct Raft's. A rule that takes a random generator always counts as different, since a second call would draw more random numbers and change the run.
    */
   private static boolean deviates(
       @Nullable Object flawResult, Method rule, @Nullable Object @Nullable [] arguments)

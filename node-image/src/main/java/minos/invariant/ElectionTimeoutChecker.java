@@ -14,7 +14,8 @@ import minos.raft.Role;
  */
 final class ElectionTimeoutChecker {
   private static final long SLACK_NANOS = 2_000_000;
-  private static final int EQUAL_TIMEOUTS_MAX = 5;
+  private static final long EQUAL_TOLERANCE_NANOS = 4;
+private static final int EQUAL_TIMEOUTS_MAX = 5;
 
   /** The election timeout of one server, by its monotonic clock. */
   private static final class Timer {
@@ -52,7 +53,8 @@ final class ElectionTimeoutChecker {
     }
     if (timer.startedByPreVote) {
       long timeout = now - timer.lastPreVoteAt;
-      equalTimeouts = Math.abs(timeout - lastTimeout) <= 4 ? equalTimeouts + 1 : 0;
+      boolean equalsLastTimeout = Math.abs(timeout - lastTimeout) <= EQUAL_TOLERANCE_NANOS;
+equalTimeouts = equalsLastTimeout ? equalTimeouts + 1 : 0;
       lastTimeout = timeout;
       PropertyViolationError.throwUnless(
           equalTimeouts < EQUAL_TIMEOUTS_MAX, "Election timeouts must be random", timeout);
@@ -63,22 +65,20 @@ final class ElectionTimeoutChecker {
   }
 
   void onStep(ObservedServer server, RaftCore.Status before, Event event, RaftCore.Status after) {
-    boolean campaigned =
-        before.role() != after.role()
-            || (after.role() == Role.CANDIDATE && after.term() != before.term());
-    if (campaigned
+    boolean changedRole = before.role() != after.role();
+boolean startedElection = after.role() == Role.CANDIDATE && after.term() != before.term();
+if (changedRole || startedElection
         || isFromLeader(event, after)
         || after.role() == Role.LEADER
         || !mayCampaign(server, after)) {
       resetTimer(server);
     }
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
-    PropertyViolationError.throwUnless(
-        server.monotonicNanos() - timer.startedAt
-            <= LivenessChecker.ELECTION_TIMEOUT_MAX + SLACK_NANOS,
+    long waitedNanos = server.monotonicNanos() - timer.startedAt;
+PropertyViolationError.throwUnless(
+waitedNanos <= LivenessChecker.ELECTION_TIMEOUT_MAX + SLACK_NANOS,
         "A server without a leader must start an election in time",
-        after,
-        server.monotonicNanos() - timer.startedAt);
+        after, waitedNanos);
   }
 
   private static boolean isFromLeader(Event event, RaftCore.Status after) {

@@ -22,7 +22,7 @@ public final class ExpectedDisk implements PersistentState {
   private final List<EntryId> log = new ArrayList<>();
 
   /**
-   * Entries lost to disk damage. The server must fetch them again before it counts as a replica.
+   * Entries that disk damage may have destroyed. The server must fetch them again. {@link #holds} still counts them, since the server had made them durable.
    */
   private final Set<EntryId> lostEntries = new HashSet<>();
 
@@ -42,12 +42,14 @@ public final class ExpectedDisk implements PersistentState {
 
   /** Records that the disk has reported all writes up to this number as durable. */
   public void onFsynced(long writeNumber) {
-    while (!unsyncedChanges.isEmpty()
-        && !(unsyncedChanges.getFirst() instanceof Effect.Write write
-            && write.number() > writeNumber)) {
-      applyDurable(unsyncedChanges.removeFirst());
-    }
-  }
+    while (!unsyncedChanges.isEmpty() && !isWriteAfter(unsyncedChanges.getFirst(), writeNumber)) {
+applyDurable(unsyncedChanges.removeFirst());
+}
+}
+
+private static boolean isWriteAfter(Effect change, long writeNumber) {
+return change instanceof Effect.Write write && write.number() > writeNumber;
+}
 
   private void applyDurable(Effect change) {
     if (change instanceof Effect.Write write) {
@@ -91,11 +93,8 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   private void assertTermAndVote(TermAndVote recovered) {
-    boolean survived =
-        recovered.term() > termAndVote.term()
-            || (recovered.term() == termAndVote.term()
-                && (termAndVote.votedFor().isEmpty()
-                    || recovered.votedFor().equals(termAndVote.votedFor())));
+    boolean keptVote = termAndVote.votedFor().isEmpty() || recovered.votedFor().equals(termAndVote.votedFor());
+boolean survived = recovered.term() > termAndVote.term() || (recovered.term() == termAndVote.term() && keptVote);
     PropertyViolationError.throwUnless(
         survived,
         "Fsynced data must survive a restart",
@@ -153,8 +152,8 @@ public final class ExpectedDisk implements PersistentState {
   @Override
   public boolean holds(EntryId id) {
     long at = log.isEmpty() ? -1 : id.index() - log.getFirst().index();
-    return id.index() <= Math.max(lostUpTo, snapshotIndex())
-        || (at >= 0 && at < log.size() && log.get((int) at).equals(id))
-        || lostEntries.contains(id);
+    boolean isInSnapshot = id.index() <= Math.max(lostUpTo, snapshotIndex());
+boolean isInLog = at >= 0 && at < log.size() && log.get((int) at).equals(id);
+return isInSnapshot || isInLog || lostEntries.contains(id);
   }
 }

@@ -28,12 +28,13 @@ public final class LeaderChecker {
   private static final long TRANSFER_MAX_NANOS =
       LivenessChecker.ELECTION_TIMEOUT_MIN + Duration.ofMillis(100).toNanos();
 
-  /** One leader's term; times are on its monotonic clock. */
+  /** One leader's term; times are on its monotonic clock. Heartbeats are numbered by round, and a follower confirms the leadership by echoing the round in its reply. */
   private static final class Leadership {
     private final long term;
     private final long electedAt;
     private final Map<Long, Long> roundSentAt = new HashMap<>();
-    private final Map<NodeId, Long> confirmedRoundSentAt = new HashMap<>();
+    /** For each follower, when the leader sent the latest round that the follower has confirmed. */
+private final Map<NodeId, Long> confirmedRoundSentAt = new HashMap<>();
     private final Map<NodeId, Long> matchIndex = new HashMap<>();
     private Membership membership;
     private long membershipChangedAt;
@@ -48,7 +49,11 @@ public final class LeaderChecker {
       this.membershipChangedAt = now;
       this.transferDeadline = now;
       this.membership = leader.membership();
-    }
+}
+
+boolean isConfirmedSince(NodeId follower, long nanos) {
+return confirmedRoundSentAt.getOrDefault(follower, Long.MIN_VALUE) >= nanos;
+}
   }
 
   private record ReadIndexKey(NodeId leader, NodeId requester, long id) {}
@@ -144,7 +149,7 @@ public final class LeaderChecker {
         || reply.term() != after.term()) {
       return;
     }
-    if (!reply.matched()) { // the follower may have lost entries
+    if (!reply.matched()) { // lower the match index: the follower may have lost entries
       leadershipOf(server)
           .ifPresent(leadership ->
               leadership.matchIndex.computeIfPresent(
@@ -198,7 +203,8 @@ public final class LeaderChecker {
                       : leadership.matchIndex.getOrDefault(voter, 0L))
               .sorted()
               .toArray();
-      quorumIndex = Math.min(quorumIndex, voterIndexes[(voterIndexes.length - 1) / 2]);
+      long majorityIndex = voterIndexes[(voterIndexes.length - 1) / 2];
+quorumIndex = Math.min(quorumIndex, majorityIndex);
     }
     Optional<EntryId> entry = safetyChecker.idAt(leader.id(), quorumIndex);
     boolean mustCommit =
@@ -232,17 +238,14 @@ public final class LeaderChecker {
       return; // a lease may still rely on the old majority
     }
     boolean mayUseLease = timing.usesLeases() && !leadership.sentTimeoutNow;
-    long earliestLeaseStart =
-        now - (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
+    long leaseNanos = (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
+long earliestLeaseStart = now - leaseNanos;
     long minConfirmedAt = mayUseLease ? Math.min(requestedAt, earliestLeaseStart) : requestedAt;
     Membership membership = server.membership();
     PropertyViolationError.throwUnless(
-        MembershipChecker.hasQuorum(
-            membership,
-            voter ->
-                voter.equals(server.id())
-                    || leadership.confirmedRoundSentAt.getOrDefault(voter, Long.MIN_VALUE)
-                        >= minConfirmedAt),
+MembershipChecker.hasQuorum(
+membership,
+voter -> voter.equals(server.id()) || leadership.isConfirmedSince(voter, minConfirmedAt)),
         "A majority must confirm the leader before it serves reads",
         server.id(),
         leadership.confirmedRoundSentAt,
@@ -262,11 +265,9 @@ public final class LeaderChecker {
   /** Checks that a leader advances its commit index only to entries of its own term (§5.4.2). */
   private void assertCommitsOwnTerm(
       ObservedServer leader, Leadership leadership, RaftCore.Status after) {
-    PropertyViolationError.throwUnless(
-        safetyChecker
-            .idAt(leader.id(), after.commitIndex())
-            .filter(id -> id.term() != leadership.term)
-            .isEmpty(),
+    Optional<EntryId> committed = safetyChecker.idAt(leader.id(), after.commitIndex());
+PropertyViolationError.throwUnless(
+committed.isEmpty() || committed.get().term() == leadership.term,
         "A leader must not commit entries that a later leader can overwrite",
         after);
   }
@@ -279,16 +280,16 @@ public final class LeaderChecker {
       leadership.membershipChangedAt = now;
       leadership.matchIndex.keySet().retainAll(leadership.membership.all());
     }
-    PropertyViolationError.throwUnless(
-        now - Math.max(leadership.electedAt, leadership.membershipChangedAt)
-                <= 2 * LivenessChecker.ELECTION_TIMEOUT_MAX
-            || lastContact.hasHeardFromMajority(
-                server, leadership.membership, 2 * LivenessChecker.ELECTION_TIMEOUT_MAX),
+    long stepDownNanos = 2 * LivenessChecker.ELECTION_TIMEOUT_MAX;
+long ledMembersSince = Math.max(leadership.electedAt, leadership.membershipChangedAt);
+PropertyViolationError.throwUnless(
+now - ledMembersSince <= stepDownNanos
+|| lastContact.hasHeardFromMajority(server, leadership.membership, stepDownNanos),
         "A leader without a majority must step down",
         leader);
-    PropertyViolationError.throwUnless(
-        leadership.membership.all().size() == 1
-            || now - leadership.lastHeartbeatAt <= HEARTBEAT_GAP_MAX_NANOS,
+    boolean isOnlyMember = leadership.membership.all().size() == 1;
+PropertyViolationError.throwUnless(
+isOnlyMember || now - leadership.lastHeartbeatAt <= HEARTBEAT_GAP_MAX_NANOS,
         "Heartbeats",
         leader);
   }

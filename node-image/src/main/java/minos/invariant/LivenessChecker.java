@@ -1,5 +1,6 @@
 package minos.invariant;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +29,8 @@ public final class LivenessChecker {
   private final ElectionTimeoutChecker timeoutChecker = new ElectionTimeoutChecker();
   private final LastContact lastContact = new LastContact();
   private final Map<NodeId, Long> lastHeardLeaderAt = new HashMap<>();
-  private final Set<NodeId> serversWithGraceUsed = new HashSet<>();
+  /** The servers that have used their grace period after a pause; see {@link #afterResume}. */
+private final Set<NodeId> serversWithGraceUsed = new HashSet<>();
 
   /** The maximum duration of a Pre-Vote, including the longest possible pause of the server. */
   private final long preVoteMaxNanos;
@@ -76,11 +78,12 @@ public final class LivenessChecker {
    * avoid a retry storm during elections.
    */
   public void onImmediateRejection(RaftCore.Status before, int pendingRequests) {
-    PropertyViolationError.throwUnless(
-        before.role() == Role.LEADER
-            || before.leader().isPresent()
-            || !before.membership().all().contains(before.self())
-            || pendingRequests >= PENDING_REQUESTS_MIN,
+    if (before.role() == Role.LEADER || before.leader().isPresent()) {
+return;
+}
+boolean isMember = before.membership().all().contains(before.self());
+PropertyViolationError.throwUnless(
+!isMember || pendingRequests >= PENDING_REQUESTS_MIN,
         "Requests must wait while there is no leader",
         before);
   }
@@ -103,10 +106,10 @@ public final class LivenessChecker {
     boolean receivedTimeoutNow =
         event instanceof Event.Received received
             && received.message() instanceof Message.TimeoutNow;
-    PropertyViolationError.throwUnless(
-        after.term() == before.term()
-            || after.role() == Role.FOLLOWER
-            || receivedTimeoutNow
+    boolean startedElection = after.term() != before.term() && after.role() != Role.FOLLOWER;
+boolean neededPreVote = startedElection && !receivedTimeoutNow;
+PropertyViolationError.throwUnless(
+!neededPreVote
             || lastContact.hasHeardFromMajority(server, before.membership(), preVoteMaxNanos)
             || lastContact.hasHeardFromMajority(server, after.membership(), preVoteMaxNanos),
         "A server must win a Pre-Vote before it starts an election",
@@ -127,11 +130,19 @@ public final class LivenessChecker {
    */
   public void afterResume(ObservedServer server, RaftCore.Status before) {
     Long heardAt = lastHeardLeaderAt.get(server.id());
-    long overdueNanos =
-        heardAt == null ? 0 : server.monotonicNanos() - heardAt - ELECTION_TIMEOUT_MIN / 2;
-    boolean graceApplies =
-        overdueNanos >= ELECTION_TIMEOUT_MIN && serversWithGraceUsed.add(server.id());
-    if (graceApplies && overdueNanos >= ELECTION_TIMEOUT_MAX && before.role() == Role.FOLLOWER) {
+    if (heardAt == null) {
+return;
+}
+// A server detects a pause if its timeout, a random time between MIN and MAX, is well overdue.
+    long pauseThresholdNanos = ELECTION_TIMEOUT_MIN / 2;
+long silentNanos = server.monotonicNanos() - heardAt;
+boolean mayDetectPause = silentNanos >= ELECTION_TIMEOUT_MIN + pauseThresholdNanos;
+boolean mustDetectPause = silentNanos >= ELECTION_TIMEOUT_MAX + pauseThresholdNanos;
+if (!mayDetectPause) {
+return;
+}
+boolean hadGraceLeft = serversWithGraceUsed.add(server.id());
+if (hadGraceLeft && mustDetectPause && before.role() == Role.FOLLOWER) {
       PropertyViolationError.throwUnless(
           before.leader().equals(server.raftStatus().leader()),
           "A paused server must hear its leader before it starts an election",
@@ -151,13 +162,15 @@ public final class LivenessChecker {
         isMember && MembershipChecker.matchesIncarnation(before.membership(), sender);
     if (message instanceof Message.AppendRequest append) {
       assertAdoptedTerm(append, after);
-      PropertyViolationError.throwUnless(
-          append.term() < after.term() || after.role() == Role.FOLLOWER, "Yields", after);
+      // A server must follow the leader of its term.
+      boolean isStale = append.term() < after.term();
+PropertyViolationError.throwUnless(isStale || after.role() == Role.FOLLOWER, "Yields", after);
       onLeaderMessage(server, append, after);
     } else if (message instanceof Message.InstallRequest install) {
       assertAdoptedTerm(install, after);
       onLeaderMessage(server, install, after);
     } else if (message instanceof Message.VoteRequest request) {
+      // A server with a live leader ignores candidates, except in a leadership transfer.
       boolean isTransfer = request.byTransfer() && before.membership().isVoter(received.from());
       PropertyViolationError.throwUnless(
           after.term() == before.term() || isTransfer || !followsKnownLeader(server, before),
@@ -177,16 +190,23 @@ public final class LivenessChecker {
     } else if (isKnownIncarnation && message instanceof Message.Response) {
       assertAdoptedTerm(message, after);
     }
-    boolean isFromLeader =
-        message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
-    PropertyViolationError.throwUnless(
-        isMember
-            || isFromLeader
-            || after.term() == before.term()
-            || !followsKnownLeader(server, before)
-            || before.leader().filter(received.from()::equals).isPresent()
-            || (message instanceof Message.Response
-                && !safetyChecker.isMembershipCommitted(before)),
+    if (!isMember) {
+assertNonMemberDeposesNoLeader(server, before, received, after);
+}
+}
+
+private void assertNonMemberDeposesNoLeader(
+ObservedServer server, RaftCore.Status before, Event.Received received, RaftCore.Status after) {
+Message message = received.message();
+boolean isFromLeader =
+message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
+if (isFromLeader || after.term() == before.term() || !followsKnownLeader(server, before)) {
+return;
+}
+boolean isSenderOwnLeader = before.leader().equals(Optional.of(received.from()));
+boolean isResponseDuringMembershipChange = message instanceof Message.Response && !safetyChecker.isMembershipCommitted(before);
+PropertyViolationError.throwUnless(
+isSenderOwnLeader || isResponseDuringMembershipChange,
         "A non-member must not depose a leader",
         received,
         before,

@@ -17,8 +17,7 @@ import minos.raft.NodeId;
 
 /**
  * Checks that membership changes happen one at a time, with overlapping majorities. Also checks
- * that a majority has every committed entry on disk. A server with a replaced disk is a new
- * incarnation, and its old disk does not count for it.
+ * that a majority has every committed entry on disk. A server whose disk was replaced is a new incarnation, which holds none of the entries on the old disk.
  */
 public final class MembershipChecker {
   private final CommitChecker commitChecker;
@@ -45,7 +44,8 @@ public final class MembershipChecker {
     }
   }
 
-  public static List<SortedSet<NodeId>> voterGroups(Membership membership) {
+  /** The sets of voters that each need a majority: new and old in joint consensus, else one. */
+public static List<SortedSet<NodeId>> voterGroups(Membership membership) {
     return membership.isJoint()
         ? List.of(membership.voters(), membership.outgoing())
         : List.of(membership.voters());
@@ -80,17 +80,17 @@ public final class MembershipChecker {
         after);
     boolean entersJoint =
         !before.isJoint() && after.isJoint() && after.outgoing().equals(before.voters());
-    boolean keepsVoters =
-        before.voters().equals(after.voters())
-            && (before.outgoing().equals(after.outgoing()) || !after.isJoint());
+    boolean keepsOrDropsOutgoing = before.outgoing().equals(after.outgoing()) || !after.isJoint();
+boolean keepsVoters = before.voters().equals(after.voters()) && keepsOrDropsOutgoing;
     PropertyViolationError.throwUnless(
         entersJoint || keepsVoters || before.members().isEmpty(),
         "Old and new majorities must overlap",
         before,
         after);
     if (entersJoint) {
-      PropertyViolationError.throwUnless(
-          log.idAt(commitIndex).filter(id -> id.term() != entry.term()).isEmpty(),
+      Optional<EntryId> lastCommitted = log.idAt(commitIndex);
+PropertyViolationError.throwUnless(
+lastCommitted.isEmpty() || lastCommitted.get().term() == entry.term(),
           "A leader must commit an entry of its term before it changes the membership",
           entry.id(),
           "after",
@@ -141,7 +141,7 @@ public final class MembershipChecker {
     }
   }
 
-  /** Checks that a majority of the current voters holds every committed entry. */
+  /** Checks that a majority of the current voters holds every committed entry. In joint consensus, a majority of either the old or the new voters suffices. */
   public void assertAllDurable() {
     committedMembership.ifPresent(membership -> {
       for (CommitChecker.CommittedEntry each : commitChecker.entries()) {

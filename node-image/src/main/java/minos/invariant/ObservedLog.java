@@ -69,8 +69,7 @@ final class ObservedLog {
   }
 
   /**
-   * Whether this is the latest membership in the log. If so, caches this instance to speed up the
-   * next comparison.
+   * Whether {@code claimed} equals the latest membership in the log. If so, the log keeps that instance, so that the next comparison is fast.
    */
   boolean isLatestMembership(Membership claimed) {
     IndexedMembership latest = memberships.getLast();

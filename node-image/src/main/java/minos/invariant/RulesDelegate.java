@@ -23,7 +23,7 @@ import org.objectweb.asm.Type;
 
 /**
  * Generates a {@link RaftRules} class that forwards selected methods to one delegate and the rest
- * to another. The rules are hot, so a {@link java.lang.reflect.Proxy} for all of them would make
+ * to another. The rules are called very often, so a {@link java.lang.reflect.Proxy} for all of them would make
  * simulations take 50% longer.
  */
 final class RulesDelegate {

@@ -24,7 +24,7 @@ import minos.raft.TermAndVote;
  * MembershipChecker} membership changes.
  */
 public final class SafetyChecker {
-  /** The content of an entry. By Log Matching, equal ids imply equal entries and prefixes. */
+  /** The content of an entry. By Log Matching, equal ids imply equal entries and equal prefixes; comparing {@code previousTerm} checks the prefix by induction. */
   private record EntryContent(Entry.Kind kind, Payload payload, long previousTerm) {}
 
   private record ServerTerm(ServerIncarnation voter, long term) {}
@@ -71,8 +71,9 @@ public final class SafetyChecker {
   }
 
   public void onStep(RaftCore.Status after, PersistentState disk) {
-    PropertyViolationError.throwUnless(
-        after.log().firstIndex() - 1 <= after.log().snapshotIndex()
+    long lastCompactedIndex = after.log().firstIndex() - 1;
+PropertyViolationError.throwUnless(
+lastCompactedIndex <= after.log().snapshotIndex()
             && after.log().snapshotIndex() <= after.commitIndex()
             && after.commitIndex() <= after.log().lastIndex(),
         "Log indexes must be contiguous",
@@ -247,7 +248,8 @@ public final class SafetyChecker {
   }
 
   public void onCommit(RaftCore.Status server, Entry entry) {
-    if (commitChecker.recordCommit(entry, server.term())) {
+    boolean isFirstCommit = commitChecker.recordCommit(entry, server.term());
+if (isFirstCommit) {
       membershipChecker.onCommit(logOf(server.self()), entry);
     }
   }
@@ -277,9 +279,9 @@ public final class SafetyChecker {
     } else if (message instanceof Message.VoteRequest request) {
       candidateLastEntries.put(senderAndTerm, request.lastEntry());
     } else if (message instanceof Message.AppendReply reply && reply.matched()) {
-      // The acked entry may be gone if the disk has a newer term: one fsync can cover both the
-      // append and a new leader's truncation. This is safe. Until that term, the server held the
-      // entry and voted only for candidates that had it.
+      // If the disk has a newer term, the acknowledged entry may be gone: one fsync can cover both
+      // the append and a new leader's truncation. This is safe: until that term, the server held
+      // the entry and voted only for candidates that had it.
       PropertyViolationError.throwUnless(
           from.disk().termAndVote().term() > reply.term() || from.disk().coversIndex(reply.index()),
           "Entries must be durable before they are acknowledged",

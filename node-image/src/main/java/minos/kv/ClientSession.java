@@ -65,7 +65,10 @@ final class ClientSession {
 
   void encode(Encoder to) {
     to.varint(lastUsedNanos).varint(acknowledgedUpTo).varint(replies.size());
-    replies.forEach((sequence, reply) -> StoreCodecs.REPLY.encode(reply, to.varint(sequence)));
+    replies.forEach((sequence, reply) -> {
+to.varint(sequence);
+StoreCodecs.REPLY.encode(reply, to);
+});
   }
 
   static ClientSession decode(Decoder from, int repliesMax) throws MalformedBytesException {

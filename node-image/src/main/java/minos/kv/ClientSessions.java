@@ -42,7 +42,7 @@ final class ClientSessions {
    * The sessions by id, in LRU order. The order is replicated state: it decides which session is
    * evicted.
    */
-  private final LinkedHashMap<Long, ClientSession> byId = new LinkedHashMap<>(16, 0.75f, true);
+  private final LinkedHashMap<Long, ClientSession> byId = new LinkedHashMap<>(/* initialCapacity= */ 16, /* loadFactor= */ 0.75f, /* accessOrder= */ true);
 
   /**
    * Creates an empty session table.
@@ -87,7 +87,7 @@ final class ClientSessions {
 
   /** Finds a session and marks it as the most recently used. */
   Optional<ClientSession> findAndMarkUsed(long id) {
-    return Optional.ofNullable(byId.get(id));
+    return Optional.ofNullable(byId.get(id)); // the map is access-ordered
   }
 
   /** The current time, according to the time stamps in the log. */
@@ -97,7 +97,10 @@ final class ClientSessions {
 
   void encode(Encoder to) {
     to.varint(timeNanos).varint(byId.size());
-    byId.forEach((id, session) -> session.encode(to.varint(id)));
+    byId.forEach((id, session) -> {
+to.varint(id);
+session.encode(to);
+});
   }
 
   /** The sessions, the least recently used first. */

@@ -60,7 +60,7 @@ final class NamedObjects {
     };
   }
 
-  /** Applies an operation to the object of this name, and creates it if there is none. */
+  /** Applies an operation to the named object; first creates the object if it does not exist. */
   <T extends StoredObject> Reply withObjectOrCreate(
       String name, Supplier<T> factory, Function<T, Reply> operation) {
     T newObject = factory.get();

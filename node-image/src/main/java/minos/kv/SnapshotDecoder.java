@@ -42,7 +42,8 @@ public final class SnapshotDecoder {
       if (length < 0) {
         throw new MalformedBytesException("invalid length of a block: " + length);
       }
-      if (bytes.length - start - LENGTH_BYTES < length) {
+      boolean isBlockComplete = bytes.length - start - LENGTH_BYTES >= length;
+if (!isBlockComplete) {
         break;
       }
       start += LENGTH_BYTES;
@@ -70,13 +71,16 @@ public final class SnapshotDecoder {
   private void decodeBlock(Decoder from) throws MalformedBytesException {
     while (!from.isAtEnd()) {
       int tag = from.octet();
-      if (sawEnd || sawHeader == (tag == SnapshotEncoder.HEADER)) {
+      boolean isHeader = tag == SnapshotEncoder.HEADER;
+boolean isInOrder = isHeader ? !sawHeader : sawHeader;
+if (sawEnd || !isInOrder) {
         throw from.malformed("records out of order");
       }
       switch (tag) {
         case SnapshotEncoder.HEADER -> decodeHeader(from);
         case SnapshotEncoder.SESSION -> {
-          sessions.restore(from.varint(), from);
+          long sessionId = from.varint();
+sessions.restore(sessionId, from);
           recordsRead++;
         }
         case SnapshotEncoder.OBJECT -> {

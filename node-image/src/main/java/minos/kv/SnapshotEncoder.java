@@ -94,7 +94,9 @@ public final class SnapshotEncoder {
 
   /** Copies a session if the snapshot still needs it; to be called before the session is used. */
   void beforeSessionUse(long id, ClientSession session) {
-    boolean isStillNeeded = (stage == Stage.BEGIN || stage == Stage.SESSIONS) && id <= appliedIndex;
+    // A session's id is the index of the entry that opened it.
+    boolean existedAtSnapshot = id <= appliedIndex;
+boolean isStillNeeded = existedAtSnapshot && (stage == Stage.BEGIN || stage == Stage.SESSIONS);
     if (isStillNeeded && !sessionCopies.containsKey(id)) {
       sessionCopies.put(id, encode(session));
     }
@@ -135,7 +137,7 @@ public final class SnapshotEncoder {
     }
     byte[] content = block.toBytes();
     return Optional.of(
-        ByteBuffer.allocate(4 + content.length).putInt(content.length).put(content).array());
+        ByteBuffer.allocate(Integer.BYTES + content.length).putInt(content.length).put(content).array());
   }
 
   /** Abandons the snapshot and stops copy-on-write. */
@@ -163,15 +165,14 @@ public final class SnapshotEncoder {
     }
   }
 
-  private void writeObjects(Encoder block, int targetBytes) {
+  /** Merges the live objects and the copies in name order; a copy replaces the live object. */
+private void writeObjects(Encoder block, int targetBytes) {
     if (elements.hasNext()) {
       block.octet(ELEMENTS);
       writeElements(block, targetBytes);
     }
-    Iterator<Map.Entry<String, StoredObject>> liveObjects =
-        (lastWrittenName == null ? objects : objects.tailMap(lastWrittenName, false))
-            .entrySet()
-            .iterator();
+    Map<String, StoredObject> unwritten = lastWrittenName == null ? objects : objects.tailMap(lastWrittenName, /* inclusive= */ false);
+Iterator<Map.Entry<String, StoredObject>> liveObjects = unwritten.entrySet().iterator();
     Map.@Nullable Entry<String, StoredObject> next =
         liveObjects.hasNext() ? liveObjects.next() : null;
     while (block.size() < targetBytes) {
@@ -200,7 +201,8 @@ public final class SnapshotEncoder {
     if (object instanceof StoredCollection) {
       writeObject(block, name, ObjectCopy.of(object), targetBytes);
     } else {
-      object.encode(block.octet(OBJECT).string(name).octet(object.kind().code()));
+      block.octet(OBJECT).string(name).octet(object.kind().code());
+object.encode(block);
       recordsWritten++;
     }
   }

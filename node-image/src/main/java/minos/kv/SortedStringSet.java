@@ -50,8 +50,7 @@ final class SortedStringSet implements StringCollection {
   }
 
   /**
-   * Replaces a leaf after an insert, splitting it in half if too large. A string inserted at the
-   * end starts a new leaf instead.
+   * Replaces a leaf after an insert, splitting it in half if too large. If the new string is the last in the leaf, only that string is split off.
    */
   private void setOrSplit(int leafIndex, String[] leaf, int insertIndex) {
     if (leaf.length <= LEAF_SIZE_MAX) {
@@ -87,9 +86,9 @@ final class SortedStringSet implements StringCollection {
    * small.
    */
   private void setOrMerge(int leafIndex, String[] leaf) {
-    String[] next =
-        leafIndex + 1 < leaves.size() ? leaves.get(leafIndex + 1) : new String[LEAF_SIZE_MAX];
-    if (leaf.length + next.length <= LEAF_SIZE_MAX / 2) {
+    boolean hasNext = leafIndex + 1 < leaves.size();
+if (hasNext && leaf.length + leaves.get(leafIndex + 1).length <= LEAF_SIZE_MAX / 2) {
+String[] next = leaves.get(leafIndex + 1);
       String[] joined = Arrays.copyOf(leaf, leaf.length + next.length);
       System.arraycopy(next, 0, joined, leaf.length, next.length);
       leaves.set(leafIndex, joined);

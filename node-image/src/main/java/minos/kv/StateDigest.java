@@ -4,7 +4,10 @@ import minos.bytes.Encoder;
 
 /** Computes a 64-bit FNV-1a digest of the state. */
 final class StateDigest {
-  private long hash = 0xcbf29ce484222325L;
+  private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
+private static final long FNV_PRIME = 0x100000001b3L;
+
+private long hash = FNV_OFFSET_BASIS;
 
   private StateDigest() {}
 
@@ -23,9 +26,10 @@ final class StateDigest {
     return digest.hash;
   }
 
-  private void add(byte[] bytes) {
+  /** Mixes in the length, as four bytes, and then the content. */
+private void add(byte[] bytes) {
     for (int shift = 0; shift < 32; shift += 8) {
-      mix(bytes.length >>> shift & 0xFF);
+      mix((bytes.length >>> shift) & 0xFF);
     }
     for (byte b : bytes) {
       mix(b & 0xFF);
@@ -33,6 +37,6 @@ final class StateDigest {
   }
 
   private void mix(int octet) {
-    hash = (hash ^ octet) * 0x100000001b3L;
+    hash = (hash ^ octet) * FNV_PRIME;
   }
 }

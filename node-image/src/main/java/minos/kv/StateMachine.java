@@ -22,7 +22,7 @@ public final class StateMachine {
   }
 
   StateMachine(RaftRules rules, ClientSessions sessions) {
-    this(rules, new NamedObjects(), sessions, 0);
+    this(rules, new NamedObjects(), sessions, /* appliedIndex= */ 0);
   }
 
   /** Restores a state machine from a snapshot. */
@@ -80,7 +80,8 @@ public final class StateMachine {
     return sessions.timeNanos();
   }
 
-  private Optional<ClientSession> tryRecreateSession(long id) {
+  /** Empty under correct rules; only a flaw (a planted bug) recreates an expired session. */
+private Optional<ClientSession> tryRecreateSession(long id) {
     return rules.recreatesExpiredSessions() ? Optional.of(sessions.open(id)) : Optional.empty();
   }
 
@@ -108,17 +109,18 @@ public final class StateMachine {
       return Optional.empty();
     }
     return switch (change) {
-      case Change.CompareAndSet(String key, String expected, String value) ->
-          Optional.of(
-              new Reply.Swapped(
-                  query(new StateQuery.Get(key)).equals(new Reply.Value(Optional.of(expected)))));
+      case Change.CompareAndSet(String key, String expected, String value) -> {
+Reply current = query(new StateQuery.Get(key));
+boolean matches = current.equals(new Reply.Value(Optional.of(expected)));
+yield Optional.of(new Reply.Swapped(matches));
+}
       case Change.Put put -> Optional.of(new Reply.Done());
       case Change.Delete delete -> Optional.of(new Reply.Done());
     };
   }
 
   /**
-   * Executes a change once: a retry gets the first reply "without re-executing the request" (§8).
+   * Executes a change once: a retry gets the first reply "without re-executing the request" (Raft paper, §8).
    */
   private Reply executeOnce(
       long id, ClientSession session, long sequence, long acknowledged, Change change) {

@@ -117,7 +117,8 @@ public final class StoredQueue implements StoredCollection {
     }
 
     private void register(StoredQueue queue) {
-      if (queue.id > queues.size()) {
+      boolean isNew = queue.id > queues.size();
+if (isNew) {
         queues.add(queue);
       }
     }

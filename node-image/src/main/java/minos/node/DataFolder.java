@@ -70,12 +70,12 @@ record DataFolder(
   }
 
   private ServerStorage openStorage(Disk disk, RaftRules rules) throws IOException {
-    DurableLog.Settings settings =
+    boolean foundsClusterWithPeers = !options.peers().joinsExisting() && options.peers().servers().size() > 1;
+DurableLog.Settings settings =
         new DurableLog.Settings(
-            options.id(),
-            System.nanoTime(),
+            options.id(), /* folderId= */ System.nanoTime(),
             options.storage().segmentBytes(),
-            options.peers().joinsExisting() || options.peers().servers().size() > 1,
+            /* hasPeers= */ options.peers().joinsExisting() || foundsClusterWithPeers,
             rules);
     ServerStorage storage = ServerStorage.open(disk, settings, log);
     RecoveredState recovered = storage.recovered();
@@ -89,9 +89,7 @@ record DataFolder(
                     .map(snapshot -> ", snapshot up to " + snapshot.index())
                     .orElse(""),
                 recovered.log().size()));
-    if (recovered.isEmpty()
-        && !options.peers().joinsExisting()
-        && options.peers().servers().size() > 1) {
+    if (recovered.isEmpty() && foundsClusterWithPeers) {
       log.accept(
           "new cluster: starts once all of"
               + options.peers().servers().keySet().stream().map(id -> " " + id).collect(joining())

@@ -21,7 +21,10 @@ import minos.raft.EntryId;
  */
 final class DiskThread {
 
-  private final DurableLog log;
+  /** The estimated size of a write, and of each entry, without any payload. */
+private static final int OVERHEAD_BYTES = 64;
+
+private final DurableLog log;
   private final LongConsumer onPersisted;
   private final Consumer<Throwable> onFailure;
   private final SegmentPreallocator preallocator;
@@ -93,7 +96,7 @@ final class DiskThread {
     DiskSpace currentSpace = log.space();
     if (currentSpace != space) {
       space = currentSpace;
-      onPersisted.accept(lastDurableWrite); // wakes the loop to check disk space
+      onPersisted.accept(lastDurableWrite); // wakes the event loop, which reads space()
     }
   }
 
@@ -144,9 +147,9 @@ final class DiskThread {
   }
 
   private static long estimateBytes(Effect.Write write) {
-    long bytes = 64;
+    long bytes = OVERHEAD_BYTES;
     for (Entry entry : write.append()) {
-      bytes += 64 + entry.payload().size();
+      bytes += OVERHEAD_BYTES + entry.payload().size();
     }
     return bytes;
   }

@@ -28,8 +28,7 @@ import minos.raft.TermAndVote;
  * Records a real or simulated server's events as metrics and in the event log; some also go to the
  * console log. Thread-safe.
  *
- * <p>Commit events are throttled to one per second. A held-back commit is recorded before any other
- * event.
+ * <p>At most one commit per second gets an event of its own. But the latest commit is always recorded before an event of another kind.
  */
 public final class EventRecorder implements ReplicaListener, Closeable {
   private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -71,7 +70,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   static EventRecorder open(NodeId self, Optional<Path> eventFile, Consumer<String> log)
       throws IOException {
     if (eventFile.isEmpty()) {
-      return new EventRecorder(self, System::nanoTime, event -> {}, log);
+      return new EventRecorder(self, System::nanoTime, /* events= */ event -> {}, log);
     }
     try {
       EventFile file = EventFile.open(eventFile.get(), self, log);
@@ -162,7 +161,8 @@ public final class EventRecorder implements ReplicaListener, Closeable {
     lastApplied = entry.id();
     term = Math.max(term, entry.term());
     long now = clock.getAsLong();
-    if (lastRecordedNanos == Long.MIN_VALUE || now - lastRecordedNanos >= COMMIT_INTERVAL_NANOS) {
+    boolean isFirstCommit = lastRecordedNanos == Long.MIN_VALUE;
+if (isFirstCommit || now - lastRecordedNanos >= COMMIT_INTERVAL_NANOS) {
       lastRecordedNanos = now;
       flushCommitEvent();
     }

@@ -32,9 +32,7 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
    */
   void drainAndTransfer() throws InterruptedException {
     awaitDrained();
-    queryLoop(GracefulShutdown::transfer)
-        .flatMap(GracefulShutdown::describeTransfer)
-        .ifPresent(log);
+    queryLoop(GracefulShutdown::transfer).flatMap(GracefulShutdown::describeTransfer).ifPresent(log);
     awaitDrained();
   }
 
@@ -57,9 +55,9 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
 
   private static void transfer(Replica replica, Consumer<Optional<ClientResponse>> callback) {
     if (replica.status().role() == Role.LEADER) {
-      ClusterAdminRequest transferRequest = new ClusterAdminRequest.Transfer(Optional.empty());
+      ClusterAdminRequest transferRequest = new ClusterAdminRequest.Transfer(/* target= */ Optional.empty());
       replica.onRequest(
-          new ClientRequest.Administer(0, transferRequest),
+          new ClientRequest.Administer(/* id= */ 0, transferRequest),
           response -> callback.accept(Optional.of(response)));
     } else {
       callback.accept(Optional.empty());

@@ -24,6 +24,7 @@ import minos.wire.FrameSizeEstimate;
 /**
  * Passes messages and requests from connections to the server's event loop.
  *
+ * @param detached whether an admin request has cut this server off from all other servers
  * @param shuttingDown if true, client requests are rejected
  */
 record InboundDispatcher(
@@ -60,11 +61,12 @@ record InboundDispatcher(
     Optional<String> addressError = PeerLinks.findAddressError(request);
     if (addressError.isPresent()) {
       countingCallback.accept(new ClientResponse.Declined(request.id(), addressError.get()));
-    } else if (shuttingDown.getAsBoolean()
-        || !loop.tryEnqueue(
-            FrameSizeEstimate.bytes(frame),
-            replica -> replica.onRequest(request, countingCallback))) {
-      countingCallback.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
+    return;
+}
+boolean isEnqueued = !shuttingDown.getAsBoolean()
+&& loop.tryEnqueue(FrameSizeEstimate.bytes(frame), replica -> replica.onRequest(request, countingCallback));
+if (!isEnqueued) {
+countingCallback.accept(new ClientResponse.Rejected(request.id(), /* leader= */ Optional.empty()));
     }
   }
 

@@ -61,7 +61,7 @@ public final class KvServer implements AutoCloseable {
   public static KvServer start(
       ServerOptions options, RaftRules rules, Consumer<String> log, Consumer<Throwable> onFatal)
       throws IOException {
-    return start(options, rules, disk -> disk, log, onFatal);
+    return start(options, rules, /* diskWrapper= */ disk -> disk, log, onFatal);
   }
 
   /**
@@ -105,21 +105,17 @@ public final class KvServer implements AutoCloseable {
     ServerSocket socket = resources.listen(options.listenAddress());
     this.admin = openAdmin();
     admin.ifPresent(resources::add);
-    DataFolder folder =
-        new DataFolder(
-            options,
-            options.logAndSecurity().acceptsFaultCommands()
-                ? disk -> enableFaultCommands(diskWrapper.apply(disk))
-                : diskWrapper,
-            recorder,
-            log);
+    UnaryOperator<Disk> wrapDisk = options.logAndSecurity().acceptsFaultCommands()
+? disk -> enableFaultCommands(diskWrapper.apply(disk))
+: diskWrapper;
+DataFolder folder = new DataFolder(options, wrapDisk, recorder, log);
     DataFolder.Contents recovered = folder.open(rules, resources);
     this.reactor =
         resources.add(
             new Reactor(options.id().name(), this::runPendingTasks, cause -> fail(cause, onFatal)));
     NetworkResources network =
         new NetworkResources(
-            new AtomicBoolean(), credentials, new TrafficCounters(), reactor, new FlushBatcher());
+            /* detached= */ new AtomicBoolean(), credentials, new TrafficCounters(), reactor, new FlushBatcher());
     this.peers =
         new PeerLinks(
             new Frame.Caller(options.id(), recovered.incarnation(), options.address().toString()),

@@ -35,14 +35,13 @@ final class ReplicaLoop {
   private static final int CALLER_TURNS_MAX = 2;
 
   /**
-   * The server is overloaded, and drops new tasks, once inbox bytes + disk backlog reach this
-   * limit.
+   * The server is overloaded, and drops new tasks, once the inbox and the disk's backlog together hold this many bytes.
    */
   private static final long MAX_BACKLOG_BYTES = 64L << 20;
 
   private record Task(long bytes, Consumer<Replica> action) {}
 
-  private static final Task WAKE_UP_TASK = new Task(0, replica -> {});
+  private static final Task WAKE_UP_TASK = new Task(/* bytes= */ 0, replica -> {});
 
   private final BlockingQueue<Task> inbox = new ArrayBlockingQueue<>(INBOX_CAPACITY);
   private final Queue<Consumer<Replica>> urgentTasks = new ConcurrentLinkedQueue<>();
@@ -121,7 +120,7 @@ final class ReplicaLoop {
    * @return false if the task was dropped because of overload
    */
   boolean trySubmit(Consumer<Replica> task) {
-    boolean accepted = tryEnqueue(0, task);
+    boolean accepted = tryEnqueue(/* bytes= */ 0, task);
     runOnCallerThread();
     return accepted;
   }
@@ -203,10 +202,11 @@ final class ReplicaLoop {
   void runOnCallerThread() {
     int turns = 0;
     while (started && !inbox.isEmpty() && !turnLock.isHeldByCurrentThread()) {
-      if (turns++ == CALLER_TURNS_MAX) {
-        LockSupport.unpark(thread);
-        return;
-      }
+      if (turns == CALLER_TURNS_MAX) {
+LockSupport.unpark(thread);
+return;
+}
+turns++;
       if (!turnLock.tryLock()) {
         return;
       }

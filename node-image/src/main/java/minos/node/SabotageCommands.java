@@ -1,5 +1,6 @@
 package minos.node;
 
+import java.util.concurrent.TimeUnit;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -54,8 +55,7 @@ final class SabotageCommands {
   }
 
   /**
-   * Runs a {@link SabotagedDisk#execute} command or {@code wait MILLIS}. The latter sleeps, so the
-   * caller can time the server's sleep.
+   * Runs a {@link SabotagedDisk#execute} command or {@code wait MILLIS}. The latter only sleeps, so that the caller can measure how long a sleep takes on this server.
    *
    * @return JSON with the active faults and the wall and monotonic times
    * @throws IllegalArgumentException if there is no such command
@@ -63,7 +63,8 @@ final class SabotageCommands {
   String execute(String command) {
     String normalized = command.strip().toLowerCase(Locale.ROOT);
     if (normalized.matches("wait [0-9]{1,4}")) {
-      sleep(Math.min(MAX_WAIT_MILLIS, Long.parseLong(normalized.substring(5))) * 1_000_000);
+      long millis = Long.parseLong(normalized.substring("wait ".length()));
+sleep(TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_WAIT_MILLIS, millis)));
       return toJson(disk.execute("report"));
     }
     return toJson(disk.execute(command));

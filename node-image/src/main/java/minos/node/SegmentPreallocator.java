@@ -66,8 +66,9 @@ final class SegmentPreallocator {
         wakeUps.drainPermits();
         Optional<String> allocationError =
             stopping ? Optional.empty() : log.preallocate(this::pause);
-        if (allocationError.isEmpty() != hasSpace) {
-          hasSpace = allocationError.isEmpty();
+        boolean hadSpace = hasSpace;
+hasSpace = allocationError.isEmpty();
+if (hasSpace != hadSpace) {
           onSpaceChanged.run();
         }
       }

@@ -14,7 +14,7 @@ import minos.node.storage.SnapshotStore;
  * log's fsyncs. The thread sleeps after each slow operation, leaving most disk time to the log.
  */
 final class SnapshotThread {
-  /** Pause = this factor * duration of the preceding operation. */
+  /** A pause lasts this many times as long as the operation before it. */
   private static final int PAUSE_FACTOR = 3;
 
   private static final long PAUSE_THRESHOLD_NANOS = 1_000_000;

@@ -1,6 +1,5 @@
 /**
- * Old names of classes in {@code minos.systems}. They keep copies of {@code minos.target.Etcd}
- * compiling; the tutorial recommended copying it before version 0.2.0.
+ * Old names of classes in {@code minos.systems}. Before version 0.2.0, the tutorial told users to copy {@code minos.target.Etcd}. Their copies need these names to compile.
  */
 @NullMarked
 package minos.target;

@@ -36,9 +36,7 @@ public record DeclaredWorkload(
         operations,
         finalReads,
         checkerFactory,
-        Map.of(),
-        Duration.ZERO,
-        promised -> true);
+        /* settings= */ Map.of(), /* pauseBeforeFinalReads= */ Duration.ZERO, /* isolationFilter= */ promised -> true);
   }
 
   /** Returns a generator factory that draws operations from the run's seed. */

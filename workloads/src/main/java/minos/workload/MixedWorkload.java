@@ -35,7 +35,7 @@ public final class MixedWorkload {
           QueueWorkload.QUEUES,
           ObjectWorkloads.COUNTER);
 
-  /** The indexes of the kinds that read-only clients use. */
+  /** The indexes in {@link #KINDS} of registers and counters, which read-only clients use. */
   private static final List<Integer> READ_ONLY_CLIENT_KINDS = List.of(0, 3);
 
   public static final Workload MIXED =
@@ -98,7 +98,7 @@ public final class MixedWorkload {
 
   /**
    * Draws each operation from a random kind's generator. Read-only clients use only registers and
-   * counters. Other kinds would make them write, which could move them to another server.
+   * counters. The generators of the other kinds would make them write, and a write can redirect a client to another server.
    */
   private record RandomKindGenerator(Seed seed, int concurrency, List<Generator> generators)
       implements Generator {
@@ -156,7 +156,8 @@ public final class MixedWorkload {
     @Override
     public List<Invocation> after(Invocation succeeded) {
       long key = (Long) Objects.requireNonNull(succeeded.key());
-      return generator.after(withKey(succeeded, key / KINDS.size())).stream()
+      long originalKey = key / KINDS.size();
+return generator.after(withKey(succeeded, originalKey)).stream()
           .map(this::renumbered)
           .toList();
     }

@@ -26,7 +26,7 @@ public final class MutexWorkload implements Workload {
 
   @Override
   public Generator generator(Options options) {
-    return LockOperationGenerator.of(options, 0);
+    return LockOperationGenerator.of(options, /* readFraction= */ 0);
   }
 
   /** Acquires fresh locks in place of final reads, since a mutex cannot be read. */
@@ -45,11 +45,11 @@ public final class MutexWorkload implements Workload {
   }
 
   private static Invocation finalAcquire(long key) {
-    return LockOperationGenerator.change("acquire", key, "last");
+    return LockOperationGenerator.change("acquire", key, /* owner= */ "last");
   }
 
   /**
-   * Tolerates locks with no successful operation, which occur whenever a final acquire times out.
+   * Returns a checker that accepts a lock without any successful operation. Each final acquire that times out leaves such a lock.
    */
   @Override
   public Checker checker(Options options) {

@@ -16,6 +16,8 @@ import minos.run.WorkloadSettings;
  * <p>Values are unique, so each read identifies the change that it saw, and counterexamples stay
  * small.
  *
+ * <p>Each entry of {@code objects} is a slot. When an object is replaced, the next generation in its slot gets the old key plus the number of slots.
+ *
  * @param nextValue the next unused value
  * @param objects the active objects
  * @param isSurging whether a load surge is active, which directs all operations to the first object
@@ -54,7 +56,11 @@ record ObjectOperationGenerator(
    *
    * @param latestValue value of the last change; 0 if there is none
    */
-  record ActiveObject(long key, long changeCount, long latestValue) {}
+  record ActiveObject(long key, long changeCount, long latestValue) {
+static ActiveObject fresh(long key) {
+return new ActiveObject(key, /* changeCount= */ 0, /* latestValue= */ 0);
+}
+}
 
   /** Creates an endless generator of operations. */
   static Generator of(Workload.Options options, ObjectWorkload workload) {
@@ -63,8 +69,7 @@ record ObjectOperationGenerator(
         new Seed(options.seed()),
         new Parameters(
             options.concurrency(), options.settings().count(WorkloadSettings.CHANGES_PER_KEY, 0)),
-        1,
-        LongStream.range(0, options.keys()).mapToObj(key -> new ActiveObject(key, 0, 0)).toList(),
+        /* nextValue= */ 1, LongStream.range(0, options.keys()).mapToObj(ActiveObject::fresh).toList(),
         false);
   }
 
@@ -101,9 +106,11 @@ record ObjectOperationGenerator(
    * A write would make it switch to another node.
    */
   private boolean shouldRead(Context context, long changeCount) {
-    return workload.objectsGrow()
-        ? seed.child("reads").uniform() < 0.5 / (1 + changeCount / READ_HALVING_CHANGES)
-        : isReadOnlyClient(context, parameters.concurrency) || seed.child("reads").flip();
+    if (workload.objectsGrow()) {
+double readProbability = 0.5 / (1 + changeCount / READ_HALVING_CHANGES);
+return seed.child("reads").uniform() < readProbability;
+}
+return isReadOnlyClient(context, parameters.concurrency) || seed.child("reads").flip();
   }
 
   /**
@@ -111,7 +118,11 @@ record ObjectOperationGenerator(
    * grow.
    */
   static boolean isReadOnlyClient(Context context, int concurrency) {
-    return concurrency > 1 && context.process() % concurrency % 3 == 0;
+    if (concurrency <= 1) {
+return false;
+}
+int client = context.process() % concurrency;
+return client % 3 == 0;
   }
 
   private Next read(int slot) {
@@ -129,20 +140,21 @@ record ObjectOperationGenerator(
       return activeKey;
     }
     long generationsBack = (long) Math.pow(MAX_READ_LOOKBACK, seed.child("back").uniform());
-    return activeKey - Math.min(generationsBack, activeKey / objects.size()) * objects.size();
+    long earlierGenerations = activeKey / objects.size();
+return activeKey - Math.min(generationsBack, earlierGenerations) * objects.size();
   }
 
   private Next change(int slot) {
     ActiveObject before = objects.get(slot);
-    boolean shouldReplace =
-        parameters.changesPerKey > 0
-            ? seed.child("last").below(parameters.changesPerKey) == 0
-            : workload.objectsGrow() && before.changeCount + 1 == CHANGES_MAX;
+    boolean reachesSizeLimit = workload.objectsGrow() && before.changeCount + 1 == CHANGES_MAX;
+boolean shouldReplace = parameters.changesPerKey > 0
+? seed.child("last").below(parameters.changesPerKey) == 0
+: reachesSizeLimit;
     List<ActiveObject> after = new ArrayList<>(objects);
     after.set(
         slot,
         shouldReplace
-            ? new ActiveObject(before.key + objects.size(), 0, 0)
+            ? ActiveObject.fresh(before.key + objects.size())
             : new ActiveObject(before.key, before.changeCount + 1, nextValue));
     return new Next.Invoke(
         workload.changeFactory().draw(before.key, nextValue, before.latestValue, seed),

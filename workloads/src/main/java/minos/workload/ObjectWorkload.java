@@ -74,7 +74,8 @@ record ObjectWorkload(
   @Override
   public Generator generator(Options options) {
     Generator operations = ObjectOperationGenerator.of(options, this);
-    boolean unusedChoice = options.settings().readsFromAll(); // validates the setting
+    // These two settings are read only to reject invalid values.
+    boolean unusedChoice = options.settings().readsFromAll();
     OptionalInt unusedReads = options.settings().readsPerNode();
     int readsPerWrite = options.settings().count(ReadsAfterWrites.SETTING, 0);
     return readsPerWrite == 0 ? operations : new ReadsAfterWrites(this, readsPerWrite, operations);

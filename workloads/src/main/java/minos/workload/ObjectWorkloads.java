@@ -29,7 +29,7 @@ public final class ObjectWorkloads {
    * Clients read, write and compare-and-set a few registers; half of the updates are
    * compare-and-sets.
    */
-  public static final Workload REGISTER = registerWorkload("register", "");
+  public static final Workload REGISTER = registerWorkload("register", /* summarySuffix= */ "");
 
   /** Maelstrom's workload lin-kv, which is the same as {@link #REGISTER}. */
   public static final Workload LIN_KV = registerWorkload("lin-kv", " (Maelstrom)");

@@ -44,7 +44,7 @@ public final class QueueWorkload {
       new DeclaredWorkload(
               "queue",
               "enqueues and dequeues of a few FIFO queues",
-              options -> new PhasedGenerator(new Seed(options.seed()), options.keys(), 0, false),
+              options -> new PhasedGenerator(new Seed(options.seed()), options.keys(), /* opIndex= */ 0, false),
               QueueWorkload::finalGenerator,
               options -> new Linearizability(new FifoQueue()))
           .withSettings(
@@ -63,7 +63,8 @@ public final class QueueWorkload {
             .flatMap(dequeue -> Collections.nCopies(FINAL_DEQUEUES, dequeue).stream())
             .toList();
     Generator drainOnce = Generators.each(drain);
-    return options.settings().text(RunChecker.SETTING).isEmpty()
+    boolean checksLinearizability = options.settings().text(RunChecker.SETTING).isEmpty();
+return checksLinearizability
         ? drainOnce
         : Generators.sequence(drainOnce, Generators.delay(REDELIVERY_DELAY.toNanos(), drainOnce));
   }
@@ -83,11 +84,12 @@ public final class QueueWorkload {
     @Override
     public Next next(Context context) {
       long key = isSurging ? 0 : seed.child("key").below(keyCount);
-      boolean filling = opIndex / OPERATIONS_PER_PHASE % 2 == 0;
+      long phase = opIndex / OPERATIONS_PER_PHASE;
+boolean filling = phase % 2 == 0;
       double enqueueFraction = filling ? FILL_ENQUEUE_FRACTION : DRAIN_ENQUEUE_FRACTION;
-      return new Next.Invoke(
-          seed.child("enqueue").uniform() < enqueueFraction
-              ? new Invocation("enqueue", key, opIndex + 1, QUEUE_FIELDS)
+      boolean enqueues = seed.child("enqueue").uniform() < enqueueFraction;
+return new Next.Invoke(
+enqueues ? new Invocation("enqueue", key, /* value= */ opIndex + 1, QUEUE_FIELDS)
               : dequeue(key),
           new PhasedGenerator(seed.next(), keyCount, opIndex + 1, isSurging));
     }

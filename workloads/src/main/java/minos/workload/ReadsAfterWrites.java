@@ -32,7 +32,8 @@ record ReadsAfterWrites(ObjectWorkload workload, int readsPerWrite, Generator op
       return List.of();
     }
     Invocation read = workload.readFactory().apply(key);
-    return succeeded.f().equals(read.f()) ? List.of() : Collections.nCopies(readsPerWrite, read);
+    boolean wasRead = succeeded.f().equals(read.f());
+return wasRead ? List.of() : Collections.nCopies(readsPerWrite, read);
   }
 
   @Override

@@ -62,8 +62,7 @@ public record TransactionGenerator(
         new Seed(options.seed()),
         LongStream.range(0, options.keys()).boxed().toList(),
         Collections.nCopies(options.keys(), 0L),
-        options.keys(),
-        new Sizes(stepsMax, options.settings().count(WRITES_SETTING, DEFAULT_MAX_WRITES)));
+        /* nextUnusedKey= */ options.keys(), new Sizes(stepsMax, options.settings().count(WRITES_SETTING, DEFAULT_MAX_WRITES)));
   }
 
   /** Creates a transaction that reads the initial keys. */
@@ -78,7 +77,7 @@ public record TransactionGenerator(
    */
   private static Invocation transaction(String writeFunction, List<Object> steps) {
     String object = writeFunction.equals(APPEND) ? "list" : "register";
-    return new Invocation("txn", null, steps, Map.of("object", object));
+    return new Invocation("txn", /* key= */ null, steps, Map.of("object", object));
   }
 
   private static List<@Nullable Object> read(long key) {

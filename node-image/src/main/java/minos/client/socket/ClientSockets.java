@@ -50,7 +50,8 @@ final class ClientSockets {
     socket.setTcpNoDelay(true);
     Socket secured = credentials.secureOutgoing(socket, server.map(NodeId::name));
     FrameStream stream = new FrameStream(secured, socket, BUFFER_BYTES, new TrafficCounters());
-    stream.write(new Frame.Hello(Optional.empty(), server, credentials.token()));
+    // The sender is empty, since only servers identify themselves.
+    stream.write(new Frame.Hello(Optional.empty(), /* to= */ server, credentials.token()));
     return stream;
   }
 

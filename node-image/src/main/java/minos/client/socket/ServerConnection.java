@@ -21,7 +21,7 @@ final class ServerConnection {
   private final InetSocketAddress address;
   private final Credentials credentials;
   private final BiConsumer<ServerConnection, ClientCore.Event> listener;
-  private final Outbox outbox = new Outbox(1024, 32L << 20);
+  private final Outbox outbox = new Outbox(/* maxFrames= */ 1024, /* maxBytes= */ 32L << 20);
   private final Thread thread;
 
   /**

@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Requests are sent in the order of the calls; calls in progress at the same time may take
- * effect in any order. Callbacks run on a connection's thread or the shared timer thread, without a
- * lock. They must not block, but may start the next call. All methods are thread-safe.
+ * effect in any order. Callbacks run on a connection's thread or the shared timer thread, while the client's lock is not held. They must not block, but may start the next call. All methods are thread-safe.
  */
 public final class SocketClient implements AutoCloseable {
   private static final ScheduledExecutorService TIMER =
@@ -203,9 +202,12 @@ public final class SocketClient implements AutoCloseable {
    * replaced.
    */
   private void onEvent(ServerConnection from, ClientCore.Event event) {
-    step(() ->
-        event instanceof ClientCore.Event.Received || connections.remove(from.server(), from)
-            ? event
-            : null);
+    step(() -> {
+if (event instanceof ClientCore.Event.Received) {
+return event;
+}
+boolean wasCurrentConnection = connections.remove(from.server(), from);
+return wasCurrentConnection ? event : null;
+});
   }
 }

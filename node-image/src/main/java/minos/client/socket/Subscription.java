@@ -51,7 +51,7 @@ public final class Subscription implements AutoCloseable {
     }
     Socket socket = SocketChannel.open().socket(); // so that an interrupt ends a read
     try {
-      FrameStream stream = ClientSockets.connect(socket, server, Optional.empty(), credentials);
+      FrameStream stream = ClientSockets.connect(socket, server, /* server= */ Optional.empty(), credentials);
       stream.write(new Frame.Subscribe(from));
       stream.flush();
       return new Subscription(stream, from);

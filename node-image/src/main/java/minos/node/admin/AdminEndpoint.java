@@ -32,7 +32,7 @@ public final class AdminEndpoint implements Closeable {
    */
   public AdminEndpoint(InetSocketAddress address, Supplier<String> status, Supplier<String> metrics)
       throws IOException {
-    this.server = HttpServer.create(address, 0);
+    this.server = HttpServer.create(address, /* backlog= */ 0);
     server.setExecutor(executor);
     server.createContext("/", exchange -> respond(exchange, status, metrics));
   }
@@ -92,7 +92,7 @@ public final class AdminEndpoint implements Closeable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.stop(/* delay= */ 0);
     executor.shutdownNow();
   }
 

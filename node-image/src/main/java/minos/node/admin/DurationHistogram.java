@@ -31,9 +31,10 @@ public final class DurationHistogram {
   private final LongAdder sumNanos = new LongAdder();
 
   public void record(long nanos) {
-    long micros = TimeUnit.NANOSECONDS.toMicros(nanos + 999);
+    long micros = TimeUnit.NANOSECONDS.toMicros(nanos + 999); // rounds up
     int index = Arrays.binarySearch(BOUNDS_MICROS, micros);
-    counts.incrementAndGet(index >= 0 ? index : -index - 1);
+    int bucket = index >= 0 ? index : -index - 1;
+counts.incrementAndGet(bucket);
     sumNanos.add(nanos);
   }
 

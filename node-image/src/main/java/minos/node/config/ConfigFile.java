@@ -21,7 +21,8 @@ import minos.node.json.JsonReader.Located;
  */
 final class ConfigFile {
   private final Map<String, String> options = new LinkedHashMap<>();
-  private final Map<String, String> origins = new HashMap<>();
+  /** For each option that this file supplies, its location in the file. */
+private final Map<String, String> origins = new HashMap<>();
   private final List<String> notes = new ArrayList<>();
 
   private ConfigFile() {}
@@ -61,7 +62,7 @@ final class ConfigFile {
     String option = "--" + key;
     if (!knownFlags.contains(option) || option.equals("--config")) {
       Set<String> keys = new TreeSet<>();
-      knownFlags.stream().filter(o -> !o.equals("--config")).forEach(o -> keys.add(o.substring(2)));
+      knownFlags.stream().filter(flag -> !flag.equals("--config")).forEach(flag -> keys.add(flag.substring("--".length())));
       throw new IllegalArgumentException(
           file + ":" + value.line() + ": unknown key \"" + key + "\"; expected one of " + keys);
     }
@@ -131,6 +132,7 @@ final class ConfigFile {
    */
   IllegalArgumentException withFileLocation(IllegalArgumentException error) {
     String message = String.valueOf(error.getMessage());
+    // A message starts with its flag, as in "--segment 5: must be 64k to 1g".
     String option = message.split("[ :]", 2)[0];
     String origin = origins.get(option);
     return origin == null

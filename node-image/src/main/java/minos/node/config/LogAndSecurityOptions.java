@@ -43,7 +43,7 @@ public record LogAndSecurityOptions(
             ? Optional.of(
                 MutualTls.load(tls.get().certificate(), tls.get().key(), tls.get().authority()))
             : Optional.empty();
-    return new Credentials(
-        mutualTls, tokenFile.isPresent() ? Credentials.token(tokenFile.get()) : "");
+    String token = tokenFile.isPresent() ? Credentials.token(tokenFile.get()) : "";
+return new Credentials(mutualTls, token);
   }
 }

@@ -170,7 +170,7 @@ public record ServerOptions(
 
   private static ServerOptions of(CommandLineFlags flags, List<String> notes) {
     NodeId id = new NodeId(flags.requiredValue("--id"));
-    Map<NodeId, HostPort> servers = servers(flags.requiredValue("--peers"));
+    Map<NodeId, HostPort> servers = parsePeers(flags.requiredValue("--peers"));
     long timeout = flags.positiveLong("--election-timeout-ms", 300);
     long heartbeat = flags.positiveLong("--heartbeat-ms", 50);
     if (heartbeat >= timeout) {
@@ -195,7 +195,7 @@ public record ServerOptions(
                 parseDrift(flags.singleValue("--lease-reads"))),
             logAndSecurity(flags, notes),
             new Peers(servers, flags.choice("--cluster", "new", "join").equals("join")));
-    HostPort ignored = options.address(); // throws if the address is missing
+    HostPort ignored = options.address(); // throws if --id is not among --peers
     return options;
   }
 
@@ -218,7 +218,7 @@ public record ServerOptions(
         acceptsFaultCommands(flags));
   }
 
-  private static Map<NodeId, HostPort> servers(String text) {
+  private static Map<NodeId, HostPort> parsePeers(String text) {
     Map<NodeId, HostPort> servers = new LinkedHashMap<>();
     for (String peer : text.split(",", -1)) {
       int separator = peer.indexOf('=');

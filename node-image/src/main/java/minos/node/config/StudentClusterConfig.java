@@ -22,7 +22,7 @@ import minos.node.json.JsonReader.Located;
  * selfHandle, timeOutRand, startMsgId, bufSize   ignored
  * </pre>
  *
- * @param members of the JSON object, each a {@link Located}
+ * @param members the fields of the JSON object; each value is a {@link Located}
  */
 record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
   private static final List<String> REQUIRED_KEYS =
@@ -57,7 +57,8 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
     if (members.containsKey(TIMEOUT_KEY)) {
       long timeout = longValue(TIMEOUT_KEY);
       config.set("--election-timeout-ms", "" + timeout, location(TIMEOUT_KEY));
-      config.set("--heartbeat-ms", "" + Math.clamp(timeout / 4, 1, 50), location(TIMEOUT_KEY));
+      int heartbeatMillis = Math.clamp(timeout / 4, 1, 50);
+config.set("--heartbeat-ms", "" + heartbeatMillis, location(TIMEOUT_KEY));
     }
     List<String> ignoredKeys = IGNORED_KEYS.stream().filter(members::containsKey).toList();
     if (!ignoredKeys.isEmpty()) {
@@ -67,7 +68,8 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
 
   private void requireKnownKeys() {
     for (Object key : members.keySet()) {
-      if (!REQUIRED_KEYS.contains(key) && !IGNORED_KEYS.contains(key) && !key.equals(TIMEOUT_KEY)) {
+      boolean isKnown = REQUIRED_KEYS.contains(key) || IGNORED_KEYS.contains(key) || key.equals(TIMEOUT_KEY);
+if (!isKnown) {
         throw invalid((String) key, "unknown key; remove it");
       }
     }

@@ -20,11 +20,10 @@ public record CourseOptions(
   private static final int PORT_MAX = 65_535;
 
   /**
-   * The defaults tolerate lost heartbeats. More frequent heartbeats would lower the simulator's
-   * score.
+   * The default timeouts tolerate lost heartbeats. More frequent heartbeats would lower the score that the course's simulator awards.
    */
   private static final InMemoryServerOptions DEFAULTS =
-      new InMemoryServerOptions(Optional.empty(), RaftTimeouts.ofMillis(450, 150));
+      new InMemoryServerOptions(/* flaw= */ Optional.empty(), RaftTimeouts.ofMillis(450, 150));
 
   /**
    * Parses the command line.

@@ -21,8 +21,7 @@ import minos.wire.MessageCodec;
  * A replica for the CS3700 course, as a pure state machine: JSON strings in and out, with no socket
  * or clock. All state is in memory, as the course allows, so a replica must not restart.
  *
- * <p>Requests wait until there is a leader. Only the leader that accepted a put answers it: with ok
- * on commit, or a redirect if deposed first. The course's simulator would count a later leader's
+ * <p>Requests wait until there is a leader. Only the leader that accepted a put answers it: with ok when the put commits, or with a redirect if the leader is deposed first. The course's simulator would count a later leader's
  * answer as a duplicate or an error.
  */
 final class CourseReplica implements InMemoryServer.Callbacks {
@@ -86,11 +85,11 @@ final class CourseReplica implements InMemoryServer.Callbacks {
         server.step(new Event.Proposed(register(put), command.encode()));
       }
       case "hello" -> {}
-      default ->
-          server.step(
-              new Event.Received(
-                  new NodeId(message.string("src")),
-                  MessageCodec.fromBase64(message.string(DATA_FIELD))));
+      default -> {
+NodeId peer = new NodeId(message.string("src"));
+Message raftMessage = MessageCodec.fromBase64(message.string(DATA_FIELD));
+server.step(new Event.Received(peer, raftMessage));
+}
     }
   }
 
@@ -124,6 +123,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
 
   @Override
   public void abandon(long request) {
+    // Only a flaw (a planted bug) reports success here.
     respond(request, rules.reportsSuccessWhenDeposed() ? OK : REDIRECT, /* withValue= */ false);
   }
 

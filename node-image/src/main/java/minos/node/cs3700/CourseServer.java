@@ -45,11 +45,11 @@ public final class CourseServer {
     this.networkAddress = new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port());
     this.channel = DatagramChannel.open();
     this.selector = Selector.open();
-    channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), /* port= */ 0));
     channel.configureBlocking(false);
     channel.register(selector, SelectionKey.OP_READ);
     long now = System.nanoTime();
-    this.replica = new CourseReplica(config(options, now), rules, now, this::send);
+    this.replica = new CourseReplica(config(options, /* seed= */ now), rules, now, this::send);
   }
 
   static RaftConfig config(CourseOptions options, long seed) {
@@ -81,7 +81,8 @@ public final class CourseServer {
   private void pollOnce() throws IOException {
     long waitNanos = replica.nextDeadlineNanos() - System.nanoTime();
     if (waitNanos > 0) {
-      selector.select(key -> {}, 1 + TimeUnit.NANOSECONDS.toMillis(waitNanos));
+      long waitMillis = 1 + TimeUnit.NANOSECONDS.toMillis(waitNanos); // 0 would wait forever
+selector.select(key -> {}, waitMillis);
     }
     replica.tick(System.nanoTime());
     buffer.clear();

@@ -131,7 +131,8 @@ public final class FolderDisk implements Disk {
         throw new IOException(
             "an earlier fsync failed, so the state of the disk is unknown; restart the server");
       }
-      fsyncFailed = true; // cleared only on success: a failed fsync may drop the dirty pages
+      // Stays set if force() throws: a failed fsync may drop the dirty pages, so no retry is safe.
+      fsyncFailed = true;
       channel.force(false);
       fsyncFailed = false;
     }

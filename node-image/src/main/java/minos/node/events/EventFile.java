@@ -102,6 +102,10 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
 
   private String withDroppedCount(String line) {
     long count = droppedLines.getAndSet(0);
-    return count == 0 ? line : line.substring(0, line.length() - 1) + ",\"leftOut\":" + count + "}";
+    if (count == 0) {
+return line;
+}
+String withoutClosingBrace = line.substring(0, line.length() - 1);
+return withoutClosingBrace + ",\"leftOut\":" + count + "}";
   }
 }

@@ -34,7 +34,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
           "ld-linux.*|lib(c|m|dl|pthread|rt|resolv|util|anl|mvec|thread_db|BrokenLocale"
               + "|c_malloc_debug|nss_(files|dns|compat|hesiod))\\.so\\.\\d");
 
-  /** A library in the output of ldd. */
+  /** Matches a library in the output of ldd, such as {@code /lib/libc.so.6 (0x7f3a...)}. */
   private static final Pattern LDD_LIBRARY = Pattern.compile("(/\\S+) \\(0x");
 
   /** Maps Java's name of each CPU architecture to the names that Docker and uname use. */
@@ -55,7 +55,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     /** A shell script that prints the properties of a base image. */
     public static final String PROBE_SCRIPT = "uname -m; getconf GNU_LIBC_VERSION\n";
 
-    /** Parses the output of the script. */
+    /** Parses the output of the script, such as the lines {@code x86_64} and {@code glibc 2.36}. */
     public static Optional<BaseImage> parse(String output) {
       Matcher matcher = Pattern.compile("(\\w+)\\s+glibc 2\\.(\\d{1,3})").matcher(output);
       return matcher.find()
@@ -82,9 +82,8 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     if (!osName.equals("Linux")) {
       throw new IOException("the Java runtime in %s is for %s".formatted(home, osName));
     }
-    if (!ARCHITECTURE_NAMES
-        .getOrDefault(architecture, Set.of(architecture))
-        .contains(base.architecture())) {
+    Set<String> architectureAliases = ARCHITECTURE_NAMES.getOrDefault(architecture, Set.of(architecture));
+if (!architectureAliases.contains(base.architecture())) {
       throw new IOException(
           "the Java runtime in %s is for %s, but Docker runs on %s"
               .formatted(home, architecture, base.architecture()));
@@ -93,7 +92,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     if (neededGlibc == 0) {
       throw new IOException("the Java runtime in %s does not use glibc".formatted(home));
     }
-    return new HostJavaRuntime(home, neededGlibc > base.glibcMinor());
+    return new HostJavaRuntime(home, /* copiesLibraries= */ neededGlibc > base.glibcMinor());
   }
 
   /** The glibc minor version that the runtime's binaries require; 0 if they do not use glibc. */
@@ -142,7 +141,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
   private void copyWithoutJlink(Path runtime, IOException jlinkError) throws IOException {
     List<String> missing =
         Arrays.stream(MODULES.split(",", -1))
-            .filter(module -> !module.equals("jdk.jcmd"))
+            .filter(module -> !module.equals("jdk.jcmd")) // needed only for debugging
             .filter(module -> ModuleFinder.ofSystem().find(module).isEmpty())
             .toList();
     if (!missing.isEmpty()) {

@@ -13,6 +13,9 @@ public final class JsonReader {
   /** Maximum nesting. */
   private static final int MAX_DEPTH = 32;
 
+/** Matches a number such as {@code -12.5e3}. */
+private static final String NUMBER_REGEX = "-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?";
+
   /** A value, and the line on which it begins. */
   public record Located(int line, Object value) {}
 
@@ -35,7 +38,7 @@ public final class JsonReader {
    */
   public static Located read(String inputName, String text) {
     JsonReader reader = new JsonReader(inputName, text);
-    Located value = reader.value(0);
+    Located value = reader.readValue(/* depth= */ 0);
     reader.skipWhitespace();
     if (reader.position < text.length()) {
       throw reader.syntaxError("the end");
@@ -51,7 +54,7 @@ public final class JsonReader {
     }
   }
 
-  private Located value(int depth) {
+  private Located readValue(int depth) {
     skipWhitespace();
     int line = line();
     if (depth > MAX_DEPTH) {
@@ -75,11 +78,10 @@ public final class JsonReader {
       String key = readString();
       skipWhitespace();
       expect(':');
-      if (members.put(key, value(depth + 1)) != null) {
+      if (members.put(key, readValue(depth + 1)) != null) {
         position = start;
-        int column = position - text.lastIndexOf('\n', position - 1);
         throw new IllegalArgumentException(
-            "%s:%d:%d: key \"%s\" occurs twice".formatted(inputName, line(), column, key));
+            "%s:%d:%d: key \"%s\" occurs twice".formatted(inputName, line(), column(), key));
       }
     }
     return members;
@@ -88,7 +90,7 @@ public final class JsonReader {
   private List<Located> readArray(int depth) {
     List<Located> elements = new ArrayList<>();
     for (boolean more = advanceToFirstElement(']'); more; more = advanceToNextElement(']')) {
-      elements.add(value(depth + 1));
+      elements.add(readValue(depth + 1));
     }
     return elements;
   }
@@ -100,7 +102,11 @@ public final class JsonReader {
   private boolean advanceToFirstElement(char end) {
     position++;
     skipWhitespace();
-    return peek() != end || advanceToNextElement(end);
+    boolean isEmpty = peek() == end;
+if (isEmpty) {
+position++;
+}
+return !isEmpty;
   }
 
   /** Consumes a comma or the end character, and returns whether it was a comma. */
@@ -123,7 +129,7 @@ public final class JsonReader {
     if (token.equals("true") || token.equals("false")) {
       return token.equals("true");
     }
-    if (token.equals("null") || token.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
+    if (token.equals("null") || token.matches(NUMBER_REGEX)) {
       return new Literal(token);
     }
     position = start;
@@ -135,7 +141,7 @@ public final class JsonReader {
     StringBuilder string = new StringBuilder();
     while (peek() != '"') {
       char c = peek();
-      if (c < 0x20) { // also matches end of input
+      if (c < 0x20) { // a control character, or the end of the input
         throw syntaxError("'\"' at the end of a string");
       }
       position++;
@@ -195,11 +201,14 @@ public final class JsonReader {
     return 1 + (int) text.substring(0, position).chars().filter(c -> c == '\n').count();
   }
 
-  private IllegalArgumentException syntaxError(String expected) {
-    int column = position - text.lastIndexOf('\n', position - 1);
+  private int column() {
+return position - text.lastIndexOf('\n', position - 1);
+}
+
+private IllegalArgumentException syntaxError(String expected) {
     String found =
         position < text.length() ? "found '" + peek() + "'" : "found the end of the text";
     return new IllegalArgumentException(
-        "%s:%d:%d: expected %s, %s".formatted(inputName, line(), column, expected, found));
+        "%s:%d:%d: expected %s, %s".formatted(inputName, line(), column(), expected, found));
   }
 }

@@ -46,7 +46,8 @@ final class MaelstromKvState {
 
   private MaelstromReply compareAndSet(String key, JsonFields request) {
     String current = values.get(key);
-    if (current == null && !request.find("create_if_not_exists").equals(Optional.of("true"))) {
+    boolean mayCreate = request.find("create_if_not_exists").equals(Optional.of("true"));
+if (current == null && !mayCreate) {
       return noSuchKey(key);
     }
     String expected = request.rawJson("from");

@@ -108,18 +108,22 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     }
   }
 
-  /** Replies only if the client contacted this node. */
+  /** Whether the client sent its request to this node. */
+private boolean isLocal(MaelstromRequest clientRequest) {
+return clientRequest.node().equals(self.name());
+}
   private void replyIfLocal(MaelstromRequest clientRequest, MaelstromReply reply) {
-    Client client =
-        clientRequest.node().equals(self.name()) ? clients.remove(clientRequest.number()) : null;
+    if (!isLocal(clientRequest)) {
+return;
+}
+Client client = clients.remove(clientRequest.number());
     if (client != null) {
       sendLine(client.name(), reply.body(client.requestId()));
     }
   }
 
   /**
-   * Forwards a rejected request to the leader, or fails it if no leader is known. An already
-   * forwarded request is dropped.
+   * Forwards a rejected request to the leader, or fails it if no leader is known. Drops a request that another node has forwarded to this one.
    */
   @Override
   public void reject(long request) {
@@ -129,7 +133,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
       return;
     }
     MaelstromRequest clientRequest = MaelstromRequest.decode(command);
-    if (!clientRequest.node().equals(self.name())) {
+    if (!isLocal(clientRequest)) {
       return;
     }
     if (leader.isPresent() && !leader.get().equals(self)) {

@@ -25,7 +25,7 @@ public final class MaelstromProcess {
   public static final String FLAG = "--maelstrom";
 
   private static final InMemoryServerOptions DEFAULTS =
-      new InMemoryServerOptions(Optional.empty(), RaftTimeouts.DEFAULT);
+      new InMemoryServerOptions(/* flaw= */ Optional.empty(), RaftTimeouts.DEFAULT);
 
   private static final int BATCH_BYTES = 64 << 10;
 
@@ -86,7 +86,7 @@ public final class MaelstromProcess {
     NodeId self = new NodeId(init.string("node_id"));
     List<NodeId> servers = init.strings("node_ids").stream().map(NodeId::new).toList();
     long now = System.nanoTime();
-    RaftConfig config = options.config(self, servers, BATCH_BYTES, now);
+    RaftConfig config = options.config(self, servers, BATCH_BYTES, /* seed= */ now);
     MaelstromNode node = new MaelstromNode(config, rules, now, out::println);
     String body = MaelstromReply.ok("init").body(init.rawJson("msg_id"));
     out.println(MaelstromNode.formatLine(self.name(), message.string("src"), body));
@@ -100,13 +100,14 @@ public final class MaelstromProcess {
       Optional<String> line =
           lines.poll(node.nextDeadlineNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
       node.tick(System.nanoTime());
-      if (line != null && line.isEmpty()) {
-        return;
-      }
-      try {
-        if (line != null) {
-          node.receive(JsonFields.of(line.get()));
-        }
+      if (line == null) {
+continue; // the deadline came first
+}
+if (line.isEmpty()) {
+return; // end of input
+}
+try {
+node.receive(JsonFields.of(line.get()));
       } catch (IllegalArgumentException e) {
         log.accept("ignored an invalid message: " + e.getMessage());
       }

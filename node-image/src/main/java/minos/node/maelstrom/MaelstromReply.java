@@ -9,7 +9,7 @@ import minos.node.json.JsonFormatter;
  */
 record MaelstromReply(String type, String fields) {
   static MaelstromReply ok(String type) {
-    return new MaelstromReply(type + "_ok", "");
+    return new MaelstromReply(type + "_ok", /* fields= */ "");
   }
 
   /**

@@ -17,7 +17,7 @@ import minos.raft.RaftTimeouts;
 public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts) {
 
   private static final CompactionSettings NO_COMPACTION =
-      new CompactionSettings(Long.MAX_VALUE, 0, 1);
+      new CompactionSettings(/* thresholdBytes= */ Long.MAX_VALUE, /* retainedBytes= */ 0, /* chunkBytes= */ 1);
 
   public InMemoryServerOptions {
     if (timeouts.heartbeat().compareTo(timeouts.electionMin()) >= 0) {
@@ -67,8 +67,9 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
     if (index + 1 == options.size()) {
       throw new IllegalArgumentException(name + " needs a value");
     }
-    options.remove(index);
-    return Optional.of(options.remove(index));
+    String value = options.remove(index + 1);
+options.remove(index);
+return Optional.of(value);
   }
 
   private static Duration millis(String text) {

@@ -35,7 +35,8 @@ final class ConvergenceCheck {
   }
 
   private static Optional<String> describeLag(RaftCore.Status follower, RaftCore.Status leader) {
-    return follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex()
+    boolean hasCaughtUp = follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex();
+return hasCaughtUp
         ? Optional.empty()
         : Optional.of(
             "%s has commit index %d in term %d, but the leader's log ends at index %d in term %d"

@@ -60,6 +60,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   private boolean filesEverChanged;
 
   private boolean startedWithDamage;
+
+/** Whether the core rejected a request in this step, although the disk had enough space. */
   private boolean rejectedInStep;
 
   /** Number of client requests without a response. */
@@ -206,13 +208,13 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     openRequests--;
     lastResponse = Optional.of(response);
     monitor.check(() -> {
-      if (currentEffect.isEmpty() && response instanceof ClientResponse.Rejected) {
-        liveness().onOverloadRejection(openRequests);
-      }
-      PropertyViolationError.throwUnless(
-          !(currentEffect.orElse(null) instanceof Effect.Abandon)
-              || !(request instanceof ClientRequest.Propose)
-              || response instanceof ClientResponse.Indeterminate,
+      boolean isRejectedWithoutCore = currentEffect.isEmpty() && response instanceof ClientResponse.Rejected;
+if (isRejectedWithoutCore) {
+liveness().onOverloadRejection(openRequests);
+}
+boolean isAbandonedProposal = currentEffect.orElse(null) instanceof Effect.Abandon && request instanceof ClientRequest.Propose;
+PropertyViolationError.throwUnless(
+!isAbandonedProposal || response instanceof ClientResponse.Indeterminate,
           "An abandoned request has an unknown outcome",
           response,
           id);
@@ -256,10 +258,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       if (loadingSnapshot.isEmpty() && !replica().hasUnapplied()) {
         safety().afterEffects(after, replica().appliedIndex());
       }
-      if (rejectedInStep
-          && event instanceof Event.Proposed
-          && isLeader(previous)
-          && isLeader(after)) {
+      boolean remainedLeader = isLeader(previous) && isLeader(after);
+if (rejectedInStep && event instanceof Event.Proposed && remainedLeader) {
         liveness().leaderChecker().onCommandRejected(this);
       }
       boolean wasAppended =
@@ -269,8 +269,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
           "A full disk accepts no entries",
           diskSpace,
           after);
-      if (rejectedInStep
-          && (event instanceof Event.Proposed || event instanceof Event.ReadRequested)) {
+      boolean isClientRequest = event instanceof Event.Proposed || event instanceof Event.ReadRequested;
+if (rejectedInStep && isClientRequest) {
         liveness().onImmediateRejection(previous, openRequests);
       }
       liveness().onStep(this, previous, event, after);
@@ -313,7 +313,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
           liveness().leaderChecker().onReadServed(this, pendingRead.startNanos());
           safety()
               .commitChecker()
-              .onRead(id, pendingRead.minIndex(), read.readIndex(), read.readIndex());
+              .onRead(id, pendingRead.minIndex(), read.readIndex(), /* appliedIndex= */ read.readIndex());
         }
       }
       case Effect.MembershipChanged changed -> membership = changed.membership();
@@ -343,10 +343,11 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     monitor.check(() -> {
       reply.ifPresent(
           result -> safety().commitChecker().onReply(id, entry, result, () -> replica().digest()));
-      if (currentEffect.orElse(null)
-              instanceof Effect.Apply(Entry appliedEntry, OptionalLong request)
-          && appliedEntry.equals(entry)
-          && request.isPresent()) {
+      boolean answersClient = currentEffect.orElse(null)
+instanceof Effect.Apply(Entry appliedEntry, OptionalLong request)
+&& appliedEntry.equals(entry)
+&& request.isPresent();
+if (answersClient) {
         safety().commitChecker().onAcknowledged(entry.index());
         assertAnswered(reply);
       }

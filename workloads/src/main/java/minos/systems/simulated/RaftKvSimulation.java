@@ -32,8 +32,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(20).toNanos();
 
   /**
-   * The clock drift that leases tolerate. It allows a rate ratio of almost 2, more than any clock
-   * fault causes.
+   * The clock drift that leases tolerate: one clock may run almost twice as fast as another. No clock fault causes that much drift.
    */
   public static final double LEASE_DRIFT = 0.99;
 
@@ -110,7 +109,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
 
   @Override
   public Optional<Members> members(Cluster cluster) {
-    return Optional.of(new RaftKvMembers(cluster, node -> node));
+    return Optional.of(new RaftKvMembers(cluster, /* peerAddress= */ node -> node));
   }
 
   @Override

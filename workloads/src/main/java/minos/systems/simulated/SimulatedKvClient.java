@@ -55,8 +55,8 @@ final class SimulatedKvClient implements SimClient {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
-      step(new ClientCore.Event.SetReadServer(new NodeId(node)));
+    if (invocation.extra().get(CONTINUE_AT) instanceof String nodeToSwitchTo) {
+step(new ClientCore.Event.SetReadServer(new NodeId(nodeToSwitchTo)));
     }
     startCall(KvOperationTranslator.of(invocation), done);
   }
@@ -130,6 +130,6 @@ final class SimulatedKvClient implements SimClient {
   @Override
   public void close() {}
 
-  /** An operation in progress. */
+  
   private record Open(KvOperationTranslator translator, Consumer<Completion> done) {}
 }

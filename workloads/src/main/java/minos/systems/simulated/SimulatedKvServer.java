@@ -82,7 +82,7 @@ public final class SimulatedKvServer implements SimProgram {
     this.incarnation = IdentityFile.readOrCreate(disk.files(), host.random().nextLong());
     DurableLog.Settings settings =
         new DurableLog.Settings(
-            self, host.random().nextLong(), tuning.segmentBytes(), servers.size() > 1, rules);
+            self, /* folderId= */ host.random().nextLong(), tuning.segmentBytes(), /* hasPeers= */ servers.size() > 1, rules);
     ServerStorage storage = ServerStorage.open(disk.files(), settings, host::log);
     this.log = storage.log();
     StateMachine machine = QueuedSnapshotOperations.restoreNewest(storage.snapshots(), rules);
@@ -209,7 +209,8 @@ public final class SimulatedKvServer implements SimProgram {
 
   /** Allocates the next segment, as the disk thread of a real server does. */
   private void allocateSegment() throws IOException {
-    if (log.preallocate(() -> {}).isPresent() && !retryScheduled) {
+    boolean isDiskFull = log.preallocate(/* betweenChunks= */ () -> {}).isPresent();
+if (isDiskFull && !retryScheduled) {
       retryScheduled = true;
       host.after(
           DISK_RETRY_NANOS,
@@ -221,7 +222,7 @@ public final class SimulatedKvServer implements SimProgram {
     replica.diskSpaceChanged(log.space());
   }
 
-  /** One step of the replica. */
+  /** Updates the replica's clock, passes it one input, and finishes the step. */
   private void runStep(Consumer<Replica> input) {
     tickIfNeeded();
     input.accept(replica);

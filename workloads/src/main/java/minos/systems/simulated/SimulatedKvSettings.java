@@ -30,7 +30,9 @@ public record SimulatedKvSettings(
     int expirySpeedup,
     boolean slowToApply,
     Duration serverTimeout) {
-  private static final int MIN_WINDOW_BYTES = 512;
+  private static final int KIB = 1 << 10;
+private static final int MIB = 1 << 20;
+private static final int MIN_WINDOW_BYTES = 512;
 
   /** At this speedup, sessions expire within half a second, so some retries arrive too late. */
   private static final int FAST_EXPIRY_SPEEDUP = 150;
@@ -48,35 +50,32 @@ public record SimulatedKvSettings(
    */
   public static final SimulatedKvSettings DEFAULT =
       new SimulatedKvSettings(
-          false,
-          64 << 10,
-          1 << 20,
-          new CompactionSettings(16 << 10, 4 << 10, 1 << 10),
-          1,
-          false,
+          /* leases= */ false, /* segmentBytes= */ 64 * KIB, /* batchBytes= */ MIB,
+new CompactionSettings(/* thresholdBytes= */ 16 * KIB, /* retainedBytes= */ 4 * KIB, /* chunkBytes= */ KIB),
+/* expirySpeedup= */ 1, /* slowToApply= */ false,
           SHORT_SERVER_TIMEOUT);
 
   /**
    * Draws random settings from a seed.
    *
-   * @param simSettings if the network often reorders, single-entry appends are excluded, since a
-   *     lagging server would never catch up
+   * @param simSettings describes the network. If it often reorders messages, leaders are never limited to one entry per append request, since a lagging server would never catch up
    */
   public static SimulatedKvSettings random(long seed, SimSettings simSettings) {
     Seed tuningSeed = new Seed(seed).child("tuning");
     boolean rarelyReorders =
         simSettings.extraDelay() == ExtraDelayRule.NONE
             && simSettings.networkDelay().maxNanos() <= LOW_LATENCY_NANOS;
+int smallestBatchBytes = rarelyReorders ? 1 : 4 * KIB;
     return new SimulatedKvSettings(
         tuningSeed.child("leases").flip(),
-        tuningSeed.child("segment").pick(List.of(4 << 10, 16 << 10, 64 << 10)),
-        tuningSeed.child("batch").pick(List.of(rarelyReorders ? 1 : 1 << 12, 1 << 12, 1 << 20)),
+        tuningSeed.child("segment").pick(List.of(4 * KIB, 16 * KIB, 64 * KIB)),
+        tuningSeed.child("batch").pick(List.of(smallestBatchBytes, 4 * KIB, MIB)),
         new CompactionSettings(
-            tuningSeed.child("compact").pick(List.of(2 << 10, 16 << 10, 16 << 10)),
-            tuningSeed.child("keep").pick(List.of(0, 256, 4 << 10)),
-            tuningSeed.child("chunk").pick(List.of(512, 1 << 10, 4 << 10))),
-        tuningSeed.child("pace").pick(List.of(1, 1, FAST_EXPIRY_SPEEDUP)),
-        tuningSeed.child("apply").below(4) == 0,
+            tuningSeed.child("compact").pick(List.of(2 * KIB, 16 * KIB, 16 * KIB)),
+            tuningSeed.child("keep").pick(List.of(0, 256, 4 * KIB)),
+            tuningSeed.child("chunk").pick(List.of(512, KIB, 4 * KIB))),
+        /* expirySpeedup= */ tuningSeed.child("pace").pick(List.of(1, 1, FAST_EXPIRY_SPEEDUP)),
+        /* slowToApply= */ tuningSeed.child("apply").below(4) == 0,
         tuningSeed
             .child("patience")
             .pick(List.of(SHORT_SERVER_TIMEOUT, SHORT_SERVER_TIMEOUT, LONG_SERVER_TIMEOUT)));
@@ -85,11 +84,10 @@ public record SimulatedKvSettings(
   /** A copy with very small files, so that file faults and crash points take effect often. */
   public SimulatedKvSettings withSmallFiles() {
     return new SimulatedKvSettings(
-        leases,
-        4 << 10,
+        leases, /* segmentBytes= */ 4 * KIB,
         batchBytes,
         new CompactionSettings(
-            1 << 10, Math.min(256, compaction.retainedBytes()), compaction.chunkBytes()),
+            /* thresholdBytes= */ KIB, Math.min(256, compaction.retainedBytes()), compaction.chunkBytes()),
         expirySpeedup,
         slowToApply,
         serverTimeout);
@@ -101,13 +99,14 @@ public record SimulatedKvSettings(
   }
 
   RaftConfig config(NodeId self, List<NodeId> servers, long incarnation, long seed) {
+int windowBytes = Math.clamp(4L * batchBytes, MIN_WINDOW_BYTES, MIB);
     return new RaftConfig(
         self,
         incarnation,
         Membership.of(servers),
         RaftTimeouts.DEFAULT,
         new RaftConfig.Batching(
-            batchBytes, Math.clamp(4L * batchBytes, MIN_WINDOW_BYTES, 1 << 20), false),
+            batchBytes, windowBytes, false),
         seed,
         leases ? OptionalDouble.of(RaftKvSimulation.LEASE_DRIFT) : OptionalDouble.empty(),
         compaction);

@@ -26,6 +26,8 @@ public enum BroadcastTopology {
   /** The name of the setting. */
   public static final String SETTING = "topology";
 
+private static final int NO_NEIGHBOR = -1;
+
   /**
    * The topology with this name, by default {@link #GRID}.
    *
@@ -75,15 +77,15 @@ public enum BroadcastTopology {
   private static IntStream grid(int index, int columns) {
     int column = index % columns;
     return IntStream.of(
-        column > 0 ? index - 1 : -1,
-        column < columns - 1 ? index + 1 : -1,
+        column > 0 ? index - 1 : NO_NEIGHBOR,
+column < columns - 1 ? index + 1 : NO_NEIGHBOR,
         index - columns,
         index + columns);
   }
 
   /** The parent, and the children. */
   private static IntStream tree(int index, int children) {
-    int parent = index == 0 ? -1 : (index - 1) / children;
+    int parent = index == 0 ? NO_NEIGHBOR : (index - 1) / children;
     return IntStream.concat(
         IntStream.of(parent), IntStream.rangeClosed(index * children + 1, (index + 1) * children));
   }

@@ -8,7 +8,7 @@ import minos.workload.TransactionGenerator;
 
 /**
  * Derives Kafka-style operations from list-append transactions: appends become sends, and reads
- * become polls. Some reads become an {@code assign} instead.
+ * become polls. Some reads become an {@code assign} instead, which selects the logs that the client polls. A step of a transaction is {@code [f, key, value]}; each key is a log.
  *
  * @param transactions the source; each transaction's first step selects send or poll
  * @param isTransactional whether to send all of a transaction's appends together, and then commit
@@ -37,8 +37,9 @@ record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boole
       throw new IllegalStateException(
           "the transaction generator ended, or made a transaction without steps");
     }
-    return new Next.Invoke(
-        isTransactional && step.getFirst().equals(APPEND) ? transaction(allSteps) : operation(step),
+    boolean sendsTransaction = isTransactional && step.getFirst().equals(APPEND);
+return new Next.Invoke(
+sendsTransaction ? transaction(allSteps) : operation(step),
         new LogOperationGenerator(seed.next(), rest, isTransactional));
   }
 
@@ -60,6 +61,7 @@ record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boole
     if (seed.child("assign").below(POLLS_PER_ASSIGN) > 0) {
       return new Invocation("poll", null, null);
     }
+    // Assigns the step's log, and a random half of the others.
     List<Long> logs =
         transactions.keys().stream()
             .filter(log -> step.get(1).equals(log) || seed.child("log " + log).flip())

@@ -50,9 +50,7 @@ public final class MaelstromWorkloads {
   public static final Workload BROADCAST =
       convergenceWorkload(
               "broadcast",
-              "messages sent to one node must reach all nodes (Maelstrom)",
-              "broadcast",
-              MaelstromWorkloads::broadcasts)
+              "messages sent to one node must reach all nodes (Maelstrom)", /* check= */ "broadcast", MaelstromWorkloads::broadcasts)
           .withSettings(
               Map.of(
                   BroadcastTopology.SETTING,
@@ -63,8 +61,7 @@ public final class MaelstromWorkloads {
       convergenceWorkload(
           "g-set",
           "set elements added at one node must reach all nodes (Maelstrom)",
-          "broadcast",
-          randomOperations(readsAndUpdates("add")));
+          /* check= */ "broadcast", randomOperations(readsAndUpdates("add")));
 
   public static final Workload G_COUNTER =
       convergenceWorkload(
@@ -110,7 +107,7 @@ public final class MaelstromWorkloads {
         .withPause(CONVERGENCE_PAUSE);
   }
 
-  /** Creates an operation for each client, to check that every node answers again. */
+  /** Creates final operations, one for each client, to check that every node answers after the faults. */
   private static Function<Options, Generator> oncePerClient(Invocation invocation) {
     return options -> Generators.each(Collections.nCopies(options.concurrency(), invocation));
   }
@@ -120,6 +117,7 @@ public final class MaelstromWorkloads {
   }
 
   private static Generator broadcasts(Options options) {
+    // The setting is read only to reject an unknown topology.
     BroadcastTopology unused =
         BroadcastTopology.named(options.settings().text(BroadcastTopology.SETTING));
     return randomOperations(readsAndUpdates("broadcast")).apply(options);
@@ -127,10 +125,10 @@ public final class MaelstromWorkloads {
 
   /** Draws reads, and {@code f} operations with unique values. */
   private static Generators.Draw readsAndUpdates(String f) {
-    return (number, seed) ->
-        seed.uniform() < 0.5 / Math.max(1, number / READ_TAPER_START)
-            ? READ
-            : new Invocation(f, null, number);
+    return (number, seed) -> {
+double readProbability = 0.5 / Math.max(1, number / READ_TAPER_START);
+return seed.uniform() < readProbability ? READ : new Invocation(f, null, number);
+};
   }
 
   /** Reads of a counter, and additions of a random number from a half-open range. */

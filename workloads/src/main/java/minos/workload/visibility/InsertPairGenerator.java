@@ -6,7 +6,7 @@ import minos.generate.Generator;
 
 /**
  * For each key, issues a read, two concurrent inserts, and later a second read. The inserts come
- * from {@link #after}, because only follow-up operations start simultaneously at any request rate.
+ * from {@link #after}, because follow-up operations start simultaneously, while those from {@link #next} are spaced by the request rate.
  */
 record InsertPairGenerator(long opIndex) implements Generator {
   private static final Map<String, Object> ROW_FIELDS = Map.of("object", "rows");
@@ -20,10 +20,12 @@ record InsertPairGenerator(long opIndex) implements Generator {
 
   @Override
   public Next next(Context context) {
-    return new Next.Invoke(
-        opIndex % 2 == 0
-            ? new Invocation("read", opIndex / 2, null, Map.of("object", "rows", "first", true))
-            : read(Math.max(0, opIndex / 2 - REREAD_LAG)),
+    long newestKey = opIndex / 2;
+boolean isFirstRead = opIndex % 2 == 0;
+return new Next.Invoke(
+isFirstRead
+? new Invocation("read", newestKey, null, Map.of("object", "rows", "first", true))
+: read(Math.max(0, newestKey - REREAD_LAG)),
         new InsertPairGenerator(opIndex + 1));
   }
 

@@ -17,15 +17,22 @@ import minos.run.Workload;
  * revision. Watch 2 restarts at a future revision. Watch 3 resumes together with many other
  * watches, as when a client reconnects.
  *
- * @param compacts whether the run has compactions. Compactions cancel lagging watches, so only runs
- *     without them test a watch across a snapshot transfer
+ * <p>The field {@code back} of an operation is a number of revisions into the past; a negative number means the future.
+ *
+ * @param compacts whether the run has compactions. Compactions cancel lagging watches, so only runs without them test a watch across a snapshot transfer
  */
 record RevisionOperations(int keyCount, boolean compacts) implements Generators.Draw {
   private static final Map<String, Object> EXTRA_FIELDS = Map.of("object", "revisions");
   private static final List<Long> PAST_REVISION_OFFSETS = List.of(0L, 0L, 1L, 10L, 100L, 100_000L);
   private static final List<Long> FUTURE_REVISION_OFFSETS = List.of(-10L, -300L, -3_000L);
 
-  private static final long OTHER_WATCHES = 500;
+  private static final List<Long> COMPACTION_OFFSETS = PAST_REVISION_OFFSETS.subList(0, 4);
+private static final long OTHER_WATCHES = 500;
+
+private static final int LONG_LIVED_WATCH = 0;
+private static final int PAST_WATCH = 1;
+private static final int FUTURE_WATCH = 2;
+private static final int RECONNECTING_WATCH = 3;
 
   static final List<Invocation> FINAL_READS =
       List.of(invocation("range", Map.of()), invocation("watch-all", Map.of()));
@@ -43,7 +50,7 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
       return invocation("txn", transaction(number, seed));
     }
     if (percentile < 45 && compacts) {
-      return invocation("compact", Map.of("back", seed.pick(PAST_REVISION_OFFSETS.subList(0, 4))));
+      return invocation("compact", Map.of("back", seed.pick(COMPACTION_OFFSETS)));
     }
     return percentile < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
   }
@@ -92,9 +99,11 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
   private static Map<String, Object> watch(Seed seed) {
     int id = seed.child("id").below(4);
     Map<String, Object> watch = new TreeMap<>(Map.of("id", (long) id));
-    if (id > 0 && seed.child("anew").below(id == 1 ? 6 : 30) == 0) {
-      watch.put("back", seed.pick(id == 2 ? FUTURE_REVISION_OFFSETS : PAST_REVISION_OFFSETS));
-      if (id == 3) {
+    int restartsOneIn = id == PAST_WATCH ? 6 : 30;
+boolean restarts = id != LONG_LIVED_WATCH && seed.child("anew").below(restartsOneIn) == 0;
+if (restarts) {
+watch.put("back", seed.pick(id == FUTURE_WATCH ? FUTURE_REVISION_OFFSETS : PAST_REVISION_OFFSETS));
+if (id == RECONNECTING_WATCH) {
         watch.put("others", OTHER_WATCHES);
       }
     }

@@ -91,7 +91,7 @@ public final class VisibilityWorkloads {
       new DeclaredWorkload(
               "adya-g2",
               "of two inserts that each look for the other's row, at most one succeeds",
-              options -> new InsertPairGenerator(0),
+              options -> new InsertPairGenerator(/* opIndex= */ 0),
               options -> Generators.once(InsertPairGenerator.read(0)),
               checkerForIsolation("adya-g2"))
           .onlyFor(promised -> promised.level() == Isolation.Level.SERIALIZABLE);
@@ -131,15 +131,12 @@ public final class VisibilityWorkloads {
   }
 
   /**
-   * Half of the transfers go to a receive-only account. Indeterminate transfers could mask a lost
-   * transfer there, so the account is replaced regularly to keep their number low.
+   * Draws a transfer; half of them go to a receive-only account. Transfers with an unknown outcome could hide a lost transfer there. So that each such account gets only a few of them, it is replaced regularly.
    */
   private static Invocation transfer(long number, Seed seed) {
     long from = seed.child("from").below(PAYING_ACCOUNTS);
-    long to =
-        seed.child("receiver").flip()
-            ? PAYING_ACCOUNTS + (long) Math.sqrt((double) number) / 2
-            : (from + 1 + seed.child("to").below(PAYING_ACCOUNTS - 1)) % PAYING_ACCOUNTS;
+    long receiveOnlyAccount = PAYING_ACCOUNTS + (long) Math.sqrt((double) number) / 2;
+long to = seed.child("receiver").flip() ? receiveOnlyAccount : otherPayingAccount(from, seed);
     return new Invocation(
         "transfer",
         null,
@@ -147,12 +144,18 @@ public final class VisibilityWorkloads {
         BANK_FIELDS);
   }
 
-  /** Interleaves a group's writes with reads, so that reads see the group partly written. */
+  private static long otherPayingAccount(long account, Seed seed) {
+return (account + 1 + seed.child("to").below(PAYING_ACCOUNTS - 1)) % PAYING_ACCOUNTS;
+}
+
+/** Interleaves a group's writes with reads, so that reads see the group partly written. */
   private static Invocation groupOperation(long number) {
     long group = number / OPERATIONS_PER_GROUP;
     long step = number % OPERATIONS_PER_GROUP;
-    List<?> write = List.of("w", group * KEYS_PER_GROUP + step / 2, 1L);
-    return step % 2 == 0 && step / 2 < KEYS_PER_GROUP
+    long keyInGroup = step / 2;
+boolean isWrite = step % 2 == 0 && keyInGroup < KEYS_PER_GROUP;
+List<?> write = List.of("w", group * KEYS_PER_GROUP + keyInGroup, 1L);
+return isWrite
         ? new Invocation("txn", null, List.of(write), REGISTER_FIELDS)
         : groupRead(group);
   }
