@@ -109,6 +109,7 @@ double endWait = secondsOrDefault("end_wait", 2);
     JsonNode array = root.path("events");
     if (!array.isMissingNode() && !array.isArray()) {
       addError("events", "must be a list of objects with type and time, not " + array);
+      return List.of();
     }
     for (int i = 0; i < array.size(); i++) {
       String field = "events[" + i + "]";

@@ -92,6 +92,8 @@ class CourseTestConfigurationFileTest {
         "'{\"lifetime\":9,\"replicas\":3,\"requests\":9,\"events\":"
             + "[{\"type\":\"part_end\",\"time\":10}]}' | "
             + "it: events[0].time: 10 is not a time from 0 to 9.0 s",
+        "'{\"lifetime\":9,\"replicas\":3,\"requests\":9,\"events\":{\"time\":1}}' | "
+            + "it: events: must be a list of objects with type and time, not {\"time\":1}",
         "'{\"lifetime\":9,\"replicas\":3,\"requests\":9,\"events\":[{\"type\":\"kill_leader\","
             + "\"time\":1},{\"type\":\"kill_non_leader\",\"time\":2}]}' | "
             + "it: events: 2 kills of 3 replicas leave no majority",
