@@ -8,14 +8,15 @@ import java.util.List;
  * only entries that are on its disk.
  */
 record AppendEntriesHandler(ServerState server, RaftRules rules) {
+/** The result of {@link #onRequest} if the logs do not match. */
+private static final long REJECTED = -1;
 
   /**
-   * Rejects a stale leader's request. The reply has the current term and round 0, so it cannot
-   * confirm a read.
+   * Rejects a stale leader's request. The reply has the current term. It does not echo the request's heartbeat round, so it cannot confirm a read.
    */
   void rejectStale(NodeId from) {
-    Message reply = new Message.AppendReply(server.term(), false, server.log().lastIndex(), 0);
-    server.emit(new Effect.Send(from, reply, 0));
+    Message reply = new Message.AppendReply(server.term(), false, server.log().lastIndex(), /* round= */ 0);
+server.emit(new Effect.Send(from, reply, /* afterWrite= */ 0));
   }
 
   /**
@@ -28,18 +29,20 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
     EntryId previous = request.previous();
     if (previous.index() > log.lastIndex()) {
       reply(leader, request, false, log.lastIndex());
-      return -1;
+return REJECTED;
     }
     if (previous.index() < log.base().index()) {
       return onCompactedPrevious(leader, request);
     }
     long localTerm = log.idAt(previous.index()).term();
     if (!rules.isConsistent(previous, localTerm, log.last().term())) {
+      // The hint lets the leader skip the whole conflicting term at once (§5.3).
       reply(leader, request, false, log.lastIndexBeforeTerm(localTerm));
-      return -1;
+return REJECTED;
     }
     long lastNewIndex = previous.index() + request.entries().size();
-    storeEntries(rules.stopsOnViolation() ? request.entries() : renumbered(request));
+    boolean hasPlantedFlaw = !rules.stopsOnViolation();
+storeEntries(hasPlantedFlaw ? renumbered(request) : request.entries());
     Assertion.that(log.lastIndex() >= lastNewIndex, "an acknowledged entry must be in the log");
     reply(leader, request, true, lastNewIndex);
     return lastNewIndex;
@@ -58,8 +61,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   }
 
   /**
-   * Renumbers a request's entries consecutively from prevLogIndex + 1. This mimics most stores,
-   * which send no per-entry index and so cannot notice a skipped entry.
+   * Renumbers a request's entries consecutively from prevLogIndex + 1. A server with a planted flaw does this to mimic most stores, which send no per-entry index and so cannot notice a skipped entry.
    */
   private static List<Entry> renumbered(Message.AppendRequest request) {
     List<Entry> renumbered = new ArrayList<>();
@@ -78,12 +80,8 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
    * truncated, since the request may be stale.
    */
   private void storeEntries(List<Entry> entries) {
-    Log log = server.log();
     int matchingCount = 0;
-    while (matchingCount < entries.size()
-        && entries.get(matchingCount).index() <= log.lastIndex()
-        && !rules.conflicts(
-            log.idAt(entries.get(matchingCount).index()), entries.get(matchingCount).id())) {
+while (matchingCount < entries.size() && isInLog(entries.get(matchingCount))) {
       matchingCount++;
     }
     if (matchingCount < entries.size()) {
@@ -91,13 +89,17 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
     }
   }
 
-  private void reply(NodeId leader, Message.AppendRequest request, boolean matched, long index) {
+  private boolean isInLog(Entry entry) {
+Log log = server.log();
+return entry.index() <= log.lastIndex() && !rules.conflicts(log.idAt(entry.index()), entry.id());
+}
+
+private void reply(NodeId leader, Message.AppendRequest request, boolean matched, long index) {
     long afterWrite = 0;
     if (matched) {
       UnsyncedWrites writes = server.unsyncedWrites();
-      afterWrite =
-          rules.acknowledgementLeavesAfter(
-              Math.max(writes.pendingVoteWrite(), writes.pendingLogWrite(index)));
+      long lastNeededWrite = Math.max(writes.pendingVoteWrite(), writes.pendingLogWrite(index));
+afterWrite = rules.acknowledgementLeavesAfter(lastNeededWrite);
     }
     Message reply = new Message.AppendReply(server.term(), matched, index, request.round());
     server.emit(new Effect.Send(leader, reply, afterWrite));

@@ -7,6 +7,7 @@ import java.util.TreeMap;
  * The votes received in one Pre-Vote or election.
  *
  * @param term the server's current term: the old term in a Pre-Vote, the new term in an election
+ * @param votes how often each voter's vote was counted; more than once only with a planted flaw
  * @param incarnations each voter's incarnation (disk id)
  */
 record CampaignVotes(
@@ -39,7 +40,8 @@ record CampaignVotes(
    */
   void add(NodeId voter, long incarnation) {
     incarnations.put(voter, incarnation);
-    if (rules.countsVote(votes.containsKey(voter))) {
+    boolean countedBefore = votes.containsKey(voter);
+if (rules.countsVote(countedBefore)) {
       votes.merge(voter, 1, Integer::sum);
     }
   }

@@ -1,17 +1,14 @@
 package minos.raft;
 
 /**
- * Raft's rules on reads, outcomes of commands and client sessions, one per method; a part of {@link
- * RaftRules}.
+ * Raft's rules on reads, outcomes of commands and client sessions, one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that the correct rule ignores is there for a flaw.
  */
 public interface ClientRules {
 
   // Reading
 
   /**
-   * Whether a server must involve the leader in a read. True for non-leaders. They redirect the
-   * client (§8), or send "a request to the leader that just asked for a current readIndex" and
-   * answer themselves (dissertation §6.4).
+   * Whether a server must involve the leader in a read. A non-leader must: it redirects the client (§8), or sends "a request to the leader that just asked for a current readIndex" and then answers the read itself (dissertation §6.4).
    */
   default boolean asksLeaderBeforeItReads(Role role) {
     return role != Role.LEADER;
@@ -77,7 +74,7 @@ public interface ClientRules {
   // Clients
 
   /**
-   * Whether a leaderless server queues requests until a leader is known. Rejecting them would cause
+   * Whether a server that knows no leader queues requests until it learns of one. Rejecting them would cause
    * immediate retries.
    */
   default boolean waitsForLeader() {
@@ -85,8 +82,7 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a deposed leader's pending commands can still commit. They can, so it must report them
-   * as unknown, not failed. The same holds "if the leader crashes after committing the log entry
+   * Whether a deposed leader's pending commands can still commit. They can, so the server must report their outcome as unknown, not as failed. The same holds "if the leader crashes after committing the log entry
    * but before responding to the client" (§8).
    */
   default boolean mayStillCommit() {
@@ -121,8 +117,7 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a command with an unknown session runs in a new session. It must be rejected instead,
-   * since it may have run before its session expired (dissertation §6.3).
+   * Whether a command with an unknown session runs in a new session. It does not: the command is rejected, since it may already have run before its session expired (dissertation §6.3).
    */
   default boolean recreatesExpiredSessions() {
     return false;
@@ -159,7 +154,7 @@ public interface ClientRules {
     return false;
   }
 
-  /** Limit of pending client requests. */
+  /** The limit of pending client requests that the server enforces: the configured one. */
   default int maxPendingRequests(int max) {
     return max;
   }

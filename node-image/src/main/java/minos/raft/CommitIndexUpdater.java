@@ -14,16 +14,11 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
     }
     long leaderMatchIndex =
         rules.ownMatch(server.unsyncedWrites().durableIndex(), server.log().lastIndex());
+    // The leader is the only voter without a FollowerProgress.
     long index =
-        server
-            .quorum()
-            .majorityValue(
-                rules.timesLeaderCounts(),
-                voter ->
-                    leadership
-                        .progressOf(voter)
-                        .map(this::replicatedIndex)
-                        .orElse(leaderMatchIndex));
+server.quorum().majorityValue(
+rules.timesLeaderCounts(),
+voter -> leadership.progressOf(voter).map(this::replicatedIndex).orElse(leaderMatchIndex));
     if (index > server.commitIndex()
         && rules.mayCommitUpTo(index, server.log().lastIndex())
         && rules.mayCommitByCounting(server.log().idAt(index).term(), leadership.term())) {
@@ -32,15 +27,17 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
   }
 
   private long replicatedIndex(FollowerProgress follower) {
-    return rules.replicatedUpTo(follower.matchIndex(), follower.nextIndex() - 1);
+    long lastSentIndex = follower.nextIndex() - 1;
+return rules.replicatedUpTo(follower.matchIndex(), lastSentIndex);
   }
 
   /** Adopts the leader's commit index on a follower, capped at the last entry known to match. */
   void onLeaderCommit(long leaderCommit, long lastNewIndex) {
     long lastIndex = server.log().lastIndex();
     long index = rules.followerCommit(server.commitIndex(), leaderCommit, lastNewIndex, lastIndex);
-    // A planted bug may have truncated committed entries, leaving commitIndex past the log's end.
-    if (rules.stopsOnViolation() || index <= lastIndex) {
+    // A planted flaw may have truncated committed entries. Such a server skips an index past the
+    // end of its log; a correct one would halt in commitUpTo.
+if (rules.stopsOnViolation() || index <= lastIndex) {
       server.commitUpTo(index);
     }
   }

@@ -6,8 +6,7 @@ import java.util.OptionalLong;
 
 /**
  * An output of {@link RaftCore}: an action for the driver, the code that does the core's I/O.
- * Effects must run in order. Only a {@link Send} may be delayed, until its {@link Send#afterWrite}
- * is durable.
+ * Effects must run in order. Only a {@link Send} may be delayed, until the write that it waits for is durable. A {@code request} is the number that the client's request has in its {@link Event}.
  */
 public sealed interface Effect {
 
@@ -92,6 +91,7 @@ public sealed interface Effect {
    * this is still the newest durable snapshot.
    *
    * @param maxBytes the maximum size of the chunk
+   * @param round the leader's heartbeat round, which the reply echoes
    */
   record SendChunk(
       NodeId to, long term, SnapshotMetadata metadata, long offset, int maxBytes, long round)

@@ -5,8 +5,9 @@ import java.util.Deque;
 
 /**
  * A leader's view of one follower: nextIndex, matchIndex and the batches in flight. The leader
- * streams batches, limited by a window of unacknowledged bytes. After a rejection, it probes for
- * the last matching entry and resumes from there.
+ * streams batches, limited by a window of unacknowledged bytes. After a rejection, it probes with empty AppendEntries requests for the last matching entry, and resumes from there.
+ *
+ * <p>The leader numbers its rounds of heartbeats, and each reply echoes the round of its request.
  */
 final class FollowerProgress {
   private record Batch(long lastIndex, long bytes) {}
@@ -113,7 +114,8 @@ final class FollowerProgress {
       roundAtLastAck = newestRound;
     }
     matchIndex = newMatchIndex;
-    if (probing && ackedIndex >= nextIndex - 1) {
+    boolean confirmsProbe = probing && ackedIndex >= nextIndex - 1;
+if (confirmsProbe) {
       probing = false;
     }
     nextIndex = Math.max(nextIndex, matchIndex + 1);
@@ -131,7 +133,8 @@ final class FollowerProgress {
    * @return whether the leader must send a probe; false for a late or repeated rejection
    */
   boolean onRejected(long hintIndex) {
-    if (hintIndex >= nextIndex - 1) {
+    boolean lowersNextIndex = hintIndex < nextIndex - 1;
+if (!lowersNextIndex) {
       return false;
     }
     probeFrom(hintIndex + 1);
@@ -156,8 +159,7 @@ final class FollowerProgress {
   /**
    * Starts probing a silent follower, since sent batches may be lost.
    *
-   * @param base the leader's last compacted index; probing starts no lower than this, since only a
-   *     rejection proves that the follower lacks that entry
+   * @param base the leader's last compacted index. Probing starts after it, because a lower nextIndex would trigger a snapshot transfer, and silence does not prove that one is needed
    */
   void onUnresponsive(long base) {
     probeFrom(Math.max(matchIndex, base) + 1);

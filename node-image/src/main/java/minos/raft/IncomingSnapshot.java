@@ -18,12 +18,12 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Whether to keep this transfer. True if the request is for the same snapshot, or for an older
-   * one from the same term. The latter is stale, since a leader never goes back.
+   * Whether to keep this transfer: the request is for the same snapshot, or is stale. A leader never goes back to an older snapshot, so its request for an older one is stale.
    */
   boolean staysValidAfter(Message.InstallRequest request) {
-    return request.mark().equals(metadata)
-        || (request.term() == term && request.mark().index() < metadata.index());
+    SnapshotMetadata offered = request.mark();
+boolean isStale = request.term() == term && offered.index() < metadata.index();
+return offered.equals(metadata) || isStale;
   }
 
   boolean endsAt(EntryId lastIncluded) {
@@ -31,9 +31,7 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Whether the received snapshot is this one or a newer one; the disk keeps only the newer.
-   * Example: a new leader starts sending an older snapshot while the old leader's last chunk is
-   * being stored.
+   * Whether a completely received snapshot ends this transfer, because it is this snapshot or a newer one. It can be newer if a new leader starts sending an older snapshot while the old leader's last chunk is being stored.
    */
   boolean isCoveredBy(SnapshotMetadata received) {
     return endsAt(received.last()) || received.index() > metadata.index();
@@ -41,8 +39,8 @@ final class IncomingSnapshot {
 
   /** Whether the request contains the next chunk, undamaged. */
   boolean isNextChunk(Message.InstallRequest request, SnapshotRules rules) {
-    return !storing
-        && request.mark().equals(metadata)
+    SnapshotMetadata offered = request.mark();
+return !storing && offered.equals(metadata)
         && rules.isNextChunk(request.chunk().offset(), nextOffset, request.chunk().isIntact());
   }
 

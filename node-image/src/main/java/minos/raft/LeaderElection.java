@@ -63,12 +63,16 @@ final class LeaderElection {
    */
   void onTick() {
     long overdueNanos = server.nowNanos() - electionDeadline;
-    if (overdueNanos >= 0 && !waitedAfterPause && rules.wasPaused(overdueNanos, timeoutMinNanos)) {
+    if (overdueNanos < 0) {
+return;
+}
+if (!waitedAfterPause && rules.wasPaused(overdueNanos, timeoutMinNanos)) {
       waitedAfterPause = true;
       restartTimer();
-      // Votes in a Pre-Vote from before the pause are outdated.
-      campaign = campaign.filter(votes -> !votes.matches(Phase.PRE_VOTE, server.term()));
-    } else if (overdueNanos >= 0) {
+      if (campaignIn(Phase.PRE_VOTE).isPresent()) {
+campaign = Optional.empty(); // pre-votes from before the pause are outdated
+}
+} else {
       waitedAfterPause = false;
       if (!mayCampaign()) {
         restartTimer();
@@ -89,28 +93,32 @@ final class LeaderElection {
     Membership membership = server.membership();
     boolean isLearner = membership.learners().contains(server.self());
     boolean isNonMember = !isLearner && !membership.isVoter(server.self());
-    return server.matchesIncarnation(server.self(), server.config().incarnation())
+    boolean isRemoved = isNonMember && server.isMembershipCommitted();
+return server.matchesIncarnation(server.self(), server.config().incarnation())
         && server.mayVote()
         && rules.mayCampaign(isLearner)
-        && !(isNonMember && server.isMembershipCommitted());
+        && !isRemoved;
   }
 
   private void startPreVote() {
-    server.becomeFollower(server.term(), Optional.empty());
+    server.becomeFollower(server.term(), /* newLeader= */ Optional.empty());
     CampaignVotes preVote = new CampaignVotes(Phase.PRE_VOTE, server.term(), rules);
     campaign = Optional.of(preVote);
     restartTimer();
-    sendToVoters(new Message.PreVoteRequest(server.term(), server.log().last()), 0);
+    sendToVoters(new Message.PreVoteRequest(server.term(), server.log().last()), /* afterWrite= */ 0);
     advancePreVote(preVote);
   }
 
   private void advancePreVote(CampaignVotes preVote) {
-    if (hasEnoughVotes(preVote, 1)) {
+    if (hasEnoughVotes(preVote, /* selfVotes= */ 1)) {
       startElection(false);
     }
   }
 
-  private boolean hasEnoughVotes(CampaignVotes tally, int selfVotes) {
+  /**
+   * Whether the votes win. Where disks may be wiped, a candidate with an empty log needs all votes; see {@link MembershipRules#isMajorityEnough}.
+   */
+private boolean hasEnoughVotes(CampaignVotes tally, int selfVotes) {
     ToIntFunction<NodeId> votes =
         voter -> voter.equals(server.self()) ? selfVotes : tally.votesOf(voter);
     boolean hasLogEntries = server.log().lastIndex() > 0;
@@ -130,8 +138,13 @@ final class LeaderElection {
     restartTimer();
     sendToVoters(
         new Message.VoteRequest(server.term(), server.log().last(), byTransfer),
-        rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite()));
-  }
+awaitedVoteWrite());
+}
+
+/** The number of the disk write that this server's vote waits for; 0 if the vote is durable. */
+private long awaitedVoteWrite() {
+return rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite());
+}
 
   private void sendToVoters(Message message, long afterWrite) {
     for (NodeId member : server.membership().all()) {
@@ -148,19 +161,20 @@ final class LeaderElection {
     }
     Optional<CampaignVotes> election = campaignIn(Phase.ELECTION);
     Assertion.that(election.isPresent(), "a candidate must have an election in its term");
-    int selfVotes = rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite()) == 0 ? 1 : 0;
+    boolean isSelfVoteDurable = awaitedVoteWrite() == 0;
+int selfVotes = isSelfVoteDurable ? 1 : 0;
     return hasEnoughVotes(election.get(), selfVotes);
   }
 
-  /** Records the incarnations of the servers that elected this leader. */
+  /** Records the incarnations (disk ids) of the servers that elected this leader. */
   void recordVoterIncarnations(LeaderState leadership) {
     for (var voter : campaignIn(Phase.ELECTION).orElseThrow().incarnations().entrySet()) {
-      leadership.progressOf(voter.getKey()).ifPresent(f -> f.setIncarnation(voter.getValue()));
+      leadership.progressOf(voter.getKey()).ifPresent(progress -> progress.setIncarnation(voter.getValue()));
     }
   }
 
   private Optional<CampaignVotes> campaignIn(Phase phase) {
-    return campaign.filter(c -> c.matches(phase, server.term()));
+    return campaign.filter(votes -> votes.matches(phase, server.term()));
   }
 
   /**
@@ -168,10 +182,12 @@ final class LeaderElection {
    */
   boolean shouldIgnore(NodeId from, Message message) {
     return switch (message) {
-      case Message.VoteRequest request ->
-          (request.term() > server.term() || usesLeases())
-              && !(request.byTransfer() && server.membership().isVoter(from))
-              && rules.ignoresCandidates(hasLiveLeader());
+      case Message.VoteRequest request -> {
+        // With leases, even a vote in the current term could elect a rival to the lease holder.
+boolean threatensLeader = request.term() > server.term() || usesLeases();
+boolean isTransfer = request.byTransfer() && server.membership().isVoter(from);
+yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader());
+}
       case Message.PreVoteRequest request -> rules.ignoresCandidates(hasLiveLeader());
       case Message.Response response -> false;
       case Message.AppendRequest request -> false;
@@ -182,8 +198,7 @@ final class LeaderElection {
   }
 
   /**
-   * Whether this server leads, or has heard from a leader within the minimum election timeout. With
-   * leases, a restart or a newer term does not cut that period short.
+   * Whether this server leads, or has heard from a leader within the minimum election timeout. A restart or a newer term makes a server forget its leader. With leases, the old leader still counts as alive until that timeout ends.
    */
   private boolean hasLiveLeader() {
     boolean heardLately = server.nowNanos() - lastLeaderContactNanos < timeoutMinNanos;
@@ -200,7 +215,7 @@ final class LeaderElection {
         !rules.isStale(request.term(), server.term())
             && server.mayVote()
             && rules.isUpToDate(request.lastEntry(), server.log().last());
-    server.emit(new Effect.Send(candidate, new Message.PreVoteReply(server.term(), granted), 0));
+    server.emit(new Effect.Send(candidate, new Message.PreVoteReply(server.term(), granted), /* afterWrite= */ 0));
   }
 
   void onPreVoteReply(NodeId voter, long incarnation, Message.PreVoteReply reply) {
@@ -245,7 +260,7 @@ final class LeaderElection {
       restartTimer();
     }
     long afterWrite =
-        granted ? rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite()) : 0;
+        granted ? awaitedVoteWrite() : 0;
     server.emit(
         new Effect.Send(candidate, new Message.VoteReply(server.term(), granted), afterWrite));
   }

@@ -10,9 +10,8 @@ import java.util.OptionalDouble;
  * once a majority acknowledges, no new leader can exist before sendTime + timeout / (1 + drift).
  *
  * <p>A lease is safe under three conditions. (1) Monotonic clock rates differ by at most the drift
- * bound, and no clock stops. Migrating or suspending a VM may break this. (2) Voters ignore
- * candidates for a whole timeout, even after a restart. (3) No server campaigns early. A leadership
- * transfer breaks this, so it ends the lease.
+ * bound, and no clock stops. Migrating or suspending a VM may stop a clock. (2) Voters ignore
+ * candidates for a whole timeout, even after a restart. (3) No server campaigns early. The target of a leadership transfer does, so a transfer ends the lease.
  */
 final class LeaderLease {
   private record SentRound(long round, long sentNanos) {}
@@ -36,7 +35,7 @@ final class LeaderLease {
     return durationNanos > 0 && !isEnded;
   }
 
-  /** Records that the leader sends the first message of this round. */
+  /** Records that the leader sends the first message of this heartbeat round. */
   void onRoundSent(long round, long nowNanos) {
     if (isEnabled()) {
       unconfirmed.addLast(new SentRound(round, nowNanos));

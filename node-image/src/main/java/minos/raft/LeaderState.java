@@ -76,7 +76,7 @@ final class LeaderState {
   }
 
   /**
-   * The lease of this leader; it must be ended before another server is asked to start an election.
+   * The lease of this leader, who must end it before asking another server to start an election.
    */
   LeaderLease lease() {
     return lease;

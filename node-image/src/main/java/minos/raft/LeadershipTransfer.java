@@ -14,6 +14,7 @@ final class LeadershipTransfer {
   /**
    * A requested transfer.
    *
+   * @param request the number of the operator's request
    * @param term the term of the leader that received the request
    */
   private record Transfer(long request, NodeId target, long term, long deadline) {}
@@ -26,7 +27,7 @@ final class LeadershipTransfer {
   /** Whether TimeoutNow was sent for the current transfer. */
   private boolean sentTimeoutNow;
 
-  /** The transfer to answer once the new leader is known; set after stepping down. */
+  /** The transfer for which this server has stepped down; the operator gets an answer once the new leader is known. */
   private Optional<Transfer> awaitingNewLeader = Optional.empty();
 
   LeadershipTransfer(ServerState server) {
@@ -46,7 +47,7 @@ final class LeadershipTransfer {
    *
    * @param requestedTarget the next leader; if empty, the most up-to-date other voter
    */
-  void request(LeaderState leadership, long request, Optional<NodeId> requestedTarget) {
+  void onRequest(LeaderState leadership, long request, Optional<NodeId> requestedTarget) {
     Optional<NodeId> target = requestedTarget.or(() -> mostUpToDateVoter(leadership));
     if (requestedTarget.equals(Optional.of(server.self()))) {
       server.emit(new Effect.Confirm(request));
@@ -68,12 +69,12 @@ final class LeadershipTransfer {
   }
 
   /**
-   * "The prior leader fully updates the target server's log", then "sends a TimeoutNow request".
+   * Takes the next step of the active transfer, if any: "The prior leader fully updates the target server's log", then "sends a TimeoutNow request".
    */
   void advance(LeaderState leadership) {
-    activeTransfer
-        .filter(transfer -> transfer.term() == leadership.term())
-        .ifPresent(transfer -> advance(leadership, transfer));
+    if (activeTransfer.isPresent() && activeTransfer.get().term() == leadership.term()) {
+advance(leadership, activeTransfer.get());
+}
   }
 
   private void advance(LeaderState leadership, Transfer transfer) {
@@ -127,7 +128,7 @@ final class LeadershipTransfer {
     if (leadership.lease().isEnabled() && server.rules().endsLeaseAtTransfer()) {
       leadership.lease().end();
     }
-    server.emit(new Effect.Send(target, new Message.TimeoutNow(leadership.term()), 0));
+    server.emit(new Effect.Send(target, new Message.TimeoutNow(leadership.term()), /* afterWrite= */ 0));
   }
 
   private Optional<NodeId> mostUpToDateVoter(LeaderState leadership) {
@@ -154,7 +155,7 @@ final class LeadershipTransfer {
   }
 
   /** Answers the operator once a leader is known, or after a timeout without one. */
-  void answerOperator() {
+  void answerOperatorIfDue() {
     if (awaitingNewLeader.isEmpty()) {
       return;
     }
@@ -164,7 +165,7 @@ final class LeadershipTransfer {
       answerOperator(transfer, server.leader().get());
     } else if (server.nowNanos() >= transfer.deadline() + server.maxElectionTimeoutNanos()) {
       awaitingNewLeader = Optional.empty();
-      server.emit(new Effect.Abandon(transfer.request(), Optional.empty()));
+      server.emit(new Effect.Abandon(transfer.request(), /* leader= */ Optional.empty()));
     }
   }
 

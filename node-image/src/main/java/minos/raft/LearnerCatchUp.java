@@ -5,7 +5,7 @@ package minos.raft;
  * entries that existed when the round began.
  */
 final class LearnerCatchUp {
-  /** The number of rounds after which the server counts as too slow. */
+  /** The number of rounds after which the learner counts as too slow. */
   static final int ROUNDS_MAX = 10;
 
   private long targetIndex;
@@ -19,10 +19,10 @@ final class LearnerCatchUp {
   }
 
   /**
-   * Ends the current round and starts the next if the server has reached the target.
+   * Ends the current round and starts the next if the learner has reached the round's target index.
    *
-   * @param matchIndex the server's matchIndex
-   * @param lastIndex the target of the next round
+   * @param matchIndex the learner's matchIndex
+   * @param lastIndex the leader's last index, which is the target of the next round
    */
   void onProgress(long matchIndex, long lastIndex, long nowNanos) {
     if (matchIndex >= targetIndex) {

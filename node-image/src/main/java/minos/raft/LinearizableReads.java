@@ -27,8 +27,8 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     PendingReads reads = leadership.reads();
     extendLease(leadership);
     serveConfirmed(leadership);
-    if (!reads.hasQueued()
-        || !rules.mayStartRead(server.commitIndex(), leadership.firstIndexOfTerm())) {
+    boolean hasStartableReads = reads.hasQueued() && rules.mayStartRead(server.commitIndex(), leadership.firstIndexOfTerm());
+if (!hasStartableReads) {
       return;
     }
     if (leadership.lease().isValidAt(server.nowNanos())) {
@@ -36,11 +36,11 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     } else if (reads.mayBeginRound()) {
       reads.beginRound(server.commitIndex());
       replication.broadcastReadRound(leadership);
-      serveConfirmed(leadership);
+serveConfirmed(leadership); // a sole voter needs no reply
     }
   }
 
-  /** Serves a read from local state without confirmation. Only planted bugs do this. */
+  /** Serves a read from local state without confirmation. Only planted flaws do this. */
   void serveLocally(long request) {
     serve(new PendingReads.Reader.Local(request), server.commitIndex());
   }
@@ -50,7 +50,7 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     return switch (reader) {
       case PendingReads.Reader.Local(long request) -> new Effect.Reject(request, server.leader());
       case PendingReads.Reader.Remote(NodeId peer, long id) ->
-          new Effect.Send(peer, new Message.ReadIndexReply(server.term(), id, false, 0), 0);
+          new Effect.Send(peer, new Message.ReadIndexReply(server.term(), id, false, /* index= */ 0), /* afterWrite= */ 0);
     };
   }
 
@@ -61,7 +61,7 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
       case PendingReads.Reader.Remote(NodeId peer, long id) ->
           server.emit(
               new Effect.Send(
-                  peer, new Message.ReadIndexReply(server.term(), id, true, readIndex), 0));
+                  peer, new Message.ReadIndexReply(server.term(), id, true, readIndex), /* afterWrite= */ 0));
     }
   }
 
@@ -81,7 +81,7 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     return leadership
         .progressOf(voter)
         .map(follower -> follower.confirmedRound() >= leadership.reads().activeRound())
-        .orElse(true);
+        .orElse(true); // the leader itself
   }
 
   /** Extends the lease according to the newest round that a majority has answered. */
@@ -90,9 +90,8 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
       long newestRound = leadership.reads().newestRound();
       ToLongFunction<NodeId> roundOf =
           id -> leadership.progressOf(id).map(FollowerProgress::confirmedRound).orElse(newestRound);
-      leadership
-          .lease()
-          .onRoundConfirmed(server.quorum().majorityValue(1, roundOf), server.nowNanos());
+      long majorityRound = server.quorum().majorityValue(/* selfWeight= */ 1, roundOf);
+leadership.lease().onRoundConfirmed(majorityRound, server.nowNanos());
     }
   }
 }

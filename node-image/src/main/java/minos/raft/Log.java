@@ -14,7 +14,7 @@ final class Log {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** The last entry that a snapshot has replaced. */
+  /** The entry before the first of {@link #entries}; a snapshot has replaced it. */
   private EntryId base;
 
   /**
@@ -24,23 +24,28 @@ final class Log {
    *     index + 1
    */
   Log(Optional<EntryId> snapshot, List<Entry> recovered) {
-    long first = recovered.isEmpty() ? Long.MAX_VALUE : recovered.getFirst().index();
-    EntryId last = snapshot.orElse(EntryId.NONE);
-    Assertion.that(
-        recovered.isEmpty() || first <= last.index() + 1,
-        "the log must not begin after the end of the snapshot",
-        first,
-        last.index());
-    if (first == 1 || first > last.index()) {
-      base = first == 1 ? EntryId.NONE : last;
-      recovered.forEach(this::append);
-    } else {
-      base = recovered.getFirst().id(); // the real base is gone, so use the first entry
+long firstIndex = recovered.isEmpty() ? Long.MAX_VALUE : recovered.getFirst().index();
+EntryId lastIncluded = snapshot.orElse(EntryId.NONE);
+Assertion.that(
+recovered.isEmpty() || firstIndex <= lastIncluded.index() + 1,
+"the log must not begin after the end of the snapshot",
+firstIndex,
+lastIncluded.index());
+if (firstIndex == 1) {
+base = EntryId.NONE;
+recovered.forEach(this::append);
+} else if (firstIndex > lastIncluded.index()) {
+base = lastIncluded;
+recovered.forEach(this::append);
+} else {
+      // The log overlaps the snapshot. The term of the entry before the first is unknown, so the
+      // first entry becomes the base.
+base = recovered.getFirst().id();
       recovered.stream().skip(1).forEach(this::append);
     }
     Assertion.that(
-        last.index() == 0 || contains(last),
-        "the log must contain the snapshot's last entry: " + last);
+        lastIncluded.index() == 0 || contains(lastIncluded),
+"the log must contain the snapshot's last entry: " + lastIncluded);
   }
 
   static long entryBytes(Entry entry) {
@@ -122,8 +127,7 @@ final class Log {
   }
 
   /**
-   * Walks back from {@code index} by at most {@code bytes} of entries, and returns the index to
-   * compact to.
+   * The index to compact to, so that at most {@code retainedBytes} of the entries up to {@code snapshotIndex} stay in the log.
    */
   long compactionIndex(long index, long bytes) {
     long upTo = index;
@@ -149,7 +153,8 @@ final class Log {
     long bytes = 0;
     while (end < entries.size()) {
       bytes += entryBytes(entries.get(end));
-      if (bytes > maxBytes && end > start) {
+      boolean isFirstEntry = end == start;
+if (bytes > maxBytes && !isFirstEntry) {
         break;
       }
       end++;

@@ -17,8 +17,9 @@ final class LogCompaction {
   private final RaftRules rules;
   private final CompactionSettings settings;
   private Optional<SnapshotMetadata> pendingSnapshot = Optional.empty();
-  private long bytesAtPendingSnapshot;
-  private long bytesAtSnapshot;
+  // The server's total of applied bytes when the pending snapshot and the last one were taken
+private long bytesAtPendingSnapshot;
+private long bytesAtSnapshot;
   private long snapshotBytes;
 
   LogCompaction(ServerState server) {
@@ -39,14 +40,13 @@ final class LogCompaction {
       bytesAtPendingSnapshot = server.appliedBytes();
       server.emit(new Effect.TakeSnapshot(metadata));
       if (rules.mayCompact(false)) {
-        compactLog(metadata);
+compactLog(metadata); // only a planted flaw compacts before the snapshot is durable
       }
     }
   }
 
   /**
-   * Whether to take a snapshot. It is postponed, up to a limit, while one is being sent, since that
-   * transfer would restart.
+   * Whether to take a snapshot. A new snapshot would restart the transfer of the current one to a follower, so it is postponed during a transfer, up to a limit.
    */
   private boolean isDue() {
     long thresholdBytes = Math.max(settings.thresholdBytes(), snapshotBytes);
@@ -66,9 +66,9 @@ final class LogCompaction {
    * meanwhile.
    */
   void onTaken(SnapshotMetadata metadata, long bytes) {
-    if (pendingSnapshot.filter(metadata::equals).isPresent()) {
-      pendingSnapshot = Optional.empty();
-      onDurable(metadata, bytes, bytesAtPendingSnapshot);
+    if (pendingSnapshot.equals(Optional.of(metadata))) {
+pendingSnapshot = Optional.empty();
+onDurable(metadata, bytes, bytesAtPendingSnapshot);
     }
   }
 
@@ -77,7 +77,7 @@ final class LogCompaction {
    * threshold.
    */
   void onFailed(SnapshotMetadata metadata) {
-    if (pendingSnapshot.filter(metadata::equals).isPresent()) {
+    if (pendingSnapshot.equals(Optional.of(metadata))) {
       pendingSnapshot = Optional.empty();
       bytesAtSnapshot = bytesAtPendingSnapshot;
     }

@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 /**
  * Copies the leader's log to its followers (§5.3); {@link AppendEntriesHandler} is the receiver.
  * The leader sends entries before they are on its own disk (dissertation §10.2.1).
+ *
+ * <p>Each request carries the number of the leader's newest heartbeat round, which the reply echoes. A round that a majority has answered confirms reads and extends the leader's lease.
  */
 final class LogReplication {
   private final ServerState server;
@@ -52,8 +54,8 @@ final class LogReplication {
 
   /** Sends new entries to all followers that may receive another batch. */
   void sendNewEntries(LeaderState leadership) {
-    if (server.config().batching().minimizesMessages()
-        && leadership.allProgress().stream().anyMatch(this::hasNewEntriesFor)) {
+    boolean batchesAreHeartbeats = server.config().batching().minimizesMessages();
+if (batchesAreHeartbeats && leadership.allProgress().stream().anyMatch(this::hasNewEntriesFor)) {
       beginLeaseRound(leadership);
     }
     leadership
@@ -75,11 +77,8 @@ final class LogReplication {
     long nextIndex = progress.nextIndex();
     int maxBytes = server.config().batching().maxBytes();
     boolean tooLarge = Log.entryBytes(server.log().entryAt(nextIndex)) > maxBytes;
-    List<Entry> batch =
-        server
-            .log()
-            .entriesFrom(
-                Math.min(rules.sendsFrom(nextIndex, tooLarge), server.log().lastIndex()), maxBytes);
+    long firstIndex = Math.min(rules.sendsFrom(nextIndex, tooLarge), server.log().lastIndex());
+List<Entry> batch = server.log().entriesFrom(firstIndex, maxBytes);
     emitAppend(leadership, peer, nextIndex - 1, batch);
     long bytes = batch.stream().mapToLong(Log::entryBytes).sum();
     progress.onBatchSent(batch.getLast().index(), bytes);
@@ -105,7 +104,7 @@ final class LogReplication {
     for (Map.Entry<NodeId, FollowerProgress> follower : leadership.followers().entrySet()) {
       FollowerProgress progress = follower.getValue();
       if (isRecipient.test(progress)) {
-        emitAppend(leadership, follower.getKey(), progress.nextIndex() - 1, List.of());
+        emitEmptyAppend(leadership, follower.getKey(), progress.nextIndex() - 1);
         progress.onHeartbeatSent(now);
       }
       oldestHeartbeatNanos = Math.min(oldestHeartbeatNanos, progress.lastHeartbeatNanos());
@@ -120,7 +119,7 @@ final class LogReplication {
     }
   }
 
-  /** Whether a follower needs a heartbeat. */
+  /** Whether a follower needs a heartbeat. A leader that minimizes messages skips a follower to which it has recently sent entries. */
   private boolean isHeartbeatDue(FollowerProgress follower) {
     return !server.config().batching().minimizesMessages()
         || server.nowNanos() - follower.lastHeartbeatNanos()
@@ -136,7 +135,7 @@ final class LogReplication {
     leadership
         .followers()
         .forEach(
-            (peer, progress) -> emitAppend(leadership, peer, progress.matchIndex(), List.of()));
+            (peer, progress) -> emitEmptyAppend(leadership, peer, progress.matchIndex()));
   }
 
   /**
@@ -145,22 +144,24 @@ final class LogReplication {
    */
   void dropNonMembers(LeaderState leadership, Set<NodeId> members) {
     if (leadership.followers().size() < members.size()) {
-      return; // usually nobody has left
+      return; // the usual case: the followers are exactly the members other than this leader
     }
     for (NodeId peer : List.copyOf(leadership.followers().keySet())) {
       if (!members.contains(peer)) {
-        emitAppend(
-            leadership, peer, leadership.progressOf(peer).orElseThrow().matchIndex(), List.of());
+        emitEmptyAppend(leadership, peer, leadership.progressOf(peer).orElseThrow().matchIndex());
         leadership.stopReplicating(peer);
       }
     }
   }
 
-  /**
+  private void emitEmptyAppend(LeaderState leadership, NodeId peer, long prevLogIndex) {
+emitAppend(leadership, peer, prevLogIndex, /* entries= */ List.of());
+}
+
+/**
    * Sends AppendEntries to a follower.
    *
-   * @param prevLogIndex raised to the log's base if compacted; a rejection then means that the
-   *     follower needs a snapshot
+   * @param prevLogIndex if this entry was compacted, the last compacted entry is used instead; a rejection then means that the follower needs a snapshot
    */
   private void emitAppend(
       LeaderState leadership, NodeId peer, long prevLogIndex, List<Entry> entries) {
@@ -176,7 +177,7 @@ final class LogReplication {
     server.emit(new Effect.Send(peer, request, rules.appendLeavesAfter(logWrite)));
   }
 
-  /** Keeps replicating in the new term after being deposed. Only planted bugs do this. */
+  /** Keeps replicating in the new term after being deposed. Only planted flaws do this. */
   void sendInNewTerm(LeaderState oldLeadership) {
     for (Map.Entry<NodeId, FollowerProgress> follower : oldLeadership.followers().entrySet()) {
       long matchIndex = Math.min(follower.getValue().matchIndex(), server.log().lastIndex());
@@ -184,20 +185,24 @@ final class LogReplication {
           server.log().entriesFrom(matchIndex + 1, server.config().batching().maxBytes());
       EntryId previous = server.log().idAt(matchIndex);
       Message request =
-          new Message.AppendRequest(server.term(), previous, entries, server.commitIndex(), 0);
-      server.emit(new Effect.Send(follower.getKey(), request, 0));
+          new Message.AppendRequest(server.term(), previous, entries, server.commitIndex(), /* round= */ 0);
+server.emit(new Effect.Send(follower.getKey(), request, /* afterWrite= */ 0));
     }
   }
 
   void onTick(LeaderState leadership) {
-    if (server.nowNanos() >= quorumDeadline && checkQuorumLost(leadership)) {
-      server.becomeFollower(server.term(), Optional.empty());
-      return;
-    }
+    if (server.nowNanos() >= quorumDeadline) {
+scheduleNextQuorumCheck(leadership);
+boolean hasQuorum = server.quorum().confirmsLeadership(server::isReachable);
+if (!hasQuorum && rules.stepsDownWhenUnconfirmed()) {
+server.becomeFollower(server.term(), /* newLeader= */ Optional.empty());
+return;
+}
+}
     if (server.nowNanos() >= heartbeatDeadline) {
       for (FollowerProgress progress : leadership.allProgress()) {
-        if (server.nowNanos() - progress.lastHeardNanos() >= server.minElectionTimeoutNanos()
-            && rules.retries()) {
+        long silentNanos = server.nowNanos() - progress.lastHeardNanos();
+if (silentNanos >= server.minElectionTimeoutNanos() && rules.retries()) {
           progress.onUnresponsive(server.log().base().index());
         }
       }
@@ -206,22 +211,19 @@ final class LogReplication {
   }
 
   /**
-   * Schedules the next quorum check; returns true if no majority has replied for an election
-   * timeout, so the leader must step down.
+   * Schedules the check for one election timeout after a majority last replied. If that time has passed, counts the timeout from now.
    */
-  private boolean checkQuorumLost(LeaderState leadership) {
+  private void scheduleNextQuorumCheck(LeaderState leadership) {
     long now = server.nowNanos();
     long timeoutNanos = server.maxElectionTimeoutNanos();
     long quorumContactNanos =
         server
             .quorum()
             .majorityValue(
-                1,
+/* selfWeight= */ 1,
                 id -> leadership.progressOf(id).map(FollowerProgress::lastHeardNanos).orElse(now));
-    quorumDeadline =
-        (now - quorumContactNanos < timeoutNanos ? quorumContactNanos : now) + timeoutNanos;
-    return !server.quorum().confirmsLeadership(server::isReachable)
-        && rules.stepsDownWhenUnconfirmed();
+    boolean isContactRecent = now - quorumContactNanos < timeoutNanos;
+quorumDeadline = (isContactRecent ? quorumContactNanos : now) + timeoutNanos;
   }
 
   void onReply(LeaderState leadership, NodeId follower, Message.AppendReply reply) {
@@ -250,7 +252,9 @@ final class LogReplication {
       if (reply.index() < progress.matchIndex()) {
         onAcknowledgedEntryRejected(leadership, progress, reply);
       }
-      if (progress.onRejected(rules.mayAgreeUpTo(progress.matchIndex(), reply.index()))) {
+      long hintIndex = rules.mayAgreeUpTo(progress.matchIndex(), reply.index());
+boolean needsProbe = progress.onRejected(hintIndex);
+if (needsProbe) {
         probeAgain(leadership, follower, progress);
       }
     }
@@ -258,16 +262,15 @@ final class LogReplication {
 
   private void probeAgain(LeaderState leadership, NodeId follower, FollowerProgress progress) {
     if (server.config().batching().minimizesMessages()) {
-      progress.endProbing();
+      progress.endProbing(); // the next batch of entries serves as the probe
     } else {
-      emitAppend(leadership, follower, progress.nextIndex() - 1, List.of());
+      emitEmptyAppend(leadership, follower, progress.nextIndex() - 1);
     }
   }
 
   /**
    * Handles the rejection of an already acknowledged entry. Usually the rejection is just stale.
-   * But if the request's round began after the ack, the follower has lost entries from disk. In
-   * doubt, a new round lets the next reply settle it.
+   * But if the rejected request's round began after the acknowledgement, the follower has lost entries from its disk. If no round has begun since the acknowledgement, the leader begins one, so that the next reply can tell the two cases apart.
    */
   private void onAcknowledgedEntryRejected(
       LeaderState leadership, FollowerProgress progress, Message.AppendReply reply) {

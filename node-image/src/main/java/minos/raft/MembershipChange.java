@@ -68,7 +68,8 @@ public record MembershipChange(
         return Optional.of(server + " is a voter; remove it before you add it as a learner");
       }
     }
-    return voters.isEmpty() && leaving.containsAll(current.voters())
+    boolean leavesNoVoters = voters.isEmpty() && leaving.containsAll(current.voters());
+return leavesNoVoters
         ? Optional.of("the cluster would have no voters")
         : Optional.empty();
   }
@@ -82,7 +83,7 @@ public record MembershipChange(
     goalLearners.addAll(learners.keySet());
     goalLearners.removeAll(leaving);
     goalLearners.removeAll(goalVoters);
-    return current.with(goalVoters, new TreeSet<>(), goalLearners, addresses());
+    return current.with(goalVoters, /* newOutgoing= */ new TreeSet<>(), goalLearners, addresses());
   }
 
   /** The addresses of all added servers. */

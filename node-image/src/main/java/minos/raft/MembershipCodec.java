@@ -15,6 +15,7 @@ import minos.bytes.MalformedBytesException;
  * name, role, address and incarnation of each server.
  */
 public final class MembershipCodec {
+  // The bits of a server's roles. OUTGOING is a voter of the old configuration during a change.
   private static final int VOTER = 1;
   private static final int OUTGOING = 2;
   private static final int LEARNER = 4;
@@ -54,7 +55,10 @@ public final class MembershipCodec {
     for (int i = 0; i < count; i++) {
       NodeId id = new NodeId(decoder.string());
       roleBits.put(id, readRoleBits(decoder));
-      if (members.put(id, new Member(decoder.string(), decoder.varint())) != null) {
+      String address = decoder.string();
+long incarnation = decoder.varint();
+Member duplicate = members.put(id, new Member(address, incarnation));
+if (duplicate != null) {
         throw decoder.malformed("server " + id + " appears twice");
       }
     }
@@ -68,7 +72,9 @@ public final class MembershipCodec {
 
   private static int readRoleBits(Decoder decoder) throws MalformedBytesException {
     int roleBits = decoder.octet();
-    if (roleBits == 0 || roleBits > LEARNER + OUTGOING || roleBits == LEARNER + VOTER) {
+    boolean hasUnknownBits = roleBits > (VOTER | OUTGOING | LEARNER);
+boolean isVoterAndLearner = (roleBits & VOTER) != 0 && (roleBits & LEARNER) != 0;
+if (roleBits == 0 || hasUnknownBits || isVoterAndLearner) {
       throw decoder.malformed("unknown role of a member: " + roleBits);
     }
     return roleBits;

@@ -72,7 +72,7 @@ final class MembershipHistory {
     return memberships.getLast().index();
   }
 
-  /** The membership that the server uses. */
+  /** The membership that the server uses: the latest one, unless a planted flaw skips it. */
   Membership current(long commitIndex) {
     int last = memberships.size() - 1;
     while (last > 0 && !rules.usesMembershipAt(memberships.get(last).index(), commitIndex)) {
@@ -85,7 +85,9 @@ final class MembershipHistory {
   Membership at(long index) {
     IndexedMembership latest = memberships.getFirst();
     for (IndexedMembership next : memberships) {
-      latest = next.index() <= index ? next : latest;
+      if (next.index() <= index) {
+latest = next;
+}
     }
     return latest.membership();
   }

@@ -35,8 +35,7 @@ public sealed interface Message {
    *
    * @param previous the entry before {@code entries}
    * @param commitIndex the leader's commit index
-   * @param round the leader's newest read round (see {@link LinearizableReads}); echoed in the
-   *     reply
+   * @param round the number of the leader's newest heartbeat round; the reply echoes it, which confirms reads (see {@link LinearizableReads})
    */
   record AppendRequest(
       long term, EntryId previous, List<Entry> entries, long commitIndex, long round)
@@ -56,6 +55,7 @@ public sealed interface Message {
    * InstallSnapshot (figure 13): one chunk of a snapshot, for a follower that needs entries that
    * the leader has compacted.
    *
+   * @param mark the snapshot's last included entry and membership
    * @param round as in {@link AppendRequest}
    */
   record InstallRequest(long term, SnapshotMetadata mark, SnapshotChunk chunk, long round)

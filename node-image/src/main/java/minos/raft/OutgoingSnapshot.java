@@ -22,7 +22,8 @@ final class OutgoingSnapshot {
 
   /** Whether to send the current chunk: it was not sent yet, or its acknowledgement is overdue. */
   boolean isDue(long nowNanos, long retryTimeoutNanos, SnapshotRules rules) {
-    return !awaitsAck || (nowNanos - sentNanos >= retryTimeoutNanos && rules.retriesChunks());
+    boolean isAckOverdue = nowNanos - sentNanos >= retryTimeoutNanos;
+return !awaitsAck || (isAckOverdue && rules.retriesChunks());
   }
 
   void onChunkSent(long nowNanos) {
@@ -31,11 +32,11 @@ final class OutgoingSnapshot {
   }
 
   /**
-   * Handles the follower's request for a chunk. A request to go back may be stale, so it counts
-   * only after the ack timeout.
+   * Handles the follower's request for a chunk. A request for the same or an earlier chunk may be stale, so the leader follows it only after the ack timeout.
    */
   void onChunkRequest(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
-    if (nextOffset > offset || (nowNanos - sentNanos >= ackTimeoutNanos && rules.retriesChunks())) {
+    boolean isAckOverdue = nowNanos - sentNanos >= ackTimeoutNanos;
+if (nextOffset > offset || (isAckOverdue && rules.retriesChunks())) {
       offset = nextOffset;
       awaitsAck = false;
     }

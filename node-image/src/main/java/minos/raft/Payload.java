@@ -4,8 +4,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Content of a log entry, which the protocol never decodes: a command of the state machine, or a
- * membership. The array must not be modified.
+ * The bytes of a log entry: a membership, or a command of the state machine, which the protocol never decodes. The array must not be modified.
  */
 @SuppressWarnings("ArrayRecordComponent") // equality is defined below
 public record Payload(byte[] bytes) {

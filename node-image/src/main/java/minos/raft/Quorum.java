@@ -14,10 +14,11 @@ import java.util.function.ToLongFunction;
  * the old and the new voters (§6).
  */
 final class Quorum {
-  private final List<NodeId[]> electionGroups = new ArrayList<>();
+  /** The groups of voters that each need a majority: one, or two during a membership change. */
+private final List<NodeId[]> electionGroups = new ArrayList<>();
 
   /**
-   * The servers that count toward a commit quorum: the voters, unless a planted bug adds learners.
+   * The same groups for commits, unless a planted flaw adds the learners.
    */
   private final List<NodeId[]> commitGroups = new ArrayList<>();
 
@@ -74,9 +75,9 @@ final class Quorum {
   }
 
   /**
-   * The highest value, such as a matchIndex, that a majority has reached.
+   * The highest value, such as a matchIndex, that a majority has reached. For the values 3, 5 and 9, it is 5.
    *
-   * @param selfWeight how many times this server counts, if it is a voter
+   * @param selfWeight how many times this server counts, if it is a voter; 1 without a planted flaw
    */
   long majorityValue(int selfWeight, ToLongFunction<NodeId> value) {
     long highest = Long.MAX_VALUE;

@@ -38,8 +38,7 @@ public record RaftConfig(
    *     plus 32 bytes each; a single larger entry is sent alone
    * @param windowBytes the size limit for unacknowledged entries of one follower, counted in the
    *     same way
-   * @param minimizesMessages whether a leader sends fewer messages: batches of entries double as
-   *     heartbeats and, after a rejection, as probes
+   * @param minimizesMessages whether a leader sends fewer messages: a batch of entries then also serves as a heartbeat and, after a rejection, as the probe for the last matching entry
    */
   public record Batching(int maxBytes, int windowBytes, boolean minimizesMessages) {
     public Batching {
@@ -68,7 +67,7 @@ public record RaftConfig(
         timeouts,
         new Batching(maxBatchBytes, DEFAULT_WINDOW_BYTES, false),
         seed,
-        OptionalDouble.empty(),
+        /* leaseDrift= */ OptionalDouble.empty(),
         CompactionSettings.DEFAULT);
   }
 
@@ -80,7 +79,7 @@ public record RaftConfig(
 
   /** Creates settings with default timeouts. */
   public static RaftConfig of(NodeId self, List<NodeId> servers, long seed) {
-    return new RaftConfig(self, servers, RaftTimeouts.DEFAULT, 1 << 20, seed);
+    return new RaftConfig(self, servers, RaftTimeouts.DEFAULT, /* maxBatchBytes= */ 1 << 20, seed);
   }
 
   /** Whether disks may be wiped, so that incarnations must be checked. */

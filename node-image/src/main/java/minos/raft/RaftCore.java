@@ -64,8 +64,7 @@ public final class RaftCore {
   }
 
   /**
-   * Handles several events in order. A leader batches its writes, sends and commits until after the
-   * last event.
+   * Handles several events in order. A leader defers its disk writes, messages and commits until after the last event, so that the events share them.
    */
   public void step(List<Event> events, Consumer<Effect> effects) {
     server.setEffectSink(effects);
@@ -78,7 +77,7 @@ public final class RaftCore {
     heldRequests.resumeUnblocked(replication, transfers.isInProgress());
     runAndHandleStepDown(() -> server.leaderState().ifPresent(this::doLeaderWork));
     server.flushEntries();
-    transfers.answerOperator();
+    transfers.answerOperatorIfDue();
     compaction.snapshotIfDue();
   }
 
@@ -105,6 +104,7 @@ public final class RaftCore {
   private void onStepDown(LeaderState oldLeadership) {
     election.restartTimer();
     transfers.onStepDown(oldLeadership.term());
+    // Only a planted flaw lets a deposed leader go on in the new term.
     if (oldLeadership.term() != server.term()
         && server.rules().leadsIn(server.term(), oldLeadership.term())) {
       replication.sendInNewTerm(oldLeadership);
@@ -154,7 +154,7 @@ public final class RaftCore {
     } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
       heldRequests.read(request, followerRead);
     } else {
-      reads.serveLocally(request);
+      reads.serveLocally(request); // only with a planted flaw
     }
   }
 
@@ -169,7 +169,7 @@ public final class RaftCore {
     server
         .leaderState()
         .ifPresentOrElse(
-            leadership -> transfers.request(leadership, request, target), () -> reject(request));
+            leadership -> transfers.onRequest(leadership, request, target), () -> reject(request));
   }
 
   /** During a transfer, a leader appends no entries for new requests (dissertation §3.10). */
@@ -187,9 +187,10 @@ public final class RaftCore {
     replication.sendNewEntries(leadership);
     commitIndex.advanceOnLeader(leadership);
     reconfiguration.advance(leadership);
-    if (server.leaderState().isPresent()) {
-      replication.sendNewEntries(
-          leadership); // send a new membership at once, without waiting for a heartbeat
+    boolean isStillLeader = server.leaderState().isPresent(); // a removed leader steps down
+if (isStillLeader) {
+      // Send a new membership entry at once, without waiting for a heartbeat.
+replication.sendNewEntries(leadership);
       reads.advance(leadership);
       transfers.advance(leadership);
       fullDisk.offerLeadership(leadership);
@@ -208,7 +209,7 @@ public final class RaftCore {
       server
           .leaderState()
           .flatMap(leadership -> leadership.progressOf(from))
-          .ifPresent(f -> f.setIncarnation(incarnation));
+          .ifPresent(progress -> progress.setIncarnation(incarnation));
     }
     if (server.rules().stepsDown(isResponse, message.term(), server.term())) {
       server.becomeFollower(message.term(), impliedLeader(from, message));
@@ -243,11 +244,13 @@ public final class RaftCore {
   }
 
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
-    if (!tryAcceptLeader(from, request) || !fullDisk.accepts(request)) {
+    boolean isFromCurrentLeader = tryAcceptLeader(from, request);
+if (!isFromCurrentLeader || !fullDisk.accepts(request)) {
       return; // the current leader will retry
     }
     long matchIndex = appendEntries.onRequest(from, request);
-    if (matchIndex >= 0) {
+    boolean logsMatch = matchIndex >= 0;
+if (logsMatch) {
       commitIndex.onLeaderCommit(request.commitIndex(), matchIndex);
     } else {
       snapshots.onLogGap(from);

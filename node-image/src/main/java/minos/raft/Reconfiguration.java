@@ -31,21 +31,24 @@ record Reconfiguration(
     if (error.isPresent()) {
       server.emit(new Effect.Decline(request, error.get()));
     } else if (!rules.mayChangeMembership(server.commitIndex(), leadership.firstIndexOfTerm())) {
-      server.emit(new Effect.Reject(request, Optional.empty())); // temporary: the client retries
+      askToRetry(request);
     } else if (isDuplicate(leadership, requested)) {
       leadership.pendingChange().orElseThrow().requestIds().add(request);
     } else if (rules.mayBeginChange(isInProgress(leadership))) {
-      leadership
-          .pendingChange()
-          .ifPresent(
-              old -> answerAll(old, superseded -> new Effect.Abandon(superseded, server.leader())));
+      // Only with a planted flaw can another change still be pending here.
+      leadership.pendingChange().ifPresent(
+old -> answerAll(old, superseded -> new Effect.Abandon(superseded, server.leader())));
       leadership.beginChange(new PendingMembershipChange(request, requested, server.membership()));
     } else if (leadership.pendingChange().isPresent()) {
       server.emit(new Effect.Decline(request, "another membership change is in progress"));
     } else {
-      server.emit(new Effect.Reject(request, Optional.empty()));
-    }
-  }
+      askToRetry(request); // the last membership is still uncommitted or joint
+}
+}
+
+private void askToRetry(long request) {
+server.emit(new Effect.Reject(request, /* leader= */ Optional.empty()));
+}
 
   private static boolean isDuplicate(LeaderState leadership, MembershipChange requested) {
     return leadership
@@ -74,7 +77,8 @@ record Reconfiguration(
 
   /** Takes the next step once the previous membership entry is committed. */
   void advance(LeaderState leadership) {
-    if (!rules.mayBeginChange(!server.isMembershipCommitted())) {
+    boolean isEntryUncommitted = !server.isMembershipCommitted();
+if (!rules.mayBeginChange(isEntryUncommitted)) {
       return;
     }
     if (server.membership().isJoint()) {
@@ -102,7 +106,7 @@ record Reconfiguration(
   private void stepDown(LeaderState leadership) {
     replication.sendHeartbeats(leadership);
     transfers.transferBeforeStepDown(leadership);
-    server.becomeFollower(server.term(), Optional.empty());
+    server.becomeFollower(server.term(), /* newLeader= */ Optional.empty());
   }
 
   private void finish(LeaderState leadership, PendingMembershipChange change) {
@@ -120,15 +124,19 @@ record Reconfiguration(
     SortedSet<NodeId> newVoters = new TreeSet<>(goal.voters());
     newVoters.removeAll(current.voters());
     if (!current.learners().containsAll(newVoters)) {
-      append(leadership, withLearners(current, newVoters, change));
-    } else if (goal.voters().equals(current.voters())) {
-      append(leadership, goal);
-    } else if (updateCatchUp(leadership, change, newVoters)) {
-      append(
-          leadership,
-          current.with(
-              goal.voters(), current.voters(), goal.learners(), change.requested().addresses()));
-    } else {
+append(leadership, withLearners(current, newVoters, change));
+return;
+}
+if (goal.voters().equals(current.voters())) {
+append(leadership, goal); // the voters stay the same, so no joint consensus is needed
+return;
+}
+boolean allCaughtUp = updateCatchUp(leadership, change, newVoters);
+if (allCaughtUp) {
+Membership joint = current.with(
+goal.voters(), /* newOutgoing= */ current.voters(), goal.learners(), change.requested().addresses());
+append(leadership, joint);
+} else {
       abortIfTooSlow(leadership, change, newVoters);
     }
   }
@@ -142,7 +150,7 @@ record Reconfiguration(
   }
 
   private static Membership leaveJoint(Membership joint) {
-    return joint.with(joint.voters(), new TreeSet<>(), joint.learners(), new TreeMap<>());
+    return joint.with(joint.voters(), /* newOutgoing= */ new TreeSet<>(), joint.learners(), /* addresses= */ new TreeMap<>());
   }
 
   private boolean updateCatchUp(
@@ -191,16 +199,15 @@ record Reconfiguration(
   private void abort(LeaderState leadership, PendingMembershipChange change, String why) {
     Membership current = server.membership();
     SortedSet<NodeId> learners = new TreeSet<>(current.learners());
-    learners.retainAll(change.oldMembership().learners());
+    learners.retainAll(change.oldMembership().learners()); // drops those that the change added
     leadership.endChange();
     append(
-        leadership, current.with(current.voters(), current.outgoing(), learners, new TreeMap<>()));
+        leadership, current.with(current.voters(), current.outgoing(), learners, /* addresses= */ new TreeMap<>()));
     answerAll(change, request -> new Effect.Decline(request, why));
   }
 
   /**
-   * Returns the membership with newly learned incarnations; empty if none is new, or if a required
-   * incarnation is still unknown.
+   * Returns the membership with newly learned incarnations; empty if there is nothing to log yet. The leader waits until it knows all incarnations; during a membership change, those of the learners suffice.
    */
   private Optional<Membership> withNewIncarnations(LeaderState leadership) {
     Membership current = server.membership();
@@ -214,8 +221,10 @@ record Reconfiguration(
       if (current.incarnationOf(id) == Member.UNKNOWN) {
         long incarnation = observedIncarnation(leadership, id);
         observedIncarnations.put(id, incarnation);
-        allKnown &= incarnation != Member.UNKNOWN;
-        learnersKnown &= incarnation != Member.UNKNOWN || !current.learners().contains(id);
+        if (incarnation == Member.UNKNOWN) {
+allKnown = false;
+learnersKnown &= !current.learners().contains(id);
+}
       }
     }
     Membership updated = current.withIncarnations(observedIncarnations);

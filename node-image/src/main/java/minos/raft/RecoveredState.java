@@ -20,7 +20,7 @@ public record RecoveredState(
 
   /** Creates a state without a snapshot and without damage. */
   public RecoveredState(TermAndVote termAndVote, List<Entry> log) {
-    this(termAndVote, Optional.empty(), log, 0);
+    this(termAndVote, /* snapshot= */ Optional.empty(), log, /* damagedInTerm= */ 0);
   }
 
   /** A copy with a snapshot, and with the part of the log that follows it. */
@@ -43,7 +43,8 @@ public record RecoveredState(
 
   private boolean logConnectsTo(EntryId last) {
     long position = last.index() - log.getFirst().index();
-    return position == -1
-        || (position >= 0 && position < log.size() && log.get((int) position).id().equals(last));
+    boolean beginsRightAfter = position == -1;
+boolean containsEntry = position >= 0 && position < log.size() && log.get((int) position).id().equals(last);
+return beginsRightAfter || containsEntry;
   }
 }

@@ -1,15 +1,14 @@
 package minos.raft;
 
 /**
- * Raft's rules on log replication and commitment (§5.3, §5.4.2), one per method; a part of {@link
- * RaftRules}.
+ * Raft's rules on log replication and commitment (§5.3, §5.4.2), one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that the correct rule ignores is there for a flaw.
  */
 public interface ReplicationRules {
 
   // Replication
 
   /**
-   * The disk write to wait for before sending entries. Always 0 (none): "the leader can write to
+   * The number of the disk write to wait for before sending entries. Always 0 (none): "the leader can write to
    * its disk in parallel with replicating to the followers" (dissertation §10.2.1).
    *
    * @param logWrite the write that holds the leader's last entry; 0 if already durable
@@ -39,6 +38,8 @@ public interface ReplicationRules {
   /**
    * The highest index that may still match after a rejection. "The leader decrements nextIndex and
    * retries" (§5.3), but never below matchIndex, since the rejection may be stale.
+   *
+   * @param hint the highest index that may match according to the rejection
    */
   default long mayAgreeUpTo(long matchIndex, long hint) {
     return Math.max(matchIndex, hint);
@@ -72,7 +73,7 @@ public interface ReplicationRules {
   }
 
   /**
-   * The write that must be durable before an append is acknowledged: "Persistent state on all
+   * The number of the disk write that must be durable before an append is acknowledged: "Persistent state on all
    * servers (Updated on stable storage before responding to RPCs)" (figure 2).
    *
    * @param logWrite the write that holds the acknowledged entries; 0 if they are durable already
@@ -121,8 +122,7 @@ public interface ReplicationRules {
   }
 
   /**
-   * Whether an index that a majority holds may be committed. "If there exists an N such that N >
-   * commitIndex, a majority of matchIndex[i] >= N" (figure 2): N need not be the last index.
+   * Whether an index that a majority holds may be committed, even if it is not the leader's last index. It may: "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N" (figure 2).
    */
   default boolean mayCommitUpTo(long majorityIndex, long lastIndex) {
     return true;

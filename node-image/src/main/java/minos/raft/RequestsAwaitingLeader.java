@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 /**
  * Holds client requests while there is no leader, so that an election causes no retry storm. Held
  * requests are limited in number and size, and wait at most an election timeout. Once a leader is
- * known, clients are redirected to it. Follower reads instead wait here for the leader's read index
+ * known, clients are redirected to it. A read that a follower may answer itself is not redirected: it waits here for the leader's read index
  * (dissertation §6.4).
  */
 final class RequestsAwaitingLeader {
@@ -41,7 +41,8 @@ final class RequestsAwaitingLeader {
   private final ServerState server;
   private final RaftRules rules;
   private final Deque<HeldRequest> heldRequests = new ArrayDeque<>();
-  private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
+  /** Follower reads for the next ReadIndex request; only one such request is pending at a time. */
+private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
   private Optional<ReadIndexQuery> pendingQuery = Optional.empty();
   private long heldBytes;
   private long resendAtNanos;
@@ -55,8 +56,8 @@ final class RequestsAwaitingLeader {
   RequestsAwaitingLeader(ServerState server) {
     this.server = server;
     this.rules = server.rules();
-    this.lastQueryId =
-        new SplittableRandom(server.config().seed() * 31 + server.nowNanos()).nextLong() >>> 2;
+    SplittableRandom random = new SplittableRandom(server.config().seed() * 31 + server.nowNanos());
+this.lastQueryId = random.nextLong() >>> 2; // not negative, and far from overflowing
   }
 
   void propose(long request, Payload command) {
@@ -64,7 +65,7 @@ final class RequestsAwaitingLeader {
   }
 
   void read(long request, boolean followerRead) {
-    holdOrReject(new HeldRequest(request, Optional.empty(), followerRead, newDeadline()));
+    holdOrReject(new HeldRequest(request, /* command= */ Optional.empty(), followerRead, newDeadline()));
   }
 
   private long newDeadline() {
@@ -78,11 +79,7 @@ final class RequestsAwaitingLeader {
       } else {
         reject(request);
       }
-    } else if (rules.waitsForLeader()
-        && expectsLeader()
-        && request.deadlineNanos() > server.nowNanos()
-        && heldRequests.size() < REQUESTS_MAX
-        && heldBytes + request.bytes() <= BYTES_MAX) {
+    } else if (rules.waitsForLeader() && expectsLeader() && !isExpired(request) && hasCapacityFor(request)) {
       heldRequests.addLast(request);
       heldBytes += request.bytes();
     } else {
@@ -90,9 +87,16 @@ final class RequestsAwaitingLeader {
     }
   }
 
-  /**
-   * Whether a leader will contact this server. False for non-members, which must reject at once so
-   * that clients reach a member in time.
+  private boolean isExpired(HeldRequest request) {
+return request.deadlineNanos() <= server.nowNanos();
+}
+
+private boolean hasCapacityFor(HeldRequest request) {
+return heldRequests.size() < REQUESTS_MAX && heldBytes + request.bytes() <= BYTES_MAX;
+}
+
+/**
+   * Whether this server leads, or a leader will contact it. No leader contacts a non-member, so it rejects requests at once, and its clients reach a member in time.
    */
   private boolean expectsLeader() {
     return server.leaderState().isPresent() || server.membership().all().contains(server.self());
@@ -109,9 +113,10 @@ final class RequestsAwaitingLeader {
    */
   void resumeUnblocked(LogReplication replication, boolean isTransferring) {
     List<HeldRequest> ready = new ArrayList<>();
-    if (pendingQuery.isPresent()
-        && !server.leader().equals(Optional.of(pendingQuery.get().leader()))) {
-      ready.addAll(pendingQuery.get().reads());
+    boolean leaderChangedSinceQuery = pendingQuery.isPresent()
+&& !server.leader().equals(Optional.of(pendingQuery.get().leader()));
+if (leaderChangedSinceQuery) {
+ready.addAll(pendingQuery.orElseThrow().reads());
       pendingQuery = Optional.empty();
     }
     if (!queuedReads.isEmpty() && !followsLeader()) {
@@ -145,10 +150,9 @@ final class RequestsAwaitingLeader {
   }
 
   private void requestReadIndex() {
-    pendingQuery =
-        Optional.of(
-            new ReadIndexQuery(
-                server.leader().orElseThrow(), ++lastQueryId, List.copyOf(queuedReads)));
+    NodeId leader = server.leader().orElseThrow();
+lastQueryId++;
+pendingQuery = Optional.of(new ReadIndexQuery(leader, lastQueryId, List.copyOf(queuedReads)));
     queuedReads.clear();
     sendQuery();
   }
@@ -158,7 +162,7 @@ final class RequestsAwaitingLeader {
     pendingQuery.ifPresent(query ->
         server.emit(
             new Effect.Send(
-                query.leader(), new Message.ReadIndexRequest(server.term(), query.id()), 0)));
+                query.leader(), new Message.ReadIndexRequest(server.term(), query.id()), /* afterWrite= */ 0)));
   }
 
   /** Handles the read index that the leader has sent; ignores late and repeated answers. */
@@ -170,7 +174,7 @@ final class RequestsAwaitingLeader {
         if (reply.granted()) {
           server.emit(new Effect.ServeRead(read.request(), rules.servesReadAt(reply.index())));
         } else {
-          server.emit(new Effect.Reject(read.request(), Optional.empty()));
+          server.emit(new Effect.Reject(read.request(), /* leader= */ Optional.empty()));
         }
       }
     }
@@ -178,17 +182,15 @@ final class RequestsAwaitingLeader {
 
   void onTick() {
     while (!heldRequests.isEmpty()
-        && heldRequests.getFirst().deadlineNanos() <= server.nowNanos()) {
+        && isExpired(heldRequests.getFirst())) {
       HeldRequest expired = heldRequests.removeFirst();
       heldBytes -= expired.bytes();
       reject(expired);
     }
-    pendingQuery
-        .filter(query -> query.reads().getFirst().deadlineNanos() <= server.nowNanos())
-        .ifPresent(query -> {
-          query.reads().forEach(this::reject);
-          pendingQuery = Optional.empty();
-        });
+    if (pendingQuery.isPresent() && isExpired(pendingQuery.get().reads().getFirst())) {
+pendingQuery.get().reads().forEach(this::reject);
+pendingQuery = Optional.empty();
+}
     if (pendingQuery.isPresent() && resendAtNanos <= server.nowNanos()) {
       sendQuery();
     }

@@ -1,7 +1,7 @@
 package minos.raft;
 
 /**
- * Raft's rules on snapshots and log compaction (§7), one per method; a part of {@link RaftRules}.
+ * Raft's rules on snapshots and log compaction (§7), one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that the correct rule ignores is there for a flaw.
  */
 public interface SnapshotRules {
 
@@ -42,7 +42,7 @@ public interface SnapshotRules {
   }
 
   /**
-   * lastApplied after a restart. It is the snapshot's last index, since the snapshot "replaces all
+   * The value of lastApplied after a restart. It is the snapshot's last index, since the snapshot "replaces all
    * log entries" up to there (§7). Anything lower would break "lastApplied increases monotonically"
    * (figure 2).
    *
@@ -55,6 +55,8 @@ public interface SnapshotRules {
   /**
    * Whether a follower needs a snapshot: "This happens when the leader has already discarded the
    * next log entry that it needs to send" (§7), even if there are no other entries to send.
+   *
+   * @param base the leader's last compacted index
    */
   default boolean needsSnapshot(long nextIndex, long base, long lastIndex) {
     return nextIndex <= base;
@@ -82,7 +84,7 @@ public interface SnapshotRules {
    * The membership after a snapshot was installed: a server resets its state "using snapshot
    * contents (and load snapshot's cluster configuration)" (figure 13).
    *
-   * @param previous the membership before
+   * @param previous the membership before the snapshot was installed
    */
   default Membership membershipInstalled(Membership fromSnapshot, Membership previous) {
     return fromSnapshot;

@@ -7,7 +7,10 @@ import java.util.Optional;
  * chunks, which the follower requests in turn.
  */
 final class SnapshotTransfer {
-  private final ServerState server;
+  /** The heartbeat round in a reply that answers no particular request, and so confirms no read. */
+private static final long UNSOLICITED_ROUND = 0;
+
+private final ServerState server;
   private final RaftRules rules;
   private final LogCompaction compaction;
 
@@ -26,9 +29,9 @@ final class SnapshotTransfer {
     this.ackTimeoutNanos = 2 * server.config().timeouts().heartbeat().toNanos();
   }
 
-  // The leader
+  // On the leader
 
-  /** Sends chunks to the followers that need compacted entries. */
+/** Sends chunks to the followers that need compacted entries. */
   void sendChunks(LeaderState leadership) {
     leadership
         .followers()
@@ -86,12 +89,14 @@ final class SnapshotTransfer {
     }
   }
 
-  // The follower
+  // On the follower
 
   /** Receives a chunk of a snapshot from the current leader. */
   void onRequest(NodeId leader, Message.InstallRequest request) {
-    EntryId last = request.mark().last();
-    if (last.index() <= server.commitIndex() || server.log().contains(last)) {
+    SnapshotMetadata offered = request.mark();
+EntryId last = offered.last();
+if (hasEntry(last)) {
+      // The snapshot is not needed, but it proves that its entries are committed.
       server.commitUpTo(Math.max(server.commitIndex(), last.index()));
       acknowledge(leader, last.index(), request.round());
       return;
@@ -99,24 +104,27 @@ final class SnapshotTransfer {
     IncomingSnapshot current =
         incoming
             .filter(transfer -> transfer.staysValidAfter(request))
-            .orElseGet(() -> new IncomingSnapshot(request.term(), request.mark()));
+            .orElseGet(() -> new IncomingSnapshot(request.term(), offered));
     incoming = Optional.of(current);
     if (current.isNextChunk(request, rules)) {
       current.beginStoring();
-      server.emit(new Effect.StoreChunk(request.mark(), request.chunk()));
+      server.emit(new Effect.StoreChunk(offered, request.chunk()));
     } else if (!current.isStoring()) {
       requestNextChunk(leader, current, request.round());
     }
   }
 
-  /**
-   * Called when this follower rejects AppendEntries. Re-requests the next chunk, which may have
-   * been lost.
+  private boolean hasEntry(EntryId id) {
+return id.index() <= server.commitIndex() || server.log().contains(id);
+}
+
+/**
+   * Called when this follower rejects AppendEntries. If it is receiving a snapshot, it requests the next chunk again, since that chunk may have been lost.
    */
   void onLogGap(NodeId leader) {
     incoming
         .filter(transfer -> !transfer.isStoring())
-        .ifPresent(transfer -> requestNextChunk(leader, transfer, 0));
+        .ifPresent(transfer -> requestNextChunk(leader, transfer, UNSOLICITED_ROUND));
   }
 
   void onChunkStored(EntryId snapshot, long nextOffset) {
@@ -124,7 +132,7 @@ final class SnapshotTransfer {
         .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
         .ifPresent(transfer -> {
           transfer.onStored(nextOffset);
-          leaderToAnswer().ifPresent(leader -> requestNextChunk(leader, transfer, 0));
+          leaderToAnswer().ifPresent(leader -> requestNextChunk(leader, transfer, UNSOLICITED_ROUND));
         });
   }
 
@@ -135,7 +143,7 @@ final class SnapshotTransfer {
   void onChunksLost(EntryId snapshot) {
     incoming
         .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
-        .ifPresent(transfer -> transfer.onStored(0));
+        .ifPresent(transfer -> transfer.onStored(/* offset= */ 0));
   }
 
   /**
@@ -143,32 +151,33 @@ final class SnapshotTransfer {
    * meanwhile.
    */
   void onReceived(SnapshotMetadata metadata, long bytes) {
-    if (incoming.filter(transfer -> transfer.isCoveredBy(metadata)).isEmpty()) {
+    boolean endsTransfer = incoming.isPresent() && incoming.get().isCoveredBy(metadata);
+if (!endsTransfer) {
       return;
     }
     incoming = Optional.empty();
     boolean hasLastEntry =
-        metadata.index() <= server.commitIndex() || server.log().contains(metadata.last());
+        hasEntry(metadata.last());
     boolean keepsSuffix = rules.retainsRest(hasLastEntry);
     if (hasLastEntry) {
       server.commitUpTo(Math.max(server.commitIndex(), metadata.index()));
       compaction.onReceived(metadata, bytes);
     } else {
-      server.installSnapshot(metadata, keepsSuffix);
+      server.installSnapshot(metadata, keepsSuffix); // only a planted flaw keeps the suffix here
       compaction.onInstalled(bytes);
     }
-    leaderToAnswer().ifPresent(leader -> acknowledge(leader, metadata.index(), 0));
+    leaderToAnswer().ifPresent(leader -> acknowledge(leader, metadata.index(), UNSOLICITED_ROUND));
   }
 
   private Optional<NodeId> leaderToAnswer() {
-    return server.leader().filter(leader -> server.role() == Role.FOLLOWER);
+    return server.role() == Role.FOLLOWER ? server.leader() : Optional.empty();
   }
 
   private void requestNextChunk(NodeId leader, IncomingSnapshot current, long round) {
     Message reply =
         new Message.InstallReply(
             server.term(), current.lastIncluded(), current.nextOffset(), round);
-    server.emit(new Effect.Send(leader, reply, 0));
+    server.emit(new Effect.Send(leader, reply, /* afterWrite= */ 0));
   }
 
   /**
@@ -177,7 +186,8 @@ final class SnapshotTransfer {
    */
   private void acknowledge(NodeId leader, long index, long round) {
     UnsyncedWrites writes = server.unsyncedWrites();
-    long logWrite = index <= server.snapshotIndex() ? 0 : writes.pendingLogWrite(index);
+    boolean isInDurableSnapshot = index <= server.snapshotIndex();
+long logWrite = isInDurableSnapshot ? 0 : writes.pendingLogWrite(index);
     long afterWrite =
         rules.acknowledgementLeavesAfter(Math.max(writes.pendingVoteWrite(), logWrite));
     Message reply = new Message.AppendReply(server.term(), true, index, round);

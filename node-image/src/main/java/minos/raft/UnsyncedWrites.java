@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Tracks the vote and log writes that are not durable yet. Votes, acks and the leader's own
+ * Numbers the writes of votes and log entries, and tracks those that are not durable yet. Votes, acks and the leader's own
  * matchIndex must wait for them.
  */
 final class UnsyncedWrites {
@@ -32,9 +32,10 @@ final class UnsyncedWrites {
   }
 
   Effect.Write issueVoteWrite(TermAndVote termAndVote) {
-    lastVoteWrite = ++lastIssuedWrite;
+    lastIssuedWrite++;
+lastVoteWrite = lastIssuedWrite;
     return new Effect.Write(
-        lastIssuedWrite, Optional.of(termAndVote), OptionalLong.empty(), List.of());
+        lastIssuedWrite, Optional.of(termAndVote), /* truncateFrom= */ OptionalLong.empty(), /* append= */ List.of());
   }
 
   /**
@@ -47,7 +48,7 @@ final class UnsyncedWrites {
     lastIssuedWrite++;
     truncateFrom.ifPresent(this::invalidateFrom);
     pendingAppends.addLast(new PendingAppend(lastIssuedWrite, entries.getLast().index()));
-    return new Effect.Write(lastIssuedWrite, Optional.empty(), truncateFrom, entries);
+    return new Effect.Write(lastIssuedWrite, /* termAndVote= */ Optional.empty(), truncateFrom, entries);
   }
 
   /**
@@ -55,12 +56,12 @@ final class UnsyncedWrites {
    */
   private void invalidateFrom(long index) {
     durableIndex = rules.writtenAfterReplacing(durableIndex, index);
+    // Rotate once through the queue, and cap the last index of each pending write.
     int count = pendingAppends.size();
     for (int i = 0; i < count; i++) {
       PendingAppend next = pendingAppends.removeFirst();
-      pendingAppends.addLast(
-          new PendingAppend(
-              next.writeNumber(), rules.writtenAfterReplacing(next.lastIndex(), index)));
+      long lastKeptIndex = rules.writtenAfterReplacing(next.lastIndex(), index);
+pendingAppends.addLast(new PendingAppend(next.writeNumber(), lastKeptIndex));
     }
   }
 
@@ -91,12 +92,12 @@ final class UnsyncedWrites {
     return durableIndex;
   }
 
-  /** The write that contains the current term and vote; 0 if they are durable. */
+  /** The number of the write that contains the current term and vote; 0 if they are durable. */
   long pendingVoteWrite() {
     return lastVoteWrite > lastDurableWrite ? lastVoteWrite : 0;
   }
 
-  /** The write that makes this index durable; 0 if it is durable already. */
+  /** The number of the write that makes this index durable; 0 if it is durable already. */
   long pendingLogWrite(long index) {
     if (index <= durableIndex) {
       return 0;

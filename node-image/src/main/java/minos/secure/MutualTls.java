@@ -27,7 +27,10 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class MutualTls {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-  private static final int SAN_TYPE_DNS = 2;
+  /** The type of a subject alternative name that is a DNS name (RFC 5280). */
+private static final int SAN_TYPE_DNS = 2;
+
+private static final char[] NO_PASSWORD = {};
 
   private final SSLContext context;
 
@@ -48,13 +51,13 @@ public final class MutualTls {
     try {
       KeyStore keyStore = emptyKeyStore();
       keyStore.setKeyEntry(
-          "own", PemFiles.privateKey(key), new char[0], chain.toArray(new Certificate[0]));
+          "own", PemFiles.privateKey(key), NO_PASSWORD, chain.toArray(new Certificate[0]));
       KeyStore trustStore = emptyKeyStore();
       for (X509Certificate caCertificate : PemFiles.certificates(caFile)) {
         trustStore.setCertificateEntry("authority" + trustStore.size(), caCertificate);
       }
       var keyFactory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keyFactory.init(keyStore, new char[0]);
+      keyFactory.init(keyStore, NO_PASSWORD);
       var trustFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       trustFactory.init(trustStore);
       SSLContext context = SSLContext.getInstance("TLS");
@@ -125,9 +128,9 @@ public final class MutualTls {
       }
       var alternativeNames = peerCertificate.getSubjectAlternativeNames();
       if (alternativeNames != null) {
-        for (List<?> name : alternativeNames) {
-          if (name.get(0).equals(SAN_TYPE_DNS)) {
-            names.add(name.get(1).toString());
+        for (List<?> typeAndName : alternativeNames) {
+if (typeAndName.get(0).equals(SAN_TYPE_DNS)) {
+names.add(typeAndName.get(1).toString());
           }
         }
       }

@@ -20,8 +20,9 @@ import java.util.regex.Pattern;
 
 /** Reads certificates and private keys from PEM files (RFC 7468). */
 final class PemFiles {
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
+  /** Matches {@code -----BEGIN CERTIFICATE-----MIIB...-----END CERTIFICATE-----}. */
+private static final Pattern BLOCK =
+Pattern.compile("-----BEGIN (?<kind>[A-Z0-9 ]+)-----(?<base64>[^-]*)-----END \\k<kind>-----");
   private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
   private PemFiles() {}
@@ -37,8 +38,8 @@ final class PemFiles {
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
       while (blocks.find()) {
-        if (blocks.group(1).equals("CERTIFICATE")) {
-          var bytes = new ByteArrayInputStream(decodeBase64(file, blocks.group(2)));
+        if (blocks.group("kind").equals("CERTIFICATE")) {
+          var bytes = new ByteArrayInputStream(decodeBase64(file, blocks.group("base64")));
           certificates.add((X509Certificate) factory.generateCertificate(bytes));
         }
       }
@@ -59,9 +60,9 @@ final class PemFiles {
   static PrivateKey privateKey(Path file) throws IOException {
     Matcher blocks = BLOCK.matcher(readFile(file));
     while (blocks.find()) {
-      String kind = blocks.group(1);
+      String kind = blocks.group("kind");
       if (kind.equals("PRIVATE KEY")) {
-        return privateKey(file, decodeBase64(file, blocks.group(2)));
+        return privateKey(file, decodeBase64(file, blocks.group("base64")));
       }
       if (kind.endsWith("PRIVATE KEY")) {
         throw new IOException(

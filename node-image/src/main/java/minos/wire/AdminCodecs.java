@@ -26,7 +26,9 @@ import minos.raft.MembershipCodec;
 import minos.raft.NodeId;
 import minos.raft.Role;
 
-/** Codecs for admin requests (to the cluster or to one server) and their responses. */
+/**
+ * Codecs for admin requests (to the cluster or to one server) and their responses. A number is the tag byte of a subtype. A string such as {@code "from max"} lists a record's components in the order of encoding.
+ */
 final class AdminCodecs {
   static final Codec<NodeId> NODE_ID = RecordLayout.of(NodeId.class, "name");
 
@@ -88,7 +90,7 @@ final class AdminCodecs {
     return new Codec<>(
         type,
         (to, map) ->
-            to.list(map.entrySet(), it -> to.string(it.getKey().name()).string(it.getValue())),
+            to.list(map.entrySet(), server -> to.string(server.getKey().name()).string(server.getValue())),
         from -> {
           Map<NodeId, String> map = newMap.get();
           for (int remaining = from.readCount(); remaining > 0; remaining--) {

@@ -44,7 +44,7 @@ public sealed interface Frame {
    */
   record Hello(Optional<Caller> server, Optional<NodeId> to, String token) implements Frame {
     public Hello(Optional<Caller> server, Optional<NodeId> to) {
-      this(server, to, "");
+      this(server, to, /* token= */ "");
     }
 
     /** Omits the token, since the string may be logged. */
@@ -69,7 +69,8 @@ public sealed interface Frame {
   /** A message between servers; replies go over another connection. */
   record Peer(Message message) implements Frame {}
 
-  record Ask(ClientRequest request) implements Frame {}
+  /** A client's request to the cluster; an {@link Answer} carries the response. */
+record Ask(ClientRequest request) implements Frame {}
 
   record Answer(ClientResponse response) implements Frame {}
 

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import minos.bytes.MalformedBytesException;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles frames from bytes as they arrive, on one thread. Uses no memory between frames. */
+/** Assembles frames (a 4-byte length, then the content) from bytes as they arrive, on one thread. Holds no buffer between frames. */
 public final class FrameAssembler {
   /** Receives complete frames. */
   public interface Sink {
@@ -67,8 +67,8 @@ public final class FrameAssembler {
 
   /** Whether the buffer starts with a whole frame. */
   static boolean hasWholeFrame(ByteBuffer bytes) {
-    int available = bytes.remaining() - Integer.BYTES;
-    return available >= 0 && available >= bytes.getInt(bytes.position());
+    int bytesAfterLength = bytes.remaining() - Integer.BYTES;
+return bytesAfterLength >= 0 && bytesAfterLength >= bytes.getInt(bytes.position());
   }
 
   /** Whether the length of a frame has arrived, but not all of its content. */
@@ -113,16 +113,14 @@ public final class FrameAssembler {
   }
 
   /**
-   * Buffers received bytes. The buffer grows only as data arrives, so a bogus length cannot force a
+   * Copies received bytes into the partial frame, until it has the target size. The buffer grows only as data arrives, so a bogus length cannot force a
    * large allocation.
    */
   private void fill(ByteBuffer bytes, int targetSize) {
     int count = Math.min(Math.max(0, targetSize - partialSize), bytes.remaining());
     if (partialSize + count > partialFrame.length) {
-      partialFrame =
-          Arrays.copyOf(
-              partialFrame,
-              Math.min(targetSize, Math.max(2 * partialFrame.length, partialSize + count)));
+      int grownSize = Math.max(2 * partialFrame.length, partialSize + count);
+partialFrame = Arrays.copyOf(partialFrame, Math.min(targetSize, grownSize));
     }
     bytes.get(partialFrame, partialSize, count);
     partialSize += count;

@@ -16,7 +16,9 @@ import minos.client.ClientResponse;
 import minos.client.SubscriptionEnd;
 import minos.raft.NodeId;
 
-/** Encodes frames, without the length prefix. */
+/**
+ * Encodes frames, without the length prefix. A number is the tag byte of a subtype. The tag of a request or response is also the tag of its frame. A string such as {@code "id command"} lists a record's components in the order of encoding.
+ */
 public final class FrameCodec {
   private static final int HELLO_TAG = 1;
   private static final int READ_TAG = 6;
@@ -30,8 +32,7 @@ public final class FrameCodec {
       new Codec<>(
           Optional.class,
           (to, id) -> to.string(id.map(NodeId::name).orElse("")),
-          decoder ->
-              Optional.of(decoder.string()).filter(name -> !name.isEmpty()).map(NodeId::new));
+          FrameCodec::decodeOptionalNodeId);
 
   private static final Codec<Frame.Caller> CALLER =
       RecordLayout.of(Frame.Caller.class, "id incarnation address", AdminCodecs.NODE_ID);
@@ -98,7 +99,12 @@ public final class FrameCodec {
     return FRAME.fromBytes(bytes);
   }
 
-  private static void encodeRead(Encoder to, ClientRequest.Read read) {
+  private static Optional<NodeId> decodeOptionalNodeId(Decoder decoder) throws MalformedBytesException {
+String name = decoder.string();
+return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
+}
+
+private static void encodeRead(Encoder to, ClientRequest.Read read) {
     to.octet(read.anywhere() ? FOLLOWER_READ_TAG : READ_TAG).varint(read.id());
     QUERY.encode(read.query(), to);
   }
@@ -114,7 +120,9 @@ public final class FrameCodec {
     if (!protocol.equals(PROTOCOL)) {
       throw decoder.malformed("unknown protocol: " + protocol);
     }
-    Optional<NodeId> to = OPTIONAL_NODE_ID.decode(decoder);
-    return new Frame.Hello(decoder.optional(CALLER::decode), to, decoder.string());
+    Optional<NodeId> receiver = OPTIONAL_NODE_ID.decode(decoder);
+Optional<Frame.Caller> server = decoder.optional(CALLER::decode);
+String token = decoder.string();
+return new Frame.Hello(server, receiver, token);
   }
 }

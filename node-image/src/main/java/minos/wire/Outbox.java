@@ -120,7 +120,7 @@ public final class Outbox {
 
   /** Drops all frames. */
   public void clear() throws InterruptedException {
-    List<Frame> ignored = takeAll(0);
+    List<Frame> ignored = takeAll(/* timeoutNanos= */ 0);
   }
 
   private boolean isFull() {

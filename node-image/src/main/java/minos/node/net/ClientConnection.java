@@ -26,7 +26,7 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   private final InboundHandler handler;
   private final FlushBatcher flushBatcher;
   private final Consumer<String> log;
-  private final Outbox outbox = new Outbox(1024, 32L << 20);
+  private final Outbox outbox = new Outbox(/* maxFrames= */ 1024, /* maxBytes= */ 32L << 20);
   private final Transport transport;
   private final SubscriptionSender subscription;
   private final AtomicLong reservedBytes = new AtomicLong();
@@ -64,7 +64,8 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   @Override
   public void onFrame(Frame frame) throws IOException {
     dispatch(frame);
-    if (!subscription.checkProgress()) {
+    boolean keepsConnection = subscription.checkProgress();
+if (!keepsConnection) {
       throw new MalformedBytesException("the subscriber does not read its entries");
     }
   }
@@ -79,7 +80,8 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
       case Frame.Admin(ServerAdminRequest request) ->
           handler.onRequest(request, response -> send(new Frame.AdminAnswer(response)));
       case Frame.Subscribe f -> {
-        if (!subscription.subscribe(f.from())) {
+        boolean isAccepted = subscription.subscribe(f.from());
+if (!isAccepted) {
           throw f.unexpectedError();
         }
       }
@@ -94,7 +96,8 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   }
 
   private void send(Frame frame) {
-    if (!clients.reserve(this, FrameSizeEstimate.bytes(frame)) || !outbox.add(frame)) {
+    boolean isQueued = clients.reserve(this, FrameSizeEstimate.bytes(frame)) && outbox.add(frame);
+if (!isQueued) {
       close(); // the client sends requests, but does not read the responses
     }
     flushBatcher.frameAdded(transport);
@@ -137,8 +140,8 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
    * @return false if the connection is closed
    */
   boolean addReservedBytes(long bytes) {
-    return reservedBytes.getAndUpdate(current -> current == CLOSED ? CLOSED : current + bytes)
-        != CLOSED;
+    long before = reservedBytes.getAndUpdate(current -> current == CLOSED ? CLOSED : current + bytes);
+return before != CLOSED;
   }
 
   /** Marks this client's memory counter as closed, and returns the bytes still reserved. */

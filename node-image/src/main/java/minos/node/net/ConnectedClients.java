@@ -8,8 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /**
- * All connected clients, which share a connection limit and a memory limit. Too many connections
- * evict the longest-idle client. Too much memory use evicts the largest consumer.
+ * All connected clients, which share a connection limit and a memory limit. Above the connection limit, the client that has been idle longest is disconnected. Above the memory limit, the client that uses the most memory is disconnected.
  */
 public final class ConnectedClients {
   /** The total memory limit for large incoming frames and unsent responses. */
@@ -48,11 +47,13 @@ public final class ConnectedClients {
     boolean staysConnected = true;
     long total = totalReserved.addAndGet(bytes);
     while (total > MAX_BYTES) {
-      Optional<ClientConnection> largestConsumer = minBy(it -> -it.reservedBytes());
+      Optional<ClientConnection> largestConsumer = minBy(each -> -each.reservedBytes());
       if (largestConsumer.isEmpty()) {
         return staysConnected;
       }
-      staysConnected = staysConnected && largestConsumer.get() != client;
+      if (largestConsumer.get() == client) {
+staysConnected = false;
+}
       evict(largestConsumer.get());
       total = totalReserved.get();
     }

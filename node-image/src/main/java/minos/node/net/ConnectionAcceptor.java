@@ -29,8 +29,7 @@ public final class ConnectionAcceptor {
   private static final int HELLO_TIMEOUT_MILLIS = 2000;
 
   /**
-   * The maximum number of peer connections. Non-members may connect, since they may have just
-   * joined.
+   * The maximum number of peer connections. Servers outside the known membership may connect too, since they may have just joined the cluster.
    */
   private static final int MAX_PEERS = 64;
 
@@ -153,7 +152,7 @@ public final class ConnectionAcceptor {
       Socket securedSocket = network.credentials().secureIncoming(accepted);
       stream = new FrameStream(securedSocket, accepted, BUFFER_BYTES, network.traffic());
       hello = readHello(stream);
-      Optional<String> peerName = hello.server().map(caller -> caller.id().name());
+      Optional<String> peerName = hello.server().map(peer -> peer.id().name());
       network.credentials().authenticate(securedSocket, peerName, hello.token());
     } finally {
       handshakes.remove(accepted);
@@ -170,7 +169,8 @@ public final class ConnectionAcceptor {
     if (!(stream.read(Frame.MAX_HELLO_BYTES) instanceof Frame.Hello hello)) {
       throw new MalformedBytesException("the first frame is not a hello");
     }
-    if (hello.to().isPresent() && !hello.to().get().equals(self)) {
+    boolean isForOtherServer = hello.to().isPresent() && !hello.to().get().equals(self);
+if (isForOtherServer) {
       throw new MalformedBytesException(
           "the connection is meant for " + hello.to().get() + ", but this server is " + self);
     }

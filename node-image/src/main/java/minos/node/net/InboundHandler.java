@@ -10,7 +10,7 @@ import minos.wire.Frame;
 
 /** Handles the messages and requests that arrive over a server's connections. */
 public interface InboundHandler {
-  /** Called when a peer has connected. It may not be a member; the Raft core checks that. */
+  /** Called when a peer has connected. The Raft core checks whether the peer is a member. */
   void peerConnected(Frame.Caller peer);
 
   /** Handles a peer's message, or drops it under overload; Raft tolerates message loss. */
@@ -43,7 +43,7 @@ public interface InboundHandler {
    * Requests committed entries from an index on.
    *
    * @param watcher called once, as soon as there is at least one entry; must not block
-   * @return false if the server is overloaded; the callback is then never called
+   * @return false if the server is overloaded; the watcher is then never called
    */
   boolean watchEntries(long from, Consumer<WatchUpdate> watcher);
 

@@ -19,7 +19,7 @@ final class InboundPeerConnection implements Transport.Receiver {
   private final AtomicBoolean detached;
   private final Consumer<String> log;
   private final Consumer<InboundPeerConnection> onClosed;
-  private final Outbox pongs = new Outbox(1, 1);
+  private final Outbox pongs = new Outbox(/* maxFrames= */ 1, /* maxBytes= */ 1);
   private final Transport transport;
 
   InboundPeerConnection(

@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * down; Raft resends them.
  *
  * <p>A broken network can leave a connection that looks alive while writes block for minutes. So
- * the link sends pings, and disconnects if they time out. Short, frequent connection attempts
- * restore it within a second after the network heals.
+ * the link sends pings, and disconnects if they time out. Short, frequent connection attempts restore the link within a second after the network heals.
  *
  * <p>The link's thread connects and pings; the thread that calls {@link #send} writes the message.
  */
@@ -43,12 +42,13 @@ public final class OutboundPeerLink {
   private final Supplier<HostPort> address;
   private final NetworkResources network;
   private final Consumer<String> log;
-  private final Outbox outbox = new Outbox(1024, 32L << 20);
+  private final Outbox outbox = new Outbox(/* maxFrames= */ 1024, /* maxBytes= */ 32L << 20);
   private final Thread thread;
   private volatile boolean closed;
   private volatile @Nullable Connection connection;
   private boolean disconnectLogged;
-  private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
+  /** Starts in the past, so that the rate limit lets the first disconnect be logged. */
+private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
 
   /**
    * Creates the link without starting it.

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The outbound links to other members. A non-member that needs a reply also gets a link, until the
  * next membership change.
  *
- * <p>Each connection attempt looks up the peer's address again. The local configuration wins, since
- * operators update it; then the membership; then the peer's hello frame.
+ * <p>Each connection attempt looks up the peer's address again. It tries the local configuration first, since operators update it, then the membership, and last the peer's hello frame.
  *
  * <p>Thread-safe, except for {@link #send} and {@link #membershipChanged}.
  */

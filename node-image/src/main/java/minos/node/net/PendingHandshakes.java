@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The connections that have not sent their hello frame yet. The whole handshake has a short
- * timeout. If there are too many, the oldest is closed, so that new connections always get a
+ * timeout. If too many connections are pending, the oldest is closed, so that new connections always get a
  * chance.
  */
 final class PendingHandshakes {
@@ -64,18 +64,20 @@ final class PendingHandshakes {
   /** Closes excess and timed-out connections. */
   private void evictStaleOrExcess() {
     List<Socket> evicted = new ArrayList<>();
-    long oldestAllowed = System.nanoTime() - HELLO_TIMEOUT_NANOS;
+    long nowNanos = System.nanoTime();
     synchronized (arrivalNanos) {
-      while (arrivalNanos.size() > MAX_CONNECTIONS
-          || (!arrivalNanos.isEmpty()
-              && arrivalNanos.firstEntry().getValue() - oldestAllowed < 0)) {
+      while (arrivalNanos.size() > MAX_CONNECTIONS || hasOldestTimedOut(nowNanos)) {
         evicted.add(arrivalNanos.pollFirstEntry().getKey());
       }
     }
     evicted.forEach(PendingHandshakes::closeQuietly);
   }
 
-  static void closeQuietly(Socket connection) {
+  private boolean hasOldestTimedOut(long nowNanos) {
+return !arrivalNanos.isEmpty() && nowNanos - arrivalNanos.firstEntry().getValue() > HELLO_TIMEOUT_NANOS;
+}
+
+static void closeQuietly(Socket connection) {
     try {
       connection.close();
     } catch (IOException e) {

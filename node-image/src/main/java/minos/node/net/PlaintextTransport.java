@@ -72,7 +72,7 @@ final class PlaintextTransport implements Transport {
     reactor.add(this);
   }
 
-  // On the reactor's thread
+  // Methods that run on the reactor's thread
 
   void register(Selector selector) {
     try {
@@ -135,7 +135,7 @@ final class PlaintextTransport implements Transport {
     }
   }
 
-  // On any thread
+  // Methods that run on any thread
 
   @Override
   public void flush() {
@@ -191,7 +191,7 @@ final class PlaintextTransport implements Transport {
   private void closeWith(IOException cause) {
     if (closed.compareAndSet(false, true)) {
       stream.close();
-      reactor.wakeUp(); // so the reactor frees the socket
+      reactor.wakeUp(); // the selector releases the closed socket at its next select
       receiver.onClosed(cause);
     }
   }

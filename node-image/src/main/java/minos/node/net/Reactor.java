@@ -60,7 +60,8 @@ public final class Reactor implements Closeable {
       int idleTimeoutMillis,
       Transport.Receiver receiver)
       throws IOException {
-    if (stream.channel().isEmpty()) {
+    boolean usesTls = stream.channel().isEmpty();
+if (usesTls) {
       stream.setReadTimeout(idleTimeoutMillis);
       return new TlsTransport(stream, outbox, maxFrameBytes, receiver, afterReads);
     }
@@ -74,7 +75,7 @@ public final class Reactor implements Closeable {
     selector.wakeup();
   }
 
-  /** Wakes the thread up, because connections were added or have something to send. */
+  /** Wakes the selector thread, so that it notices a closed connection or a partial write. */
   void wakeUp() {
     selector.wakeup();
   }
@@ -82,14 +83,14 @@ public final class Reactor implements Closeable {
   private void run() {
     try (selector) {
       while (!closing) {
-        int ignored = selector.select(key -> transportFor(key).onReady(buffer), IDLE_CHECK_MILLIS);
+        int ignored = selector.select(key -> attachedTransport(key).onReady(buffer), IDLE_CHECK_MILLIS);
         registerAdded();
         afterReads.run();
         closeIdleConnections();
       }
       registerAdded();
       for (SelectionKey key : selector.keys()) {
-        transportFor(key).close();
+        attachedTransport(key).close();
       }
     } catch (IOException | RuntimeException | Error e) {
       onFatal.accept(e);
@@ -102,7 +103,7 @@ public final class Reactor implements Closeable {
     }
   }
 
-  private static PlaintextTransport transportFor(SelectionKey key) {
+  private static PlaintextTransport attachedTransport(SelectionKey key) {
     return (PlaintextTransport) key.attachment();
   }
 
@@ -112,7 +113,7 @@ public final class Reactor implements Closeable {
     if (now - lastIdleCheck > TimeUnit.MILLISECONDS.toNanos(IDLE_CHECK_MILLIS)) {
       lastIdleCheck = now;
       for (SelectionKey key : selector.keys()) {
-        transportFor(key).closeIfIdle(now);
+        attachedTransport(key).closeIfIdle(now);
       }
     }
   }

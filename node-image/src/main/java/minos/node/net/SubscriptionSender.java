@@ -22,8 +22,9 @@ final class SubscriptionSender {
     NOT_SUBSCRIBED,
     /** The entries must be requested again, because the server was overloaded. */
     TO_ASK,
-    ASKED,
-    /** A batch is being written to the socket. */
+    /** The entries have been requested, and have not arrived yet. */
+ASKED,
+/** A batch is being written to the socket. */
     WRITING,
     ENDED
   }
@@ -68,7 +69,8 @@ final class SubscriptionSender {
 
   private void requestEntries() {
     state = State.ASKED;
-    if (!handler.watchEntries(nextIndex, onWatchResult) && state == State.ASKED) {
+    boolean isAccepted = handler.watchEntries(nextIndex, onWatchResult);
+if (!isAccepted && state == State.ASKED) {
       state = State.TO_ASK;
     }
   }
@@ -102,7 +104,7 @@ final class SubscriptionSender {
   }
 
   /**
-   * Ends a stalled subscription; called for each incoming frame, such as a ping.
+   * Repeats a rejected request for entries, or ends a stalled subscription. Called for each incoming frame, such as a ping.
    *
    * @return false if even the SubscriptionEnded frame could not be written in time
    */
@@ -116,7 +118,8 @@ final class SubscriptionSender {
     } else if (state == State.WRITING && waitedNanos > WRITE_TIMEOUT_NANOS) {
       end(new SubscriptionEnd.TooSlow(nextIndex));
     }
-    return state != State.ENDED || endFrameWritten || waitedNanos <= 2 * WRITE_TIMEOUT_NANOS;
+    boolean isEndFrameOverdue = state == State.ENDED && !endFrameWritten && waitedNanos > 2 * WRITE_TIMEOUT_NANOS;
+return !isEndFrameOverdue;
   }
 
   /** Ends the subscription, because the connection is closed. */

@@ -51,7 +51,7 @@ final class AppliedState {
   /** Discards the current state before a snapshot is loaded, to save memory. */
   void beginLoading(SnapshotMetadata metadata) {
     loadingSnapshot = Optional.of(metadata);
-    machine = new StateMachine(RaftRules.OF_THE_PAPER);
+    machine = new StateMachine(RaftRules.OF_THE_PAPER); // an empty placeholder
   }
 
   /**
@@ -104,7 +104,7 @@ final class AppliedState {
         throw new InvariantViolationException(
             "committed " + entry.id() + " cannot be decoded: " + e.getMessage());
       }
-      return new Reply.Done();
+      return new Reply.Done(); // a planted flaw skips the command
     }
   }
 }

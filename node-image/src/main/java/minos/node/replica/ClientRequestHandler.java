@@ -52,7 +52,7 @@ final class ClientRequestHandler {
    */
   Optional<Event> accept(ClientRequest request, Consumer<ClientResponse> callback, long nowNanos) {
     if (pending.size() >= rules.maxPendingRequests(Replica.MAX_PENDING_REQUESTS)) {
-      callback.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
+      callback.accept(new ClientResponse.Rejected(request.id(), /* leader= */ Optional.empty()));
       return Optional.empty();
     }
     long number = pending.add(new PendingRequest(request, callback, predictReply(request)));
@@ -78,12 +78,11 @@ final class ClientRequestHandler {
   }
 
   /**
-   * Predicts the reply to a command. Only planted bugs use this, and only they disable {@code
-   * stopsOnViolation}.
+   * Predicts the reply to a command, for planted flaws that answer with a guess.
    */
   private Optional<Reply> predictReply(ClientRequest request) {
-    return !rules.stopsOnViolation()
-            && request instanceof ClientRequest.Propose(long ignored, Command command)
+    boolean hasPlantedFlaw = !rules.stopsOnViolation();
+return hasPlantedFlaw && request instanceof ClientRequest.Propose(long ignored, Command command)
         ? state.machine().predictReply(command)
         : Optional.empty();
   }
@@ -121,8 +120,8 @@ final class ClientRequestHandler {
             instanceof ClientRequest.Read(long id, StateQuery query, var allowsFollower)) {
       Reply reply = state.machine().query(query);
       pending.answer(read.request(), waiting -> new ClientResponse.Answered(id, reply));
-    } else {
-      answerAdminOk(read.request());
+    } else { // the only other read is the admin request for the members
+answerAdminOk(read.request());
     }
   }
 

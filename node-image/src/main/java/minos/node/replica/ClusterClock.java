@@ -1,8 +1,7 @@
 package minos.node.replica;
 
 /**
- * The clock for session expiry: the latest log timestamp + the local monotonic time since. It
- * starts at 0 with a new log, and pauses only while there is no leader.
+ * The clock for session expiry: the latest timestamp in the log, plus the local monotonic time that has passed since then. The clock starts at 0 with a new log, and pauses only while there is no leader.
  */
 final class ClusterClock {
   private final int speedFactor;
@@ -23,7 +22,7 @@ final class ClusterClock {
     return nowNanos * speedFactor + offsetNanos;
   }
 
-  /** Adopts the time stamp of a command in the log. */
+  /** Moves the clock forward to the timestamp of a command in the log; never moves it back. */
   void advanceTo(long timeNanos, long nowNanos) {
     offsetNanos = Math.max(offsetNanos, timeNanos - nowNanos * speedFactor);
   }

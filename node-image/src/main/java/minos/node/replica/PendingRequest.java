@@ -11,23 +11,21 @@ import minos.raft.RaftRules;
 /**
  * An unanswered client request.
  *
- * @param predictedReply a guess made before execution; used only by planted bugs
+ * @param predictedReply a guess made before execution; used only by planted flaws
  */
 record PendingRequest(
     ClientRequest request, Consumer<ClientResponse> callback, Optional<Reply> predictedReply) {
 
   ClientResponse successResponse(Reply reply, RaftRules rules) {
-    Reply sentReply =
-        predictedReply
-            .filter(predicted -> !predicted.equals(reply) && !rules.answersWhatWasExecuted())
-            .orElse(reply);
+    boolean isMispredicted = predictedReply.isPresent() && !predictedReply.get().equals(reply);
+Reply sentReply = isMispredicted && !rules.answersWhatWasExecuted() ? predictedReply.get() : reply;
     return new ClientResponse.Answered(request.id(), sentReply);
   }
 
   ClientResponse abandonedResponse(Optional<NodeId> leader, RaftRules rules) {
-    return predictedReply
-        .filter(reply -> rules.reportsSuccessWhenDeposed())
-        .<ClientResponse>map(reply -> new ClientResponse.Answered(request.id(), reply))
-        .orElseGet(() -> new ClientResponse.Indeterminate(request.id(), leader));
+    if (predictedReply.isPresent() && rules.reportsSuccessWhenDeposed()) {
+return new ClientResponse.Answered(request.id(), predictedReply.get());
+}
+return new ClientResponse.Indeterminate(request.id(), leader);
   }
 }

@@ -136,17 +136,21 @@ public final class QueuedSnapshotOperations {
   /** Reads a chunk and sends it; does nothing if the snapshot no longer exists. */
   public void sendChunk(Effect.SendChunk effect) {
     diskExecutor.accept(() -> {
-      if (store.newest().isPresent() && store.newest().get().metadata().equals(effect.metadata())) {
+      if (isNewest(effect.metadata())) {
         SnapshotFile file = store.newest().get();
         if (effect.offset() == 0) {
-          file.verify(); // followers would reject a damaged snapshot again and again
+          file.verify(); // if it is damaged, fail here: followers would reject it again and again
         }
         send.accept(effect.to(), installRequest(effect, file));
       }
     });
   }
 
-  /** The message with the requested chunk. */
+  private boolean isNewest(SnapshotMetadata metadata) {
+return store.newest().isPresent() && store.newest().get().metadata().equals(metadata);
+}
+
+/** The message with the requested chunk. */
   private static Message installRequest(Effect.SendChunk effect, SnapshotFile file)
       throws IOException {
     Payload bytes = new Payload(file.read(effect.offset(), effect.maxBytes()));
@@ -178,18 +182,20 @@ public final class QueuedSnapshotOperations {
   private Event.SnapshotEvent storeChunk(SnapshotMetadata metadata, SnapshotChunk chunk)
       throws IOException {
     long nextOffset = store.storeChunk(chunk.offset(), chunk.bytes().bytes());
-    if (nextOffset != chunk.end() || !chunk.last()) {
+    boolean isComplete = nextOffset == chunk.end() && chunk.last();
+if (!isComplete) {
       return new Event.ChunkStored(metadata.last(), nextOffset);
     }
-    return store.finishReceived(metadata)
-        ? new Event.SnapshotReceived(metadata, nextOffset)
-        : new Event.ChunkStored(metadata.last(), 0);
+    boolean isValid = store.finishReceived(metadata);
+return isValid
+? new Event.SnapshotReceived(metadata, nextOffset)
+: new Event.ChunkStored(metadata.last(), 0); // the leader must start over at offset 0
   }
 
   /** Loads the state machine of a durable snapshot; then calls {@link Replica#onSnapshotLoaded}. */
   public void load(SnapshotMetadata metadata) {
     diskExecutor.accept(() -> {
-      if (store.newest().isPresent() && store.newest().get().metadata().equals(metadata)) {
+      if (isNewest(metadata)) {
         StateMachine machine = restore(store.newest().get(), rules);
         replicaExecutor.accept(replica -> replica.onSnapshotLoaded(metadata, machine));
       }

@@ -21,9 +21,7 @@ import minos.raft.RaftCore;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Connects a server's Raft core with its state machine. Executes the core's effects, and holds
- * pending messages, entries and client requests ({@link ClientRequestHandler}). It uses no threads,
- * clocks, sockets or files, but passes effects to its {@link ReplicaEnvironment} in order. Not
+ * Connects a server's Raft core with its state machine. Executes the core's effects, and holds pending messages, entries and client requests ({@link ClientRequestHandler}). It uses no threads, clocks, sockets or files itself: it passes such effects to its {@link ReplicaEnvironment} in order. Not
  * thread-safe.
  */
 public final class Replica {
@@ -119,7 +117,8 @@ public final class Replica {
 
   /** Called when all writes up to this number are durable. */
   public void onPersisted(long writeNumber) {
-    if (heldMessages.release(writeNumber)) {
+    boolean isNewlyDurable = heldMessages.release(writeNumber);
+if (isNewlyDurable) {
       step(new Event.Persisted(writeNumber));
     }
   }
@@ -187,7 +186,7 @@ public final class Replica {
     snapshot.onSnapshotEvent(event);
   }
 
-  /** Uses a loaded snapshot, unless a newer one was requested meanwhile. */
+  /** Installs a loaded snapshot, unless a newer one was requested meanwhile. */
   public void onSnapshotLoaded(SnapshotMetadata metadata, StateMachine restored) {
     if (state.tryInstall(metadata, restored, nowNanos)) {
       listener.snapshotInstalled(metadata.last());
@@ -233,7 +232,7 @@ public final class Replica {
     }
     boolean needsStateMachine =
         effect instanceof Effect.Apply || effect instanceof Effect.TakeSnapshot;
-    if (needsStateMachine && !(postponedEffects.isEmpty() && isStateReady())) {
+    if (needsStateMachine && (hasUnapplied() || !isStateReady())) {
       postponedEffects.addLast(effect);
     } else {
       runEffect(effect);

@@ -46,6 +46,6 @@ public interface ReplicaEnvironment {
     return false;
   }
 
-  /** Called when the membership changes; connects to all members. */
+  /** Called when the membership changes, so that the environment can connect to all members. */
   default void membershipChanged(Membership membership) {}
 }

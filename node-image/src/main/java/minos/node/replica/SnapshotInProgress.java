@@ -17,7 +17,7 @@ final class SnapshotInProgress {
   private Optional<SnapshotEncoder> encoder = Optional.empty();
   private Optional<SnapshotMetadata> metadata = Optional.empty();
 
-  /** The incoming snapshot whose failure was last reported; suppresses repeats on retries. */
+  /** The incoming snapshot that last failed; its failure is reported once, however often the leader retries. */
   private Optional<EntryId> lastReportedFailure = Optional.empty();
 
   SnapshotInProgress(ReplicaEnvironment environment, ReplicaListener listener) {
@@ -32,15 +32,16 @@ final class SnapshotInProgress {
   }
 
   void writeNextChunk() {
-    encoder.ifPresent(activeEncoder ->
-        activeEncoder
-            .nextChunk(CHUNK_BYTES)
-            .ifPresentOrElse(
-                environment.snapshots()::append,
-                () -> {
-                  encoder = Optional.empty();
-                  environment.snapshots().finish();
-                }));
+    if (encoder.isEmpty()) {
+return;
+}
+Optional<byte[]> chunk = encoder.get().nextChunk(CHUNK_BYTES);
+if (chunk.isPresent()) {
+environment.snapshots().append(chunk.get());
+} else {
+encoder = Optional.empty();
+environment.snapshots().finish();
+}
   }
 
   boolean isActive() {

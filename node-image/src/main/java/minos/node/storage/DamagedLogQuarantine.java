@@ -7,8 +7,7 @@ import minos.disk.Disk;
 /**
  * Moves the damaged part of a log aside, so that the server can continue with the rest. The lost
  * entries may have been acknowledged, so this class first writes a damage marker with the term to
- * the {@link TermAndVoteFile}; see {@link minos.raft.StorageRules#mayVoteWith}. It also increments
- * the term, so a leader cannot keep relying on those entries.
+ * the {@link TermAndVoteFile}; see {@link minos.raft.StorageRules#mayVoteWith}. It also increments the term. That deposes the current leader, which might still count on this server's copy of those entries.
  *
  * <p>If power fails midway, the next start finds the damage again or treats it as a torn write. The
  * marker survives either way.
@@ -23,7 +22,7 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
    */
   String quarantine(LogReader.ScanResult scanResult, SortedMap<Long, String> segmentNames)
       throws IOException {
-    long lastSegment = scanResult.headers().isEmpty() ? 0 : scanResult.headers().getLast().number();
+    long lastSegment = scanResult.lastReadableSegment();
     long oldest = voteFile.latestSlot().extent().firstSegment();
     String prefix =
         voteFile.recordDamage(
@@ -32,7 +31,7 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
       disk.rename(name, prefix + name);
       disk.fsyncFolder();
     }
-    if (lastSegment > 0 && scanResult.nonZeroEnd() > scanResult.intactEnd()) {
+    if (lastSegment > 0 && scanResult.hasBytesAfterIntactPart()) {
       String name = LogSegments.fileName(lastSegment);
       copy(name, prefix + name);
       zeroRange(name, scanResult.intactEnd(), scanResult.nonZeroEnd());

@@ -37,11 +37,12 @@ public final class DataFormatCheck {
     }
   }
 
-  private static void requireSupported(String name, Disk.File file) throws IOException {
+  /** Reads the file's header only for the exception that an unknown version causes. */
+private static void requireSupported(String name, Disk.File file) throws IOException {
     switch (name) {
       case TermAndVoteFile.FILE -> {
-        Optional<TermAndVoteFile.Slot> unusedFirst = TermAndVoteFile.read(file, 0);
-        Optional<TermAndVoteFile.Slot> unusedSecond = TermAndVoteFile.read(file, 1);
+        Optional<TermAndVoteFile.Slot> unusedFirst = TermAndVoteFile.read(file, /* slotIndex= */ 0);
+        Optional<TermAndVoteFile.Slot> unusedSecond = TermAndVoteFile.read(file, /* slotIndex= */ 1);
       }
       case IdentityFile.FILE -> IdentityFile.requireSupported(file);
       default -> {
@@ -54,7 +55,7 @@ public final class DataFormatCheck {
     try (SnapshotFile file = SnapshotFile.open(disk, SnapshotStore.FILE)) {
       long version = SnapshotDecoder.readVersion(file.readStatePrefix(STATE_HEAD_BYTES));
       if (version != SnapshotEncoder.VERSION) {
-        file.verify();
+        file.verify(); // throws if the version differs only because the file is damaged
         throw new UnsupportedFormatException(
             SnapshotStore.FILE + " (its state)", version, SnapshotEncoder.VERSION);
       }

@@ -102,7 +102,7 @@ public final class DurableLog implements AutoCloseable {
 
   private RecoveredState recoveredState(List<Entry> entries) {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    return new RecoveredState(slot.termAndVote(), Optional.empty(), entries, slot.damagedInTerm());
+    return new RecoveredState(slot.termAndVote(), /* snapshot= */ Optional.empty(), entries, slot.damagedInTerm());
   }
 
   /**
@@ -138,13 +138,14 @@ public final class DurableLog implements AutoCloseable {
     failed = false;
   }
 
-  private void beginWriting() throws IOException {
+  /** Marks the log as failed; the caller clears the mark once its writes have succeeded. */
+private void beginWriting() throws IOException {
     if (failed) {
       throw new IOException(
           LogSegments.fileName(manifest.newest().number())
               + ": cannot write, since an earlier write failed");
     }
-    failed = true; // until the commit succeeds
+    failed = true;
   }
 
   private void commitTermAndVote(TermAndVote termAndVote) throws IOException {
@@ -226,7 +227,7 @@ public final class DurableLog implements AutoCloseable {
   /**
    * Preallocates the next segment, which can be slow. May run concurrently with {@link #commit}.
    *
-   * @param betweenChunks runs between chunks, so that the disk can serve other writes
+   * @param betweenChunks runs after each chunk of the file is written, so that the disk can serve other writes
    * @return an error if the disk is full; the current segment stays usable
    * @throws IOException if an fsync fails; do not retry
    */
@@ -270,7 +271,8 @@ public final class DurableLog implements AutoCloseable {
 
   /** Starts a self-contained segment, and returns the earlier segments, which are now obsolete. */
   private List<SegmentHeader> beginResetSegment(EntryId newBase) throws IOException {
-    beginSegment(true, newBase, (int) manifest.newest().folderId(), 0);
+    int checksumSeed = (int) manifest.newest().folderId(); // no earlier record to chain from
+beginSegment(true, newBase, checksumSeed, /* requiredBytes= */ 0);
     return manifest.resetTo(newBase);
   }
 
@@ -283,7 +285,8 @@ public final class DurableLog implements AutoCloseable {
    */
   RecoveredState recoverWithoutSnapshot(RecoveredState state) throws IOException {
     String prefix = voteFile.recordDamage(manifest.extent());
-    if (base.equals(EntryId.NONE)) {
+    boolean startsAtFirstIndex = base.equals(EntryId.NONE);
+if (startsAtFirstIndex) {
       return recoveredState(state.log());
     }
     List<SegmentHeader> obsoleteSegments = beginResetSegment(EntryId.NONE);
@@ -294,7 +297,7 @@ public final class DurableLog implements AutoCloseable {
     return recoveredState(List.of());
   }
 
-  /** Closes the log and records its end, so that the next start notices if something is missing. */
+  /** Closes the log and records its length, so that the next start notices missing entries. */
   @Override
   public void close() throws IOException {
     try (TermAndVoteFile ballotFile = voteFile) {

@@ -18,8 +18,7 @@ public final class IdentityFile {
   private static final int FILE_BYTES = 12;
 
   /**
-   * Used only to recognize future versions. This build writes version 1, which is not a {@link
-   * VersionedBlock}.
+   * The magic number with which a future version of this file would begin, as a {@link VersionedBlock}. Version 1, which this build writes, has only the incarnation and its checksum.
    */
   private static final long MAGIC = 0x4d494e4f5349444eL; // "MINOSIDN"
 
@@ -41,7 +40,7 @@ public final class IdentityFile {
       if (stored.isPresent()) {
         return stored.get();
       }
-      long incarnation = randomNumber == Member.UNKNOWN ? 1 : randomNumber;
+      long incarnation = randomNumber == Member.UNKNOWN ? 1 : randomNumber; // UNKNOWN is reserved
       file.truncate(0);
       file.write(0, encode(incarnation));
       file.fsync();
@@ -55,7 +54,8 @@ public final class IdentityFile {
    * @throws UnsupportedFormatException if the file is intact but has another version
    */
   static void requireSupported(Disk.File file) throws IOException {
-    if (file.size() > FILE_BYTES && file.size() <= VolatileDisk.SECTOR_BYTES) {
+    boolean mayBeVersionedBlock = file.size() > FILE_BYTES && file.size() <= VolatileDisk.SECTOR_BYTES;
+if (mayBeVersionedBlock) {
       Optional<ByteBuffer> ignored =
           VersionedBlock.verifyAndRead(FILE, file.read(0, (int) file.size()), MAGIC, VERSION);
     }
@@ -63,15 +63,15 @@ public final class IdentityFile {
 
   private static byte[] encode(long incarnation) {
     byte[] bytes = ByteBuffer.allocate(FILE_BYTES).putLong(incarnation).array();
-    ByteBuffer.wrap(bytes).putInt(8, VersionedBlock.checksum(bytes, Long.BYTES));
+    ByteBuffer.wrap(bytes).putInt(Long.BYTES, VersionedBlock.checksum(bytes, Long.BYTES));
     return bytes;
   }
 
   private static Optional<Long> decode(byte[] bytes) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     long incarnation = buffer.getLong();
-    return buffer.getInt() == VersionedBlock.checksum(bytes, Long.BYTES)
-            && incarnation != Member.UNKNOWN
+    boolean isIntact = buffer.getInt() == VersionedBlock.checksum(bytes, Long.BYTES);
+return isIntact && incarnation != Member.UNKNOWN
         ? Optional.of(incarnation)
         : Optional.empty();
   }

@@ -21,7 +21,7 @@ final class LogReader {
   /**
    * Creates a reader.
    *
-   * @param slot the term-and-vote record, which lists the segments and batches that must exist
+   * @param slot the content of the term-and-vote file, whose extent says which segments and how many batches (one per fsync) must exist
    */
   LogReader(Disk disk, TermAndVoteFile.Slot slot, StorageRules rules) {
     this.disk = disk;
@@ -35,15 +35,24 @@ final class LogReader {
    * @param headers the headers of the fully or partly intact segments, in order
    * @param intactEnd the end offset of the last segment's intact part
    * @param nonZeroEnd the offset after that segment's last non-zero byte
-   * @param damage any corruption of acknowledged entries, after the intact part or in the next
-   *     segment
+   * @param damage the corruption that ended the scan, if any; unlike a torn write, it may have hit acknowledged entries
    */
   record ScanResult(
       LogRebuilder rebuilder,
       List<SegmentHeader> headers,
       long intactEnd,
       long nonZeroEnd,
-      Optional<LogCorruptedException> damage) {}
+      Optional<LogCorruptedException> damage) {
+
+/** The number of the last fully or partly intact segment; 0 if there is none. */
+long lastReadableSegment() {
+return headers.isEmpty() ? 0 : headers.getLast().number();
+}
+
+boolean hasBytesAfterIntactPart() {
+return nonZeroEnd > intactEnd;
+}
+}
 
   /**
    * Reads the segments in order, up to the first damage.
@@ -66,10 +75,11 @@ final class LogReader {
   private void readSegment(long number, String name, SortedMap<Long, String> segmentNames)
       throws IOException {
     if (!segmentNames.containsKey(number)) {
-      throw new LogCorruptedException(name, 0, "the file is missing, but a later one exists");
+      throw new LogCorruptedException(name, /* offset= */ 0, "the file is missing, but a later one exists");
     }
     try (Disk.File file = disk.open(name)) {
-      SegmentHeader header = linkSegment(readHeader(file, number, name), name);
+      SegmentHeader header = readHeader(file, number, name);
+linkSegment(header, name);
       headers.add(header);
       SegmentReader reader = new SegmentReader(name, file, header, rebuilder, rules);
       try {
@@ -82,7 +92,8 @@ final class LogReader {
         intactEnd = reader.intactEnd();
       }
     }
-    if (nonZeroEnd > intactEnd && number < segmentNames.lastKey()) {
+    boolean endsWithTornWrite = nonZeroEnd > intactEnd;
+if (endsWithTornWrite && number < segmentNames.lastKey()) {
       throw new LogCorruptedException(
           name, intactEnd, "incomplete batch that is not at the end of the log");
     }
@@ -111,18 +122,17 @@ final class LogReader {
     return header;
   }
 
-  private SegmentHeader linkSegment(SegmentHeader header, String name)
+  private void linkSegment(SegmentHeader header, String name)
       throws LogCorruptedException {
     if (headers.isEmpty()) {
       rebuilder.startAt(header);
-      return header;
+return;
     }
     Optional<String> mismatch = rebuilder.whyNotContiguous(header);
     if (mismatch.isPresent()) {
       throw new LogCorruptedException(name, 0, mismatch.get());
     }
     rebuilder.enterSegment(header);
-    return header;
   }
 
   private void checkNothingIsMissing(SortedMap<Long, String> segmentNames)

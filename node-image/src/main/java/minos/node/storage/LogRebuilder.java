@@ -14,15 +14,17 @@ import minos.raft.Payload;
  * only when its trailer is read.
  */
 final class LogRebuilder {
-  private EntryId base = EntryId.NONE;
+  private static final long NO_TRUNCATION = Long.MAX_VALUE;
+
+private EntryId base = EntryId.NONE;
   private final List<Entry> entries = new ArrayList<>();
   private final NavigableMap<Long, Long> truncations = new TreeMap<>();
   private long segmentNumber;
   private long batchCount;
   private int batchChecksum;
 
-  // The current batch: what it truncates, and what it then appends.
-  private long truncateFrom = Long.MAX_VALUE;
+  // The open batch, whose trailer has not been read: what it truncates, and what it then appends.
+  private long truncateFrom = NO_TRUNCATION;
   private final List<Entry> appended = new ArrayList<>();
   private int recordChecksum;
 
@@ -59,7 +61,7 @@ final class LogRebuilder {
   }
 
   void discardOpenBatch() {
-    truncateFrom = Long.MAX_VALUE;
+    truncateFrom = NO_TRUNCATION;
     appended.clear();
     recordChecksum = batchChecksum;
   }
@@ -78,7 +80,7 @@ final class LogRebuilder {
       case MEMBERSHIP ->
           append(new Entry(new EntryId(term, index), Entry.Kind.MEMBERSHIP, payload));
       case CUT -> truncate(index);
-      case BATCH_END -> endBatch(term);
+      case BATCH_END -> endBatch(term); // a trailer's term field holds the batch number
       case NOTHING -> Optional.of("a record of unknown kind");
     };
   }
@@ -102,7 +104,8 @@ final class LogRebuilder {
       return Optional.of(
           "truncation at index " + index + " of entries " + base.index() + " to " + last.index());
     }
-    if (!appended.isEmpty() && index > appended.getFirst().index()) {
+    boolean keepsPartOfOpenBatch = !appended.isEmpty() && index > appended.getFirst().index();
+if (keepsPartOfOpenBatch) {
       appended.subList((int) (index - appended.getFirst().index()), appended.size()).clear();
     } else {
       appended.clear();
@@ -115,7 +118,7 @@ final class LogRebuilder {
     if (number != batchCount + 1) {
       return Optional.of("batch " + number + " where " + (batchCount + 1) + " is expected");
     }
-    if (truncateFrom != Long.MAX_VALUE) {
+    if (truncateFrom != NO_TRUNCATION) {
       entries.subList(listIndex(truncateFrom), entries.size()).clear();
       truncations.merge(segmentNumber, truncateFrom, Math::min);
     }
@@ -126,12 +129,12 @@ final class LogRebuilder {
     return Optional.empty();
   }
 
-  /** The last entry, including the current batch. */
+  /** The last entry, including the open batch. */
   private EntryId lastReadEntry() {
     if (!appended.isEmpty()) {
       return appended.getLast().id();
     }
-    return truncateFrom == Long.MAX_VALUE ? lastCompleteEntry() : idAt(truncateFrom - 1);
+    return truncateFrom == NO_TRUNCATION ? lastCompleteEntry() : idAt(truncateFrom - 1);
   }
 
   private int listIndex(long index) {
@@ -146,7 +149,7 @@ final class LogRebuilder {
     return base;
   }
 
-  /** The last entry, excluding the current batch. */
+  /** The last entry, excluding the open batch. */
   EntryId lastCompleteEntry() {
     return entries.isEmpty() ? base : entries.getLast().id();
   }

@@ -21,10 +21,16 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   /** The maximum payload length: enough for a command that fills a network frame. */
   static final int MAX_PAYLOAD_BYTES = 17 << 20;
 
-  private static final int TRAILER_CHECKSUM_BYTES = 4;
+  /** Every record is padded to a multiple of this size. */
+static final int ALIGNMENT_BYTES = 8;
 
-  /** The size of the record that ends a batch, with its padding. */
-  static final int BATCH_END_BYTES = HEADER_BYTES + 8;
+/** The kind is stored in this many low bits of a long, and the term in the other bits. */
+private static final int KIND_BITS = 8;
+
+private static final int TRAILER_CHECKSUM_BYTES = 4;
+
+  /** The size of the record that ends a batch (its trailer), with its padding. */
+  static final int BATCH_END_BYTES = HEADER_BYTES + ALIGNMENT_BYTES;
 
   private static final int CHECKSUM_OFFSET = 4;
   private static final int KIND_OFFSET = 8;
@@ -38,7 +44,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
     COMMAND(2),
     /** Truncates the log from an index on. */
     CUT(3),
-    /** Ends a batch. */
+    /** The trailer that ends a batch, which is the records of one fsync. */
     BATCH_END(4),
     MEMBERSHIP(5);
 
@@ -67,13 +73,13 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
 
   /** Creates a record that removes all entries from this index on. */
   static LogRecord truncation(long index) {
-    return new LogRecord(Kind.CUT, 0, index, new byte[0]);
+    return new LogRecord(Kind.CUT, /* term= */ 0, index, new byte[0]);
   }
 
   /**
    * Creates the trailer record of a batch.
    *
-   * @param end the trailer's own offset
+   * @param end the offset of the trailer itself
    */
   static LogRecord batchEnd(SegmentHeader segment, long batchNumber, long batchStart, long end) {
     byte[] trailerChecksum =
@@ -89,7 +95,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
 
   /** The size of a record with a payload of this length. */
   static int sizeBytes(int payloadBytes) {
-    return (HEADER_BYTES + payloadBytes + 7) & ~7;
+    return (HEADER_BYTES + payloadBytes + ALIGNMENT_BYTES - 1) & -ALIGNMENT_BYTES; // rounds up
   }
 
   /**
@@ -99,8 +105,9 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
    */
   int writeTo(ByteBuffer buffer, int prevChecksum) {
     int start = buffer.position();
+    // The checksum field holds the previous checksum until this record's own is computed.
     buffer.putInt(payload.length).putInt(prevChecksum);
-    buffer.putLong(term << 8 | kind.code).putLong(index).put(payload);
+    buffer.putLong(term << KIND_BITS | kind.code).putLong(index).put(payload);
     while (buffer.position() < start + sizeBytes()) {
       buffer.put((byte) 0);
     }
@@ -121,7 +128,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
     return buffer.getInt(at);
   }
 
-  static int checksum(ByteBuffer buffer, int at) {
+  static int storedChecksum(ByteBuffer buffer, int at) {
     return buffer.getInt(at + CHECKSUM_OFFSET);
   }
 
@@ -135,7 +142,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   }
 
   static long term(ByteBuffer buffer, int at) {
-    return buffer.getLong(at + KIND_OFFSET) >>> 8;
+    return buffer.getLong(at + KIND_OFFSET) >>> KIND_BITS;
   }
 
   static long index(ByteBuffer buffer, int at) {
@@ -154,7 +161,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
    * @param buffer holds the whole record; unchanged afterwards
    */
   static boolean isIntact(ByteBuffer buffer, int at, int prevChecksum) {
-    int stored = checksum(buffer, at);
+    int stored = storedChecksum(buffer, at);
     buffer.putInt(at + CHECKSUM_OFFSET, prevChecksum);
     int computed = checksum(buffer, at, sizeBytes(payloadBytes(buffer, at)));
     buffer.putInt(at + CHECKSUM_OFFSET, stored);

@@ -41,7 +41,7 @@ record LogRecovery(
     }
     disk.delete(LogSegments.SPARE_FILE);
     disk.delete(LogSegments.TEMP_FILE);
-    TermAndVoteFile voteFile = voteFile();
+    TermAndVoteFile voteFile = openOrCreateVoteFile();
     SortedMap<Long, String> segmentNames = segments.list();
     segments.setNextNumber(segmentNames.isEmpty() ? 1 : segmentNames.lastKey() + 1);
     if (segmentNames.isEmpty()) {
@@ -51,7 +51,7 @@ record LogRecovery(
     return readAndRepair(voteFile, segmentNames);
   }
 
-  private TermAndVoteFile voteFile() throws IOException {
+  private TermAndVoteFile openOrCreateVoteFile() throws IOException {
     TermAndVoteFile voteFile;
     if (disk.names().contains(TermAndVoteFile.FILE)) {
       voteFile = TermAndVoteFile.open(disk, logger);
@@ -72,7 +72,8 @@ record LogRecovery(
 
   private RecoveredLog startEmpty(TermAndVoteFile voteFile) throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    if (slot.extent().lastSegment() > 0) {
+    boolean hadSegments = slot.extent().lastSegment() > 0;
+if (hadSegments) {
       throw new LogCorruptedException(
           LogSegments.fileName(slot.extent().lastSegment()),
           0,
@@ -82,31 +83,31 @@ record LogRecovery(
   }
 
   private static SegmentHeader firstHeader(TermAndVoteFile.Slot slot) {
-    return new SegmentHeader(
-        slot.folderId(), slot.owner(), 1, true, EntryId.NONE, 0, (int) slot.folderId(), 0);
+    int checksumSeed = (int) slot.folderId(); // no earlier record to chain from
+return new SegmentHeader(
+slot.folderId(), slot.owner(), /* number= */ 1, true, EntryId.NONE, /* priorBatches= */ 0, checksumSeed, /* fileBytes= */ 0);
   }
 
   private RecoveredLog createFirstSegment(TermAndVoteFile voteFile, SegmentHeader header)
       throws IOException {
-    Optional<String> spaceError = segments.preallocate(() -> {});
+    Optional<String> spaceError = segments.preallocate(/* betweenChunks= */ () -> {});
     if (spaceError.isPresent()) {
       throw new IOException(LogSegments.SPARE_FILE + ": " + spaceError.get());
     }
     LogRebuilder rebuilder = new LogRebuilder();
     rebuilder.startAt(header);
-    Disk.File file = segments.createSegment(header, 0);
+    Disk.File file = segments.createSegment(header, /* requiredBytes= */ 0);
     return new RecoveredLog(voteFile, rebuilder, List.of(header), file, SegmentHeader.BYTES);
   }
 
-  /** Removes segments that are no longer in use, left over from a crash. */
+  /** Removes the obsolete segments that a crash left behind: those before the recorded first segment, and those before a segment that resets the log. */
   private void dropObsoleteSegments(SortedMap<Long, String> segmentNames, TermAndVoteFile voteFile)
       throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
     long oldest = slot.extent().firstSegment();
     for (var segment : segmentNames.tailMap(oldest + 1).entrySet()) {
-      Optional<SegmentHeader> header =
-          readHeader(segment.getKey(), segment.getValue()).filter(SegmentHeader::resetsLog);
-      if (header.isPresent()) {
+      Optional<SegmentHeader> header = readHeader(segment.getKey(), segment.getValue());
+if (header.isPresent() && header.get().resetsLog()) {
         oldest = segment.getKey();
         TermAndVoteFile.Extent extent =
             new TermAndVoteFile.Extent(oldest, oldest, header.get().priorBatches());
@@ -132,11 +133,11 @@ record LogRecovery(
     DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, voteFile);
     if (scan.damage().isPresent()) {
       if (settings.rules().endsBeforeBadRecord(true)) {
-        discardDamage(scan, segmentNames, quarantine);
+        discardDamage(scan, segmentNames, quarantine); // only a planted flaw does this
       } else {
         quarantineDamage(scan, segmentNames, voteFile, quarantine);
       }
-    } else if (scan.nonZeroEnd() > scan.intactEnd()) {
+    } else if (scan.hasBytesAfterIntactPart()) {
       clearTornTail(scan, quarantine);
     }
     if (scan.headers().isEmpty()) {
@@ -180,7 +181,7 @@ record LogRecovery(
       SortedMap<Long, String> segmentNames,
       DamagedLogQuarantine quarantine)
       throws IOException {
-    long lastSegment = scan.headers().isEmpty() ? 0 : scan.headers().getLast().number();
+    long lastSegment = scan.lastReadableSegment();
     for (String name : segmentNames.tailMap(lastSegment + 1).values()) {
       disk.delete(name);
     }

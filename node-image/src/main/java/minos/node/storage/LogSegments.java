@@ -28,7 +28,10 @@ public final class LogSegments {
   /** The first segment has 1/16 of the maximum size; each further segment doubles. */
   private static final int FIRST_SEGMENT_DIVISOR = 16;
 
-  private final Disk disk;
+  /** Later segments have the maximum size; the bound keeps the doubling from overflowing. */
+private static final int LAST_DOUBLING_SEGMENT = 16;
+
+private final Disk disk;
   private final int maxBytes;
   private final StorageRules rules;
   private final Consumer<String> logger;
@@ -74,7 +77,7 @@ public final class LogSegments {
   /** The size of the segment with this number. */
   long capacity(long number) {
     long first = Math.max(SegmentHeader.BYTES, maxBytes / FIRST_SEGMENT_DIVISOR);
-    return number > FIRST_SEGMENT_DIVISOR ? maxBytes : Math.min(maxBytes, first << (number - 1));
+    return number > LAST_DOUBLING_SEGMENT ? maxBytes : Math.min(maxBytes, first << (number - 1));
   }
 
   /** Sets the number of the next segment. */
@@ -89,7 +92,7 @@ public final class LogSegments {
   /**
    * Allocates the spare file if there is none, which may take long.
    *
-   * @param betweenChunks runs between chunks, so that the disk can serve other writes
+   * @param betweenChunks runs after each chunk of the file is written, so that the disk can serve other writes
    * @return the reason if there is no space for the file
    * @throws IOException if an fsync fails; do not retry
    */
@@ -165,7 +168,7 @@ public final class LogSegments {
     }
     long bytes = Math.max(spareBytes, SegmentHeader.BYTES + requiredBytes);
     try (Disk.File file = disk.open(tempName)) {
-      file.write(bytes - 1, ByteBuffer.allocate(1));
+      file.write(bytes - 1, ByteBuffer.allocate(1)); // extends the file to its final length
       file.write(0, header.withFileBytes(bytes).encode());
       file.fsync();
     }

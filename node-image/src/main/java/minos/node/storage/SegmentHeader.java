@@ -15,7 +15,7 @@ import minos.raft.NodeId;
  * @param number the segment number, from 1
  * @param resetsLog whether all earlier segments are obsolete
  * @param base the entry before the segment's first entry
- * @param priorBatches the number of batches before this segment
+ * @param priorBatches the number of batches (one per fsync) before this segment
  * @param prevChecksum the checksum of the last record before this segment
  * @param fileBytes the size of the file, which never shrinks; 0 if unknown
  */
@@ -78,7 +78,7 @@ record SegmentHeader(
 
   /** Computes a batch trailer's checksum, which binds it to this segment and offset. */
   int trailerChecksum(long batch, long start, long end) {
-    ByteBuffer buffer = ByteBuffer.allocate(40).putLong(folderId).putLong(number);
+    ByteBuffer buffer = ByteBuffer.allocate(5 * Long.BYTES).putLong(folderId).putLong(number);
     buffer.putLong(batch).putLong(start).putLong(end);
     return VersionedBlock.checksum(buffer.array(), buffer.capacity());
   }

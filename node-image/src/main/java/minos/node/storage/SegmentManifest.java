@@ -51,7 +51,7 @@ final class SegmentManifest {
   }
 
   /**
-   * Creates the record that ends the current batch.
+   * Creates the record that ends the current batch, which is the records of one fsync.
    *
    * @param start offset of the batch in the newest segment
    * @param contentBytes size of its records, without the trailer
@@ -90,7 +90,7 @@ final class SegmentManifest {
         base,
         batchCount,
         previousChecksum,
-        0);
+/* fileBytes= */ 0);
   }
 
   void add(SegmentHeader next) {
@@ -103,11 +103,13 @@ final class SegmentManifest {
    * @return their headers, in order
    */
   List<SegmentHeader> removeCoveredBy(EntryId upTo) {
-    long firstKept =
-        headers.stream()
-            .filter(header -> header.base().index() <= upTo.index() && canStartLog(header))
-            .mapToLong(SegmentHeader::number)
-            .reduce(headers.getFirst().number(), (before, last) -> last);
+    long firstKept = headers.getFirst().number();
+for (SegmentHeader header : headers) {
+boolean areEarlierSegmentsCovered = header.base().index() <= upTo.index();
+if (areEarlierSegmentsCovered && canStartLog(header)) {
+firstKept = header.number();
+}
+}
     return removeBefore(firstKept);
   }
 
@@ -133,6 +135,6 @@ final class SegmentManifest {
   /** A segment can start the log only if no later record truncates the segment's base entry. */
   private boolean canStartLog(SegmentHeader segment) {
     long base = segment.base().index();
-    return truncations.tailMap(segment.number()).values().stream().allMatch(cut -> cut > base);
+    return truncations.tailMap(segment.number()).values().stream().allMatch(from -> from > base);
   }
 }

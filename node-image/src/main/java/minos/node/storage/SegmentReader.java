@@ -13,10 +13,9 @@ import minos.raft.StorageRules;
  * Reads one segment up to its last complete batch, and classifies any later bytes as a torn write
  * or damage.
  *
- * <p>Each batch is fsynced before the next starts, so only the last batch can be torn. A bad batch
- * followed by a later batch's trailer is therefore damage.
+ * <p>A batch is the records of one fsync, and ends with a trailer record. Each batch is fsynced before the next starts, so only the last batch can be torn. An invalid batch followed by a later batch's trailer is therefore damaged.
  *
- * <p>A bad last batch with an intact trailer is torn if it has an all-zero sector, and damaged
+ * <p>An invalid last batch with an intact trailer is torn if it has an all-zero sector, and damaged
  * otherwise. Segments start out zero-filled and are written once, so a sector lost to a power
  * failure reads as zeros.
  *
@@ -35,7 +34,8 @@ final class SegmentReader {
   private final StorageRules rules;
   private final long fileSize;
 
-  private ByteBuffer window = ByteBuffer.allocate(0);
+  /** The part of the file that is in memory, from the offset {@link #windowStart} on. */
+private ByteBuffer window = ByteBuffer.allocate(0);
   private long windowStart;
 
   private long position = SegmentHeader.BYTES;
@@ -71,16 +71,15 @@ final class SegmentReader {
     }
     rebuilder.discardOpenBatch();
     long nonZeroEnd = nonZeroEnd();
-    // Trailers are self-validating, so scan for one after the first bad record.
+    // Search behind the first invalid record for trailers, which have a checksum of their own.
     for (long at = position;
         at < nonZeroEnd && at + LogRecord.BATCH_END_BYTES <= fileSize;
-        at += 8) {
-      int index = loadWindow(at, LogRecord.BATCH_END_BYTES);
-      if (LogRecord.isBatchEnd(window, index, header, at)) {
-        requireTornWrite(
-            LogRecord.term(window, index),
-            LogRecord.index(window, index),
-            at + LogRecord.BATCH_END_BYTES);
+        at += LogRecord.ALIGNMENT_BYTES) {
+int inWindow = loadWindow(at, LogRecord.BATCH_END_BYTES);
+if (LogRecord.isBatchEnd(window, inWindow, header, at)) {
+long batchNumber = LogRecord.term(window, inWindow);
+long batchStart = LogRecord.index(window, inWindow);
+requireTornWrite(batchNumber, batchStart, at + LogRecord.BATCH_END_BYTES);
       }
     }
     return nonZeroEnd;
@@ -124,6 +123,7 @@ final class SegmentReader {
   private void replayRecord(LogRecord.Kind kind, int at) throws LogCorruptedException {
     long index = LogRecord.index(window, at);
     boolean isTrailer = kind == LogRecord.Kind.BATCH_END;
+    // A trailer's index field holds the offset at which its batch begins.
     if (isTrailer && index != intactEnd) {
       throw corrupted(position, "unexpected end of a batch that begins at offset " + index);
     }
@@ -133,7 +133,7 @@ final class SegmentReader {
             LogRecord.term(window, at),
             index,
             isTrailer ? Payload.EMPTY : new Payload(LogRecord.payload(window, at)),
-            LogRecord.checksum(window, at));
+            LogRecord.storedChecksum(window, at));
     if (error.isPresent()) {
       throw corrupted(position, error.get());
     }
@@ -143,10 +143,11 @@ final class SegmentReader {
   private long nonZeroEnd() throws IOException {
     long end = intactEnd;
     for (long from = intactEnd; from < fileSize; from = windowStart + window.capacity()) {
-      int start = loadWindow(from, 1);
+      int start = loadWindow(from, /* length= */ 1);
       byte[] bytes = window.array();
       int last = bytes.length;
-      if (Arrays.mismatch(bytes, start, last, ZEROS, 0, last - start) >= 0) {
+      boolean hasNonZeroByte = Arrays.mismatch(bytes, start, last, ZEROS, 0, last - start) >= 0;
+if (hasNonZeroByte) {
         while (bytes[last - 1] == 0) {
           last--;
         }
@@ -157,9 +158,9 @@ final class SegmentReader {
   }
 
   private void requireTornWrite(long batchNumber, long start, long end) throws IOException {
-    if (batchNumber != rebuilder.batchCount() + 1
-        || start != intactEnd
-        || !hasUnwrittenSector(end)) {
+    boolean followsIntactPart = batchNumber == rebuilder.batchCount() + 1 && start == intactEnd;
+boolean isTorn = followsIntactPart && hasUnwrittenSector(end);
+if (!isTorn) {
       throw corrupted(position, "wrong checksum before the end of batch " + batchNumber);
     }
   }
@@ -168,8 +169,8 @@ final class SegmentReader {
   private boolean hasUnwrittenSector(long end) throws IOException {
     long from = intactEnd;
     while (from < end) {
-      long to = from / VolatileDisk.SECTOR_BYTES * VolatileDisk.SECTOR_BYTES;
-      to = Math.min(end, to + VolatileDisk.SECTOR_BYTES);
+      long sectorStart = from - from % VolatileDisk.SECTOR_BYTES;
+long to = Math.min(end, sectorStart + VolatileDisk.SECTOR_BYTES);
       // Skip the last sector: it may hold only the trailer, which is intact.
       if (to < end && isZero(from, (int) (to - from))) {
         return true;

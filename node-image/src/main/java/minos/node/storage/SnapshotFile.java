@@ -34,30 +34,31 @@ public final class SnapshotFile implements AutoCloseable {
     ByteBuffer header = ByteBuffer.wrap(read(0, SnapshotWriter.PREAMBLE_BYTES));
     long magic = header.remaining() == SnapshotWriter.PREAMBLE_BYTES ? header.getLong() : 0;
     int version = version(magic);
-    if (version > 0 && version < SUPPORTED_VERSION) {
-      throw new UnsupportedFormatException(
-          name, version, SUPPORTED_VERSION); // old headers have no checksum
-    }
-    int length = version >= SUPPORTED_VERSION ? header.getInt() : -1;
+    boolean isSnapshot = version > 0;
+if (isSnapshot && version < SUPPORTED_VERSION) {
+      // An older header has no checksum that could rule out damage first.
+throw new UnsupportedFormatException(name, version, SUPPORTED_VERSION);
+}
+int length = isSnapshot ? header.getInt() : -1;
     this.stateOffset =
         SnapshotWriter.PREAMBLE_BYTES + (long) length + SnapshotWriter.HEADER_CRC_BYTES;
     if (length < 0 || stateOffset + SnapshotWriter.TRAILER_BYTES > size) {
-      throw new SnapshotCorruptedException(name, "damaged header", Optional.empty());
+      throw new SnapshotCorruptedException(name, "damaged header", /* metadata= */ Optional.empty());
     }
-    this.metadata = metadata(length, version);
+    this.metadata = readMetadata(length, version);
   }
 
-  /** The format version in a magic number; 0 if the file is not a snapshot. */
+  /** The format version, which is the last character of the magic number (2 in "MinosSn2"); 0 if the file is not a snapshot. */
   private static int version(long magic) {
     boolean isSnapshot = magic >>> Byte.SIZE == SnapshotWriter.MAGIC >>> Byte.SIZE;
     return isSnapshot ? Math.max(0, (int) (magic & 0xff) - '0') : 0;
   }
 
-  private SnapshotMetadata metadata(int length, int version) throws IOException {
+  private SnapshotMetadata readMetadata(int length, int version) throws IOException {
     byte[] header = read(0, (int) stateOffset);
     int checksumOffset = header.length - SnapshotWriter.HEADER_CRC_BYTES;
-    if (VersionedBlock.checksum(header, checksumOffset)
-        != ByteBuffer.wrap(header).getInt(checksumOffset)) {
+    int storedChecksum = ByteBuffer.wrap(header).getInt(checksumOffset);
+if (VersionedBlock.checksum(header, checksumOffset) != storedChecksum) {
       throw new SnapshotCorruptedException(name, "wrong checksum of the header", Optional.empty());
     }
     if (version > SUPPORTED_VERSION) {

@@ -101,7 +101,7 @@ public final class SnapshotStore implements AutoCloseable {
    */
   public SnapshotMetadata finish() throws IOException {
     SnapshotWriter writer = localWriter.orElseThrow();
-    writer.trailer();
+    writer.writeTrailer();
     fsync(writer);
     writer.close();
     try {
@@ -127,7 +127,7 @@ public final class SnapshotStore implements AutoCloseable {
    * Stores a chunk of a leader's snapshot.
    *
    * @param offset 0 to restart, otherwise the end of the previous chunk
-   * @return offset of the next chunk
+   * @return the offset of the next expected chunk; a chunk at an unexpected offset is ignored
    * @throws SnapshotWriteException if the write fails; all chunks are then discarded
    */
   public long storeChunk(long offset, byte[] chunk) throws IOException {

@@ -18,7 +18,8 @@ final class SnapshotWriter implements AutoCloseable {
   /** The magic number of a snapshot; its last character is the format version. */
   static final long MAGIC = 0x4d696e6f73536e32L; // "MinosSn2"
 
-  static final int PREAMBLE_BYTES = 12;
+  /** The size of the magic number and of the metadata's length, with which the header begins. */
+static final int PREAMBLE_BYTES = 12;
   static final int HEADER_CRC_BYTES = 4;
   static final int TRAILER_BYTES = 16;
   private static final int TRAILER_MAGIC = 0x456e6421; // "End!"
@@ -39,7 +40,8 @@ final class SnapshotWriter implements AutoCloseable {
             .putLong(MAGIC)
             .putInt(bytes.length)
             .put(bytes);
-    append(header.putInt(VersionedBlock.checksum(header.array(), header.position())).array());
+    header.putInt(VersionedBlock.checksum(header.array(), header.position()));
+append(header.array());
   }
 
   /**
@@ -57,7 +59,7 @@ final class SnapshotWriter implements AutoCloseable {
     checksum.update(bytes);
   }
 
-  void trailer() throws SnapshotWriteException {
+  void writeTrailer() throws SnapshotWriteException {
     append(trailer((int) checksum.getValue(), size));
   }
 

@@ -11,8 +11,7 @@ import minos.raft.SnapshotMetadata;
 
 /**
  * Reconciles the log and the newest snapshot at startup. Removes an obsolete log left by a power
- * failure during InstallSnapshot. Quarantines a damaged snapshot; its entries are lost unless the
- * log still has them. See {@link minos.raft.StorageRules#mayVoteWith}.
+ * failure during InstallSnapshot. Quarantines a damaged snapshot. Unless the log still has the snapshot's entries, the server may then not vote until it has received them again; see {@link minos.raft.StorageRules#mayVoteWith}.
  *
  * @param log the log that was just opened
  * @param logState the state recovered from the log
@@ -55,12 +54,7 @@ record StorageRecovery(
 
   private ServerStorage recoverWithoutSnapshot(SnapshotCorruptedException damage)
       throws IOException {
-    boolean nothingIsLost =
-        log.base().equals(EntryId.NONE)
-            && damage
-                .metadata()
-                .map(metadata -> logContains(metadata.last()))
-                .orElse(!settings.hasPeers());
+    boolean nothingIsLost = logHoldsAllEntriesOf(damage.metadata());
     if (!nothingIsLost && !settings.hasPeers()) {
       throw damage;
     }
@@ -82,7 +76,17 @@ record StorageRecovery(
     return new ServerStorage(log, SnapshotStore.open(disk, settings.rules()), remaining);
   }
 
-  private boolean logContains(EntryId last) {
+  /** Whether the log can replace a damaged snapshot, whose metadata may be unreadable. */
+private boolean logHoldsAllEntriesOf(Optional<SnapshotMetadata> snapshot) {
+boolean startsAtFirstIndex = log.base().equals(EntryId.NONE);
+if (!startsAtFirstIndex) {
+return false;
+}
+    // A server without peers never receives a snapshot, so its snapshot came from its own log.
+return snapshot.isPresent() ? logContains(snapshot.get().last()) : !settings.hasPeers();
+}
+
+private boolean logContains(EntryId last) {
     int position = Math.toIntExact(last.index() - 1);
     return position < logState.log().size() && logState.log().get(position).id().equals(last);
   }

@@ -46,7 +46,8 @@ public final class TermAndVoteFile implements AutoCloseable {
       return new Slot(folderId, owner, sequence + 1, newTermAndVote, damagedInTerm, newExtent);
     }
 
-    Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
+    /** The next slot, which records that the log was found damaged in this slot's term. */
+Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
       return new Slot(
           folderId, owner, sequence + 1, newTermAndVote, termAndVote.term(), remainingExtent);
     }
@@ -58,10 +59,10 @@ public final class TermAndVoteFile implements AutoCloseable {
    *
    * @param firstSegment first segment in use
    * @param lastSegment last segment; 0 if there is none yet
-   * @param batches number of batches
+   * @param batches number of batches in the log, one per fsync
    */
   record Extent(long firstSegment, long lastSegment, long batches) {
-    static final Extent EMPTY = new Extent(1, 0, 0);
+    static final Extent EMPTY = new Extent(/* firstSegment= */ 1, /* lastSegment= */ 0, /* batches= */ 0);
   }
 
   private TermAndVoteFile(Disk.File file, Slot latest, int latestSlotIndex) {
@@ -72,7 +73,7 @@ public final class TermAndVoteFile implements AutoCloseable {
 
   /** Creates the file; it is durable when this returns. */
   static TermAndVoteFile create(Disk disk, NodeId owner, long folderId) throws IOException {
-    Slot emptySlot = new Slot(folderId, owner, 1, TermAndVote.NONE, 0, Extent.EMPTY);
+    Slot emptySlot = new Slot(folderId, owner, /* sequence= */ 1, TermAndVote.NONE, /* damagedInTerm= */ 0, Extent.EMPTY);
     disk.delete(TEMP_FILE);
     try (Disk.File file = disk.open(TEMP_FILE)) {
       file.write(0, encode(emptySlot));
@@ -81,7 +82,7 @@ public final class TermAndVoteFile implements AutoCloseable {
     }
     disk.rename(TEMP_FILE, FILE);
     disk.fsyncFolder();
-    return new TermAndVoteFile(disk.open(FILE), emptySlot, 0);
+    return new TermAndVoteFile(disk.open(FILE), emptySlot, /* latestSlotIndex= */ 0);
   }
 
   /**
@@ -110,11 +111,12 @@ public final class TermAndVoteFile implements AutoCloseable {
     Slot latest = takeSecond ? second.orElseThrow() : first.orElseThrow();
     TermAndVoteFile voteFile = new TermAndVoteFile(file, latest, takeSecond ? 1 : 0);
     if (first.isEmpty() || second.isEmpty()) {
-      logger.accept(
-          FILE + ": slot " + (takeSecond ? 1 : 2) + " of two is damaged; using the other one");
+      int damagedSlotNumber = first.isEmpty() ? 1 : 2;
+logger.accept(
+FILE + ": slot " + damagedSlotNumber + " of two is damaged; using the other one");
     }
     if (!first.equals(second)) {
-      voteFile.write(latest); // write the other slot, too, with an fsync
+      voteFile.write(latest); // repairs the outdated or damaged slot
     } else {
       file.fsync();
     }
@@ -144,7 +146,7 @@ public final class TermAndVoteFile implements AutoCloseable {
    */
   String recordDamage(Extent remainingExtent) throws IOException {
     long term = latest.termAndVote().term();
-    write(latest.withDamage(new TermAndVote(term + 1, Optional.empty()), remainingExtent));
+    write(latest.withDamage(new TermAndVote(term + 1, /* votedFor= */ Optional.empty()), remainingExtent));
     fsync();
     return quarantinePrefix(term);
   }

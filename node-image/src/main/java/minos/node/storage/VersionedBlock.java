@@ -16,8 +16,7 @@ final class VersionedBlock {
   private VersionedBlock() {}
 
   /**
-   * Creates a block of this size, to be filled with content and then {@link #finishWithChecksum
-   * sealed}.
+   * Creates a block of this size; the caller adds content, then calls {@link #finishWithChecksum}.
    */
   static ByteBuffer allocate(int bytes, long magic, int version) {
     return ByteBuffer.allocate(bytes).putLong(magic).putInt(version);

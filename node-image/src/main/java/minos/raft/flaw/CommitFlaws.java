@@ -2,7 +2,9 @@ package minos.raft.flaw;
 
 import java.util.List;
 
-/** Flaws in committing and applying entries. */
+/**
+ * Flaws in committing and applying entries. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ */
 final class CommitFlaws {
   static final List<Flaw> ALL =
       List.of(
@@ -23,7 +25,7 @@ final class CommitFlaws {
           },
 
           // A leader may count itself only once its write is durable (dissertation §10.2.1). Here
-          // entries commit one replica short.
+          // an entry commits with one copy fewer than a majority.
           new Flaw(
               "CM03",
               "A leader counts its own copy of an entry before it is on disk.",
@@ -38,7 +40,8 @@ final class CommitFlaws {
             }
           },
 
-          // A leader counts once toward a majority (§5.3). Here entries commit one replica short.
+          // A leader counts once toward a majority (§5.3). Here an entry commits with one copy
+          // fewer than a majority.
           new Flaw(
               "CM04",
               "A leader counts itself twice in a majority.",

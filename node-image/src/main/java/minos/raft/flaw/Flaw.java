@@ -19,10 +19,10 @@ public abstract class Flaw implements RaftRules {
       String id,
       String title,
       String citation,
-      ViolatedProperty breaks,
-      String schedule,
-      FlawVisibility... shows) {
-    this(new Card(id, title, citation, breaks, schedule, Set.of(shows)));
+      ViolatedProperty violated,
+String howToTrigger,
+FlawVisibility... observers) {
+this(new Card(id, title, citation, violated, howToTrigger, Set.of(observers)));
   }
 
   public final Card card() {

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.SortedSet;
 import minos.raft.NodeId;
 
-/** Flaws in changes of membership. */
+/**
+ * Flaws in changes of membership. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ */
 final class MembershipFlaws {
   static final List<Flaw> ALL =
       List.of(

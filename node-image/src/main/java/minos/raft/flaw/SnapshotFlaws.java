@@ -4,7 +4,9 @@ import java.util.List;
 import minos.raft.EntryId;
 import minos.raft.Membership;
 
-/** Flaws in snapshots and compaction. */
+/**
+ * Flaws in snapshots and compaction. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ */
 final class SnapshotFlaws {
   static final List<Flaw> ALL =
       List.of(

@@ -4,7 +4,9 @@ import java.util.List;
 import minos.raft.NodeId;
 import minos.raft.Payload;
 
-/** Flaws in the execution of commands. */
+/**
+ * Flaws in the execution of commands. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ */
 final class StateMachineFlaws {
   static final List<Flaw> ALL =
       List.of(
@@ -23,8 +25,9 @@ final class StateMachineFlaws {
               byte[] bytes = command.bytes().clone();
               int last = bytes.length - 1;
               boolean isDigit = last >= 0 && bytes[last] >= '0' && bytes[last] <= '9';
-              if (isDigit && server.name().hashCode() % 2 == 0) {
-                bytes[last] ^= 1;
+              boolean isAffectedServer = server.name().hashCode() % 2 == 0; // about half of them
+if (isDigit && isAffectedServer) {
+bytes[last] ^= 1; // swaps the digits 0 and 1, 2 and 3, and so on
               }
               return new Payload(bytes);
             }

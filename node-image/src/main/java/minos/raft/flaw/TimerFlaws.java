@@ -2,12 +2,14 @@ package minos.raft.flaw;
 
 import java.util.List;
 
-/** Flaws in timers. */
+/**
+ * Flaws in timers. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ */
 final class TimerFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Denying a vote must not reset the election timer (figure 2). Here a hopeless candidate
-          // keeps others from campaigning.
+          // Denying a vote must not reset the election timer (figure 2). Here a candidate that
+          // cannot win keeps others from campaigning.
           new Flaw(
               "TM01",
               "A voter restarts its election timeout for every candidate, even if it denies its"
