@@ -61,7 +61,7 @@ final class CiSafeWriter extends PrintWriter {
       int pendingStart = offset;
       for (int index = offset; index < offset + length; index++) {
         boolean completesMarker = appendAndMatch(text.charAt(index));
-if (completesMarker) {
+        if (completesMarker) {
           target.write(text, pendingStart, index - pendingStart);
           target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(index)));
           pendingStart = index + 1;
@@ -85,8 +85,8 @@ if (completesMarker) {
       return false;
     }
     boolean isPrintableAscii = next >= ' ' && next <= '~';
-boolean isIndentation = next == ' ' && lineTail.isEmpty();
-if (!isPrintableAscii || isIndentation) {
+    boolean isIndentation = next == ' ' && lineTail.isEmpty();
+    if (!isPrintableAscii || isIndentation) {
       return false;
     }
     if (lineTail.length() == 2 * TAIL_LENGTH) {
@@ -94,7 +94,7 @@ if (!isPrintableAscii || isIndentation) {
     }
     lineTail.append(Character.toLowerCase(next));
     boolean canEndMarker = next == ':' || next == '[';
-return canEndMarker && endsWithMarker();
+    return canEndMarker && endsWithMarker();
   }
 
   private boolean endsWithMarker() {

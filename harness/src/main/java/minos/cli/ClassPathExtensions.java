@@ -64,11 +64,11 @@ final class ClassPathExtensions implements InstalledExtensions {
   private static String explanation(Class<?> service, ClassLoader loader, Error failure) {
     String message = String.valueOf(failure.getMessage()).replace('/', '.');
     String file = "META-INF/services/" + service.getName();
-    List<String> tokens = Arrays.asList(message.split("[^\\w.$]+"));
+    List<String> wordsInMessage = Arrays.asList(message.split("[^\\w.$]+"));
     try {
       for (URL url : Collections.list(loader.getResources(file))) {
         for (String name : providerNames(url)) {
-          if (tokens.contains(name)) {
+          if (wordsInMessage.contains(name)) {
             return "%s on MINOS_CP names the class %s: %s; fix that line or recompile the class"
                 .formatted(url.getPath().replaceFirst("^file:", ""), name, reason(failure));
           }

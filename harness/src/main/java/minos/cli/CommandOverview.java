@@ -84,7 +84,10 @@ final class CommandOverview {
                 .collect(Collectors.joining(", ")));
   }
 
-  /** Returns a command's annotation. Unwraps a picocli {@code CommandLine}, in which a user's command with subcommands may arrive. */
+  /**
+   * Returns a command's annotation. Unwraps a picocli {@code CommandLine}, in which a user's
+   * command with subcommands may arrive.
+   */
   private static @Nullable Command annotation(Object command) {
     Command annotation = command.getClass().getAnnotation(Command.class);
     return annotation == null && command instanceof CommandLine line

@@ -24,7 +24,7 @@ public record ConsoleTestRun(
     this(
         console,
         run -> Optional.of(run.info().repeatCommand(run.folder().path().toString())),
-        false);
+        /* isVerbose= */ false);
   }
 
   /** Runs the test, writes its files, and prints the report. */

@@ -115,13 +115,15 @@ final class ConvertCommand implements Callable<Integer> {
     }
     try {
       List<String> lossNotes;
-if (writesFolder) {
-  lossNotes = ExportFolderWriter.write(loaded.columns(), tool.orElseThrow(), Path.of(input), Path.of(output));
-} else if (output.equals(STDIO_ARGUMENT)) {
-  lossNotes = writeToStdout(loaded, printer);
-} else {
-  lossNotes = writeToFile(loaded, printer);
-}
+      if (writesFolder) {
+        lossNotes =
+            ExportFolderWriter.write(
+                loaded.columns(), tool.orElseThrow(), Path.of(input), Path.of(output));
+      } else if (output.equals(STDIO_ARGUMENT)) {
+        lossNotes = writeToStdout(loaded, printer);
+      } else {
+        lossNotes = writeToFile(loaded, printer);
+      }
       loaded.notes().forEach(note -> console.complain("note: " + input + ": " + note));
       lossNotes.forEach(note -> console.complain("note: " + note));
       return ExitCode.VALID;

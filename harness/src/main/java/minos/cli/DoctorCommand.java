@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
     })
 final class DoctorCommand implements Callable<Integer> {
   /** The column widths of status, subject and detail. */
-private static final TextTable TABLE = new TextTable(7, 23, 0);
+  private static final TextTable TABLE = new TextTable(7, 23, 0);
 
   private final Console console;
 
@@ -85,11 +85,11 @@ private static final TextTable TABLE = new TextTable(7, 23, 0);
     }
 
     if (fix) {
-  boolean isInstalled = installComponents();
-  if (!isInstalled) {
-    return ExitCode.FAILED;
-  }
-}
+      boolean isInstalled = installComponents();
+      if (!isInstalled) {
+        return ExitCode.FAILED;
+      }
+    }
     boolean usable = new Doctor(this::print, this::cleanUpKilledRuns).checkAll();
     print(knossosFinding());
     console.say(
@@ -104,19 +104,21 @@ private static final TextTable TABLE = new TextTable(7, 23, 0);
     return usable ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
-  /** Returns false on a failure. A failure to fetch Knossos counts only with {@code --only knossos}. */
-private boolean installComponents() {
-  if (onlyComponent == Component.KNOSSOS) {
-    return ensureKnossos();
+  /**
+   * Returns false on a failure. A failure to fetch Knossos counts only with {@code --only knossos}.
+   */
+  private boolean installComponents() {
+    if (onlyComponent == Component.KNOSSOS) {
+      return ensureKnossos();
+    }
+    if (onlyComponent != Component.CONTAINERS) {
+      boolean unused = ensureKnossos();
+    }
+    return installDocker();
   }
-  if (onlyComponent != Component.CONTAINERS) {
-    boolean unused = ensureKnossos();
-  }
-  return installDocker();
-}
 
-/**
- * Fetches Knossos if it is missing, and returns whether it is available. Minos works without
+  /**
+   * Fetches Knossos if it is missing, and returns whether it is available. Minos works without
    * Knossos, so a failure is only printed.
    */
   private boolean ensureKnossos() {

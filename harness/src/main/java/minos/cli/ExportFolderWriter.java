@@ -31,7 +31,7 @@ final class ExportFolderWriter {
     Path tempFolder = Path.of(target + ".part");
     try {
       boolean isEmptyFolder = Files.isDirectory(target) && Folders.children(target).isEmpty();
-if (Files.exists(target) && !isEmptyFolder) {
+      if (Files.exists(target) && !isEmptyFolder) {
         throw new BadArguments(target + " exists; name a new folder");
       }
       if (Files.exists(tempFolder)) {

@@ -16,14 +16,14 @@ import minos.text.TextTable;
 record HostsCheck(Console console, TextTable table) {
   /** Examines the hosts, and returns whether a run can use all of them. */
   boolean run(List<String> hosts, boolean fix) throws IOException {
-    List<MachineDoctor.Report> reports = MachineDoctor.examine(hosts, false);
+    List<MachineDoctor.Report> reports = MachineDoctor.examine(hosts, /* shouldMark= */ false);
     List<String> unmarked =
         reports.stream()
             .filter(it -> it.whyUnusable().isEmpty() && !it.isMarked())
             .map(MachineDoctor.Report::host)
             .toList();
     if (fix && !unmarked.isEmpty() && askForConfirmation(unmarked)) {
-      reports = MachineDoctor.examine(hosts, true);
+      reports = MachineDoctor.examine(hosts, /* shouldMark= */ true);
     }
     reports.forEach(this::print);
     return reports.stream().allMatch(it -> it.whyUnusable().isEmpty() && it.isMarked());
@@ -32,8 +32,9 @@ record HostsCheck(Console console, TextTable table) {
   private boolean askForConfirmation(List<String> hosts) throws IOException {
     console.say(MachineDoctor.CONSENT_TEXT);
     console.say("Mark " + String.join(", ", hosts) + "? Type yes:");
-    BufferedReader stdin = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-return "yes".equals(stdin.readLine());
+    BufferedReader stdin =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    return "yes".equals(stdin.readLine());
   }
 
   private void print(MachineDoctor.Report report) {

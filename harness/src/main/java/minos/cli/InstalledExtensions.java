@@ -82,9 +82,9 @@ public interface InstalledExtensions {
   default Workload workload(Test test) throws BadArguments {
     String name = test.clients().workload();
     boolean isDefinedByStore =
-!test.deployment().program().isEmpty()
-&& workloads().stream().noneMatch(it -> it.name().equals(name));
-return isDefinedByStore ? workload(name, system(test.deployment())) : workload(name);
+        !test.deployment().program().isEmpty()
+            && workloads().stream().noneMatch(it -> it.name().equals(name));
+    return isDefinedByStore ? workload(name, system(test.deployment())) : workload(name);
   }
 
   /** The system of a recorded run. */
@@ -175,7 +175,7 @@ return isDefinedByStore ? workload(name, system(test.deployment())) : workload(n
   private static BadArguments unknownNameError(String kind, String name, List<String> known) {
     // With no similar name, this is probably a user's class from a recorded run, not a typo.
     String hint =
-        ClosestMatch.of(name, known).isEmpty()
+        ClosestMatch.find(name, known).isEmpty()
             ? "; if it is your own, add its classes to MINOS_CP"
             : "";
     return new BadArguments(ClosestMatch.unknownMessage(kind, name, known) + hint);

@@ -36,20 +36,20 @@ public final class InterruptHandlers {
 
   private static void install(String name, Runnable onSignal) {
     try {
-      Class<?> signal = Class.forName("sun.misc.Signal");
-      Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      Class<?> signalClass = Class.forName("sun.misc.Signal");
+      Class<?> handlerClass = Class.forName("sun.misc.SignalHandler");
       Object proxy =
           Proxy.newProxyInstance(
               InterruptHandlers.class.getClassLoader(),
-              new Class<?>[] {handler},
+              new Class<?>[] {handlerClass},
               (self, method, arguments) -> {
                 if (method.getName().equals("handle")) {
                   onSignal.run();
                 }
                 return null;
               });
-      Method handle = signal.getMethod("handle", signal, handler);
-      Object namedSignal = signal.getConstructor(String.class).newInstance(name);
+      Method handle = signalClass.getMethod("handle", signalClass, handlerClass);
+      Object namedSignal = signalClass.getConstructor(String.class).newInstance(name);
       // Signal.handle(new Signal(name), proxy)
       handle.invoke(null, namedSignal, proxy);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {

@@ -136,7 +136,7 @@ final class ListCommand implements Callable<Integer> {
   }
 
   private void printTopic(String name, @Nullable SystemUnderTest store) {
-    tables(name, store).forEach(table -> print(table.heading(), table.entries()));
+    tables(name, store).forEach(table -> printTable(table.heading(), table.entries()));
     if (!name.equals("faults")) {
       return;
     }
@@ -149,23 +149,24 @@ final class ListCommand implements Callable<Integer> {
 
   private List<TopicTable> tables(String name, @Nullable SystemUnderTest store) {
     return switch (name) {
-      case "workloads" -> table("workloads (--workload)", summaries(workloads(store)));
-      case "settings" -> table("settings of workloads (--set)", settings(workloads(store)));
-      case "systems" -> table("systems (--system)", systems());
+      case "workloads" -> singleTable("workloads (--workload)", summaries(workloads(store)));
+      case "settings" -> singleTable("settings of workloads (--set)", settings(workloads(store)));
+      case "systems" -> singleTable("systems (--system)", systems());
       case "stores" -> stores();
       case "faults" -> faults();
-      case "schedules" -> table("fault schedules (--fault-schedule)", schedules());
+      case "schedules" -> singleTable("fault schedules (--fault-schedule)", schedules());
       case "flaws" -> extensions.systems().stream().map(ListCommand::flaws).toList();
-      case "models" -> table("models (check --model)", Models.summaries());
+      case "models" -> singleTable("models (check --model)", Models.summaries());
       case "consistency" ->
-          table(
+          singleTable(
               "consistency models (check --consistency)", InstalledExtensions.consistencyModels());
-      case "checks" -> table("aggregate checks (check --checks)", AggregateChecks.summaries());
+      case "checks" ->
+          singleTable("aggregate checks (check --checks)", AggregateChecks.summaries());
       default -> throw new IllegalArgumentException("unknown topic " + name);
     };
   }
 
-  private static List<TopicTable> table(String heading, Map<String, String> entries) {
+  private static List<TopicTable> singleTable(String heading, Map<String, String> entries) {
     return List.of(new TopicTable(heading, entries));
   }
 
@@ -211,7 +212,7 @@ final class ListCommand implements Callable<Integer> {
   private List<TopicTable> stores() {
     Map<String, String> versions = new LinkedHashMap<>();
     extensions.versionedSystems().forEach(stores -> versions.putAll(stores.summaries()));
-    return table(
+    return singleTable(
         "real stores, fetched on first use (--system NAME@VERSION; default: the newest version)",
         versions);
   }
@@ -245,7 +246,7 @@ final class ListCommand implements Callable<Integer> {
   }
 
   private void printFaultsOf(SystemUnderTest store) {
-    print("additional faults that this store defines (--faults)", store.customFaults());
+    printTable("additional faults that this store defines (--faults)", store.customFaults());
     printFaultSupport(store);
   }
 
@@ -266,9 +267,9 @@ final class ListCommand implements Callable<Integer> {
             .means(world)
             .forEach((capability, method) -> injectionMethods.put(capability.label(), method));
       }
-      print(
+      printTable(
           "faults unavailable for " + system.name() + " in " + world.label(), missingCapabilities);
-      print(
+      printTable(
           "how faults are injected into " + system.name() + " in " + world.label(),
           injectionMethods);
     }
@@ -281,7 +282,7 @@ final class ListCommand implements Callable<Integer> {
         .collect(Collectors.joining(", "));
   }
 
-  private void print(String heading, Map<String, String> entries) {
+  private void printTable(String heading, Map<String, String> entries) {
     if (entries.isEmpty()) {
       return;
     }

@@ -76,8 +76,8 @@ public final class Main {
   }
 
   /**
-   * Exits with the code. For code 0 it just returns if the JVM then ends by itself, since {@link System#exit} spends 50 ms
-   * searching all jars for a logger.
+   * Exits with the code. For code 0 it just returns if the JVM then ends by itself, since {@link
+   * System#exit} spends 50 ms searching all jars for a logger.
    */
   static void exit(int code) {
     ProcessGroups.killAll();
@@ -123,11 +123,11 @@ public final class Main {
     // The next three cases bypass picocli, which takes longer to load than they take to run.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
       List.of(new VersionText().getVersion()).forEach(console::say);
-return ExitCode.VALID;
+      return ExitCode.VALID;
     }
     if (args.length == 1 && List.of("--help", "-h").contains(args[0])) {
       console.print(overview(console, extensions));
-return ExitCode.VALID;
+      return ExitCode.VALID;
     }
     Optional<CheckCommand> check =
         args.length > 1 && args[0].equals("check")
@@ -141,9 +141,9 @@ return ExitCode.VALID;
       }
     }
     Supplier<Object> commandFactory =
-        args.length == 0 ? null : commands(console, extensions).get(args[0]);
+        args.length == 0 ? null : builtInCommands(console, extensions).get(args[0]);
     if (commandFactory == null) {
-      return commandLine(console, extensions).execute(args);
+      return fullCommandLine(console, extensions).execute(args);
     }
     CommandLine cli = new CommandLine(new Minos());
     cli.addSubcommand(commandFactory.get());
@@ -157,18 +157,21 @@ return ExitCode.VALID;
             .map(it -> it.command(console));
     return CommandOverview.of(
         Stream.concat(
-            commands(console, extensions).values().stream().map(Supplier::get), extensionCommands));
+            builtInCommands(console, extensions).values().stream().map(Supplier::get),
+            extensionCommands));
   }
 
   /** Creates the built-in commands and the {@link Subcommand}s of other modules. */
-  static CommandLine commandLine(Console console, InstalledExtensions extensions) {
+  static CommandLine fullCommandLine(Console console, InstalledExtensions extensions) {
     CommandLine cli = new CommandLine(new Minos());
     // Replace picocli's help text with a single section, the overview.
     cli.getCommandSpec()
-.usageMessage()
-.sectionKeys(List.of("all"))
+        .usageMessage()
+        .sectionKeys(List.of("all"))
         .sectionMap(Map.of("all", help -> overview(console, extensions)));
-    commands(console, extensions).values().forEach(command -> cli.addSubcommand(command.get()));
+    builtInCommands(console, extensions)
+        .values()
+        .forEach(command -> cli.addSubcommand(command.get()));
     cli.addSubcommand(new AutoComplete.GenerateCompletion());
     addSubcommands(cli, console, extensions);
     return configure(cli, console);
@@ -178,7 +181,7 @@ return ExitCode.VALID;
    * The built-in commands by name. They are created lazily, since picocli needs about 10 ms for
    * each.
    */
-  private static Map<String, Supplier<Object>> commands(
+  private static Map<String, Supplier<Object>> builtInCommands(
       Console console, InstalledExtensions extensions) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
     commands.put("run", () -> new RunCommand(console, extensions));
@@ -261,7 +264,7 @@ return ExitCode.VALID;
   private static String suggestion(UnmatchedArgumentException unmatched) {
     var commandSpec = unmatched.getCommandLine().getCommandSpec();
     String argument = unmatched.getUnmatched().getFirst();
-    return ClosestMatch.of(
+    return ClosestMatch.find(
             argument,
             argument.startsWith("-")
                 ? commandSpec.optionsMap().keySet()
@@ -313,7 +316,8 @@ return ExitCode.VALID;
 
   private static String badPathMessage(InvalidPathException e) {
     boolean hasNonAscii = e.getInput().chars().anyMatch(character -> character > Byte.MAX_VALUE);
-return hasNonAscii ? "%s: Java cannot use this file name in the present locale; set LC_ALL=C.UTF-8"
+    return hasNonAscii
+        ? "%s: Java cannot use this file name in the present locale; set LC_ALL=C.UTF-8"
             .formatted(e.getInput())
         : "%s: not a file name: %s".formatted(e.getInput(), e.getReason());
   }

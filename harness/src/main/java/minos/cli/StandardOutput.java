@@ -51,9 +51,9 @@ final class StandardOutput extends FilterOutputStream {
             .map(e -> String.valueOf(e.getMessage()))
             .filter(message -> !message.contains("Broken pipe"));
     if (errorMessage.isEmpty()) {
-  return code;
-}
-console.complain("cannot write to standard output: " + errorMessage.get());
-return code == ExitCode.INVALID ? code : ExitCode.FAILED;
+      return code;
+    }
+    console.complain("cannot write to standard output: " + errorMessage.get());
+    return code == ExitCode.INVALID ? code : ExitCode.FAILED;
   }
 }

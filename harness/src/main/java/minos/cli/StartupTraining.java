@@ -30,8 +30,8 @@ public final class StartupTraining {
 
     // An empty loop on two threads loads the classes that a history with several keys needs.
     ParallelLoop.forEachIndex(2, 2, key -> {});
-boolean trainsAllCommands = !args[0].equals("check");
-if (trainsAllCommands) {
+    boolean trainsAllCommands = !args[0].equals("check");
+    if (trainsAllCommands) {
       Main.execute(console, extensions, "check", "--json", args[1]);
       Main.execute(
           console, extensions, "check", args[args.length - 1], "--model-program", MODEL_PROGRAM);

@@ -22,7 +22,7 @@ public final class StatusLine implements RunListener {
   private final Console console;
   private final LongSupplier clock;
   private final long startNanos;
-  private long shownAt;
+  private long lastShownNanos;
   private int shownLength;
   private String step = "";
   private Progress checkProgress = Progress.NONE;
@@ -37,7 +37,7 @@ public final class StatusLine implements RunListener {
     this.console = console;
     this.clock = clock;
     this.startNanos = clock.getAsLong();
-    this.shownAt = startNanos;
+    this.lastShownNanos = startNanos;
   }
 
   /** Sets the planned duration, to show the test's progress. */
@@ -47,7 +47,7 @@ public final class StatusLine implements RunListener {
 
   @Override
   public void onPhase(String message) {
-    if (!isTooEarly() && (console.live() || isDue())) {
+    if (!isInInitialSilence() && (console.live() || isUpdateDue())) {
       show(message + " ...");
     }
   }
@@ -56,8 +56,8 @@ public final class StatusLine implements RunListener {
   @Override
   public synchronized void at(String newStep, String progress) {
     boolean isFirstStep = step.isEmpty();
-boolean isNewStepOnTerminal = console.live() && !newStep.equals(step);
-if (isFirstStep || isNewStepOnTerminal || isDue()) {
+    boolean isNewStepOnTerminal = console.live() && !newStep.equals(step);
+    if (isFirstStep || isNewStepOnTerminal || isUpdateDue()) {
       step = newStep;
       show(newStep + (progress.isEmpty() ? "" : " (" + progress + ")") + " ...");
     }
@@ -70,14 +70,14 @@ if (isFirstStep || isNewStepOnTerminal || isDue()) {
 
   @Override
   public void onStatus(RunStatus status) {
-    if (isTooEarly() || !isDue()) {
+    if (isInInitialSilence() || !isUpdateDue()) {
       return;
     }
     show(format(status, checkProgress, plannedTime));
   }
 
-  private boolean isDue() {
-    return clock.getAsLong() - shownAt
+  private boolean isUpdateDue() {
+    return clock.getAsLong() - lastShownNanos
         >= (console.live() ? TERMINAL_INTERVAL_NANOS : PLAIN_INTERVAL_NANOS);
   }
 
@@ -117,7 +117,8 @@ if (isFirstStep || isNewStepOnTerminal || isDue()) {
     return Durations.label(elapsed)
         + switch (status.phase()) {
           case LOAD ->
-plannedTime.map(planned -> plannedTimeText(elapsed, planned)).orElse("") + loadText(status, checkProgress);
+              plannedTime.map(planned -> plannedTimeText(elapsed, planned)).orElse("")
+                  + loadText(status, checkProgress);
           case DRAIN -> " · waiting for the last operations to end";
           case HEAL -> " · healing all faults";
           case FINAL_READS ->
@@ -127,10 +128,12 @@ plannedTime.map(planned -> plannedTimeText(elapsed, planned)).orElse("") + loadT
   }
 
   private static String plannedTimeText(Duration elapsed, Duration planned) {
-  return elapsed.compareTo(planned) > 0 ? ", extended to finish its faults" : " of " + Durations.label(planned);
-}
+    return elapsed.compareTo(planned) > 0
+        ? ", extended to finish its faults"
+        : " of " + Durations.label(planned);
+  }
 
-private static String loadText(RunStatus status, Progress checkProgress) {
+  private static String loadText(RunStatus status, Progress checkProgress) {
     String faults =
         status.faults().isEmpty() ? "" : " · fault " + String.join(", ", status.faults());
     String leader = status.leader().map(name -> " · leader " + name).orElse("");
@@ -158,12 +161,12 @@ private static String loadText(RunStatus status, Progress checkProgress) {
             100 * checkProgress.checkedEvents() / checkProgress.events());
   }
 
-  private boolean isTooEarly() {
+  private boolean isInInitialSilence() {
     return clock.getAsLong() - startNanos < INITIAL_SILENCE_NANOS;
   }
 
   private void show(String text) {
-    shownAt = clock.getAsLong();
+    lastShownNanos = clock.getAsLong();
     if (!console.live()) {
       console.say(text);
       return;

@@ -103,7 +103,12 @@ public final class Minos {
               + ", "
               + recorded.operations().size()
               + " calls\n"
-              + CheckReportText.details(verdict, /* history= */ Optional.empty(), true, Paint.NONE, COLUMNS));
+              + CheckReportText.details(
+                  verdict,
+                  /* history= */ Optional.empty(),
+                  /* explain= */ true,
+                  Paint.NONE,
+                  COLUMNS));
     }
   }
 }

@@ -96,12 +96,13 @@ public final class Recording {
     add(openCall.process(), type, openCall.f(), openCall.key(), value);
     if (type == Op.Type.INFO) {
       // As in Jepsen, the thread continues as a new process, since this call may still be running.
-process.remove();
+      process.remove();
     }
   }
 
   private void add(
       int processId, Op.Type type, String f, @Nullable Object key, @Nullable Object value) {
-    ops.add(new Op(ops.size(), clock.nanos(), processId, type, f, key, value, /* extra= */ Map.of()));
+    ops.add(
+        new Op(ops.size(), clock.nanos(), processId, type, f, key, value, /* extra= */ Map.of()));
   }
 }

@@ -38,11 +38,12 @@ record StoreRun(LinearizabilityTest annotation, long seed)
   static final String DEFAULT_FAULTS = "partition,kill,pause";
   static final String DEFAULT_WORLD = "sim";
 
-private static final String NO_ROLE = "";
+  private static final String NO_ROLE = "";
 
   StoreRun {
-    boolean setsProgramOrSystem = !annotation.program().isEmpty() || !annotation.system().equals(DEFAULT_SYSTEM);
-if (!annotation.store().isEmpty() && setsProgramOrSystem) {
+    boolean setsProgramOrSystem =
+        !annotation.program().isEmpty() || !annotation.system().equals(DEFAULT_SYSTEM);
+    if (!annotation.store().isEmpty() && setsProgramOrSystem) {
       throw new ExtensionConfigurationException(
           "store = \"%s\" names the store already; drop program and system"
               .formatted(annotation.store()));
@@ -91,22 +92,23 @@ if (!annotation.store().isEmpty() && setsProgramOrSystem) {
     RunDescription description = description(extensions);
     List<String> options = new ArrayList<>(List.of("--results", annotation.results()));
     options.addAll(List.of(annotation.options()));
-    StringBuilder reports = new StringBuilder();
+    StringBuilder reportLinks = new StringBuilder();
     // An IDE shows the URI of a report as a link.
     Consumer<Path> addLink =
-        folder -> reports.append("  report  " + folder.resolve("report.html").toUri() + "\n");
+        folder -> reportLinks.append("  report  " + folder.resolve("report.html").toUri() + "\n");
     // The command line cannot refer to a store that a test method creates.
     boolean isRepeatable = annotation.store().isEmpty();
     // Also echo the output live, since a run may take minutes.
     StringWriter output = new EchoingWriter();
     PrintWriter writer = new PrintWriter(output);
-    Console console = new Console(writer, writer, false, false, Minos.COLUMNS);
+    Console console =
+        new Console(writer, writer, /* live= */ false, /* colour= */ false, Minos.COLUMNS);
     RunCommand command = new RunCommand(console, extensions, description, isRepeatable, addLink);
     int exitCode = Main.execute(console, command, options);
     writer.flush();
     if (exitCode != ExitCode.VALID) {
       String repeatHint = "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
-      throw new AssertionError(output + (isRepeatable ? "" : repeatHint) + reports);
+      throw new AssertionError(output + (isRepeatable ? "" : repeatHint) + reportLinks);
     }
   }
 
@@ -121,7 +123,7 @@ if (!annotation.store().isEmpty() && setsProgramOrSystem) {
     run = withIfSet(run, RunOptions.TIME, annotation.time());
     run = withIfSet(run, RunOptions.RECOVERY, annotation.recovery());
     if (!annotation.in().equals(DEFAULT_WORLD) || canBeSimulated(system, extensions)) {
-      run = withIfSet(run, RunOptions.IN, annotation.in());
+      run = withIfSet(run, RunOptions.WORLD, annotation.in());
     }
     return annotation.nodes() == 0
         ? run
@@ -161,15 +163,15 @@ if (!annotation.store().isEmpty() && setsProgramOrSystem) {
     boolean isScripted =
         Stream.of(annotation.options()).anyMatch(argument -> argument.startsWith("--fault-script"));
     if (isScripted && annotation.faults().equals(DEFAULT_FAULTS)) {
-  return Optional.empty();
-}
-return effectiveValue(annotation.faults(), DEFAULT_FAULTS);
+      return Optional.empty();
+    }
+    return effectiveValue(annotation.faults(), DEFAULT_FAULTS);
   }
 
   /**
- * Returns the value, or empty if the default of the user's store applies instead. The annotation's
- * defaults suit only the reference store.
- */
+   * Returns the value, or empty if the default of the user's store applies instead. The
+   * annotation's defaults suit only the reference store.
+   */
   private Optional<String> effectiveValue(String value, String annotationDefault) {
     boolean isUserStore = !annotation.program().isEmpty() || !annotation.store().isEmpty();
     return isUserStore && value.equals(annotationDefault) ? Optional.empty() : Optional.of(value);
@@ -191,8 +193,9 @@ return effectiveValue(annotation.faults(), DEFAULT_FAULTS);
               .filter(it ->
                   it.getDeclaringClass().isInstance(testInstance) || ModifierSupport.isStatic(it));
     }
-    Object created = factory.isPresent() ? ReflectionSupport.invokeMethod(factory.get(), testInstance) : null;
-if (!(created instanceof SystemUnderTest store)) {
+    Object created =
+        factory.isPresent() ? ReflectionSupport.invokeMethod(factory.get(), testInstance) : null;
+    if (!(created instanceof SystemUnderTest store)) {
       throw new ExtensionConfigurationException(
           "store = \"%1$s\": %2$s has no method %1$s() that returns a store; add one that returns a ContainerStore or a SimulatedStore"
               .formatted(method, testInstance.getClass().getSimpleName()));

@@ -84,7 +84,7 @@ public record FaultPeriod(
    * Merges overlapping periods, so that no time counts twice. A merged period is named after its
    * first fault.
    */
-  public static List<FaultPeriod> merged(List<FaultPeriod> faults) {
+  public static List<FaultPeriod> mergeOverlapping(List<FaultPeriod> faults) {
     List<FaultPeriod> merged = new ArrayList<>();
     for (FaultPeriod next :
         faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList()) {
@@ -140,10 +140,11 @@ public record FaultPeriod(
     return switch (fault.value()) {
       case null -> "";
       case FaultValue.Nodes(List<String> names) -> {
-  boolean labelNamesNodes = fault.fault().target() instanceof ExplicitTargetNodes(List<String> named)
-                  && Set.copyOf(names).equals(Set.copyOf(named));
-  yield labelNamesNodes ? "" : String.join(" ", names);
-}
+        boolean labelNamesNodes =
+            fault.fault().target() instanceof ExplicitTargetNodes(List<String> named)
+                && Set.copyOf(names).equals(Set.copyOf(named));
+        yield labelNamesNodes ? "" : String.join(" ", names);
+      }
       case FaultValue.Amounts(Map<String, Long> amounts) ->
           formatPerNode(amounts, amount -> amount + " " + unit);
       case FaultValue.Changes(Map<String, NodeChange> changes) ->
@@ -164,12 +165,12 @@ public record FaultPeriod(
   /** {@code n1 | n2 n3} if the nodes are split into groups that do not reach each other. */
   private static Optional<String> formatPartition(Map<String, Set<String>> drops) {
     // Nodes that drop the same peers form a group. Each group must drop exactly the other nodes.
-Map<Set<String>, List<String>> byDropped = new LinkedHashMap<>();
-    drops.forEach(
-        (node, dropped) -> byDropped.computeIfAbsent(dropped, any -> new ArrayList<>()).add(node));
+    Map<Set<String>, List<String>> groupsByDroppedPeers = new LinkedHashMap<>();
+    drops.forEach((node, dropped) ->
+        groupsByDroppedPeers.computeIfAbsent(dropped, any -> new ArrayList<>()).add(node));
     StringJoiner groups = new StringJoiner(" | ");
-    boolean isCompletePartition = byDropped.size() > 1;
-    for (Map.Entry<Set<String>, List<String>> group : byDropped.entrySet()) {
+    boolean isCompletePartition = groupsByDroppedPeers.size() > 1;
+    for (Map.Entry<Set<String>, List<String>> group : groupsByDroppedPeers.entrySet()) {
       Set<String> others = new HashSet<>(drops.keySet());
       group.getValue().forEach(others::remove);
       isCompletePartition &= group.getKey().equals(others);

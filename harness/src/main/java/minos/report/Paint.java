@@ -8,11 +8,11 @@ public enum Paint {
   NONE,
   ANSI;
 
-private static final String BOLD_GREEN = "1;32";
-private static final String BOLD_YELLOW = "1;33";
-private static final String BOLD_RED = "1;31";
-private static final String RED = "31";
-private static final String DIM = "2";
+  private static final String BOLD_GREEN = "1;32";
+  private static final String BOLD_YELLOW = "1;33";
+  private static final String BOLD_RED = "1;31";
+  private static final String RED = "31";
+  private static final String DIM = "2";
 
   public String verdict(Validity validity, String text) {
     return switch (validity) {
@@ -23,7 +23,7 @@ private static final String DIM = "2";
   }
 
   /** Highlights the operation that the model does not allow. */
-public String refused(String text) {
+  public String refused(String text) {
     return styled(RED, text);
   }
 

@@ -31,15 +31,15 @@ public final class VerdictReasons {
       Optional<Contradiction> shown,
       String fullListSource,
       Function<Reason, String> formatter) {
-    List<Contradiction> all = Contradiction.all(verdict);
+    List<Contradiction> contradictions = Contradiction.all(verdict);
     List<String> lines = new ArrayList<>();
     shown.ifPresent(contradiction -> {
       lines.add(formatter.apply(contradiction.sentenceWithKey()));
-      otherKeysNote(all, contradiction, fullListSource).ifPresent(lines::add);
+      otherKeysNote(contradictions, contradiction, fullListSource).ifPresent(lines::add);
     });
     List<Reason> others =
         Reasons.unwrap(verdict.reasons()).stream()
-            .filter(reason -> !describesContradiction(reason, all))
+            .filter(reason -> !describesContradiction(reason, contradictions))
             .toList();
     others.stream().limit(REASONS_MAX).map(formatter).forEach(lines::add);
     if (others.size() > REASONS_MAX) {
@@ -48,14 +48,15 @@ public final class VerdictReasons {
     return lines.stream().map(Paint::harmless).toList();
   }
 
-  private static boolean describesContradiction(Reason reason, List<Contradiction> all) {
-  return all.stream().anyMatch(contradiction -> reason.toString().endsWith(contradiction.sentence()));
-}
+  private static boolean describesContradiction(Reason reason, List<Contradiction> contradictions) {
+    return contradictions.stream()
+        .anyMatch(contradiction -> reason.toString().endsWith(contradiction.sentence()));
+  }
 
-private static Optional<String> otherKeysNote(
-      List<Contradiction> all, Contradiction shown, String fullListSource) {
+  private static Optional<String> otherKeysNote(
+      List<Contradiction> contradictions, Contradiction shown, String fullListSource) {
     List<String> keys =
-        all.stream()
+        contradictions.stream()
             .map(contradiction -> String.valueOf(contradiction.key()))
             .filter(key -> !key.equals(String.valueOf(shown.key())))
             .toList();

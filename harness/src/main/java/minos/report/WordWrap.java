@@ -10,7 +10,7 @@ public final class WordWrap {
   private static final int COLUMNS_MIN = 30;
 
   /** Matches any space except one between a number and a time unit, as in {@code 5 ms}. */
-private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!(?:us|ms|s|min|h)\\b)");
+  private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!(?:us|ms|s|min|h)\\b)");
 
   private WordWrap() {}
 
@@ -21,7 +21,7 @@ private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!(?:us|ms|s|m
    */
   public static List<String> hanging(String label, String text, int columns) {
     List<String> lines = new ArrayList<>();
-    for (String line : of(text, columns - label.length())) {
+    for (String line : wrap(text, columns - label.length())) {
       lines.add((lines.isEmpty() ? label : " ".repeat(label.length())) + line);
     }
     return lines;
@@ -32,7 +32,7 @@ private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!(?:us|ms|s|m
    *
    * @return at least one line; only single words may exceed {@code columns}
    */
-  public static List<String> of(String text, int columns) {
+  public static List<String> wrap(String text, int columns) {
     int width = Math.max(COLUMNS_MIN, columns);
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();

@@ -33,7 +33,7 @@ public record OccurrenceShrinker(
     }
 
     Optional<Finding> targetFinding =
-        RecordedFailure.findings(recorded, workload, deadline).stream()
+        RecordedFailure.recheckFindings(recorded, workload, deadline).stream()
             .filter(it -> hasSameSymptom(it, occurrence))
             .findFirst();
     if (targetFinding.isEmpty()) {
@@ -42,7 +42,7 @@ public record OccurrenceShrinker(
     try (TemporaryResultsFolder tempFolder = TemporaryResultsFolder.create()) {
       RecordedFailure.ShrinkOutcome shrunk =
           RecordedFailure.of(recorded, targetFinding.get(), workload, system)
-              .shrink(true, tempFolder, deadline, RealTrials.Listener.NONE);
+              .shrink(/* isForSuite= */ true, tempFolder, deadline, RealTrials.Listener.NONE);
 
       return shrunk
           .scenario(Optional.of(targetFinding.get().symptomClass().fingerprint()))
@@ -68,8 +68,9 @@ public record OccurrenceShrinker(
     Test scripted =
         test.with(test.faults().withScript(faults))
             .withNodeChecks(occurrence.symptom().kind() == Finding.Kind.CRASH);
-    Scenario scenario = Scenario.of(scripted, /* failedRuns= */ 0, passedRuns, /* finding= */ Optional.empty());
-    return occurrence.with(Optional.of(scenario));
+    Scenario scenario =
+        Scenario.of(scripted, /* failedRuns= */ 0, passedRuns, /* finding= */ Optional.empty());
+    return occurrence.withScenario(Optional.of(scenario));
   }
 
   private static Occurrence withShrunkRun(

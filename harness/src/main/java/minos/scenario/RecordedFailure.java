@@ -44,8 +44,9 @@ public record RecordedFailure(
    * The result of shrinking.
    *
    * @param isComplete whether all smaller candidates were tried
-   * @param isMinimal whether minimizing the fault groups finished; see {@link Shrinker#hasMinimalGroups}
- * @param otherTriggers other kinds of faults that also trigger the failure
+   * @param isMinimal whether minimizing the fault groups finished; see {@link
+   *     Shrinker#hasMinimalGroups}
+   * @param otherTriggers other kinds of faults that also trigger the failure
    * @param otherFindingRuns the first run for each unrelated finding, keyed by title
    */
   public record ShrinkOutcome(
@@ -70,7 +71,7 @@ public record RecordedFailure(
    * Returns the findings of a run. Rechecks the history, since the stored verdict only references
    * the contradicting operations.
    */
-  public static List<Finding> findings(
+  public static List<Finding> recheckFindings(
       RecordedRun recorded, Workload workload, ShrinkDeadline deadline) throws FileAccessException {
     Duration halfOfBudget = Duration.ofNanos(deadline.budgetNanos() / 2);
     Limits limits = new Limits(halfOfBudget, Limits.DEFAULT.memoryBytes());
@@ -86,7 +87,10 @@ public record RecordedFailure(
         && VerdictJson.readValidity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
       // The recheck found nothing, but had less time than the original check. Trust the latter.
       return List.of(
-          Finding.of(RunCheck.HISTORY, true, VerdictJson.readReasons(recorded.folder())));
+          Finding.of(
+              RunCheck.HISTORY,
+              /* isViolation= */ true,
+              VerdictJson.readReasons(recorded.folder())));
     }
     return findings;
   }
@@ -110,8 +114,11 @@ public record RecordedFailure(
 
   /** The operations and faults of a run; faults target nodes by role. */
   public static RunSchedule schedule(RecordedRun recorded, SystemUnderTest system) {
-    return RecordedSchedules.of(
-            recorded.info().testWithActualTime(), recorded.history(), recorded.faults(), true)
+    return RecordedSchedules.extract(
+            recorded.info().testWithActualTime(),
+            recorded.history(),
+            recorded.faults(),
+            /* retriesFinalReads= */ true)
         .retargetLeader(system);
   }
 
@@ -149,7 +156,13 @@ public record RecordedFailure(
             progress);
     boolean fixedNodes = system.definedNodes().isPresent() || system.roles().areNamed();
     Shrinker.Listener ignoreReductions = (reduction, before, after, runs) -> {};
-    Shrinker shrinker = new Shrinker(originalRun.schedule(), trials, false, fixedNodes, ignoreReductions);
+    Shrinker shrinker =
+        new Shrinker(
+            originalRun.schedule(),
+            trials,
+            /* reportsLeader= */ false,
+            fixedNodes,
+            ignoreReductions);
     List<String> otherTriggers = List.of();
     if (isForSuite) {
       shrinker.withoutNewPauses().reduceFaultGroups();

@@ -24,9 +24,11 @@ import minos.shrink.WeakerFaults;
 public final class RetryWithoutDamage {
   private RetryWithoutDamage() {}
 
-  /** Returns the retry with the recorded faults; unchanged if all damaged nodes restarted.
+  /**
+   * Returns the retry with the recorded faults; unchanged if all damaged nodes restarted.
    *
-   * @param unknownRun the run that is retried because its verdict was unknown */
+   * @param unknownRun the run that is retried because its verdict was unknown
+   */
   public static RunRequest of(RunRequest retry, RunFolder unknownRun) throws FileAccessException {
     List<FaultRecord> records = FaultsJson.readRecords(unknownRun);
     if (!hasUnhealedDamagedNode(records)) {
@@ -37,7 +39,9 @@ public final class RetryWithoutDamage {
         records.stream().flatMap(it -> FaultScript.Entry.of(it).stream()).toList();
     History history = RunFolder.readHistory(unknownRun.historyFile());
     List<FaultScript.Entry> faults =
-        RecordedSchedules.of(retry.test(), history, applied, true).faults().stream()
+        RecordedSchedules.extract(retry.test(), history, applied, /* retriesFinalReads= */ true)
+            .faults()
+            .stream()
             .map(WeakerFaults::withoutDamage)
             .toList();
     FaultScript script = new FaultScript(FaultScript.SHRUNK_SOURCE, faults).withoutConflicts();

@@ -68,7 +68,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
                 context.workload(),
                 context.system(),
                 context.tempFolder().folder())
-            .with(RunRequest.Mode.FAIL_FAST, true);
+            .with(RunRequest.Mode.FAIL_FAST, /* isEnabled= */ true);
     this.execution = new RunExecution(request, RunListener.NONE);
   }
 
@@ -83,27 +83,30 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     List<Finding> findings = finished.outcome().distinctFindings();
     Optional<Finding> matchingFinding = findings.stream().filter(this::matchesTarget).findFirst();
     if (matchingFinding.isEmpty()) {
-      boolean hasNewOtherFinding = !findings.isEmpty()
-          && !execution.isAborted()
-          && !context.otherFindingRuns().containsKey(findings.getFirst().title());
+      boolean hasNewOtherFinding =
+          !findings.isEmpty()
+              && !execution.isAborted()
+              && !context.otherFindingRuns().containsKey(findings.getFirst().title());
       if (hasNewOtherFinding) {
         context.otherFindingRuns().put(findings.getFirst().title(), finished);
       } else {
         TemporaryResultsFolder.delete(finished.folder());
       }
-      return execution.isAborted() ? new Ending.Aborted<>("", true) : new Ending.Passed<>();
+      return execution.isAborted()
+          ? new Ending.Aborted<>("", /* wasCancelled= */ true)
+          : new Ending.Passed<>();
     }
     RunSchedule executed = schedule.executedPrefix(finished.history());
-    List<Long> wrongBallastNanos = finished.coverage().background().ballast().contradiction().stream()
-                    .map(BackgroundResults.Answer::nanos)
-                    .toList();
+    List<Long> wrongBallastNanos =
+        finished.coverage().background().ballast().contradiction().stream()
+            .map(BackgroundResults.BallastOperation::nanos)
+            .toList();
     return new Ending.Failed<>(
         new FailedRun<>(
             executed,
             finished.history(),
             contradiction(matchingFinding.get()),
-            findingNanos(
-                matchingFinding.get(), wrongBallastNanos),
+            findingNanos(matchingFinding.get(), wrongBallastNanos),
             messageFaults(finished.folder(), context.templateTest()),
             Optional.of(withExecutedSchedule(executed, finished))));
   }
@@ -121,15 +124,16 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   }
 
   /**
-   * Whether the finding reproduces the target. If the run repeats fixed operations, the same symptom
-   * class is enough, since removing a later read makes a stale read look like a lost write.
+   * Whether the finding reproduces the target. If the run repeats fixed operations, the same
+   * symptom class is enough, since removing a later read makes a stale read look like a lost write.
    */
   private boolean matchesTarget(Finding finding) {
     boolean repeatsOperations =
         schedule.generatedLoad().isEmpty() && context.targetFinding().check() == RunCheck.HISTORY;
     boolean isSameClassEnough = repeatsOperations || context.matchesBySymptomClass();
-    return context.targetFinding().matches(finding)
-        || (isSameClassEnough && finding.symptomClass().equals(context.targetFinding().symptomClass()));
+    return context.targetFinding().isSameBugAs(finding)
+        || (isSameClassEnough
+            && finding.symptomClass().equals(context.targetFinding().symptomClass()));
   }
 
   /** The operations of the history that show a finding. */
@@ -139,10 +143,12 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
         : List.of();
   }
 
-  /** Returns the times at which a finding outside the history became visible.
+  /**
+   * Returns the times at which a finding outside the history became visible.
    *
-   * @param wrongBallastNanos the times of the contradicting responses to the ballast, the background
-   *     load that the history does not record */
+   * @param wrongBallastNanos the times of the contradicting responses to the ballast, the
+   *     background load that the history does not record
+   */
   static List<Long> findingNanos(Finding finding, List<Long> wrongBallastNanos) {
     return finding.check() == RunCheck.BALLAST
         ? wrongBallastNanos

@@ -22,7 +22,7 @@ final class ComparePage {
 
   private ComparePage() {}
 
-  static WebResponse of(ResultsPathResolver resolver, QueryString query) throws IOException {
+  static WebResponse respond(ResultsPathResolver resolver, QueryString query) throws IOException {
     Optional<Path> a = resolver.findFolder(UrlPath.encode(query.getString("a")));
     Optional<Path> b = resolver.findFolder(UrlPath.encode(query.getString("b")));
     if (a.isEmpty()
@@ -76,8 +76,8 @@ final class ComparePage {
   private static Map<String, String> testRows(Path run) throws IOException {
     Map<String, String> rows = new TreeMap<>();
     JsonNode info = readJson(run, StoredJsonFormat.RUN);
-    flatten(/* prefix= */ "", info.path("test"), rows);
-    flatten("version of ", info.path("versions"), rows);
+    addFieldRows(/* prefix= */ "", info.path("test"), rows);
+    addFieldRows("version of ", info.path("versions"), rows);
     rows.put("command", info.path("repeat").asText());
     return rows;
   }
@@ -96,15 +96,15 @@ final class ComparePage {
         addRow(function.getKey() + " " + field.getKey(), field.getValue(), rows);
       }
     }
-    Map<String, Long> recovery = new TreeMap<>();
+    Map<String, Long> slowestRecoveryByFault = new TreeMap<>();
     for (JsonNode fault : figures.path("faults")) {
       JsonNode nanos = fault.path("recoveryNanos");
-      recovery.merge(
+      slowestRecoveryByFault.merge(
           fault.path("fault").asText(),
           nanos.isNumber() ? nanos.asLong() : NEVER_RECOVERED,
           Math::max);
     }
-    recovery.forEach((fault, nanos) ->
+    slowestRecoveryByFault.forEach((fault, nanos) ->
         rows.put(
             "recovery from " + fault,
             nanos == NEVER_RECOVERED ? "never" : RunTable.formatNanos(nanos)));
@@ -127,7 +127,7 @@ final class ComparePage {
     }
   }
 
-  private static void flatten(String prefix, JsonNode node, Map<String, String> rows) {
+  private static void addFieldRows(String prefix, JsonNode node, Map<String, String> rows) {
     for (Map.Entry<String, JsonNode> field : node.properties()) {
       JsonNode value = field.getValue();
       rows.put(prefix + field.getKey(), value.isValueNode() ? value.asText() : value.toString());

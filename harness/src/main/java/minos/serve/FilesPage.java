@@ -125,7 +125,8 @@ final class FilesPage {
     }
     markup.close().textTag("p", note).open("ul");
     try (Stream<Path> files = Files.list(folder)) {
-      List<Path> listed = files
+      List<Path> listed =
+          files
               .filter(file -> !file.getFileName().toString().startsWith("."))
               .sorted()
               .limit(LISTED_FILES_MAX)

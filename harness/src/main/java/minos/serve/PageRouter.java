@@ -43,10 +43,10 @@ final class PageRouter {
   WebResponse respond(String path, QueryString query) {
     try {
       return switch (path) {
-        case "/" -> WebResponse.page(RunsPage.of(matchingRuns(query), query));
-        case "/compare" -> ComparePage.of(resolver, query);
-        case "/trends" -> WebResponse.page(TrendsPage.of(matchingRuns(query), query));
-        case "/suites" -> WebResponse.page(SuitesPage.of(SuiteResults.of(results), query));
+        case "/" -> WebResponse.page(RunsPage.render(matchingRuns(query), query));
+        case "/compare" -> ComparePage.respond(resolver, query);
+        case "/trends" -> WebResponse.page(TrendsPage.render(matchingRuns(query), query));
+        case "/suites" -> WebResponse.page(SuitesPage.render(SuiteResults.of(results), query));
         case "/robots.txt" -> WebResponse.error(200, "User-agent: *\nDisallow: /");
         default -> serveFiles(path);
       };

@@ -13,7 +13,7 @@ record QueryString(Map<String, String> values) {
    *
    * @param raw the percent-encoded query, or null
    */
-  static QueryString of(@Nullable String raw) {
+  static QueryString parse(@Nullable String raw) {
     Map<String, String> values = new LinkedHashMap<>();
     for (String pair : raw == null ? new String[0] : raw.split("&", -1)) {
       int equalsIndex = pair.indexOf('=');
@@ -35,7 +35,7 @@ record QueryString(Map<String, String> values) {
   }
 
   /** Formats this query string with one value replaced. */
-  String with(String name, String value) {
+  String formatWith(String name, String value) {
     Map<String, String> changed = new LinkedHashMap<>(values);
     changed.put(name, value);
     StringJoiner query = new StringJoiner("&", "?", "");

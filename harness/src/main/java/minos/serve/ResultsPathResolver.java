@@ -54,6 +54,7 @@ record ResultsPathResolver(Path results) {
   }
 
   private static boolean isSafeName(String name) {
-    return name.chars().noneMatch(c -> c < ' ' || c == ASCII_DELETE || c == '/' || c == '\\' || c == ':');
+    return name.chars()
+        .noneMatch(c -> c < ' ' || c == ASCII_DELETE || c == '/' || c == '\\' || c == ':');
   }
 }

@@ -19,7 +19,7 @@ import minos.time.RealTime;
 public final class ResultsServer implements AutoCloseable {
   private static final MinosLog LOG = MinosLog.of(ResultsServer.class);
   private static final Set<String> ALLOWED_METHODS = Set.of("GET", "HEAD");
-  private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
+  private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final int BACKLOG = 50;
 
   // Special lengths for HttpExchange.sendResponseHeaders.
@@ -97,7 +97,7 @@ public final class ResultsServer implements AutoCloseable {
     }
     return router.respond(
         exchange.getRequestURI().getRawPath(),
-        QueryString.of(exchange.getRequestURI().getRawQuery()));
+        QueryString.parse(exchange.getRequestURI().getRawQuery()));
   }
 
   /**
@@ -111,7 +111,7 @@ public final class ResultsServer implements AutoCloseable {
     }
     boolean listensOnLoopback = http.getAddress().getAddress().isLoopbackAddress();
     String hostWithoutPort = host.replaceFirst(":\\d+$", "");
-    return !listensOnLoopback || LOOPBACK.contains(hostWithoutPort);
+    return !listensOnLoopback || LOOPBACK_NAMES.contains(hostWithoutPort);
   }
 
   private static void send(HttpExchange exchange, WebResponse response) throws IOException {

@@ -34,7 +34,7 @@ final class RunsPage {
 
   private RunsPage() {}
 
-  static String of(List<RunSummary> runs, QueryString query) {
+  static String render(List<RunSummary> runs, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Runs");
     PageLayout.writeSearchForm(markup, "/", query);
     int pages = Math.max(1, Math.ceilDiv(runs.size(), RUNS_PER_PAGE));
@@ -64,13 +64,15 @@ final class RunsPage {
 
   private static void writePagination(MarkupWriter markup, QueryString query, int page, int pages) {
     if (page > 0) {
-      markup.textTag("a", "previous", "href", "/" + query.with("page", Integer.toString(page - 1)));
+      markup.textTag(
+          "a", "previous", "href", "/" + query.formatWith("page", Integer.toString(page - 1)));
     }
     if (pages > 1) {
       markup.text(" page " + (page + 1) + " of " + pages + " ");
     }
     if (page + 1 < pages) {
-      markup.textTag("a", "next", "href", "/" + query.with("page", Integer.toString(page + 1)));
+      markup.textTag(
+          "a", "next", "href", "/" + query.formatWith("page", Integer.toString(page + 1)));
     }
   }
 
@@ -80,7 +82,10 @@ final class RunsPage {
     HEADINGS.forEach((heading, sort) -> {
       String descending = "-" + sort;
       String nextSort = query.getString("sort").equals(descending) ? sort : descending;
-      markup.open("th").textTag("a", heading, "href", "/" + query.with("sort", nextSort)).close();
+      markup
+          .open("th")
+          .textTag("a", heading, "href", "/" + query.formatWith("sort", nextSort))
+          .close();
     });
     markup.textTag("th", "").close();
   }

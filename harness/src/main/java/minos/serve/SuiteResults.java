@@ -65,16 +65,18 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
             CaseStatus.NOT_RUN);
 
     static GroupResult of(CaseReport report) {
-      String lastFolder = report.attempts().stream()
+      String lastFolder =
+          report.attempts().stream()
               .flatMap(attempt -> attempt.folder().stream())
               .reduce("", (earlier, later) -> later);
       int casesRun = report.status() == CaseStatus.NOT_RUN ? 0 : 1;
-      return new GroupResult(report.status(), report.reason(), lastFolder, casesRun, /* cases= */ 1);
+      return new GroupResult(
+          report.status(), report.reason(), lastFolder, casesRun, /* cases= */ 1);
     }
 
     private GroupResult merge(GroupResult other) {
-      boolean isWorse = WORST_FIRST.indexOf(status) <= WORST_FIRST.indexOf(other.status);
-      GroupResult worse = isWorse ? this : other;
+      boolean isAtLeastAsBad = WORST_FIRST.indexOf(status) <= WORST_FIRST.indexOf(other.status);
+      GroupResult worse = isAtLeastAsBad ? this : other;
       return new GroupResult(
           worse.status, worse.reason, worse.folder, casesRun + other.casesRun, cases + other.cases);
     }

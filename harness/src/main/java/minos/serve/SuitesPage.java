@@ -21,7 +21,7 @@ final class SuitesPage {
 
   private SuitesPage() {}
 
-  static String of(SuiteResults results, QueryString query) {
+  static String render(SuiteResults results, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Suites");
     String nameFilter = query.getString("q");
     for (var suite : results.bySuite().entrySet()) {
@@ -54,13 +54,12 @@ final class SuitesPage {
     if (latestFinished.isPresent() && !latestFinished.get().findings().isEmpty()) {
       writeFindings(markup, latestFinished.get().findings());
     }
-    writeGrid(markup, runs);
+    writeCaseGroups(markup, runs);
   }
 
   /**
    * Writes the table of findings, with a column per night, that is, per run of the suite. The data
-   * comes from the findings folder, so it includes runs on
-   * other machines.
+   * comes from the findings folder, so it includes runs on other machines.
    */
   private static void writeFindings(MarkupWriter markup, List<TrackedFinding> findings) {
     List<Night> nights =
@@ -101,7 +100,7 @@ final class SuitesPage {
     markup.close().close();
   }
 
-  private static void writeGrid(MarkupWriter markup, List<SuiteResults.SuiteRun> runs) {
+  private static void writeCaseGroups(MarkupWriter markup, List<SuiteResults.SuiteRun> runs) {
     markup.open("div", "class", "wide").open("table", "class", "grid");
     markup.open("tr");
     markup.textTag("th", "group");

@@ -49,12 +49,7 @@ record TrendChart(
     for (Point point : points) {
       String moveOrLineTo = line.isEmpty() ? "M" : "L";
       line.append(
-          String.format(
-              Locale.ROOT,
-              "%s%.1f %.1f",
-              moveOrLineTo,
-              x(point),
-              y(point, scaleMax)));
+          String.format(Locale.ROOT, "%s%.1f %.1f", moveOrLineTo, x(point), y(point, scaleMax)));
     }
     markup.emptyTag("path", "class", "line", "d", line);
     points.forEach(point -> drawPoint(markup, point, scaleMax));

@@ -32,7 +32,10 @@ final class TrendsPage {
   private static final List<Metric> METRICS =
       List.of(
           new Metric(
-              "availability", /* axisMax= */ 1, run -> run.metrics().availability(), RunTable::formatPercent),
+              "availability",
+              /* axisMax= */ 1,
+              run -> run.metrics().availability(),
+              RunTable::formatPercent),
           durationMetric("longest recovery", run -> run.metrics().recoveryNanos()),
           durationMetric("p99 latency of successful operations", run -> run.metrics().p99Nanos()),
           durationMetric("time until the contradiction", run -> run.metrics().detectedNanos()));
@@ -44,7 +47,7 @@ final class TrendsPage {
    *
    * @param runs sorted with the newest first
    */
-  static String of(List<RunSummary> runs, QueryString query) {
+  static String render(List<RunSummary> runs, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Trends");
     PageLayout.writeSearchForm(markup, "/trends", query);
     Map<String, List<RunSummary>> tests = new TreeMap<>();
@@ -102,6 +105,7 @@ final class TrendsPage {
   }
 
   private static Metric durationMetric(String name, Function<RunSummary, @Nullable Number> value) {
-    return new Metric(name, TrendChart.AUTO_SCALE, value, nanos -> RunTable.formatNanos(nanos.longValue()));
+    return new Metric(
+        name, TrendChart.AUTO_SCALE, value, nanos -> RunTable.formatNanos(nanos.longValue()));
   }
 }

@@ -43,6 +43,11 @@ record WebResponse(
       int status, String contentType, String securityPolicy, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return new WebResponse(
-        status, contentType, securityPolicy, /* downloadName= */ "", bytes.length, out -> out.write(bytes));
+        status,
+        contentType,
+        securityPolicy,
+        /* downloadName= */ "",
+        bytes.length,
+        out -> out.write(bytes));
   }
 }

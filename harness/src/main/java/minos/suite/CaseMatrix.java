@@ -43,7 +43,9 @@ public record CaseMatrix(
    */
   CaseMatrix forNight(long night) {
     boolean expectsViolation = expectation == SuiteCase.Expectation.INVALID;
-    return expectsViolation ? this : new CaseMatrix(
+    return expectsViolation
+        ? this
+        : new CaseMatrix(
             withShiftedSeeds(options, night),
             excludes.stream().map(exclude -> withShiftedSeeds(exclude, night)).toList(),
             includes.stream().map(include -> withShiftedSeeds(include, night)).toList(),
@@ -85,7 +87,7 @@ public record CaseMatrix(
   private static List<Map<String, String>> product(Map<String, List<String>> options) {
     List<Map<String, String>> product = new ArrayList<>(List.of(Map.of()));
     // The first option varies slowest. The seed starts there, and moves to the end afterwards.
-    for (Map.Entry<String, List<String>> option : seedFirst(options).entrySet()) {
+    for (Map.Entry<String, List<String>> option : withSeedFirst(options).entrySet()) {
       List<Map<String, String>> extended = new ArrayList<>();
       for (Map<String, String> partial : product) {
         for (String value : option.getValue()) {
@@ -96,10 +98,10 @@ public record CaseMatrix(
       }
       product = extended;
     }
-    return product.stream().map(CaseMatrix::seedLast).toList();
+    return product.stream().map(CaseMatrix::withSeedLast).toList();
   }
 
-  private static Map<String, List<String>> seedFirst(Map<String, List<String>> options) {
+  private static Map<String, List<String>> withSeedFirst(Map<String, List<String>> options) {
     Map<String, List<String>> ordered = new LinkedHashMap<>();
     if (options.containsKey(SuiteCase.SEED)) {
       ordered.put(SuiteCase.SEED, options.getOrDefault(SuiteCase.SEED, List.of()));
@@ -108,7 +110,7 @@ public record CaseMatrix(
     return ordered;
   }
 
-  static Map<String, String> seedLast(Map<String, String> combination) {
+  static Map<String, String> withSeedLast(Map<String, String> combination) {
     Map<String, String> ordered = new LinkedHashMap<>(combination);
     String seed = ordered.remove(SuiteCase.SEED);
     if (seed != null) {

@@ -64,8 +64,10 @@ public record CaseReport(
         .findFirst();
   }
 
-  /** Reports a replay of an earlier finding that did not fail again. Without a valid attempt, the
-   * replay counts as unavailable: the finding stays open, but the suite does not fail. */
+  /**
+   * Reports a replay of an earlier finding that did not fail again. Without a valid attempt, the
+   * replay counts as unavailable: the finding stays open, but the suite does not fail.
+   */
   private static CaseReport replayWithoutFinding(SuiteCase testCase, List<CaseRunResult> attempts) {
     return countValid(attempts) > 0
         ? new CaseReport(
@@ -129,13 +131,15 @@ public record CaseReport(
     return switch (last.ending()) {
       case VALID -> expectsViolation ? CaseStatus.MISSED : CaseStatus.PASSED;
       case INVALID ->
-          expectsViolation && isExpected(testCase, last) ? CaseStatus.PASSED : CaseStatus.VIOLATION;
+          expectsViolation && isExpectedViolation(testCase, last)
+              ? CaseStatus.PASSED
+              : CaseStatus.VIOLATION;
       case UNKNOWN -> CaseStatus.UNKNOWN;
       case ERROR, FAULT_UNAVAILABLE -> CaseStatus.ERROR;
     };
   }
 
-  private static boolean isExpected(SuiteCase testCase, CaseRunResult last) {
+  private static boolean isExpectedViolation(SuiteCase testCase, CaseRunResult last) {
     return !testCase.expectsKnownBug()
         || last.finding().flatMap(CaseRunResult.Finding::knownBug).isPresent();
   }
@@ -169,7 +173,8 @@ public record CaseReport(
     }
     // Each attempt that missed an expected violation advanced the seed.
     int missed = testCase.expectation() == SuiteCase.Expectation.INVALID ? countValid(attempts) : 0;
-    String seedNote = missed == 0 ? "" : ", with seed " + testCase.forNextAttempt(missed).option(SuiteCase.SEED);
+    String seedNote =
+        missed == 0 ? "" : ", with seed " + testCase.forNextAttempt(missed).option(SuiteCase.SEED);
     return "passed on attempt " + attempts.size() + seedNote;
   }
 }

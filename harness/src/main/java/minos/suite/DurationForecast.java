@@ -30,11 +30,11 @@ public final class DurationForecast {
 
   /** The expected duration of a case, including its check; errs on the long side. */
   public Duration estimate(SuiteCase testCase) {
-    double time = configuredSeconds(testCase);
+    double configured = configuredSeconds(testCase);
     double seconds =
         testCase.isSimulated()
-            ? Math.max(SIMULATED_MIN_SECONDS, time * worstSample(testCase, SIMULATED_FACTOR))
-            : time + worstSample(testCase, REAL_OVERHEAD_SECONDS);
+            ? Math.max(SIMULATED_MIN_SECONDS, configured * worstSample(testCase, SIMULATED_FACTOR))
+            : configured + worstSample(testCase, REAL_OVERHEAD_SECONDS);
     return Duration.ofNanos((long) (seconds * 1e9));
   }
 
@@ -58,7 +58,7 @@ public final class DurationForecast {
    * The minimum of (wall time - configured time) over recent real-time runs; zero before the first
    * run.
    */
-  public Duration overhead(SuiteCase testCase) {
+  public Duration minOverhead(SuiteCase testCase) {
     Deque<Double> samples =
         samplesByWorld.getOrDefault(testCase.option(SuiteCase.WORLD), new ArrayDeque<>());
     return Duration.ofMillis(

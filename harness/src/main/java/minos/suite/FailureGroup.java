@@ -20,7 +20,8 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
     Map<Object, List<CaseReport>> groups = new LinkedHashMap<>();
     for (CaseReport failure : failures) {
       // A failure without a finding forms a group of its own.
-      Object findingOrCase = failure
+      Object findingOrCase =
+          failure
               .finding()
               .<Object>map(CaseRunResult.Finding::fingerprint)
               .orElse(failure.testCase());
@@ -45,11 +46,11 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
             .map(each -> each.testCase().title())
             .collect(Collectors.joining("; "));
     return Optional.of(
-            "the same symptom in %d more %s: %s%s"
-                .formatted(
-                    others.size(),
-                    others.size() == 1 ? "case" : "cases",
-                    titles,
-                    others.size() > LISTED_CASES_MAX ? "; ..." : ""));
+        "the same symptom in %d more %s: %s%s"
+            .formatted(
+                others.size(),
+                others.size() == 1 ? "case" : "cases",
+                titles,
+                others.size() > LISTED_CASES_MAX ? "; ..." : ""));
   }
 }

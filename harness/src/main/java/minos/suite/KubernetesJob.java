@@ -69,23 +69,23 @@ public record KubernetesJob(
             - name: results
               persistentVolumeClaim: { claimName: minos-results }
     """
-        .formatted(suite, pods, engineNote(), name(), finalExitCodes, command());
+        .formatted(suite, pods, dockerNote(), jobName(), finalExitCodes, quotedArguments());
   }
 
-  private String engineNote() {
+  private String dockerNote() {
     return casesNeedingDocker == 0
         ? ""
         : "# %,d cases need a Docker engine, which a pod does not have: add one and set DOCKER_HOST, or use --in kubernetes\n"
             .formatted(casesNeedingDocker);
   }
 
-  private String name() {
+  private String jobName() {
     String name = "minos-" + suite.toLowerCase(Locale.ROOT).replace('_', '-');
     return name.substring(0, Math.min(NAME_LENGTH_MAX, name.length())).replaceFirst("-+$", "");
   }
 
   /** Escapes dollar signs, since Kubernetes expands $(...) as a variable. */
-  private String command() {
+  private String quotedArguments() {
     Stream<String> escapedArguments =
         podCommand.stream().map(argument -> argument.replace("$", "$$"));
     return Stream.concat(

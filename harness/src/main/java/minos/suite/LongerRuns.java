@@ -27,22 +27,23 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
 
   /** How many other cases the run of this case should replace. */
   public int casesToReplace(SuiteCase testCase) {
-    Duration overhead = forecast.overhead(testCase);
+    Duration overhead = forecast.minOverhead(testCase);
     if (!canExtend(testCase) || overhead.compareTo(SLOW_OVERHEAD) < 0) {
       return 0;
     }
     long targetLoadNanos = LOAD_PER_OVERHEAD * overhead.toNanos();
-    int casesPerRun = Math.clamp(Math.ceilDiv(targetLoadNanos, time(testCase).toNanos()), 1, CASES_MAX);
+    int casesPerRun =
+        Math.clamp(Math.ceilDiv(targetLoadNanos, time(testCase).toNanos()), 1, CASES_MAX);
     return casesPerRun - 1;
   }
 
   /**
-   * The remaining budget needed to start this case. A case that can be extended gets an optimistic estimate, and
-   * risks being cut off. The cautious estimate follows the slowest recent run, such as the first one, and could leave much of the
-   * budget unused.
+   * The remaining budget needed to start this case. A case that can be extended gets an optimistic
+   * estimate, and risks being cut off. The cautious estimate follows the slowest recent run, such
+   * as the first one, and could leave much of the budget unused.
    */
   public Duration timeNeeded(SuiteCase testCase) {
-    Duration overhead = forecast.overhead(testCase);
+    Duration overhead = forecast.minOverhead(testCase);
     Duration cautious = forecast.estimate(testCase);
     if (!canExtend(testCase) || overhead.isZero()) {
       return cautious;
@@ -68,7 +69,8 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
 
   private boolean canExtend(SuiteCase testCase) {
     boolean maySkipCases = required.minFraction() < 1;
-    return maySkipCases && !testCase.isSimulated()
+    return maySkipCases
+        && !testCase.isSimulated()
         && testCase.expectation() == SuiteCase.Expectation.VALID
         && testCase.replay().isEmpty()
         && testCase.option("fault-schedule").equals("dense");

@@ -26,15 +26,17 @@ public record RequiredCases(double minFraction, List<String> patterns) {
   }
 
   /**
-   * Returns messages about required cases that did not run. Ignores replays and unavailable cases. A case that a longer run replaced counts as run.
+   * Returns messages about required cases that did not run. Ignores replays and unavailable cases.
+   * A case that a longer run replaced counts as run.
    *
    * @param file the suite's file, as the user named it
    */
   List<String> notRunProblems(List<CaseReport> reports, String file) {
     List<CaseReport> runnable =
         reports.stream()
-            .filter(each -> each.status() != CaseStatus.UNAVAILABLE
-                        || each.reason().equals(LongerRuns.REPLACED_REASON))
+            .filter(each ->
+                each.status() != CaseStatus.UNAVAILABLE
+                    || each.reason().equals(LongerRuns.REPLACED_REASON))
             .filter(each -> each.testCase().replay().isEmpty())
             .toList();
     List<SuiteCase> notRun =

@@ -31,7 +31,8 @@ public final class ShardMerger {
             "%s and %s are not shards of the same suite; run all shards with the same file and options"
                 .formatted(shardName(firstReport), shardName(shardReport)));
       }
-      long distinctCommits = Stream.of(firstReport, shardReport)
+      long distinctCommits =
+          Stream.of(firstReport, shardReport)
               .flatMap(it -> it.findingSummary().commit().stream())
               .distinct()
               .count();
@@ -84,7 +85,7 @@ public final class ShardMerger {
             .map(SuiteReport::wallTime)
             .max(Comparator.naturalOrder())
             .orElse(Duration.ZERO),
-        true,
+        /* complete= */ true,
         firstReport.versions(),
         problems,
         cases,

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  *
  * @param options the {@code minos run} options, by name without dashes; empty to keep the options
  *     in the file
- * @param worlds the worlds that the store runs in, such as {@code docker}; the preferred world first
+ * @param worlds the worlds that the store runs in, such as {@code docker}; the preferred world
+ *     first
  * @param fixedNodeCount the value of {@code --nodes} if the store fixes it, for example because it
  *     has no peers or has roles
  */
@@ -65,9 +66,9 @@ public record StoreOverride(
         new SuiteCase(
             testCase.suite(),
             hasGeneratedName ? SuitePlan.caseName(newOptions) : testCase.name(),
-            CaseMatrix.seedLast(newOptions),
+            CaseMatrix.withSeedLast(newOptions),
             testCase.expectation(),
-            true,
+            /* isOptional= */ true,
             testCase.location()));
   }
 }

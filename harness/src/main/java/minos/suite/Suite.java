@@ -52,6 +52,8 @@ public record Suite(
     /**
      * The default tolerance: larger than the usual differences between machines and times of day.
      */
-    public static final Tolerance DEFAULT = new Tolerance(/* availability= */ 0.05, /* recovery= */ 1.0, /* p99= */ 1.0, /* check= */ 2.0);
+    public static final Tolerance DEFAULT =
+        new Tolerance(
+            /* availability= */ 0.05, /* recovery= */ 1.0, /* p99= */ 1.0, /* check= */ 2.0);
   }
 }

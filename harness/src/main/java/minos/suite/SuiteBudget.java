@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Divides a suite's time budget: at most a third for replays of earlier findings, at most half for shrinking, and the
- * rest for cases.
+ * Divides a suite's time budget: at most a third for replays of earlier findings, at most half for
+ * shrinking, and the rest for cases.
  *
  * @param total the total budget; empty for no limit
  */
@@ -35,13 +35,15 @@ public record SuiteBudget(Optional<Duration> total) {
     if (total.isEmpty()) {
       return true;
     }
-    Duration reservedForShrinking = min(total.get().dividedBy(2), defaultShrinkTime().multipliedBy(pendingShrinks));
+    Duration reservedForShrinking =
+        min(total.get().dividedBy(2), defaultShrinkTime().multipliedBy(pendingShrinks));
     return end.plus(reservedForShrinking).compareTo(total.get()) <= 0;
   }
 
   /**
-   * Returns the time for shrinking the next pending finding. The remaining time is divided among only as many findings as can
-   * get {@link #SHRINK_MIN} each, since one complete shrink is better than two half-finished ones.
+   * Returns the time for shrinking the next pending finding. The remaining time is divided among
+   * only as many findings as can get {@link #SHRINK_MIN} each, since one complete shrink is better
+   * than two half-finished ones.
    */
   public Duration shrinkTime(Duration elapsed, int pendingShrinks) {
     if (total.isEmpty()) {
@@ -57,7 +59,8 @@ public record SuiteBudget(Optional<Duration> total) {
 
   private Duration defaultShrinkTime() {
     long sixthOfBudget = total.orElse(Duration.ZERO).dividedBy(6).toSeconds();
-    return Duration.ofSeconds(Math.clamp(sixthOfBudget, SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
+    return Duration.ofSeconds(
+        Math.clamp(sixthOfBudget, SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
   }
 
   private static Duration min(Duration one, Duration other) {

@@ -114,7 +114,7 @@ public record SuiteCase(
     return new SuiteCase(
         suite,
         renamed,
-        CaseMatrix.seedLast(newOptions),
+        CaseMatrix.withSeedLast(newOptions),
         expectation,
         isOptional,
         location,
@@ -176,12 +176,12 @@ public record SuiteCase(
   }
 
   /** Returns {@code <suite>.<system>.<workload>}, the {@code classname} in {@code suite.json}. */
-  public String classname() {
+  public String systemAndWorkloadId() {
     return suite + "." + options.get(SYSTEM) + "." + options.get(WORKLOAD);
   }
 
   /** Returns {@code <suite>.<store>.<workload>}, the {@code classname} in {@code junit.xml}. */
-  public String storeClassname() {
+  public String storeAndWorkloadId() {
     return suite + "." + store.replace('.', '-') + "." + options.get(WORKLOAD);
   }
 
@@ -201,9 +201,9 @@ public record SuiteCase(
    * @param pattern {@code <classname> <name>}, where {@code *} stands for anything
    */
   public boolean matchesName(String pattern) {
-    String quoted = "\\Q" + pattern.replace("*", "\\E.*\\Q") + "\\E";
-    return Pattern.matches(quoted, storeClassname() + " " + title())
-        || Pattern.matches(quoted, classname() + " " + name);
+    String regex = "\\Q" + pattern.replace("*", "\\E.*\\Q") + "\\E";
+    return Pattern.matches(regex, storeAndWorkloadId() + " " + title())
+        || Pattern.matches(regex, systemAndWorkloadId() + " " + name);
   }
 
   /** The name without the seeds. */

@@ -45,13 +45,15 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
    */
   public static SuitePlan of(Suite suite) throws DuplicateCase {
     List<PositionedCase> positionedCases = new ArrayList<>();
-    suite.scenarios().forEach(scenario -> positionedCases.add(new PositionedCase(/* position= */ 0, scenario)));
+    suite
+        .scenarios()
+        .forEach(scenario -> positionedCases.add(new PositionedCase(/* position= */ 0, scenario)));
     for (CaseMatrix matrix : suite.matrices()) {
       List<Map<String, String>> combinations = matrix.combinations();
       for (int i = 0; i < combinations.size(); i++) {
         double position = (i + 0.5) / combinations.size();
-        positionedCases.add(new PositionedCase(position,
-                asCase(suite.name(), matrix, combinations.get(i))));
+        positionedCases.add(
+            new PositionedCase(position, asCase(suite.name(), matrix, combinations.get(i))));
       }
     }
     positionedCases.sort(Comparator.comparingDouble(PositionedCase::position));
@@ -74,7 +76,7 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
     MessageDigest digest = Sha256.newDigest();
     for (SuiteCase testCase : cases) {
       String line =
-          testCase.classname()
+          testCase.systemAndWorkloadId()
               + " "
               + testCase.name()
               + " "
@@ -106,7 +108,7 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
           .applyTo(testCase)
           .ifPresent(overridden ->
               casesByName.putIfAbsent(
-                  overridden.classname() + " " + overridden.name(), overridden));
+                  overridden.systemAndWorkloadId() + " " + overridden.name(), overridden));
     }
     return new SuitePlan(suite, List.copyOf(casesByName.values()));
   }
@@ -128,7 +130,8 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
   private static void rejectDuplicates(List<SuiteCase> cases) throws DuplicateCase {
     Map<String, SuiteCase> casesByName = new LinkedHashMap<>();
     for (SuiteCase testCase : cases) {
-      SuiteCase duplicate = casesByName.put(testCase.classname() + " " + testCase.name(), testCase);
+      SuiteCase duplicate =
+          casesByName.put(testCase.systemAndWorkloadId() + " " + testCase.name(), testCase);
       if (duplicate != null) {
         throw new DuplicateCase(
             "%s: the same case is also at %s: %s; remove one of them"

@@ -93,8 +93,11 @@ public record SuiteReport(
     if (count(CaseStatus.ERROR) > 0) {
       return SuiteVerdict.ERROR;
     }
-    boolean ranRegularCase = cases.stream().anyMatch(each -> !each.status().isSkipped() && each.testCase().replay().isEmpty());
-    boolean isUnknown = !complete
+    boolean ranRegularCase =
+        cases.stream()
+            .anyMatch(each -> !each.status().isSkipped() && each.testCase().replay().isEmpty());
+    boolean isUnknown =
+        !complete
             || count(CaseStatus.UNKNOWN) + count(CaseStatus.MISSED) > 0
             || !problems.isEmpty()
             || !ranRegularCase;
@@ -116,7 +119,7 @@ public record SuiteReport(
         request.withBudget(newBudget),
         started,
         wallTime,
-        false,
+        /* complete= */ false,
         versions,
         problems,
         cases,
@@ -150,7 +153,10 @@ public record SuiteReport(
     if (!casesFailingSuite().isEmpty()) {
       return List.of();
     }
-    return request.mustRun().map(required -> required.notRunProblems(cases, request.file())).orElse(List.of());
+    return request
+        .mustRun()
+        .map(required -> required.notRunProblems(cases, request.file()))
+        .orElse(List.of());
   }
 
   /** The cases that make the suite fail, in the order of the plan. */
@@ -171,22 +177,22 @@ public record SuiteReport(
    * cases.
    */
   public Map<String, List<String>> notTested() {
-    Map<String, List<List<NotTested>>> byStore = new TreeMap<>();
+    Map<String, List<List<NotTested>>> gapsOfPassedCasesByStore = new TreeMap<>();
     for (CaseReport each : cases) {
       if (each.status() == CaseStatus.PASSED && each.testCase().replay().isEmpty()) {
         each.lastAttempt()
-          .filter(last -> last.ending() == CaseRunResult.Ending.VALID)
-          .ifPresent(last ->
-              byStore
-                  .computeIfAbsent(each.testCase().store(), any -> new ArrayList<>())
-                  .add(last.notTested()));
+            .filter(last -> last.ending() == CaseRunResult.Ending.VALID)
+            .ifPresent(last ->
+                gapsOfPassedCasesByStore
+                    .computeIfAbsent(each.testCase().store(), any -> new ArrayList<>())
+                    .add(last.notTested()));
       }
     }
     Map<String, List<String>> lines = new TreeMap<>();
     for (String store : stores()) {
       List<NotTested> common =
-          NotTested.commonTo(byStore.getOrDefault(store, List.of())).stream()
-              .filter(gap -> !isFaultOfFailedRun(store, gap))
+          NotTested.commonTo(gapsOfPassedCasesByStore.getOrDefault(store, List.of())).stream()
+              .filter(gap -> !wasTestedByFailedRun(store, gap))
               .toList();
       lines.put(
           store,
@@ -199,9 +205,11 @@ public record SuiteReport(
     return lines;
   }
 
-  /** Whether the gap is a fault that a failed run did test. If the store always fails after a fault, no
-   * passed case contains that fault. */
-  private boolean isFaultOfFailedRun(String store, NotTested gap) {
+  /**
+   * Whether the gap is a fault that a failed run did test. If the store always fails after a fault,
+   * no passed case contains that fault.
+   */
+  private boolean wasTestedByFailedRun(String store, NotTested gap) {
     return gap.kind() == NotTested.Kind.FAULTS
         && cases.stream()
             .filter(

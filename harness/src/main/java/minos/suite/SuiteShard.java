@@ -18,9 +18,11 @@ public record SuiteShard(int index, int count) {
 
   private static final Pattern SHARD_PATTERN = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
 
-  /** The names of a CI system's variables for the job index and job count.
+  /**
+   * The names of a CI system's variables for the job index and job count.
    *
-   * @param firstIndex the index of the first job, 0 or 1 */
+   * @param firstIndex the index of the first job, 0 or 1
+   */
   private record CiVariables(String index, int firstIndex, String count) {}
 
   private static final List<CiVariables> CI_VARIABLES =

@@ -36,22 +36,22 @@ final class MessageBodyConverter {
 
   private MessageBodyConverter() {}
 
-  static Object of(@Nullable Object value) {
+  static Object convert(@Nullable Object value) {
     return switch (value) {
       case null -> "";
       case Boolean flag -> flag;
       case Long number -> number;
       case Integer number -> number.longValue();
       case byte[] bytes -> bytes.length + " bytes";
-      case Optional<?> maybe -> maybe.isPresent() ? of(maybe.get()) : List.of();
+      case Optional<?> maybe -> maybe.isPresent() ? convert(maybe.get()) : List.of();
       case Map<?, ?> map -> {
         Map<String, Object> fields = new LinkedHashMap<>();
-        map.forEach((name, field) -> fields.put(String.valueOf(name), of(field)));
+        map.forEach((name, field) -> fields.put(String.valueOf(name), convert(field)));
         yield fields;
       }
       case Iterable<?> elements -> {
         List<Object> converted = new ArrayList<>();
-        elements.forEach(element -> converted.add(of(element)));
+        elements.forEach(element -> converted.add(convert(element)));
         yield converted;
       }
       case Record record -> fields(record);
@@ -66,12 +66,12 @@ final class MessageBodyConverter {
     for (RecordComponent component : COMPONENTS.get(record.getClass())) {
       // The key "type" already holds the class name.
       String name = component.getName().equals(TYPE) ? "is" : component.getName();
-      fields.put(name, of(component(record, component.getAccessor())));
+      fields.put(name, convert(readComponent(record, component.getAccessor())));
     }
     return fields;
   }
 
-  private static @Nullable Object component(Record record, Method accessor) {
+  private static @Nullable Object readComponent(Record record, Method accessor) {
     try {
       accessor.setAccessible(true);
       return accessor.invoke(record);

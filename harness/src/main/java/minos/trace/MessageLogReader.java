@@ -29,8 +29,9 @@ import minos.history.Op;
  */
 public final class MessageLogReader {
   private static final TypeReference<Map<String, Object>> MAP_TYPE = new TypeReference<>() {};
+
   /** Matches the number at the end of a client's name, such as {@code c12}. */
-  private static final Pattern NUMBER = Pattern.compile("\\d{1,9}$");
+  private static final Pattern TRAILING_NUMBER = Pattern.compile("\\d{1,9}$");
 
   private final Set<String> nodeNames;
 
@@ -65,7 +66,7 @@ public final class MessageLogReader {
    * @param start when the run began; if empty, it is derived from the first client message
    * @throws IllegalArgumentException with the number of the invalid line
    */
-  public static RunTrace of(
+  public static RunTrace read(
       List<String> nodes,
       History history,
       Optional<Instant> start,
@@ -122,7 +123,7 @@ public final class MessageLogReader {
 
   /** Adds a client. The first client message also sets the run's start time, if unknown. */
   private void addClient(String name, long nanos) {
-    Matcher digits = NUMBER.matcher(name);
+    Matcher digits = TRAILING_NUMBER.matcher(name);
     int number = digits.find() ? Integer.parseInt(digits.group()) : 0;
     if (clientNames.isEmpty()) {
       if (runStartNanos.isEmpty()) {

@@ -43,10 +43,11 @@ public record RunTrace(
 
   /** The type of a message, ignoring its envelope. */
   public static String messageType(Object body) {
-    if (!(MessageBodyConverter.of(body) instanceof Map<?, ?> fields)) {
+    if (!(MessageBodyConverter.convert(body) instanceof Map<?, ?> fields)) {
       return body.getClass().getSimpleName();
     }
-    if (fields.get("message") instanceof Map<?, ?> innerMessage && innerMessage.containsKey(MessageBodyConverter.TYPE)) {
+    if (fields.get("message") instanceof Map<?, ?> innerMessage
+        && innerMessage.containsKey(MessageBodyConverter.TYPE)) {
       return String.valueOf(innerMessage.get(MessageBodyConverter.TYPE));
     }
     return String.valueOf(fields.get(MessageBodyConverter.TYPE));

@@ -41,7 +41,7 @@ public final class SimulationTracer {
       throws ClusterFailed {
     List<Traced> events = new ArrayList<>();
     try {
-      SimulatedRun.perform(
+      SimulatedRun.executeWithoutHistory(
           new RunnableTest(test, workload, system),
           this::checkNextOp,
           event -> {

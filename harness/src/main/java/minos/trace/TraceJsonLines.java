@@ -38,7 +38,7 @@ public final class TraceJsonLines {
               .put("message", sent.message())
               .put("from", sent.from())
               .put("to", sent.to())
-              .set("body", JSON.valueToTree(MessageBodyConverter.of(sent.body())));
+              .set("body", JSON.valueToTree(MessageBodyConverter.convert(sent.body())));
       case Traced.Received received -> line(received, "receive").put("message", received.message());
       case Traced.Dropped dropped ->
           line(dropped, "drop").put("message", dropped.message()).put("why", dropped.why());

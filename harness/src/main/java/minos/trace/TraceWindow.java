@@ -17,7 +17,8 @@ import minos.history.Op;
  * The periods of a run for which messages are traced. Each operation causes dozens of events, so a
  * full trace of a long run takes too much memory and time.
  *
- * @param periods maps the start of each period to its end, in nanoseconds since the run began; periods do not overlap
+ * @param periods maps the start of each period to its end, in nanoseconds since the run began;
+ *     periods do not overlap
  */
 public record TraceWindow(NavigableMap<Long, Long> periods) {
   public static final TraceWindow WHOLE =
@@ -45,20 +46,20 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
     NavigableMap<Long, Long> periods = new TreeMap<>();
     List<Long> anchors = moments.stream().filter(moment -> moment >= from).sorted().toList();
     for (long moment : anchors.isEmpty() ? List.of(from) : anchors) {
-      int line = firstLineAt(history, moment);
+      int line = firstLineAtOrAfter(history, moment);
       long contextStart = line <= CONTEXT_LINES ? 0 : history.get(line - CONTEXT_LINES).time();
       long start = Math.max(from, contextStart);
       long end =
           line + CONTEXT_LINES < history.size()
               ? history.get(line + CONTEXT_LINES).time()
               : Long.MAX_VALUE;
-      boolean overlaps = !periods.isEmpty() && periods.lastEntry().getValue() >= start;
-      periods.put(overlaps ? periods.lastKey() : start, end);
+      boolean extendsLastPeriod = !periods.isEmpty() && periods.lastEntry().getValue() >= start;
+      periods.put(extendsLastPeriod ? periods.lastKey() : start, end);
     }
     return new TraceWindow(periods);
   }
 
-  private static int firstLineAt(List<Op> history, long nanos) {
+  private static int firstLineAtOrAfter(List<Op> history, long nanos) {
     return IntStream.range(0, history.size())
         .filter(line -> history.get(line).time() >= nanos)
         .findFirst()
@@ -89,7 +90,10 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
         || (event instanceof Traced.Noted noted && TracedNodeEvent.isAboutLeadership(noted.line()));
   }
 
-  /** Keeps all faults, and only the client operations that begin or end in the window, each with both of its lines. */
+  /**
+   * Keeps all faults, and only the client operations that begin or end in the window, each with
+   * both of its lines.
+   */
   public History restrict(History history) {
     if (isWhole()) {
       return history;

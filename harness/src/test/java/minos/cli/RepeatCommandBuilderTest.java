@@ -268,7 +268,7 @@ class RepeatCommandBuilderTest {
                 system.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(5) : 1);
     return new ResolvedRun(named, system, TestCommandLine.REGISTERS, nodes, Optional.empty())
         .toRequest(
-            options.get(RunOptions.IN),
+            options.get(RunOptions.WORLD),
             options.find(RunOptions.SEED).orElse(1L),
             Path.of("results"));
   }

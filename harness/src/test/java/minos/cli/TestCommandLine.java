@@ -65,7 +65,7 @@ public record TestCommandLine(Optional<String> obstacle) {
   /** Every command, as picocli sees it. */
   CommandLine commands() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-    return Main.commandLine(new Console(nowhere, nowhere, false, false, 100), extensions());
+    return Main.fullCommandLine(new Console(nowhere, nowhere, false, false, 100), extensions());
   }
 
   private InstalledExtensions extensions() {

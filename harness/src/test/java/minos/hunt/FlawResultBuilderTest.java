@@ -37,10 +37,10 @@ class FlawResultBuilderTest {
 
     assertEquals(3, row.caught());
     assertEquals(7, row.trials());
-    assertEquals(Optional.of(new FlawResult.Cost(2, 20, 2)), row.median());
+    assertEquals(Optional.of(new FlawResult.Cost(2, 20, 2)), row.medianCost());
     assertEquals(
         Map.of(BugDetector.HISTORY, 2L, BugDetector.NODE, 1L, BugDetector.LIVENESS, 1L),
-        row.byDetector());
+        row.catchesByDetector());
     assertEquals(
         List.of(
             new FlawResult.ConditionsResult(QUEUE, 1, 4),
@@ -75,13 +75,13 @@ class FlawResultBuilderTest {
             new FlawResult.Doubt(1, seeded(1), "No read succeeded.")),
         row.doubts());
     assertEquals(0, row.caught());
-    assertEquals(Optional.empty(), row.median());
+    assertEquals(Optional.empty(), row.medianCost());
   }
 
   @Test
   void counts_the_trials_in_which_the_flaw_was_reached_if_the_nodes_know() {
     add(QUEUE, 1, Set.of());
-    assertEquals(OptionalLong.empty(), tally.result().reached());
+    assertEquals(OptionalLong.empty(), tally.result().trialsWithFlawTriggered());
 
     for (long deviations : new long[] {0, 17, 0, 1}) {
       tally.add(
@@ -90,7 +90,7 @@ class FlawResultBuilderTest {
           new Trial.Result(Map.of(), Optional.empty(), OptionalLong.of(deviations), 10, 1));
     }
 
-    assertEquals(OptionalLong.of(2), tally.result().reached());
+    assertEquals(OptionalLong.of(2), tally.result().trialsWithFlawTriggered());
     assertTrue(HuntResultJson.toJson(List.of(tally.result())).contains("\"reached\" : 2"));
   }
 

@@ -72,7 +72,7 @@ class SwarmTestGeneratorTest {
                     && faults.getLast().equals("partition-leader")));
     for (minos.run.Test test : inOrder) {
       List<NamedFaults> kinds =
-          NamedFaults.of(
+          NamedFaults.resolveNames(
               test.faults().names(), new FaultSupport(test.deployment().nodes(), Map.of()));
       assertEquals(
           Optional.empty(), SchedulePattern.IN_ORDER.findConflict(kinds, 5), test::toString);

@@ -108,7 +108,7 @@ class FaultPeriodTest {
   void counts_no_time_twice_when_it_is_merged_with_others() {
     List<FaultPeriod> kills = List.of(kill(8, 9), kill(1, 5), kill(2, 3), kill(4, 6));
 
-    assertEquals(List.of(kill(1, 6), kill(8, 9)), FaultPeriod.merged(kills));
+    assertEquals(List.of(kill(1, 6), kill(8, 9)), FaultPeriod.mergeOverlapping(kills));
   }
 
   private static FaultPeriod kill(long from, long to) {

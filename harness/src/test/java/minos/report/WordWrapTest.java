@@ -15,6 +15,6 @@ class WordWrapTest {
   void breaks_between_words_and_keeps_a_number_with_its_unit() {
     assertEquals(
         List.of("reads took 1.20 ms, and at most", "395 ms, of 40 in all"),
-        WordWrap.of("reads took 1.20 ms, and at most 395 ms, of 40 in all", 35));
+        WordWrap.wrap("reads took 1.20 ms, and at most 395 ms, of 40 in all", 35));
   }
 }

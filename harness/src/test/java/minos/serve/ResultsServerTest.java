@@ -138,7 +138,7 @@ class ResultsServerTest {
             SampleCases.report(
                 SampleCases.simulated("h", 1), SampleCases.attempt(CaseRunResult.Ending.VALID)),
             CaseReport.notRun(SampleCases.simulated("h", 2), "no time"));
-    Files.writeString(night.resolve("suite.json"), SuiteJson.of(report));
+    Files.writeString(night.resolve("suite.json"), SuiteJson.format(report));
     Path broken = Files.createDirectories(results.resolve("suites/nightly/20261120T010000.000"));
     Files.writeString(broken.resolve("suite.json"), "{}");
 

@@ -114,7 +114,8 @@ class CaseStatusTest {
     String words = "fault clock-jump is not available here: a static program";
     CaseRunResult unavailable = attempt(CaseRunResult.Ending.FAULT_UNAVAILABLE, words);
     CaseRunResult stored =
-        AttemptJson.readLine(AttemptJson.of(new AttemptJson.Line(0, Duration.ZERO, unavailable)))
+        AttemptJson.readLine(
+                AttemptJson.formatLine(new AttemptJson.Line(0, Duration.ZERO, unavailable)))
             .attempt();
 
     assertEquals(CaseStatus.UNAVAILABLE, SampleCases.report(optional, stored).status());

@@ -56,6 +56,6 @@ class KnownBugCaseTest {
   void keeps_the_bug_and_the_number_of_attempts_in_its_report() {
     SuiteReport report = SampleCases.suite(SampleCases.report(CASE, KNOWN_BUG));
 
-    assertEquals(report.cases(), SuiteJson.read("suite.json", SuiteJson.of(report)).cases());
+    assertEquals(report.cases(), SuiteJson.read("suite.json", SuiteJson.format(report)).cases());
   }
 }

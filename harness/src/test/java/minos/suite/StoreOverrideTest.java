@@ -29,7 +29,7 @@ class StoreOverrideTest {
     assertEquals("kv.yaml", moved.option("program"));
     assertEquals("process", moved.option("in"));
     assertEquals("kill", moved.option("faults"));
-    assertEquals("suite.exec.register", moved.classname());
+    assertEquals("suite.exec.register", moved.systemAndWorkloadId());
     assertEquals(SuitePlan.caseName(moved.options()), moved.name());
     assertTrue(moved.isOptional());
   }
@@ -110,7 +110,7 @@ class StoreOverrideTest {
     SuiteCase one =
         generated(with(kill("process", 7), "program", "kv.yaml")).withStoreName("tiny.kv");
 
-    assertEquals("suite.tiny-kv.register", one.storeClassname());
+    assertEquals("suite.tiny-kv.register", one.storeAndWorkloadId());
     for (String cases :
         List.of(
             "suite.tiny-kv.register register, kill, 3 nodes, seed 7",

@@ -112,7 +112,8 @@ class SuitePlanTest {
 
     assertEquals(
         100,
-        new HashSet<>(plan.cases().stream().map(one -> one.classname() + one.name()).toList())
+        new HashSet<>(
+                plan.cases().stream().map(one -> one.systemAndWorkloadId() + one.name()).toList())
             .size());
     assertEquals("kill x5 in sim 30s [seed 1]", plan.cases().getFirst().name());
     assertEquals("kill x5 in sim 30s", plan.cases().getFirst().groupName());

@@ -17,17 +17,17 @@ class MessageBodyConverterTest {
 
   @Test
   void has_the_name_of_its_class() {
-    assertEquals(Map.of("type", "Vote", "term", 3L), MessageBodyConverter.of(new Vote(3)));
+    assertEquals(Map.of("type", "Vote", "term", 3L), MessageBodyConverter.convert(new Vote(3)));
   }
 
   @Test
   void keeps_the_name_that_stored_traces_have() {
     assertEquals(
-        Map.of("type", "Chunk", "offset", 7L), MessageBodyConverter.of(new SnapshotChunk(7)));
+        Map.of("type", "Chunk", "offset", 7L), MessageBodyConverter.convert(new SnapshotChunk(7)));
   }
 
   @Test
   void gives_the_length_of_bytes_since_their_identity_differs_between_runs() {
-    assertEquals("3 bytes", MessageBodyConverter.of(new byte[3]));
+    assertEquals("3 bytes", MessageBodyConverter.convert(new byte[3]));
   }
 }

@@ -34,7 +34,7 @@ class MessageLogReaderTest {
   @Test
   void is_shown_by_the_clock_of_the_run_with_clients_named_after_their_processes() {
     RunTrace timeline =
-        MessageLogReader.of(
+        MessageLogReader.read(
             NODES,
             HISTORY,
             Optional.empty(),
@@ -68,7 +68,7 @@ class MessageLogReaderTest {
   @Test
   void has_services_that_nodes_call_beside_them() {
     RunTrace timeline =
-        MessageLogReader.of(
+        MessageLogReader.read(
             NODES,
             HISTORY,
             Optional.empty(),
@@ -86,7 +86,7 @@ class MessageLogReaderTest {
   @Test
   void has_the_clock_of_the_machine_if_clients_do_not_use_this_network() {
     RunTrace timeline =
-        MessageLogReader.of(
+        MessageLogReader.read(
             NODES,
             HISTORY,
             Optional.of(Instant.parse("2026-11-21T07:00:01Z")),
@@ -109,7 +109,7 @@ class MessageLogReaderTest {
         assertThrows(
             IllegalArgumentException.class,
             () ->
-                MessageLogReader.of(
+                MessageLogReader.read(
                     NODES, HISTORY, Optional.empty(), lines.iterator(), TraceWindow.WHOLE));
 
     assertEquals("line 2 is not JSON", refused.getMessage());
@@ -124,7 +124,8 @@ class MessageLogReaderTest {
       lines.add(line(id, 8_500L + 1000L * id, "arrived", "n1", "n2", ""));
     }
     RunTrace timeline =
-        MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines.iterator(), TraceWindow.WHOLE);
+        MessageLogReader.read(
+            NODES, HISTORY, Optional.empty(), lines.iterator(), TraceWindow.WHOLE);
 
     String page =
         TracePage.of(

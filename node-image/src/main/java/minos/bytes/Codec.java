@@ -10,25 +10,25 @@ import java.util.function.BiConsumer;
  */
 public record Codec<T>(
     Class<?> type, BiConsumer<Encoder, T> writer, Decoder.ElementReader<T> reader) {
-  public void encode(T value, Encoder to) {
-    writer.accept(to, value);
+  public void encode(T value, Encoder encoder) {
+    writer.accept(encoder, value);
   }
 
-  public T decode(Decoder from) throws MalformedBytesException {
-    return reader.read(from);
+  public T decode(Decoder decoder) throws MalformedBytesException {
+    return reader.read(decoder);
   }
 
   public byte[] toBytes(T value) {
-    Encoder to = new Encoder();
-    encode(value, to);
-    return to.toBytes();
+    Encoder encoder = new Encoder();
+    encode(value, encoder);
+    return encoder.toBytes();
   }
 
   /** Decodes exactly one value; fails on trailing bytes. */
   public T fromBytes(byte[] bytes) throws MalformedBytesException {
-    Decoder from = new Decoder(bytes);
-    T value = decode(from);
-    from.requireEnd();
+    Decoder decoder = new Decoder(bytes);
+    T value = decode(decoder);
+    decoder.requireEnd();
     return value;
   }
 }

@@ -32,12 +32,14 @@ public final class CodecTable<T> {
 
   /** Registers a record under a tag; its components are written in the given order. */
   public <R extends T> CodecTable<T> add(int tag, Class<R> subtype, String componentOrder) {
-    Codec<R> content = RecordLayout.of(subtype, componentOrder, componentCodecs);
-    addWriter(subtype, (to, value) -> {
-to.octet(tag);
-content.encode(value, to);
-});
-    return addReader(tag, content::decode);
+    Codec<R> contentCodec = RecordLayout.of(subtype, componentOrder, componentCodecs);
+    addWriter(
+        subtype,
+        (encoder, value) -> {
+          encoder.octet(tag);
+          contentCodec.encode(value, encoder);
+        });
+    return addReader(tag, contentCodec::decode);
   }
 
   /**
@@ -45,15 +47,17 @@ content.encode(value, to);
    * with no extra tag.
    */
   public <R extends T, U> CodecTable<T> addWrapper(
-      Class<R> subtype, Function<U, R> wrap, Function<R, U> unwrap, CodecTable<U> table) {
-    Codec<U> content = table.build();
-    table.readers.forEach((tag, reader) -> addReader(tag, from -> wrap.apply(reader.read(from))));
-    return addWriter(subtype, (to, value) -> content.encode(unwrap.apply(value), to));
+      Class<R> subtype, Function<U, R> wrap, Function<R, U> unwrap, CodecTable<U> wrappedTable) {
+    Codec<U> contentCodec = wrappedTable.build();
+    wrappedTable.readers.forEach(
+        (tag, reader) -> addReader(tag, decoder -> wrap.apply(reader.read(decoder))));
+    return addWriter(
+        subtype, (encoder, value) -> contentCodec.encode(unwrap.apply(value), encoder));
   }
 
   /** Registers a custom writer for a subtype. The writer must also write the tag. */
   public <R extends T> CodecTable<T> addWriter(Class<R> subtype, BiConsumer<Encoder, R> writer) {
-    writers.put(subtype, (to, value) -> writer.accept(to, subtype.cast(value)));
+    writers.put(subtype, (encoder, value) -> writer.accept(encoder, subtype.cast(value)));
     return this;
   }
 
@@ -83,16 +87,16 @@ content.encode(value, to);
     }
   }
 
-  private void write(Encoder to, T value) {
-    Objects.requireNonNull(writers.get(value.getClass())).accept(to, value);
+  private void write(Encoder encoder, T value) {
+    Objects.requireNonNull(writers.get(value.getClass())).accept(encoder, value);
   }
 
-  private T read(Decoder from) throws MalformedBytesException {
-    int tag = from.octet();
+  private T read(Decoder decoder) throws MalformedBytesException {
+    int tag = decoder.octet();
     Decoder.ElementReader<T> reader = readers.get(tag);
     if (reader == null) {
-      throw from.malformed("unknown kind of " + typeName + ": " + tag);
+      throw decoder.malformed("unknown kind of " + typeName + ": " + tag);
     }
-    return reader.read(from);
+    return reader.read(decoder);
   }
 }

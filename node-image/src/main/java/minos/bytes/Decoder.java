@@ -33,16 +33,16 @@ public final class Decoder {
   }
 
   /** Reads an LEB128 varint: seven bits per byte, lowest first. The last byte has no high bit. */
-public long varint() throws MalformedBytesException {
+  public long varint() throws MalformedBytesException {
     long value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
-      int next = octet();
-      boolean overflows = shift == 63 && next > 1;
-if (overflows) {
+      int nextByte = octet();
+      boolean overflows = shift == 63 && nextByte > 1;
+      if (overflows) {
         break;
       }
-      value |= (long) (next & 0x7F) << shift;
-      if (next < 0x80) {
+      value |= (long) (nextByte & 0x7F) << shift;
+      if (nextByte < 0x80) {
         return value;
       }
     }
@@ -98,8 +98,8 @@ if (overflows) {
     return optional(Decoder::string);
   }
 
-  public <T> Optional<T> optional(ElementReader<T> value) throws MalformedBytesException {
-    return flag() ? Optional.of(value.read(this)) : Optional.empty();
+  public <T> Optional<T> optional(ElementReader<T> valueReader) throws MalformedBytesException {
+    return flag() ? Optional.of(valueReader.read(this)) : Optional.empty();
   }
 
   /** Reads one value, such as an element of a list. */
@@ -108,11 +108,11 @@ if (overflows) {
   }
 
   /** Reads a count, and then that many elements. */
-  public <T> List<T> list(ElementReader<T> element) throws MalformedBytesException {
+  public <T> List<T> list(ElementReader<T> elementReader) throws MalformedBytesException {
     int count = readCount();
     List<T> elements = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      elements.add(element.read(this));
+      elements.add(elementReader.read(this));
     }
     return elements;
   }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 public final class Encoder {
   private static final int MAX_VARINT_BYTES = 10;
 
-private byte[] bytes = new byte[64];
+  private byte[] bytes = new byte[64];
   private int size;
 
   /** Writes an unsigned byte. */

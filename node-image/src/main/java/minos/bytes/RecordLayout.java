@@ -42,7 +42,7 @@ public final class RecordLayout {
   public static <R> Codec<R> of(Class<R> type, String order, Codec<?>... codecs) {
     try {
       RecordLayout layout = new RecordLayout(type, order, List.of(codecs));
-      return new Codec<>(type, layout::write, from -> type.cast(layout.read(from)));
+      return new Codec<>(type, layout::write, decoder -> type.cast(layout.read(decoder)));
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(type + " is not public", e);
     }
@@ -54,7 +54,7 @@ public final class RecordLayout {
     List<String> declared = components.stream().map(RecordComponent::getName).toList();
     List<String> listed = order.isEmpty() ? List.of() : List.of(order.split(" "));
     boolean listsEachOnce = listed.size() == declared.size() && listed.containsAll(declared);
-if (!listsEachOnce) {
+    if (!listsEachOnce) {
       throw new IllegalArgumentException(type + " has " + declared + ", not " + listed);
     }
     for (String name : listed) {
@@ -79,37 +79,37 @@ if (!listsEachOnce) {
 
   private static Codec<?> containerCodec(Type type, List<Codec<?>> customCodecs) {
     if (type instanceof ParameterizedType generic) {
-      Codec<Object> element = codecOf(generic.getActualTypeArguments()[0], customCodecs);
+      Codec<Object> elementCodec = codecOf(generic.getActualTypeArguments()[0], customCodecs);
       if (generic.getRawType().equals(List.class)) {
         return new Codec<List<Object>>(
             List.class,
-            (to, list) -> to.list(list, each -> element.encode(each, to)),
-            from -> List.copyOf(from.list(element.reader())));
+            (encoder, list) -> encoder.list(list, each -> elementCodec.encode(each, encoder)),
+            decoder -> List.copyOf(decoder.list(elementCodec.reader())));
       }
       if (generic.getRawType().equals(Optional.class)) {
         return new Codec<Optional<Object>>(
             Optional.class,
-            (to, value) -> to.optional(value, it -> element.encode(it, to)),
-            from -> from.optional(element.reader()));
+            (encoder, value) -> encoder.optional(value, it -> elementCodec.encode(it, encoder)),
+            decoder -> decoder.optional(elementCodec.reader()));
       }
     }
     throw new IllegalArgumentException("no codec for " + type);
   }
 
-  private void write(Encoder to, Object record) {
+  private void write(Encoder encoder, Object record) {
     try {
       for (ComponentCodec field : fields) {
-        field.codec.encode(field.accessor.invoke(record), to);
+        field.codec.encode(field.accessor.invoke(record), encoder);
       }
     } catch (ReflectiveOperationException e) {
       throw unwrapCause(e);
     }
   }
 
-  private Object read(Decoder from) throws MalformedBytesException {
+  private Object read(Decoder decoder) throws MalformedBytesException {
     Object[] arguments = new Object[fields.size()];
     for (ComponentCodec field : fields) {
-      arguments[field.argumentIndex] = field.codec.decode(from);
+      arguments[field.argumentIndex] = field.codec.decode(decoder);
     }
     try {
       return constructor.newInstance(arguments);

@@ -11,7 +11,8 @@ public sealed interface ClientCall {
   /**
    * A read.
    *
-   * @param allowsFollower whether a follower may serve it via ReadIndex, which is just as fresh as a read at the leader and offloads it
+   * @param allowsFollower whether a follower may serve it via ReadIndex, which is just as fresh as
+   *     a read at the leader and offloads it
    */
   record Read(StateQuery query, boolean allowsFollower) implements ClientCall {}
 

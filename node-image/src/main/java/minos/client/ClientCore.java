@@ -62,7 +62,7 @@ public final class ClientCore {
 
   private static final long NEVER = Long.MAX_VALUE;
   private static final long INTERNAL_CALL_NUMBER = 0;
-private static final int ATTEMPTS_PER_TIMEOUT = 5;
+  private static final int ATTEMPTS_PER_TIMEOUT = 5;
 
   private final long callTimeoutNanos;
   private final long attemptTimeoutNanos;
@@ -74,7 +74,7 @@ private static final int ATTEMPTS_PER_TIMEOUT = 5;
   private Consumer<? super Effect> effects = effect -> {};
 
   /** The user's calls, oldest first, and therefore ordered by deadline. */
-  private final LinkedHashMap<Long, PendingCall> calls = new LinkedHashMap<>();
+  private final LinkedHashMap<Long, PendingCall> userCalls = new LinkedHashMap<>();
 
   private Optional<SessionSequence> session = Optional.empty();
   private Optional<PendingCall> openSessionCall = Optional.empty();
@@ -130,8 +130,10 @@ private static final int ATTEMPTS_PER_TIMEOUT = 5;
           unfinished
               .removeAnswered(from, response)
               .ifPresent(answered -> onResponse(from, answered, response));
-      case Event.Disconnected(NodeId from, String why) -> onConnectionFailure(from, true, why);
-      case Event.Unreachable(NodeId to, String why) -> onConnectionFailure(to, false, why);
+      case Event.Disconnected(NodeId from, String why) ->
+          onConnectionFailure(from, /* mayHaveArrived= */ true, why);
+      case Event.Unreachable(NodeId to, String why) ->
+          onConnectionFailure(to, /* mayHaveArrived= */ false, why);
       case Event.Tick(long nanos) -> {
         nowNanos = Math.max(nowNanos, nanos);
         handleTimeouts();
@@ -140,19 +142,19 @@ private static final int ATTEMPTS_PER_TIMEOUT = 5;
     sendQueued();
   }
 
-  private void startCall(long call, ClientCall request) {
-    if (calls.containsKey(call)) {
-      throw new IllegalStateException("call " + call + " is already in progress");
+  private void startCall(long callNumber, ClientCall clientCall) {
+    if (userCalls.containsKey(callNumber)) {
+      throw new IllegalStateException("call " + callNumber + " is already in progress");
     }
-    if (calls.size() >= CALLS_MAX) {
+    if (userCalls.size() >= CALLS_MAX) {
       throw new IllegalStateException(CALLS_MAX + " calls are in progress; wait for one to end");
     }
-    if (calls.isEmpty()) {
+    if (userCalls.isEmpty()) {
       routing.resetAfterIdle(nowNanos);
     }
     PendingCall pending =
-        new PendingCall(++lastOrdinal, call, request, nowNanos + callTimeoutNanos);
-    calls.put(call, pending);
+        new PendingCall(++lastOrdinal, callNumber, clientCall, nowNanos + callTimeoutNanos);
+    userCalls.put(callNumber, pending);
     unfinished.enqueue(pending);
   }
 
@@ -170,8 +172,13 @@ private static final int ATTEMPTS_PER_TIMEOUT = 5;
       }
     }
     boolean changesWaitForSession = session.isEmpty() && unfinished.hasQueued();
-if (changesWaitForSession && openSessionCall.isEmpty()) {
-PendingCall open = new PendingCall(++lastOrdinal, INTERNAL_CALL_NUMBER, new ClientCall.OpenSession(), /* deadline= */ NEVER);
+    if (changesWaitForSession && openSessionCall.isEmpty()) {
+      PendingCall open =
+          new PendingCall(
+              ++lastOrdinal,
+              INTERNAL_CALL_NUMBER,
+              new ClientCall.OpenSession(),
+              /* deadline= */ NEVER);
       openSessionCall = Optional.of(open);
       unfinished.enqueue(open);
       sendQueued();
@@ -227,7 +234,7 @@ PendingCall open = new PendingCall(++lastOrdinal, INTERNAL_CALL_NUMBER, new Clie
   private void onReply(PendingCall pending, Reply reply) {
     if (reply instanceof Reply.SessionOpened(long id)
         && pending.clientCall() instanceof ClientCall.OpenSession) {
-      unfinished.removeTimedOut(pending);
+      unfinished.forgetTimedOutAttempts(pending);
       session = Optional.of(new SessionSequence(id));
       openSessionCall = Optional.empty();
     } else if (reply instanceof Reply.NoSession) {
@@ -241,8 +248,8 @@ PendingCall open = new PendingCall(++lastOrdinal, INTERNAL_CALL_NUMBER, new Clie
   private void onNoSession(PendingCall pending) {
     pending.recordFailure("the client's session has expired");
     if (session.isPresent() && pending.isInSession(session.get())) {
-session = Optional.empty();
-}
+      session = Optional.empty();
+    }
     if (pending.isInDoubt()) {
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     } else {
@@ -274,10 +281,10 @@ session = Optional.empty();
   // Time
 
   private void handleTimeouts() {
-    while (!calls.isEmpty() && calls.firstEntry().getValue().deadline() <= nowNanos) {
-      PendingCall overdue = calls.firstEntry().getValue();
+    while (!userCalls.isEmpty() && userCalls.firstEntry().getValue().deadline() <= nowNanos) {
+      PendingCall overdue = userCalls.firstEntry().getValue();
       boolean wasInFlight = unfinished.remove(overdue);
-if (wasInFlight) {
+      if (wasInFlight) {
         overdue.markInDoubt();
       }
       finish(overdue, timeoutOutcome(overdue));
@@ -299,7 +306,7 @@ if (wasInFlight) {
     String why = overdue.lastFailure() + "; gave up after " + callTimeoutNanos / 1_000_000 + " ms";
     boolean isRead = overdue.clientCall() instanceof ClientCall.Read;
     boolean inDoubt = !isRead && rules.isUnknownAtTheLimit(overdue.mayHaveChangedState());
-return failureOutcome(inDoubt, why);
+    return failureOutcome(inDoubt, why);
   }
 
   private static CallOutcome failureOutcome(boolean inDoubt, String why) {
@@ -307,11 +314,11 @@ return failureOutcome(inDoubt, why);
   }
 
   private void finish(PendingCall pending, CallOutcome outcome) {
-    boolean wasPending = calls.remove(pending.callNumber(), pending);
+    boolean wasPending = userCalls.remove(pending.callNumber(), pending);
     Assertion.that(wasPending, "a call must end only once");
     pending.releaseSequence();
-    unfinished.removeTimedOut(pending);
-    if (calls.isEmpty()) {
+    unfinished.forgetTimedOutAttempts(pending);
+    if (userCalls.isEmpty()) {
       // Stop opening a session; if it opens anyway, that is harmless.
       openSessionCall.ifPresent(unfinished::remove);
       openSessionCall = Optional.empty();
@@ -321,15 +328,15 @@ return failureOutcome(inDoubt, why);
 
   /** Whether any call is in progress. */
   public boolean isBusy() {
-    return !calls.isEmpty();
+    return !userCalls.isEmpty();
   }
 
   /** The time at which the next {@link Event.Tick} is needed; Long.MAX_VALUE if none is. */
   public long nextDeadlineNanos() {
-    long callDeadline = calls.isEmpty() ? NEVER : calls.firstEntry().getValue().deadline();
+    long callDeadline = userCalls.isEmpty() ? NEVER : userCalls.firstEntry().getValue().deadline();
     long backoffEnd = routing.backoffUntil();
     boolean waitsForBackoff = unfinished.hasQueued() && nowNanos < backoffEnd;
-long sendDeadline = waitsForBackoff ? backoffEnd : NEVER;
+    long sendDeadline = waitsForBackoff ? backoffEnd : NEVER;
     return Math.min(callDeadline, Math.min(unfinished.nextDeadline(), sendDeadline));
   }
 }

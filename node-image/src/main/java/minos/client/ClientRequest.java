@@ -18,10 +18,10 @@ public sealed interface ClientRequest {
   record Read(long id, StateQuery query, boolean anywhere) implements ClientRequest {
     /** Creates a read that only the leader may answer. */
     public Read(long id, StateQuery query) {
-      this(id, query, false);
+      this(id, query, /* anywhere= */ false);
     }
   }
 
   /** An operator's request to the cluster. */
-record Administer(long id, ClusterAdminRequest wish) implements ClientRequest {}
+  record Administer(long id, ClusterAdminRequest wish) implements ClientRequest {}
 }

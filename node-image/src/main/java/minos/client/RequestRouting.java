@@ -86,12 +86,12 @@ final class RequestRouting {
     ServerSelector selector = selectorFor(call);
     Optional<NodeId> hint = call.allowsAnyServer() ? Optional.empty() : leader;
     if (!server.equals(selector.target())) {
-return;
-}
-boolean wasRedirected = selector.followRedirect(hint);
-if (!wasRedirected) {
-backOff(now);
-}
+      return;
+    }
+    boolean wasRedirected = selector.followRedirectOrSelectNext(hint);
+    if (!wasRedirected) {
+      backOff(now);
+    }
   }
 
   /** Switches to the next server at once, because the current one does not answer. */

@@ -10,10 +10,11 @@ final class ServerSelector {
   private static final int REDIRECTS_MAX = 2;
 
   private final List<NodeId> servers;
-  private int target;
+  private int targetIndex;
 
   /**
-   * The round-robin position. Redirects leave it unchanged, so the client does not loop forever between two former members that redirect to each other.
+   * The round-robin position. Redirects leave it unchanged, so the client does not loop forever
+   * between two former members that redirect to each other.
    */
   private int roundRobinIndex;
 
@@ -27,14 +28,14 @@ final class ServerSelector {
   }
 
   NodeId target() {
-    return servers.get(target);
+    return servers.get(targetIndex);
   }
 
   /** Selects this server; ignores an unknown server. */
   void select(NodeId server) {
     int index = servers.indexOf(server);
     if (index >= 0) {
-      target = index;
+      targetIndex = index;
       roundRobinIndex = index;
       redirects = 0;
     }
@@ -43,10 +44,10 @@ final class ServerSelector {
   /** Selects the next server round-robin, skipping the current target. */
   void selectNext() {
     roundRobinIndex = (roundRobinIndex + 1) % servers.size();
-    if (roundRobinIndex == target) {
+    if (roundRobinIndex == targetIndex) {
       roundRobinIndex = (roundRobinIndex + 1) % servers.size();
     }
-    target = roundRobinIndex;
+    targetIndex = roundRobinIndex;
   }
 
   /** Records that the selected server has answered and is the leader. */
@@ -59,16 +60,16 @@ final class ServerSelector {
    *
    * @return whether the redirect was followed, so that the client can retry at once
    */
-  boolean followRedirect(Optional<NodeId> leader) {
+  boolean followRedirectOrSelectNext(Optional<NodeId> leader) {
     int leaderIndex = leader.map(servers::indexOf).orElse(-1);
-    boolean namesAnotherKnownServer = leaderIndex >= 0 && leaderIndex != target;
-if (!namesAnotherKnownServer || redirects >= REDIRECTS_MAX) {
+    boolean namesAnotherKnownServer = leaderIndex >= 0 && leaderIndex != targetIndex;
+    if (!namesAnotherKnownServer || redirects >= REDIRECTS_MAX) {
       redirects = 0;
       selectNext();
       return false;
     }
     redirects++;
-    target = leaderIndex;
+    targetIndex = leaderIndex;
     return true;
   }
 }

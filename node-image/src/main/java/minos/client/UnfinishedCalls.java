@@ -30,7 +30,7 @@ final class UnfinishedCalls {
 
   private final SortedSet<PendingCall> queued =
       new TreeSet<>(Comparator.comparingLong(PendingCall::ordinal));
-  private long lastId;
+  private long lastRequestId;
 
   /** Queues a call for sending or resending. */
   void enqueue(PendingCall pending) {
@@ -49,26 +49,28 @@ final class UnfinishedCalls {
   /** Records an attempt and returns its request, with a new id. */
   ClientRequest startAttempt(PendingCall call, NodeId server, long deadline) {
     queued.remove(call);
-    inFlight.put(++lastId, new Attempt(call, server, deadline));
-    return call.toRequest(lastId);
+    inFlight.put(++lastRequestId, new Attempt(call, server, deadline));
+    return call.toRequest(lastRequestId);
   }
 
   /**
-   * Removes and returns the call that this response answers. A late response to a timed-out attempt counts only if it has a result, not if it is a rejection. If late results were ignored, no call to a slow server would ever succeed.
+   * Removes and returns the call that this response answers. A late response to a timed-out attempt
+   * counts only if it has a result, not if it is a rejection. If late results were ignored, no call
+   * to a slow server would ever succeed.
    */
   Optional<PendingCall> removeAnswered(NodeId server, ClientResponse response) {
     boolean isInFlight = inFlight.containsKey(response.id());
     Attempt attempt = isInFlight ? inFlight.get(response.id()) : timedOut.get(response.id());
     if (attempt == null || !attempt.server.equals(server)) {
-return Optional.empty();
-}
-if (isInFlight) {
-inFlight.remove(response.id());
-} else if (hasResult(response)) {
-boolean ignored = remove(attempt.pending);
-} else {
-return Optional.empty();
-}
+      return Optional.empty();
+    }
+    if (isInFlight) {
+      inFlight.remove(response.id());
+    } else if (hasResult(response)) {
+      boolean ignored = remove(attempt.pending);
+    } else {
+      return Optional.empty();
+    }
     return Optional.of(attempt.pending);
   }
 
@@ -99,7 +101,7 @@ return Optional.empty();
   }
 
   /** Ignores further answers to this call's timed-out attempts. */
-  void removeTimedOut(PendingCall pending) {
+  void forgetTimedOutAttempts(PendingCall pending) {
     if (!timedOut.isEmpty()) {
       timedOut.values().removeIf(attempt -> attempt.pending == pending);
     }
@@ -116,7 +118,7 @@ return Optional.empty();
    * @return whether it was waiting for an answer
    */
   boolean remove(PendingCall pending) {
-    removeTimedOut(pending);
+    forgetTimedOutAttempts(pending);
     queued.remove(pending);
     return inFlight.values().removeIf(attempt -> attempt.pending == pending);
   }

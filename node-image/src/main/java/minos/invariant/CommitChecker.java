@@ -30,12 +30,12 @@ public final class CommitChecker {
 
   private static final long UNKNOWN_DIGEST = 0;
 
-private final List<CommittedEntry> entries = new ArrayList<>();
-  private final List<Optional<Reply>> replies = new ArrayList<>();
+  private final List<CommittedEntry> entries = new ArrayList<>();
+  private final List<Optional<Reply>> expectedReplies = new ArrayList<>();
   private final List<Long> digests = new ArrayList<>();
   private final StoreModel model;
   private long acknowledgedIndex;
-  private long installedSnapshots;
+  private long installedSnapshotCount;
 
   public CommitChecker(StoreModel model) {
     this.model = model;
@@ -61,7 +61,7 @@ private final List<CommittedEntry> entries = new ArrayList<>();
     PropertyViolationError.throwUnless(
         index == entries.size() + 1, "Commit", "entries are missing before", entry);
     entries.add(new CommittedEntry(entry.id(), term));
-    replies.add(
+    expectedReplies.add(
         entry.kind() == Entry.Kind.COMMAND
             ? Optional.of(model.apply(entry.index(), decodeCommand(entry.payload())))
             : Optional.empty());
@@ -78,9 +78,13 @@ private final List<CommittedEntry> entries = new ArrayList<>();
   }
 
   public void onReply(NodeId server, Entry entry, Reply reply, LongSupplier digest) {
-    int at = (int) entry.index() - 1;
+    int position = (int) entry.index() - 1;
     PropertyViolationError.throwUnless(
-        replies.get(at).equals(Optional.of(reply)), "Exactly once", entry, reply, replies.get(at));
+        expectedReplies.get(position).equals(Optional.of(reply)),
+        "Exactly once",
+        entry,
+        reply,
+        expectedReplies.get(position));
     if (entry.index() % DIGEST_INTERVAL == 0) {
       compareStates(server, entry.index(), digest.getAsLong());
     }
@@ -102,21 +106,21 @@ private final List<CommittedEntry> entries = new ArrayList<>();
 
   /** Records that a server has replaced its state by a leader's snapshot. */
   public void onSnapshotInstalled(NodeId server, SnapshotMetadata snapshot, long digest) {
-    installedSnapshots++;
+    installedSnapshotCount++;
     onSnapshot(server, snapshot, digest);
   }
 
   private void compareStates(NodeId server, long index, long digest) {
     int position = (int) index - 1;
-long expected = digests.get(position);
-digests.set(position, digest);
+    long expected = digests.get(position);
+    digests.set(position, digest);
     PropertyViolationError.throwUnless(
         expected == UNKNOWN_DIGEST || expected == digest, "Equal states", server, index);
   }
 
   /** The number of leaders' snapshots that servers have installed. */
   public long installedSnapshots() {
-    return installedSnapshots;
+    return installedSnapshotCount;
   }
 
   public void onAcknowledged(long index) {

@@ -11,8 +11,9 @@ import minos.raft.flaw.Flaw;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often a flaw (a planted bug) makes a different decision than the Raft paper prescribes. Each decision is a rule: a method of {@link RaftRules}. While the count
- * is 0, the servers behave correctly, so no test can detect the flaw. Not thread-safe.
+ * Counts how often a flaw (a planted bug) makes a different decision than the Raft paper
+ * prescribes. Each decision is a rule: a method of {@link RaftRules}. While the count is 0, the
+ * servers behave correctly, so no test can detect the flaw. Not thread-safe.
  */
 public final class DeviationCounter {
   /**
@@ -37,8 +38,9 @@ public final class DeviationCounter {
   /** Whether a flaw overrides this rule; overrides in the base class do not count. */
   private static boolean isOverriddenBy(Class<?> flaw, Method rule) {
     try {
-      Class<?> owner = flaw.getMethod(rule.getName(), rule.getParameterTypes()).getDeclaringClass();
-      return !owner.isInterface() && !owner.equals(Flaw.class);
+      Class<?> declaringClass =
+          flaw.getMethod(rule.getName(), rule.getParameterTypes()).getDeclaringClass();
+      return !declaringClass.isInterface() && !declaringClass.equals(Flaw.class);
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException("a flaw has every rule: " + rule, e);
     }
@@ -78,16 +80,18 @@ public final class DeviationCounter {
   }
 
   /**
-   * Whether the flaw's result differs from correct Raft's. A rule that takes a random generator always counts as different, since a second call would draw more random numbers and change the run.
+   * Whether the flaw's result differs from correct Raft's. A rule that takes a random generator
+   * always counts as different, since a second call would draw more random numbers and change the
+   * run.
    */
   private static boolean deviates(
       @Nullable Object flawResult, Method rule, @Nullable Object @Nullable [] arguments)
       throws ReflectiveOperationException {
-    return isRandom(arguments)
+    return takesRandomGenerator(arguments)
         || !Objects.equals(flawResult, rule.invoke(RaftRules.OF_THE_PAPER, arguments));
   }
 
-  private static boolean isRandom(@Nullable Object @Nullable [] arguments) {
+  private static boolean takesRandomGenerator(@Nullable Object @Nullable [] arguments) {
     return arguments != null
         && arguments.length > 0
         && arguments[arguments.length - 1] instanceof RandomGenerator;

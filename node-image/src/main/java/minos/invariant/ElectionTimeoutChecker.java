@@ -15,7 +15,7 @@ import minos.raft.Role;
 final class ElectionTimeoutChecker {
   private static final long SLACK_NANOS = 2_000_000;
   private static final long EQUAL_TOLERANCE_NANOS = 4;
-private static final int EQUAL_TIMEOUTS_MAX = 5;
+  private static final int EQUAL_TIMEOUTS_MAX = 5;
 
   /** The election timeout of one server, by its monotonic clock. */
   private static final class Timer {
@@ -26,7 +26,7 @@ private static final int EQUAL_TIMEOUTS_MAX = 5;
 
   private final Map<NodeId, Timer> timers = new HashMap<>();
   private long lastTimeout;
-  private int equalTimeouts;
+  private int equalTimeoutsInARow;
 
   /** Records that the election timeout of a server starts again. */
   void resetTimer(ObservedServer server) {
@@ -54,10 +54,10 @@ private static final int EQUAL_TIMEOUTS_MAX = 5;
     if (timer.startedByPreVote) {
       long timeout = now - timer.lastPreVoteAt;
       boolean equalsLastTimeout = Math.abs(timeout - lastTimeout) <= EQUAL_TOLERANCE_NANOS;
-equalTimeouts = equalsLastTimeout ? equalTimeouts + 1 : 0;
+      equalTimeoutsInARow = equalsLastTimeout ? equalTimeoutsInARow + 1 : 0;
       lastTimeout = timeout;
       PropertyViolationError.throwUnless(
-          equalTimeouts < EQUAL_TIMEOUTS_MAX, "Election timeouts must be random", timeout);
+          equalTimeoutsInARow < EQUAL_TIMEOUTS_MAX, "Election timeouts must be random", timeout);
     }
     timer.startedAt = now;
     timer.lastPreVoteAt = now;
@@ -66,8 +66,9 @@ equalTimeouts = equalsLastTimeout ? equalTimeouts + 1 : 0;
 
   void onStep(ObservedServer server, RaftCore.Status before, Event event, RaftCore.Status after) {
     boolean changedRole = before.role() != after.role();
-boolean startedElection = after.role() == Role.CANDIDATE && after.term() != before.term();
-if (changedRole || startedElection
+    boolean startedElection = after.role() == Role.CANDIDATE && after.term() != before.term();
+    if (changedRole
+        || startedElection
         || isFromLeader(event, after)
         || after.role() == Role.LEADER
         || !mayCampaign(server, after)) {
@@ -75,10 +76,11 @@ if (changedRole || startedElection
     }
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
     long waitedNanos = server.monotonicNanos() - timer.startedAt;
-PropertyViolationError.throwUnless(
-waitedNanos <= LivenessChecker.ELECTION_TIMEOUT_MAX + SLACK_NANOS,
+    PropertyViolationError.throwUnless(
+        waitedNanos <= LivenessChecker.ELECTION_TIMEOUT_MAX + SLACK_NANOS,
         "A server without a leader must start an election in time",
-        after, waitedNanos);
+        after,
+        waitedNanos);
   }
 
   private static boolean isFromLeader(Event event, RaftCore.Status after) {

@@ -22,12 +22,13 @@ public final class ExpectedDisk implements PersistentState {
   private final List<EntryId> log = new ArrayList<>();
 
   /**
-   * Entries that disk damage may have destroyed. The server must fetch them again. {@link #holds} still counts them, since the server had made them durable.
+   * Entries that disk damage may have destroyed. The server must fetch them again. {@link #holds}
+   * still counts them, since the server had made them durable.
    */
   private final Set<EntryId> lostEntries = new HashSet<>();
 
   /** The last index of a snapshot lost to damage. Entries up to it were committed. */
-  private long lostUpTo;
+  private long lostSnapshotIndex;
 
   private Optional<SnapshotMetadata> snapshotMetadata = Optional.empty();
   private TermAndVote termAndVote = TermAndVote.NONE;
@@ -43,13 +44,13 @@ public final class ExpectedDisk implements PersistentState {
   /** Records that the disk has reported all writes up to this number as durable. */
   public void onFsynced(long writeNumber) {
     while (!unsyncedChanges.isEmpty() && !isWriteAfter(unsyncedChanges.getFirst(), writeNumber)) {
-applyDurable(unsyncedChanges.removeFirst());
-}
-}
+      applyDurable(unsyncedChanges.removeFirst());
+    }
+  }
 
-private static boolean isWriteAfter(Effect change, long writeNumber) {
-return change instanceof Effect.Write write && write.number() > writeNumber;
-}
+  private static boolean isWriteAfter(Effect change, long writeNumber) {
+    return change instanceof Effect.Write write && write.number() > writeNumber;
+  }
 
   private void applyDurable(Effect change) {
     if (change instanceof Effect.Write write) {
@@ -80,7 +81,7 @@ return change instanceof Effect.Write write && write.number() > writeNumber;
   public void onRecovered(RecoveredState contents, boolean filesDamaged) {
     if (filesDamaged || contents.damagedInTerm() != 0) {
       lostEntries.addAll(log);
-      lostUpTo = Math.max(lostUpTo, snapshotIndex());
+      lostSnapshotIndex = Math.max(lostSnapshotIndex, snapshotIndex());
     } else {
       assertTermAndVote(contents.termAndVote());
       assertLog(contents);
@@ -93,8 +94,11 @@ return change instanceof Effect.Write write && write.number() > writeNumber;
   }
 
   private void assertTermAndVote(TermAndVote recovered) {
-    boolean keptVote = termAndVote.votedFor().isEmpty() || recovered.votedFor().equals(termAndVote.votedFor());
-boolean survived = recovered.term() > termAndVote.term() || (recovered.term() == termAndVote.term() && keptVote);
+    boolean keptVote =
+        termAndVote.votedFor().isEmpty() || recovered.votedFor().equals(termAndVote.votedFor());
+    boolean survived =
+        recovered.term() > termAndVote.term()
+            || (recovered.term() == termAndVote.term() && keptVote);
     PropertyViolationError.throwUnless(
         survived,
         "Fsynced data must survive a restart",
@@ -106,14 +110,16 @@ boolean survived = recovered.term() > termAndVote.term() || (recovered.term() ==
 
   private void assertLog(RecoveredState contents) {
     long truncatedFrom = lowestPendingTruncation();
-    long first = contents.log().isEmpty() ? Long.MAX_VALUE : contents.log().getFirst().index();
-    long snapshot = contents.snapshot().map(SnapshotMetadata::index).orElse(0L);
+    long firstIndex = contents.log().isEmpty() ? Long.MAX_VALUE : contents.log().getFirst().index();
+    long recoveredSnapshotIndex = contents.snapshot().map(SnapshotMetadata::index).orElse(0L);
     for (EntryId id : log) {
-      long at = id.index() - first;
+      long position = id.index() - firstIndex;
       boolean isInLog =
-          at >= 0 && at < contents.log().size() && contents.log().get((int) at).id().equals(id);
+          position >= 0
+              && position < contents.log().size()
+              && contents.log().get((int) position).id().equals(id);
       PropertyViolationError.throwUnless(
-          isInLog || id.index() <= snapshot || id.index() >= truncatedFrom,
+          isInLog || id.index() <= recoveredSnapshotIndex || id.index() >= truncatedFrom,
           "Fsynced data must survive a restart",
           id,
           "is missing; the log ends with",
@@ -151,9 +157,9 @@ boolean survived = recovered.term() > termAndVote.term() || (recovered.term() ==
 
   @Override
   public boolean holds(EntryId id) {
-    long at = log.isEmpty() ? -1 : id.index() - log.getFirst().index();
-    boolean isInSnapshot = id.index() <= Math.max(lostUpTo, snapshotIndex());
-boolean isInLog = at >= 0 && at < log.size() && log.get((int) at).equals(id);
-return isInSnapshot || isInLog || lostEntries.contains(id);
+    long position = log.isEmpty() ? -1 : id.index() - log.getFirst().index();
+    boolean isInSnapshot = id.index() <= Math.max(lostSnapshotIndex, snapshotIndex());
+    boolean isInLog = position >= 0 && position < log.size() && log.get((int) position).equals(id);
+    return isInSnapshot || isInLog || lostEntries.contains(id);
   }
 }

@@ -21,13 +21,14 @@ final class LastContact {
   }
 
   /** Whether a server has heard from a majority within this time, itself included. */
-  boolean hasHeardFromMajority(ObservedServer server, Membership membership, long window) {
+  boolean hasHeardFromMajority(ObservedServer server, Membership membership, long windowNanos) {
     long now = server.monotonicNanos();
     return MembershipChecker.hasQuorum(
         membership,
         voter -> {
-          Long at = lastReceivedAt.get(new Link(voter, server.id()));
-          return voter.equals(server.id()) || (at != null && now - at <= window);
+          Long receivedAt = lastReceivedAt.get(new Link(voter, server.id()));
+          return voter.equals(server.id())
+              || (receivedAt != null && now - receivedAt <= windowNanos);
         });
   }
 }

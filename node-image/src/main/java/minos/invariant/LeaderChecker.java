@@ -28,13 +28,18 @@ public final class LeaderChecker {
   private static final long TRANSFER_MAX_NANOS =
       LivenessChecker.ELECTION_TIMEOUT_MIN + Duration.ofMillis(100).toNanos();
 
-  /** One leader's term; times are on its monotonic clock. Heartbeats are numbered by round, and a follower confirms the leadership by echoing the round in its reply. */
+  /**
+   * One leader's term; times are on its monotonic clock. Heartbeats are numbered by round, and a
+   * follower confirms the leadership by echoing the round in its reply.
+   */
   private static final class Leadership {
     private final long term;
     private final long electedAt;
     private final Map<Long, Long> roundSentAt = new HashMap<>();
+
     /** For each follower, when the leader sent the latest round that the follower has confirmed. */
-private final Map<NodeId, Long> confirmedRoundSentAt = new HashMap<>();
+    private final Map<NodeId, Long> confirmedRoundSentAt = new HashMap<>();
+
     private final Map<NodeId, Long> matchIndex = new HashMap<>();
     private Membership membership;
     private long membershipChangedAt;
@@ -49,11 +54,11 @@ private final Map<NodeId, Long> confirmedRoundSentAt = new HashMap<>();
       this.membershipChangedAt = now;
       this.transferDeadline = now;
       this.membership = leader.membership();
-}
+    }
 
-boolean isConfirmedSince(NodeId follower, long nanos) {
-return confirmedRoundSentAt.getOrDefault(follower, Long.MIN_VALUE) >= nanos;
-}
+    boolean isConfirmedSince(NodeId follower, long nanos) {
+      return confirmedRoundSentAt.getOrDefault(follower, Long.MIN_VALUE) >= nanos;
+    }
   }
 
   private record ReadIndexKey(NodeId leader, NodeId requester, long id) {}
@@ -159,7 +164,7 @@ return confirmedRoundSentAt.getOrDefault(follower, Long.MIN_VALUE) >= nanos;
           .ifPresent(leadership -> {
             onAcknowledged(server, leadership, received, reply.index());
             if (before.membership().equals(after.membership())) {
-              assertCommitted(server, leadership, after);
+              assertCommitsQuorumIndex(server, leadership, after);
             }
           });
     }
@@ -171,9 +176,9 @@ return confirmedRoundSentAt.getOrDefault(follower, Long.MIN_VALUE) >= nanos;
         .filter(leadership -> leadership.term == received.message().term())
         .filter(leadership -> MembershipChecker.matchesIncarnation(leadership.membership, sender))
         .ifPresent(leadership -> {
-          Long sent = leadership.roundSentAt.get(round);
-          if (sent != null) {
-            leadership.confirmedRoundSentAt.merge(received.from(), sent, Math::max);
+          Long sentAt = leadership.roundSentAt.get(round);
+          if (sentAt != null) {
+            leadership.confirmedRoundSentAt.merge(received.from(), sentAt, Math::max);
           }
         });
   }
@@ -191,7 +196,7 @@ return confirmedRoundSentAt.getOrDefault(follower, Long.MIN_VALUE) >= nanos;
    * Checks that commitIndex has reached the majority's match index, if that entry is from the
    * leader's term (Raft paper, figure 2).
    */
-  private void assertCommitted(
+  private void assertCommitsQuorumIndex(
       ObservedServer leader, Leadership leadership, RaftCore.Status after) {
     long quorumIndex = Long.MAX_VALUE;
     for (SortedSet<NodeId> voters : MembershipChecker.voterGroups(after.membership())) {
@@ -204,7 +209,7 @@ return confirmedRoundSentAt.getOrDefault(follower, Long.MIN_VALUE) >= nanos;
               .sorted()
               .toArray();
       long majorityIndex = voterIndexes[(voterIndexes.length - 1) / 2];
-quorumIndex = Math.min(quorumIndex, majorityIndex);
+      quorumIndex = Math.min(quorumIndex, majorityIndex);
     }
     Optional<EntryId> entry = safetyChecker.idAt(leader.id(), quorumIndex);
     boolean mustCommit =
@@ -239,13 +244,14 @@ quorumIndex = Math.min(quorumIndex, majorityIndex);
     }
     boolean mayUseLease = timing.usesLeases() && !leadership.sentTimeoutNow;
     long leaseNanos = (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
-long earliestLeaseStart = now - leaseNanos;
+    long earliestLeaseStart = now - leaseNanos;
     long minConfirmedAt = mayUseLease ? Math.min(requestedAt, earliestLeaseStart) : requestedAt;
     Membership membership = server.membership();
     PropertyViolationError.throwUnless(
-MembershipChecker.hasQuorum(
-membership,
-voter -> voter.equals(server.id()) || leadership.isConfirmedSince(voter, minConfirmedAt)),
+        MembershipChecker.hasQuorum(
+            membership,
+            voter ->
+                voter.equals(server.id()) || leadership.isConfirmedSince(voter, minConfirmedAt)),
         "A majority must confirm the leader before it serves reads",
         server.id(),
         leadership.confirmedRoundSentAt,
@@ -266,31 +272,31 @@ voter -> voter.equals(server.id()) || leadership.isConfirmedSince(voter, minConf
   private void assertCommitsOwnTerm(
       ObservedServer leader, Leadership leadership, RaftCore.Status after) {
     Optional<EntryId> committed = safetyChecker.idAt(leader.id(), after.commitIndex());
-PropertyViolationError.throwUnless(
-committed.isEmpty() || committed.get().term() == leadership.term,
+    PropertyViolationError.throwUnless(
+        committed.isEmpty() || committed.get().term() == leadership.term,
         "A leader must not commit entries that a later leader can overwrite",
         after);
   }
 
   private void checkQuorumAndHeartbeats(
-      ObservedServer server, Leadership leadership, RaftCore.Status leader) {
+      ObservedServer server, Leadership leadership, RaftCore.Status status) {
     long now = server.monotonicNanos();
-    if (!leadership.membership.equals(leader.membership())) {
-      leadership.membership = leader.membership();
+    if (!leadership.membership.equals(status.membership())) {
+      leadership.membership = status.membership();
       leadership.membershipChangedAt = now;
       leadership.matchIndex.keySet().retainAll(leadership.membership.all());
     }
     long stepDownNanos = 2 * LivenessChecker.ELECTION_TIMEOUT_MAX;
-long ledMembersSince = Math.max(leadership.electedAt, leadership.membershipChangedAt);
-PropertyViolationError.throwUnless(
-now - ledMembersSince <= stepDownNanos
-|| lastContact.hasHeardFromMajority(server, leadership.membership, stepDownNanos),
+    long ledMembersSince = Math.max(leadership.electedAt, leadership.membershipChangedAt);
+    PropertyViolationError.throwUnless(
+        now - ledMembersSince <= stepDownNanos
+            || lastContact.hasHeardFromMajority(server, leadership.membership, stepDownNanos),
         "A leader without a majority must step down",
-        leader);
+        status);
     boolean isOnlyMember = leadership.membership.all().size() == 1;
-PropertyViolationError.throwUnless(
-isOnlyMember || now - leadership.lastHeartbeatAt <= HEARTBEAT_GAP_MAX_NANOS,
+    PropertyViolationError.throwUnless(
+        isOnlyMember || now - leadership.lastHeartbeatAt <= HEARTBEAT_GAP_MAX_NANOS,
         "Heartbeats",
-        leader);
+        status);
   }
 }

@@ -1,10 +1,10 @@
 package minos.invariant;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import minos.raft.Event;
 import minos.raft.Message;
@@ -22,15 +22,16 @@ public final class LivenessChecker {
   static final long ELECTION_TIMEOUT_MAX = 2 * ELECTION_TIMEOUT_MIN;
 
   /** A server accepts at least this many pending requests. */
-  private static final int PENDING_REQUESTS_MIN = 1_000;
+  private static final int MIN_REQUEST_CAPACITY = 1_000;
 
   private final SafetyChecker safetyChecker;
   private final LeaderChecker leaderChecker;
   private final ElectionTimeoutChecker timeoutChecker = new ElectionTimeoutChecker();
   private final LastContact lastContact = new LastContact();
   private final Map<NodeId, Long> lastHeardLeaderAt = new HashMap<>();
+
   /** The servers that have used their grace period after a pause; see {@link #afterResume}. */
-private final Set<NodeId> serversWithGraceUsed = new HashSet<>();
+  private final Set<NodeId> serversWithGraceUsed = new HashSet<>();
 
   /** The maximum duration of a Pre-Vote, including the longest possible pause of the server. */
   private final long preVoteMaxNanos;
@@ -67,7 +68,7 @@ private final Set<NodeId> serversWithGraceUsed = new HashSet<>();
   /** Called when a server has rejected a request because too many are pending. */
   public void onOverloadRejection(int pendingRequests) {
     PropertyViolationError.throwUnless(
-        pendingRequests >= PENDING_REQUESTS_MIN,
+        pendingRequests >= MIN_REQUEST_CAPACITY,
         "A server must serve many clients at a time",
         "rejected a request although the number of pending ones is",
         pendingRequests);
@@ -79,11 +80,11 @@ private final Set<NodeId> serversWithGraceUsed = new HashSet<>();
    */
   public void onImmediateRejection(RaftCore.Status before, int pendingRequests) {
     if (before.role() == Role.LEADER || before.leader().isPresent()) {
-return;
-}
-boolean isMember = before.membership().all().contains(before.self());
-PropertyViolationError.throwUnless(
-!isMember || pendingRequests >= PENDING_REQUESTS_MIN,
+      return;
+    }
+    boolean isMember = before.membership().all().contains(before.self());
+    PropertyViolationError.throwUnless(
+        !isMember || pendingRequests >= MIN_REQUEST_CAPACITY,
         "Requests must wait while there is no leader",
         before);
   }
@@ -107,9 +108,9 @@ PropertyViolationError.throwUnless(
         event instanceof Event.Received received
             && received.message() instanceof Message.TimeoutNow;
     boolean startedElection = after.term() != before.term() && after.role() != Role.FOLLOWER;
-boolean neededPreVote = startedElection && !receivedTimeoutNow;
-PropertyViolationError.throwUnless(
-!neededPreVote
+    boolean neededPreVote = startedElection && !receivedTimeoutNow;
+    PropertyViolationError.throwUnless(
+        !neededPreVote
             || lastContact.hasHeardFromMajority(server, before.membership(), preVoteMaxNanos)
             || lastContact.hasHeardFromMajority(server, after.membership(), preVoteMaxNanos),
         "A server must win a Pre-Vote before it starts an election",
@@ -131,18 +132,18 @@ PropertyViolationError.throwUnless(
   public void afterResume(ObservedServer server, RaftCore.Status before) {
     Long heardAt = lastHeardLeaderAt.get(server.id());
     if (heardAt == null) {
-return;
-}
-// A server detects a pause if its timeout, a random time between MIN and MAX, is well overdue.
+      return;
+    }
+    // A server detects a pause if its timeout, a random time between MIN and MAX, is well overdue.
     long pauseThresholdNanos = ELECTION_TIMEOUT_MIN / 2;
-long silentNanos = server.monotonicNanos() - heardAt;
-boolean mayDetectPause = silentNanos >= ELECTION_TIMEOUT_MIN + pauseThresholdNanos;
-boolean mustDetectPause = silentNanos >= ELECTION_TIMEOUT_MAX + pauseThresholdNanos;
-if (!mayDetectPause) {
-return;
-}
-boolean hadGraceLeft = serversWithGraceUsed.add(server.id());
-if (hadGraceLeft && mustDetectPause && before.role() == Role.FOLLOWER) {
+    long silentNanos = server.monotonicNanos() - heardAt;
+    boolean mayDetectPause = silentNanos >= ELECTION_TIMEOUT_MIN + pauseThresholdNanos;
+    boolean mustDetectPause = silentNanos >= ELECTION_TIMEOUT_MAX + pauseThresholdNanos;
+    if (!mayDetectPause) {
+      return;
+    }
+    boolean hadGraceLeft = serversWithGraceUsed.add(server.id());
+    if (hadGraceLeft && mustDetectPause && before.role() == Role.FOLLOWER) {
       PropertyViolationError.throwUnless(
           before.leader().equals(server.raftStatus().leader()),
           "A paused server must hear its leader before it starts an election",
@@ -164,7 +165,7 @@ if (hadGraceLeft && mustDetectPause && before.role() == Role.FOLLOWER) {
       assertAdoptedTerm(append, after);
       // A server must follow the leader of its term.
       boolean isStale = append.term() < after.term();
-PropertyViolationError.throwUnless(isStale || after.role() == Role.FOLLOWER, "Yields", after);
+      PropertyViolationError.throwUnless(isStale || after.role() == Role.FOLLOWER, "Yields", after);
       onLeaderMessage(server, append, after);
     } else if (message instanceof Message.InstallRequest install) {
       assertAdoptedTerm(install, after);
@@ -173,7 +174,7 @@ PropertyViolationError.throwUnless(isStale || after.role() == Role.FOLLOWER, "Yi
       // A server with a live leader ignores candidates, except in a leadership transfer.
       boolean isTransfer = request.byTransfer() && before.membership().isVoter(received.from());
       PropertyViolationError.throwUnless(
-          after.term() == before.term() || isTransfer || !followsKnownLeader(server, before),
+          after.term() == before.term() || isTransfer || !hasLiveLeader(server, before),
           "Loyalty",
           before,
           after);
@@ -191,22 +192,26 @@ PropertyViolationError.throwUnless(isStale || after.role() == Role.FOLLOWER, "Yi
       assertAdoptedTerm(message, after);
     }
     if (!isMember) {
-assertNonMemberDeposesNoLeader(server, before, received, after);
-}
-}
+      assertNonMemberDeposesNoLeader(server, before, received, after);
+    }
+  }
 
-private void assertNonMemberDeposesNoLeader(
-ObservedServer server, RaftCore.Status before, Event.Received received, RaftCore.Status after) {
-Message message = received.message();
-boolean isFromLeader =
-message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
-if (isFromLeader || after.term() == before.term() || !followsKnownLeader(server, before)) {
-return;
-}
-boolean isSenderOwnLeader = before.leader().equals(Optional.of(received.from()));
-boolean isResponseDuringMembershipChange = message instanceof Message.Response && !safetyChecker.isMembershipCommitted(before);
-PropertyViolationError.throwUnless(
-isSenderOwnLeader || isResponseDuringMembershipChange,
+  private void assertNonMemberDeposesNoLeader(
+      ObservedServer server,
+      RaftCore.Status before,
+      Event.Received received,
+      RaftCore.Status after) {
+    Message message = received.message();
+    boolean isFromLeader =
+        message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
+    if (isFromLeader || after.term() == before.term() || !hasLiveLeader(server, before)) {
+      return;
+    }
+    boolean isSenderOwnLeader = before.leader().equals(Optional.of(received.from()));
+    boolean isResponseDuringMembershipChange =
+        message instanceof Message.Response && !safetyChecker.isMembershipCommitted(before);
+    PropertyViolationError.throwUnless(
+        isSenderOwnLeader || isResponseDuringMembershipChange,
         "A non-member must not depose a leader",
         received,
         before,
@@ -225,7 +230,7 @@ isSenderOwnLeader || isResponseDuringMembershipChange,
         message.term() <= after.term(), "A server must adopt a newer term", message, after);
   }
 
-  private boolean followsKnownLeader(ObservedServer server, RaftCore.Status before) {
+  private boolean hasLiveLeader(ObservedServer server, RaftCore.Status before) {
     Long heardAt = lastHeardLeaderAt.get(server.id());
     return before.role() == Role.LEADER
         || (before.leader().isPresent()

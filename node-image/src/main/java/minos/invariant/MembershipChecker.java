@@ -17,13 +17,14 @@ import minos.raft.NodeId;
 
 /**
  * Checks that membership changes happen one at a time, with overlapping majorities. Also checks
- * that a majority has every committed entry on disk. A server whose disk was replaced is a new incarnation, which holds none of the entries on the old disk.
+ * that a majority has every committed entry on disk. A server whose disk was replaced is a new
+ * incarnation, which holds none of the entries on the old disk.
  */
 public final class MembershipChecker {
   private final CommitChecker commitChecker;
   private final Map<ServerIncarnation, PersistentState> disks = new HashMap<>();
   private final Map<NodeId, PersistentState> currentDisks = new HashMap<>();
-  private Optional<EntryId> committedEntry = Optional.empty();
+  private Optional<EntryId> committedMembershipEntry = Optional.empty();
   private Optional<Membership> committedMembership = Optional.empty();
   private long changeCount;
 
@@ -45,7 +46,7 @@ public final class MembershipChecker {
   }
 
   /** The sets of voters that each need a majority: new and old in joint consensus, else one. */
-public static List<SortedSet<NodeId>> voterGroups(Membership membership) {
+  public static List<SortedSet<NodeId>> voterGroups(Membership membership) {
     return membership.isJoint()
         ? List.of(membership.voters(), membership.outgoing())
         : List.of(membership.voters());
@@ -81,7 +82,7 @@ public static List<SortedSet<NodeId>> voterGroups(Membership membership) {
     boolean entersJoint =
         !before.isJoint() && after.isJoint() && after.outgoing().equals(before.voters());
     boolean keepsOrDropsOutgoing = before.outgoing().equals(after.outgoing()) || !after.isJoint();
-boolean keepsVoters = before.voters().equals(after.voters()) && keepsOrDropsOutgoing;
+    boolean keepsVoters = before.voters().equals(after.voters()) && keepsOrDropsOutgoing;
     PropertyViolationError.throwUnless(
         entersJoint || keepsVoters || before.members().isEmpty(),
         "Old and new majorities must overlap",
@@ -89,8 +90,8 @@ boolean keepsVoters = before.voters().equals(after.voters()) && keepsOrDropsOutg
         after);
     if (entersJoint) {
       Optional<EntryId> lastCommitted = log.idAt(commitIndex);
-PropertyViolationError.throwUnless(
-lastCommitted.isEmpty() || lastCommitted.get().term() == entry.term(),
+      PropertyViolationError.throwUnless(
+          lastCommitted.isEmpty() || lastCommitted.get().term() == entry.term(),
           "A leader must commit an entry of its term before it changes the membership",
           entry.id(),
           "after",
@@ -137,19 +138,22 @@ lastCommitted.isEmpty() || lastCommitted.get().term() == entry.term(),
         membership);
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
       committedMembership = Optional.of(decode(entry));
-      committedEntry = Optional.of(entry.id());
+      committedMembershipEntry = Optional.of(entry.id());
     }
   }
 
-  /** Checks that a majority of the current voters holds every committed entry. In joint consensus, a majority of either the old or the new voters suffices. */
+  /**
+   * Checks that a majority of the current voters holds every committed entry. In joint consensus, a
+   * majority of either the old or the new voters suffices.
+   */
   public void assertAllDurable() {
     committedMembership.ifPresent(membership -> {
-      for (CommitChecker.CommittedEntry each : commitChecker.entries()) {
+      for (CommitChecker.CommittedEntry committed : commitChecker.entries()) {
         boolean isDurable =
             voterGroups(membership).stream()
-                .anyMatch(
-                    voters -> hasQuorum(voters, voter -> hasOnDisk(membership, voter, each.id())));
-        PropertyViolationError.throwUnless(isDurable, "Durability", each, "under", membership);
+                .anyMatch(voters ->
+                    hasQuorum(voters, voter -> hasOnDisk(membership, voter, committed.id())));
+        PropertyViolationError.throwUnless(isDurable, "Durability", committed, "under", membership);
       }
     });
   }
@@ -160,8 +164,8 @@ lastCommitted.isEmpty() || lastCommitted.get().term() == entry.term(),
   }
 
   /** The log entry that contains the latest committed membership. */
-  public Optional<EntryId> committedEntry() {
-    return committedEntry;
+  public Optional<EntryId> committedMembershipEntry() {
+    return committedMembershipEntry;
   }
 
   /** Whether the server's incarnation (disk id) matches the membership's, or none is recorded. */

@@ -30,20 +30,20 @@ final class ObservedLog {
    * entry as compacted.
    */
   ObservedLog(RecoveredState recovered, Membership initial) {
-    EntryId snapshot = recovered.snapshot().map(SnapshotMetadata::last).orElse(EntryId.NONE);
+    EntryId lastInSnapshot = recovered.snapshot().map(SnapshotMetadata::last).orElse(EntryId.NONE);
     memberships.add(
         new IndexedMembership(
-            snapshot.index(),
+            lastInSnapshot.index(),
             recovered.snapshot().map(SnapshotMetadata::membership).orElse(initial)));
     entries = new ArrayList<>(recovered.log());
     entries.stream()
-        .filter(entry -> entry.index() > snapshot.index())
+        .filter(entry -> entry.index() > lastInSnapshot.index())
         .forEach(this::trackMembership);
-    long first = entries.isEmpty() ? snapshot.index() + 1 : entries.getFirst().index();
-    if (first == 1) {
+    long firstIndex = entries.isEmpty() ? lastInSnapshot.index() + 1 : entries.getFirst().index();
+    if (firstIndex == 1) {
       base = EntryId.NONE;
-    } else if (first == snapshot.index() + 1) {
-      base = snapshot;
+    } else if (firstIndex == lastInSnapshot.index() + 1) {
+      base = lastInSnapshot;
     } else {
       base = entries.removeFirst().id();
     }
@@ -69,7 +69,8 @@ final class ObservedLog {
   }
 
   /**
-   * Whether {@code claimed} equals the latest membership in the log. If so, the log keeps that instance, so that the next comparison is fast.
+   * Whether {@code claimed} equals the latest membership in the log. If so, the log keeps that
+   * instance, so that the next comparison is fast.
    */
   boolean isLatestMembership(Membership claimed) {
     IndexedMembership latest = memberships.getLast();
@@ -132,9 +133,9 @@ final class ObservedLog {
 
   /** The id of the entry at this index. */
   Optional<EntryId> idAt(long index) {
-    long at = index - base.index() - 1;
-    return at >= 0 && at < entries.size()
-        ? Optional.of(entries.get((int) at).id())
+    long position = index - base.index() - 1;
+    return position >= 0 && position < entries.size()
+        ? Optional.of(entries.get((int) position).id())
         : Optional.empty();
   }
 }

@@ -23,8 +23,8 @@ import org.objectweb.asm.Type;
 
 /**
  * Generates a {@link RaftRules} class that forwards selected methods to one delegate and the rest
- * to another. The rules are called very often, so a {@link java.lang.reflect.Proxy} for all of them would make
- * simulations take 50% longer.
+ * to another. The rules are called very often, so a {@link java.lang.reflect.Proxy} for all of them
+ * would make simulations take 50% longer.
  */
 final class RulesDelegate {
   private static final String CLASS_NAME = "minos/invariant/DelegatedRules";
@@ -68,13 +68,13 @@ final class RulesDelegate {
     MethodVisitor code = writer.visitMethod(ACC_PUBLIC, "<init>", descriptor, null, null);
     code.visitVarInsn(ALOAD, 0);
     code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", false);
-    writeField(code, MATCHING_FIELD, 1);
-    writeField(code, FALLBACK_FIELD, 2);
+    writeFieldAssignment(code, MATCHING_FIELD, 1);
+    writeFieldAssignment(code, FALLBACK_FIELD, 2);
     code.visitInsn(RETURN);
     code.visitMaxs(0, 0);
   }
 
-  private static void writeField(MethodVisitor code, String field, int argument) {
+  private static void writeFieldAssignment(MethodVisitor code, String field, int argument) {
     code.visitVarInsn(ALOAD, 0);
     code.visitVarInsn(ALOAD, argument);
     code.visitFieldInsn(PUTFIELD, CLASS_NAME, field, RULES_DESC);

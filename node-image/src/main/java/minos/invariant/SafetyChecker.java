@@ -24,7 +24,10 @@ import minos.raft.TermAndVote;
  * MembershipChecker} membership changes.
  */
 public final class SafetyChecker {
-  /** The content of an entry. By Log Matching, equal ids imply equal entries and equal prefixes; comparing {@code previousTerm} checks the prefix by induction. */
+  /**
+   * The content of an entry. By Log Matching, equal ids imply equal entries and equal prefixes;
+   * comparing {@code previousTerm} checks the prefix by induction.
+   */
   private record EntryContent(Entry.Kind kind, Payload payload, long previousTerm) {}
 
   private record ServerTerm(ServerIncarnation voter, long term) {}
@@ -34,7 +37,7 @@ public final class SafetyChecker {
   private final CommitChecker commitChecker;
   private final MembershipChecker membershipChecker;
   private final Map<NodeId, ? extends ObservedServer> servers;
-  private final Map<Long, ServerIncarnation> leaders = new HashMap<>();
+  private final Map<Long, ServerIncarnation> leaderByTerm = new HashMap<>();
   private final Map<EntryId, EntryContent> entryContents = new HashMap<>();
   private final Map<NodeId, ObservedLog> logs = new HashMap<>();
   private final Map<NodeId, TermAndVote> termsAndVotes = new HashMap<>();
@@ -72,8 +75,8 @@ public final class SafetyChecker {
 
   public void onStep(RaftCore.Status after, PersistentState disk) {
     long lastCompactedIndex = after.log().firstIndex() - 1;
-PropertyViolationError.throwUnless(
-lastCompactedIndex <= after.log().snapshotIndex()
+    PropertyViolationError.throwUnless(
+        lastCompactedIndex <= after.log().snapshotIndex()
             && after.log().snapshotIndex() <= after.commitIndex()
             && after.commitIndex() <= after.log().lastIndex(),
         "Log indexes must be contiguous",
@@ -204,7 +207,7 @@ lastCompactedIndex <= after.log().snapshotIndex()
   }
 
   public void onLeader(ServerIncarnation leader, long term) {
-    ServerIncarnation previous = leaders.putIfAbsent(term, leader);
+    ServerIncarnation previous = leaderByTerm.putIfAbsent(term, leader);
     PropertyViolationError.throwUnless(
         previous == null || previous.equals(leader), "Election Safety", term, previous, leader);
     ObservedLog log = logOf(leader.id());
@@ -243,13 +246,13 @@ lastCompactedIndex <= after.log().snapshotIndex()
 
   /** Whether the server was elected in this term. */
   boolean wasLeader(NodeId server, long term) {
-    ServerIncarnation leader = leaders.get(term);
+    ServerIncarnation leader = leaderByTerm.get(term);
     return leader != null && leader.id().equals(server);
   }
 
   public void onCommit(RaftCore.Status server, Entry entry) {
     boolean isFirstCommit = commitChecker.recordCommit(entry, server.term());
-if (isFirstCommit) {
+    if (isFirstCommit) {
       membershipChecker.onCommit(logOf(server.self()), entry);
     }
   }
@@ -292,6 +295,6 @@ if (isFirstCommit) {
 
   /** The number of terms that had a leader. */
   public long termsWithLeader() {
-    return leaders.size();
+    return leaderByTerm.size();
   }
 }

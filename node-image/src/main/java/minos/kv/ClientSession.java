@@ -63,21 +63,21 @@ final class ClientSession {
     return lastUsedNanos;
   }
 
-  void encode(Encoder to) {
-    to.varint(lastUsedNanos).varint(acknowledgedUpTo).varint(replies.size());
+  void encode(Encoder encoder) {
+    encoder.varint(lastUsedNanos).varint(acknowledgedUpTo).varint(replies.size());
     replies.forEach((sequence, reply) -> {
-to.varint(sequence);
-StoreCodecs.REPLY.encode(reply, to);
-});
+      encoder.varint(sequence);
+      StoreCodecs.REPLY.encode(reply, encoder);
+    });
   }
 
-  static ClientSession decode(Decoder from, int repliesMax) throws MalformedBytesException {
+  static ClientSession decode(Decoder decoder, int repliesMax) throws MalformedBytesException {
     ClientSession session = new ClientSession(repliesMax);
-    session.lastUsedNanos = from.varint();
-    session.acknowledgedUpTo = from.varint();
-    int count = from.readCount();
+    session.lastUsedNanos = decoder.varint();
+    session.acknowledgedUpTo = decoder.varint();
+    int count = decoder.readCount();
     for (int i = 0; i < count; i++) {
-      session.replies.put(from.varint(), StoreCodecs.REPLY.decode(from));
+      session.replies.put(decoder.varint(), StoreCodecs.REPLY.decode(decoder));
     }
     return session;
   }

@@ -42,7 +42,9 @@ final class ClientSessions {
    * The sessions by id, in LRU order. The order is replicated state: it decides which session is
    * evicted.
    */
-  private final LinkedHashMap<Long, ClientSession> byId = new LinkedHashMap<>(/* initialCapacity= */ 16, /* loadFactor= */ 0.75f, /* accessOrder= */ true);
+  private final LinkedHashMap<Long, ClientSession> byId =
+      new LinkedHashMap<>(
+          /* initialCapacity= */ 16, /* loadFactor= */ 0.75f, /* accessOrder= */ true);
 
   /**
    * Creates an empty session table.
@@ -95,12 +97,12 @@ final class ClientSessions {
     return timeNanos;
   }
 
-  void encode(Encoder to) {
-    to.varint(timeNanos).varint(byId.size());
+  void encode(Encoder encoder) {
+    encoder.varint(timeNanos).varint(byId.size());
     byId.forEach((id, session) -> {
-to.varint(id);
-session.encode(to);
-});
+      encoder.varint(id);
+      session.encode(encoder);
+    });
   }
 
   /** The sessions, the least recently used first. */
@@ -109,7 +111,7 @@ session.encode(to);
   }
 
   /** Adds a session from a snapshot, as the most recently used. */
-  void restore(long id, Decoder from) throws MalformedBytesException {
-    byId.put(id, ClientSession.decode(from, repliesMax));
+  void restore(long id, Decoder decoder) throws MalformedBytesException {
+    byId.put(id, ClientSession.decode(decoder, repliesMax));
   }
 }

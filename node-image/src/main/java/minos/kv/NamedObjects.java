@@ -56,7 +56,7 @@ final class NamedObjects {
       case StoredSet.Query set -> StoredSet.query(set, this);
       case StoredList.Read read -> StoredList.query(read, this);
       case StoredQueue.Query queue -> StoredQueue.query(queue, this);
-      case StoredLock.Read look -> StoredLock.query(look, this);
+      case StoredLock.Read read -> StoredLock.query(read, this);
     };
   }
 

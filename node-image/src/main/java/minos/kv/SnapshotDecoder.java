@@ -43,7 +43,7 @@ public final class SnapshotDecoder {
         throw new MalformedBytesException("invalid length of a block: " + length);
       }
       boolean isBlockComplete = bytes.length - start - LENGTH_BYTES >= length;
-if (!isBlockComplete) {
+      if (!isBlockComplete) {
         break;
       }
       start += LENGTH_BYTES;
@@ -61,81 +61,81 @@ if (!isBlockComplete) {
    */
   public static long readVersion(byte[] firstBytes) throws MalformedBytesException {
     int start = Math.min(LENGTH_BYTES, firstBytes.length);
-    Decoder from = new Decoder(Arrays.copyOfRange(firstBytes, start, firstBytes.length));
-    if (from.octet() != SnapshotEncoder.HEADER) {
-      throw from.malformed("the snapshot has no header");
+    Decoder decoder = new Decoder(Arrays.copyOfRange(firstBytes, start, firstBytes.length));
+    if (decoder.octet() != SnapshotEncoder.HEADER) {
+      throw decoder.malformed("the snapshot has no header");
     }
-    return from.varint();
+    return decoder.varint();
   }
 
-  private void decodeBlock(Decoder from) throws MalformedBytesException {
-    while (!from.isAtEnd()) {
-      int tag = from.octet();
+  private void decodeBlock(Decoder decoder) throws MalformedBytesException {
+    while (!decoder.isAtEnd()) {
+      int tag = decoder.octet();
       boolean isHeader = tag == SnapshotEncoder.HEADER;
-boolean isInOrder = isHeader ? !sawHeader : sawHeader;
-if (sawEnd || !isInOrder) {
-        throw from.malformed("records out of order");
+      boolean isInOrder = isHeader ? !sawHeader : sawHeader;
+      if (sawEnd || !isInOrder) {
+        throw decoder.malformed("records out of order");
       }
       switch (tag) {
-        case SnapshotEncoder.HEADER -> decodeHeader(from);
+        case SnapshotEncoder.HEADER -> decodeHeader(decoder);
         case SnapshotEncoder.SESSION -> {
-          long sessionId = from.varint();
-sessions.restore(sessionId, from);
+          long sessionId = decoder.varint();
+          sessions.restore(sessionId, decoder);
           recordsRead++;
         }
         case SnapshotEncoder.OBJECT -> {
-          String name = from.string();
-          currentObject = decodeObject(name, from);
+          String name = decoder.string();
+          currentObject = decodeObject(name, decoder);
           objects.put(name, currentObject);
           recordsRead++;
         }
-        case SnapshotEncoder.ELEMENTS -> decodeMoreElements(from);
-        case SnapshotEncoder.END -> decodeEnd(from);
-        default -> throw from.malformed("unknown kind of record: " + tag);
+        case SnapshotEncoder.ELEMENTS -> decodeMoreElements(decoder);
+        case SnapshotEncoder.END -> decodeEnd(decoder);
+        default -> throw decoder.malformed("unknown kind of record: " + tag);
       }
     }
   }
 
-  private void decodeHeader(Decoder from) throws MalformedBytesException {
-    long version = from.varint();
+  private void decodeHeader(Decoder decoder) throws MalformedBytesException {
+    long version = decoder.varint();
     if (version != SnapshotEncoder.VERSION) {
-      throw from.malformed(
+      throw decoder.malformed(
           "the snapshot has format version " + version + ", expected " + SnapshotEncoder.VERSION);
     }
-    appliedIndex = from.varint();
-    sessions.advanceTimeTo(from.varint());
+    appliedIndex = decoder.varint();
+    sessions.advanceTimeTo(decoder.varint());
     sawHeader = true;
   }
 
-  private static StoredObject decodeObject(String name, Decoder from)
+  private static StoredObject decodeObject(String name, Decoder decoder)
       throws MalformedBytesException {
-    return switch (ObjectKind.decode(from)) {
-      case REGISTER -> StoredRegister.decode(from);
-      case COUNTER -> StoredCounter.decode(from);
-      case SET -> withElements(new StoredSet(), from);
-      case LIST -> withElements(new StoredList(), from);
-      case QUEUE -> withElements(StoredQueue.decodeHeader(name, from), from);
-      case LOCK -> StoredLock.decode(from);
+    return switch (ObjectKind.decode(decoder)) {
+      case REGISTER -> StoredRegister.decode(decoder);
+      case COUNTER -> StoredCounter.decode(decoder);
+      case SET -> withElements(new StoredSet(), decoder);
+      case LIST -> withElements(new StoredList(), decoder);
+      case QUEUE -> withElements(StoredQueue.decodeHeader(name, decoder), decoder);
+      case LOCK -> StoredLock.decode(decoder);
     };
   }
 
-  private static StoredObject withElements(StoredCollection object, Decoder from)
+  private static StoredObject withElements(StoredCollection object, Decoder decoder)
       throws MalformedBytesException {
-    object.decodeElements(from);
+    object.decodeElements(decoder);
     return object;
   }
 
-  private void decodeMoreElements(Decoder from) throws MalformedBytesException {
+  private void decodeMoreElements(Decoder decoder) throws MalformedBytesException {
     if (!(currentObject instanceof StoredCollection object)) {
-      throw from.malformed("elements without an object");
+      throw decoder.malformed("elements without an object");
     }
-    object.decodeElements(from);
+    object.decodeElements(decoder);
   }
 
-  private void decodeEnd(Decoder from) throws MalformedBytesException {
-    long count = from.varint();
+  private void decodeEnd(Decoder decoder) throws MalformedBytesException {
+    long count = decoder.varint();
     if (count != recordsRead) {
-      throw from.malformed(
+      throw decoder.malformed(
           "the snapshot should have " + count + " records, but has " + recordsRead);
     }
     sawEnd = true;

@@ -96,7 +96,7 @@ public final class SnapshotEncoder {
   void beforeSessionUse(long id, ClientSession session) {
     // A session's id is the index of the entry that opened it.
     boolean existedAtSnapshot = id <= appliedIndex;
-boolean isStillNeeded = existedAtSnapshot && (stage == Stage.BEGIN || stage == Stage.SESSIONS);
+    boolean isStillNeeded = existedAtSnapshot && (stage == Stage.BEGIN || stage == Stage.SESSIONS);
     if (isStillNeeded && !sessionCopies.containsKey(id)) {
       sessionCopies.put(id, encode(session));
     }
@@ -137,7 +137,10 @@ boolean isStillNeeded = existedAtSnapshot && (stage == Stage.BEGIN || stage == S
     }
     byte[] content = block.toBytes();
     return Optional.of(
-        ByteBuffer.allocate(Integer.BYTES + content.length).putInt(content.length).put(content).array());
+        ByteBuffer.allocate(Integer.BYTES + content.length)
+            .putInt(content.length)
+            .put(content)
+            .array());
   }
 
   /** Abandons the snapshot and stops copy-on-write. */
@@ -166,32 +169,38 @@ boolean isStillNeeded = existedAtSnapshot && (stage == Stage.BEGIN || stage == S
   }
 
   /** Merges the live objects and the copies in name order; a copy replaces the live object. */
-private void writeObjects(Encoder block, int targetBytes) {
+  private void writeObjects(Encoder block, int targetBytes) {
     if (elements.hasNext()) {
       block.octet(ELEMENTS);
       writeElements(block, targetBytes);
     }
-    Map<String, StoredObject> unwritten = lastWrittenName == null ? objects : objects.tailMap(lastWrittenName, /* inclusive= */ false);
-Iterator<Map.Entry<String, StoredObject>> liveObjects = unwritten.entrySet().iterator();
-    Map.@Nullable Entry<String, StoredObject> next =
+    Map<String, StoredObject> unwritten =
+        lastWrittenName == null
+            ? objects
+            : objects.tailMap(lastWrittenName, /* inclusive= */ false);
+    Iterator<Map.Entry<String, StoredObject>> liveObjects = unwritten.entrySet().iterator();
+    Map.@Nullable Entry<String, StoredObject> nextLive =
         liveObjects.hasNext() ? liveObjects.next() : null;
     while (block.size() < targetBytes) {
-      Map.Entry<String, Optional<ObjectCopy>> copy = objectCopies.firstEntry();
-      if (next == null && copy == null) {
+      Map.Entry<String, Optional<ObjectCopy>> nextCopy = objectCopies.firstEntry();
+      if (nextLive == null && nextCopy == null) {
         block.octet(END).varint(recordsWritten);
         stage = Stage.DONE;
         return;
       }
-      if (copy != null && (next == null || copy.getKey().compareTo(next.getKey()) <= 0)) {
-        objectCopies.remove(copy.getKey());
-        lastWrittenName = copy.getKey();
-        copy.getValue().ifPresent(saved -> writeObject(block, copy.getKey(), saved, targetBytes));
-      } else if (next != null) {
-        lastWrittenName = next.getKey();
-        writeObject(block, next.getKey(), next.getValue(), targetBytes);
+      if (nextCopy != null
+          && (nextLive == null || nextCopy.getKey().compareTo(nextLive.getKey()) <= 0)) {
+        objectCopies.remove(nextCopy.getKey());
+        lastWrittenName = nextCopy.getKey();
+        nextCopy
+            .getValue()
+            .ifPresent(saved -> writeObject(block, nextCopy.getKey(), saved, targetBytes));
+      } else if (nextLive != null) {
+        lastWrittenName = nextLive.getKey();
+        writeObject(block, nextLive.getKey(), nextLive.getValue(), targetBytes);
       }
-      if (next != null && next.getKey().equals(lastWrittenName)) {
-        next = liveObjects.hasNext() ? liveObjects.next() : null;
+      if (nextLive != null && nextLive.getKey().equals(lastWrittenName)) {
+        nextLive = liveObjects.hasNext() ? liveObjects.next() : null;
       }
     }
   }
@@ -202,7 +211,7 @@ Iterator<Map.Entry<String, StoredObject>> liveObjects = unwritten.entrySet().ite
       writeObject(block, name, ObjectCopy.of(object), targetBytes);
     } else {
       block.octet(OBJECT).string(name).octet(object.kind().code());
-object.encode(block);
+      object.encode(block);
       recordsWritten++;
     }
   }
@@ -228,8 +237,8 @@ object.encode(block);
   }
 
   private static byte[] encode(ClientSession session) {
-    Encoder to = new Encoder();
-    session.encode(to);
-    return to.toBytes();
+    Encoder encoder = new Encoder();
+    session.encode(encoder);
+    return encoder.toBytes();
   }
 }

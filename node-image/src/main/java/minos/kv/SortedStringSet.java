@@ -36,11 +36,11 @@ final class SortedStringSet implements StringCollection {
     }
     int leafIndex = leafFor(element);
     String[] leaf = leaves.get(leafIndex);
-    int found = Arrays.binarySearch(leaf, element);
-    if (found >= 0) {
+    int searchResult = Arrays.binarySearch(leaf, element);
+    if (searchResult >= 0) {
       return false;
     }
-    int position = -found - 1;
+    int position = -searchResult - 1;
     String[] larger = Arrays.copyOf(leaf, leaf.length + 1);
     larger[position] = element;
     System.arraycopy(leaf, position, larger, position + 1, leaf.length - position);
@@ -50,7 +50,8 @@ final class SortedStringSet implements StringCollection {
   }
 
   /**
-   * Replaces a leaf after an insert, splitting it in half if too large. If the new string is the last in the leaf, only that string is split off.
+   * Replaces a leaf after an insert, splitting it in half if too large. If the new string is the
+   * last in the leaf, only that string is split off.
    */
   private void setOrSplit(int leafIndex, String[] leaf, int insertIndex) {
     if (leaf.length <= LEAF_SIZE_MAX) {
@@ -87,8 +88,8 @@ final class SortedStringSet implements StringCollection {
    */
   private void setOrMerge(int leafIndex, String[] leaf) {
     boolean hasNext = leafIndex + 1 < leaves.size();
-if (hasNext && leaf.length + leaves.get(leafIndex + 1).length <= LEAF_SIZE_MAX / 2) {
-String[] next = leaves.get(leafIndex + 1);
+    if (hasNext && leaf.length + leaves.get(leafIndex + 1).length <= LEAF_SIZE_MAX / 2) {
+      String[] next = leaves.get(leafIndex + 1);
       String[] joined = Arrays.copyOf(leaf, leaf.length + next.length);
       System.arraycopy(next, 0, joined, leaf.length, next.length);
       leaves.set(leafIndex, joined);

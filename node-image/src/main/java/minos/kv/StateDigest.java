@@ -5,9 +5,9 @@ import minos.bytes.Encoder;
 /** Computes a 64-bit FNV-1a digest of the state. */
 final class StateDigest {
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
-private static final long FNV_PRIME = 0x100000001b3L;
+  private static final long FNV_PRIME = 0x100000001b3L;
 
-private long hash = FNV_OFFSET_BASIS;
+  private long hash = FNV_OFFSET_BASIS;
 
   private StateDigest() {}
 
@@ -27,7 +27,7 @@ private long hash = FNV_OFFSET_BASIS;
   }
 
   /** Mixes in the length, as four bytes, and then the content. */
-private void add(byte[] bytes) {
+  private void add(byte[] bytes) {
     for (int shift = 0; shift < 32; shift += 8) {
       mix((bytes.length >>> shift) & 0xFF);
     }

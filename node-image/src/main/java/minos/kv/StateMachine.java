@@ -61,11 +61,11 @@ public final class StateMachine {
         sessions.open(index);
         yield new Reply.SessionOpened(index);
       }
-      case InSession(long id, long sequence, long acknowledged, Change change) ->
+      case InSession(long sessionId, long sequence, long acknowledged, Change change) ->
           sessions
-              .findAndMarkUsed(id)
-              .or(() -> tryRecreateSession(id))
-              .map(session -> executeOnce(id, session, sequence, acknowledged, change))
+              .findAndMarkUsed(sessionId)
+              .or(() -> tryRecreateSession(sessionId))
+              .map(session -> executeOnce(sessionId, session, sequence, acknowledged, change))
               .orElseGet(Reply.NoSession::new);
     };
   }
@@ -81,8 +81,10 @@ public final class StateMachine {
   }
 
   /** Empty under correct rules; only a flaw (a planted bug) recreates an expired session. */
-private Optional<ClientSession> tryRecreateSession(long id) {
-    return rules.recreatesExpiredSessions() ? Optional.of(sessions.open(id)) : Optional.empty();
+  private Optional<ClientSession> tryRecreateSession(long sessionId) {
+    return rules.recreatesExpiredSessions()
+        ? Optional.of(sessions.open(sessionId))
+        : Optional.empty();
   }
 
   private static ClientRules.Nature changeKind(Change change) {
@@ -110,21 +112,22 @@ private Optional<ClientSession> tryRecreateSession(long id) {
     }
     return switch (change) {
       case Change.CompareAndSet(String key, String expected, String value) -> {
-Reply current = query(new StateQuery.Get(key));
-boolean matches = current.equals(new Reply.Value(Optional.of(expected)));
-yield Optional.of(new Reply.Swapped(matches));
-}
+        Reply current = query(new StateQuery.Get(key));
+        boolean matches = current.equals(new Reply.Value(Optional.of(expected)));
+        yield Optional.of(new Reply.Swapped(matches));
+      }
       case Change.Put put -> Optional.of(new Reply.Done());
       case Change.Delete delete -> Optional.of(new Reply.Done());
     };
   }
 
   /**
-   * Executes a change once: a retry gets the first reply "without re-executing the request" (Raft paper, §8).
+   * Executes a change once: a retry gets the first reply "without re-executing the request" (Raft
+   * paper, §8).
    */
   private Reply executeOnce(
-      long id, ClientSession session, long sequence, long acknowledged, Change change) {
-    activeSnapshot.ifPresent(encoder -> encoder.beforeSessionUse(id, session));
+      long sessionId, ClientSession session, long sequence, long acknowledged, Change change) {
+    activeSnapshot.ifPresent(encoder -> encoder.beforeSessionUse(sessionId, session));
     session.touch(sessions.timeNanos());
     session.acknowledge(acknowledged);
     if (!rules.mayExecute(session.isFinished(sequence), changeKind(change))) {

@@ -7,7 +7,8 @@ import minos.kv.Command.Change;
 
 /**
  * The formats of commands, queries and replies, for the log, snapshots and messages. A tag never
- * changes its meaning, so that the data of older versions can be read. Each {@code add} gives the tag, the record, and its components in the order of encoding.
+ * changes its meaning, so that the data of older versions can be read. Each {@code add} gives the
+ * tag, the record, and its components in the order of encoding.
  */
 public final class StoreCodecs {
   private static final Codec<ListTransaction.Step> STEP =

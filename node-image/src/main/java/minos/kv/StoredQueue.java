@@ -61,7 +61,7 @@ public final class StoredQueue implements StoredCollection {
               label,
               () -> store.queues().createNext(label),
               queue -> {
-                store.queues().register(queue);
+                store.queues().addIfNew(queue);
                 return queue.idReply();
               });
       case Push(long id, String element) ->
@@ -111,14 +111,14 @@ public final class StoredQueue implements StoredCollection {
   static final class QueuesById {
     private final List<StoredQueue> queues = new ArrayList<>();
 
-    /** Creates a queue with the next id, without reserving the id; {@link #register} does that. */
+    /** Creates a queue with the next id, without reserving the id; {@link #addIfNew} does that. */
     private StoredQueue createNext(String label) {
       return new StoredQueue(queues.size() + 1L, label);
     }
 
-    private void register(StoredQueue queue) {
+    private void addIfNew(StoredQueue queue) {
       boolean isNew = queue.id > queues.size();
-if (isNew) {
+      if (isNew) {
         queues.add(queue);
       }
     }

@@ -22,9 +22,9 @@ final class StringSequence implements StringCollection {
     }
   }
 
-  private Chunk first = new Chunk(CHUNK_MIN);
+  private Chunk headChunk = new Chunk(CHUNK_MIN);
   private int headIndex;
-  private Chunk last = first;
+  private Chunk tailChunk = headChunk;
   private int tailIndex;
   private int size;
 
@@ -35,13 +35,13 @@ final class StringSequence implements StringCollection {
 
   @Override
   public boolean add(String element) {
-    if (tailIndex == last.strings.length) {
+    if (tailIndex == tailChunk.strings.length) {
       Chunk chunk = new Chunk(Math.min(CHUNK_MAX, 2 * tailIndex));
-      last.next = chunk;
-      last = chunk;
+      tailChunk.next = chunk;
+      tailChunk = chunk;
       tailIndex = 0;
     }
-    last.strings[tailIndex++] = element;
+    tailChunk.strings[tailIndex++] = element;
     size++;
     return true;
   }
@@ -54,12 +54,12 @@ final class StringSequence implements StringCollection {
 
   /** Removes and returns the oldest string. */
   @Nullable String poll() {
-    Cursor cursor = new Cursor(first, headIndex, size);
+    Cursor cursor = new Cursor(headChunk, headIndex, size);
     if (!cursor.hasNext()) {
       return null;
     }
     String element = cursor.next();
-    first = cursor.chunk;
+    headChunk = cursor.chunk;
     headIndex = cursor.index;
     size--;
     return element;
@@ -67,7 +67,7 @@ final class StringSequence implements StringCollection {
 
   @Override
   public Iterator<String> iterator() {
-    return new Cursor(first, headIndex, size);
+    return new Cursor(headChunk, headIndex, size);
   }
 
   private static final class Cursor implements Iterator<String> {

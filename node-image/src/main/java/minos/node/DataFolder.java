@@ -70,12 +70,14 @@ record DataFolder(
   }
 
   private ServerStorage openStorage(Disk disk, RaftRules rules) throws IOException {
-    boolean foundsClusterWithPeers = !options.peers().joinsExisting() && options.peers().servers().size() > 1;
-DurableLog.Settings settings =
+    boolean bootstrapsWithPeers =
+        !options.peers().joinsExisting() && options.peers().servers().size() > 1;
+    DurableLog.Settings settings =
         new DurableLog.Settings(
-            options.id(), /* folderId= */ System.nanoTime(),
+            options.id(),
+            /* folderId= */ System.nanoTime(),
             options.storage().segmentBytes(),
-            /* hasPeers= */ options.peers().joinsExisting() || foundsClusterWithPeers,
+            /* hasPeers= */ options.peers().joinsExisting() || bootstrapsWithPeers,
             rules);
     ServerStorage storage = ServerStorage.open(disk, settings, log);
     RecoveredState recovered = storage.recovered();
@@ -89,7 +91,7 @@ DurableLog.Settings settings =
                     .map(snapshot -> ", snapshot up to " + snapshot.index())
                     .orElse(""),
                 recovered.log().size()));
-    if (recovered.isEmpty() && foundsClusterWithPeers) {
+    if (recovered.isEmpty() && bootstrapsWithPeers) {
       log.accept(
           "new cluster: starts once all of"
               + options.peers().servers().keySet().stream().map(id -> " " + id).collect(joining())

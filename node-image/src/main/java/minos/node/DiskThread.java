@@ -22,9 +22,9 @@ import minos.raft.EntryId;
 final class DiskThread {
 
   /** The estimated size of a write, and of each entry, without any payload. */
-private static final int OVERHEAD_BYTES = 64;
+  private static final int OVERHEAD_BYTES = 64;
 
-private final DurableLog log;
+  private final DurableLog log;
   private final LongConsumer onPersisted;
   private final Consumer<Throwable> onFailure;
   private final SegmentPreallocator preallocator;

@@ -28,7 +28,8 @@ import minos.raft.TermAndVote;
  * Records a real or simulated server's events as metrics and in the event log; some also go to the
  * console log. Thread-safe.
  *
- * <p>At most one commit per second gets an event of its own. But the latest commit is always recorded before an event of another kind.
+ * <p>At most one commit per second gets an event of its own. But the latest commit is always
+ * recorded before an event of another kind.
  */
 public final class EventRecorder implements ReplicaListener, Closeable {
   private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -43,8 +44,8 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   private Optional<NodeId> leader = Optional.empty();
   private long term;
   private EntryId lastApplied = EntryId.NONE;
-  private EntryId lastRecorded = EntryId.NONE;
-  private long lastRecordedNanos = Long.MIN_VALUE;
+  private EntryId lastRecordedCommit = EntryId.NONE;
+  private long lastRecordedCommitNanos = Long.MIN_VALUE;
 
   /**
    * Creates a recorder.
@@ -102,8 +103,8 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   private void flushCommitEvent() {
-    if (!lastApplied.equals(lastRecorded)) {
-      lastRecorded = lastApplied;
+    if (!lastApplied.equals(lastRecordedCommit)) {
+      lastRecordedCommit = lastApplied;
       eventSink.accept(
           new NodeEvent(
               Kind.COMMITTED, term, lastApplied.index(), Map.of("entryTerm", lastApplied.term())));
@@ -161,9 +162,9 @@ public final class EventRecorder implements ReplicaListener, Closeable {
     lastApplied = entry.id();
     term = Math.max(term, entry.term());
     long now = clock.getAsLong();
-    boolean isFirstCommit = lastRecordedNanos == Long.MIN_VALUE;
-if (isFirstCommit || now - lastRecordedNanos >= COMMIT_INTERVAL_NANOS) {
-      lastRecordedNanos = now;
+    boolean isFirstCommit = lastRecordedCommitNanos == Long.MIN_VALUE;
+    if (isFirstCommit || now - lastRecordedCommitNanos >= COMMIT_INTERVAL_NANOS) {
+      lastRecordedCommitNanos = now;
       flushCommitEvent();
     }
     if (reply.isPresent() && reply.get() instanceof Reply.SessionOpened(long session)) {
@@ -190,7 +191,7 @@ if (isFirstCommit || now - lastRecordedNanos >= COMMIT_INTERVAL_NANOS) {
   @Override
   public synchronized void snapshotInstalled(EntryId last) {
     lastApplied = last;
-    lastRecorded = last;
+    lastRecordedCommit = last;
     record(Kind.SNAPSHOT_INSTALLED, Map.of());
   }
 

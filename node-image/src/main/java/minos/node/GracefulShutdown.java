@@ -32,7 +32,9 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
    */
   void drainAndTransfer() throws InterruptedException {
     awaitDrained();
-    queryLoop(GracefulShutdown::transfer).flatMap(GracefulShutdown::describeTransfer).ifPresent(log);
+    askOnLoop(GracefulShutdown::transferIfLeader)
+        .flatMap(GracefulShutdown::describeTransfer)
+        .ifPresent(log);
     awaitDrained();
   }
 
@@ -49,13 +51,15 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
    */
   private boolean isDrained() throws InterruptedException {
     Optional<Integer> pending =
-        queryLoop((replica, answer) -> answer.accept(replica.pendingRequestCount()));
+        askOnLoop((replica, answer) -> answer.accept(replica.pendingRequestCount()));
     return pending.isEmpty() || (pending.get() == 0 && clients.areResponsesSent());
   }
 
-  private static void transfer(Replica replica, Consumer<Optional<ClientResponse>> callback) {
+  private static void transferIfLeader(
+      Replica replica, Consumer<Optional<ClientResponse>> callback) {
     if (replica.status().role() == Role.LEADER) {
-      ClusterAdminRequest transferRequest = new ClusterAdminRequest.Transfer(/* target= */ Optional.empty());
+      ClusterAdminRequest transferRequest =
+          new ClusterAdminRequest.Transfer(/* target= */ Optional.empty());
       replica.onRequest(
           new ClientRequest.Administer(/* id= */ 0, transferRequest),
           response -> callback.accept(Optional.of(response)));
@@ -79,7 +83,7 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
   }
 
   /** Runs a query on the event loop and returns its answer; empty if there is none in time. */
-  private <T> Optional<T> queryLoop(BiConsumer<Replica, Consumer<T>> query)
+  private <T> Optional<T> askOnLoop(BiConsumer<Replica, Consumer<T>> query)
       throws InterruptedException {
     CompletableFuture<T> answer = new CompletableFuture<>();
     if (!loop.trySubmit(replica -> query.accept(replica, answer::complete))) {

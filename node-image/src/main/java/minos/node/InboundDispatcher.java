@@ -61,12 +61,16 @@ record InboundDispatcher(
     Optional<String> addressError = PeerLinks.findAddressError(request);
     if (addressError.isPresent()) {
       countingCallback.accept(new ClientResponse.Declined(request.id(), addressError.get()));
-    return;
-}
-boolean isEnqueued = !shuttingDown.getAsBoolean()
-&& loop.tryEnqueue(FrameSizeEstimate.bytes(frame), replica -> replica.onRequest(request, countingCallback));
-if (!isEnqueued) {
-countingCallback.accept(new ClientResponse.Rejected(request.id(), /* leader= */ Optional.empty()));
+      return;
+    }
+    boolean isEnqueued =
+        !shuttingDown.getAsBoolean()
+            && loop.tryEnqueue(
+                FrameSizeEstimate.bytes(frame),
+                replica -> replica.onRequest(request, countingCallback));
+    if (!isEnqueued) {
+      countingCallback.accept(
+          new ClientResponse.Rejected(request.id(), /* leader= */ Optional.empty()));
     }
   }
 

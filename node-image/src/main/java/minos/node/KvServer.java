@@ -105,28 +105,34 @@ public final class KvServer implements AutoCloseable {
     ServerSocket socket = resources.listen(options.listenAddress());
     this.admin = openAdmin();
     admin.ifPresent(resources::add);
-    UnaryOperator<Disk> wrapDisk = options.logAndSecurity().acceptsFaultCommands()
-? disk -> enableFaultCommands(diskWrapper.apply(disk))
-: diskWrapper;
-DataFolder folder = new DataFolder(options, wrapDisk, recorder, log);
-    DataFolder.Contents recovered = folder.open(rules, resources);
+    UnaryOperator<Disk> wrapDisk =
+        options.logAndSecurity().acceptsFaultCommands()
+            ? disk -> enableFaultCommands(diskWrapper.apply(disk))
+            : diskWrapper;
+    DataFolder folder = new DataFolder(options, wrapDisk, recorder, log);
+    DataFolder.Contents folderContents = folder.open(rules, resources);
     this.reactor =
         resources.add(
             new Reactor(options.id().name(), this::runPendingTasks, cause -> fail(cause, onFatal)));
     NetworkResources network =
         new NetworkResources(
-            /* detached= */ new AtomicBoolean(), credentials, new TrafficCounters(), reactor, new FlushBatcher());
+            /* detachedFromPeers= */ new AtomicBoolean(),
+            credentials,
+            new TrafficCounters(),
+            reactor,
+            new FlushBatcher());
     this.peers =
         new PeerLinks(
-            new Frame.Caller(options.id(), recovered.incarnation(), options.address().toString()),
+            new Frame.Caller(
+                options.id(), folderContents.incarnation(), options.address().toString()),
             options.peers().servers(),
             network,
             log);
     this.loop =
         new ReplicaLoop(
             options.id().name(),
-            recovered.storage(),
-            loop -> createReplica(recovered, rules, loop),
+            folderContents.storage(),
+            loop -> createReplica(folderContents, rules, loop),
             () -> timeNanos(rules),
             network.flushBatcher(),
             cause -> fail(cause, onFatal));
@@ -136,7 +142,7 @@ DataFolder folder = new DataFolder(options, wrapDisk, recorder, log);
             socket,
             ClientLimit.maxClients(),
             new InboundDispatcher(
-                peers, loop, network.detached(), recorder.counters(), () -> shuttingDown),
+                peers, loop, network.detachedFromPeers(), recorder.counters(), () -> shuttingDown),
             network,
             log);
     this.report =
@@ -176,12 +182,13 @@ DataFolder folder = new DataFolder(options, wrapDisk, recorder, log);
     return rules.timeNanos(System.nanoTime(), wallNanos);
   }
 
-  private Replica createReplica(DataFolder.Contents recovered, RaftRules rules, ReplicaLoop loop) {
+  private Replica createReplica(
+      DataFolder.Contents folderContents, RaftRules rules, ReplicaLoop loop) {
     long now = timeNanos(rules);
     RaftConfig config =
         new RaftConfig(
                 options.id(),
-                recovered.incarnation(),
+                folderContents.incarnation(),
                 options.initialMembership(),
                 options.raft().timeouts(),
                 MAX_BATCH_BYTES,
@@ -191,20 +198,20 @@ DataFolder folder = new DataFolder(options, wrapDisk, recorder, log);
     RaftCore core =
         new RaftCore(
             drift.isPresent() ? config.withLeases(drift.getAsDouble()) : config,
-            recovered.storage().recovered(),
+            folderContents.storage().recovered(),
             rules,
             now);
     peers.membershipChanged(core.status().membership());
     QueuedSnapshotOperations snapshots =
         new QueuedSnapshotOperations(
-            recovered.storage().snapshots(),
+            folderContents.storage().snapshots(),
             rules,
             loop.snapshotThread()::add,
             peers::send,
             loop::submitUrgent);
     return new Replica(
         core,
-        recovered.machine(),
+        folderContents.machine(),
         new RealReplicaEnvironment(loop.diskThread(), peers, recorder, snapshots));
   }
 

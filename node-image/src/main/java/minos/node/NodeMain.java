@@ -63,7 +63,7 @@ public final class NodeMain {
       return RaftRules.OF_THE_PAPER;
     }
     String knownIds =
-        Flaws.all().stream().map(it -> it.card().id()).collect(Collectors.joining(", "));
+        Flaws.all().stream().map(flaw -> flaw.card().id()).collect(Collectors.joining(", "));
     return Flaws.byId(flawId.get())
         .orElseThrow(() ->
             new IllegalArgumentException(

@@ -35,7 +35,8 @@ final class ReplicaLoop {
   private static final int CALLER_TURNS_MAX = 2;
 
   /**
-   * The server is overloaded, and drops new tasks, once the inbox and the disk's backlog together hold this many bytes.
+   * The server is overloaded, and drops new tasks, once the inbox and the disk's backlog together
+   * hold this many bytes.
    */
   private static final long MAX_BACKLOG_BYTES = 64L << 20;
 
@@ -54,13 +55,13 @@ final class ReplicaLoop {
   private final DiskThread diskThread;
   private final SnapshotThread snapshotThread;
   private final Replica replica;
-  private final Thread thread;
+  private final Thread loopThread;
 
   /** The lock that a thread must hold to run the replica. */
   private final ReentrantLock turnLock = new ReentrantLock();
 
   /** The tasks of the current turn; only the thread that holds {@link #turnLock} uses them. */
-  private final List<Task> tasks = new ArrayList<>();
+  private final List<Task> turnTasks = new ArrayList<>();
 
   /** The loop thread's next scheduled wake-up. */
   private volatile long wakeUpNanos = Long.MIN_VALUE;
@@ -95,14 +96,14 @@ final class ReplicaLoop {
             LockSupport::parkNanos,
             this::fail);
     this.replica = replicaFactory.apply(this);
-    this.thread = Thread.ofPlatform().name(name + "-loop").daemon().unstarted(this::run);
+    this.loopThread = Thread.ofPlatform().name(name + "-loop").daemon().unstarted(this::run);
   }
 
   void start() {
     diskThread.start();
     snapshotThread.start();
     started = true;
-    thread.start();
+    loopThread.start();
   }
 
   /** The thread that writes the log. */
@@ -148,7 +149,7 @@ final class ReplicaLoop {
     urgentTasks.add(task);
     // Every turn runs the urgent tasks, so a wake-up lost to a full inbox is harmless.
     boolean ignored = inbox.offer(WAKE_UP_TASK);
-    LockSupport.unpark(thread);
+    LockSupport.unpark(loopThread);
   }
 
   /** The number of waiting tasks. */
@@ -163,8 +164,8 @@ final class ReplicaLoop {
   /** Stops the loop after all writes are durable. */
   void close() throws InterruptedException {
     stopping = true;
-    LockSupport.unpark(thread);
-    thread.join();
+    LockSupport.unpark(loopThread);
+    loopThread.join();
     turnLock.lock(); // wait for other threads that still run the loop
     try {
       diskThread.close();
@@ -203,10 +204,10 @@ final class ReplicaLoop {
     int turns = 0;
     while (started && !inbox.isEmpty() && !turnLock.isHeldByCurrentThread()) {
       if (turns == CALLER_TURNS_MAX) {
-LockSupport.unpark(thread);
-return;
-}
-turns++;
+        LockSupport.unpark(loopThread);
+        return;
+      }
+      turns++;
       if (!turnLock.tryLock()) {
         return;
       }
@@ -238,7 +239,7 @@ turns++;
       return;
     }
     try {
-      inbox.drainTo(tasks, TASKS_PER_TURN);
+      inbox.drainTo(turnTasks, TASKS_PER_TURN);
       flushBatcher.batch(this::runTurn);
       wakeUpAt(replica.nextDeadlineNanos());
     } catch (RuntimeException | Error e) {
@@ -248,7 +249,7 @@ turns++;
 
   private void runTurn() {
     replica.batch(this::runTasks);
-    tasks.clear();
+    turnTasks.clear();
     for (Consumer<Replica> next = urgentTasks.poll(); next != null; next = urgentTasks.poll()) {
       next.accept(replica);
     }
@@ -258,7 +259,7 @@ turns++;
     replica.tick(clock.getAsLong());
     replica.onPersisted(lastDurableWrite.get());
     replica.diskSpaceChanged(diskThread.space());
-    for (Task task : tasks) {
+    for (Task task : turnTasks) {
       inboxBytes.addAndGet(-task.bytes());
       task.action().accept(replica);
     }
@@ -267,12 +268,12 @@ turns++;
   /** Wakes the loop's thread at this deadline, unless it wakes earlier anyway. */
   private void wakeUpAt(long deadline) {
     boolean sooner = deadline < wakeUpNanos;
-    boolean isLoopThread = Thread.currentThread().equals(thread);
+    boolean isLoopThread = Thread.currentThread().equals(loopThread);
     if (sooner || isLoopThread) {
       wakeUpNanos = deadline;
     }
     if (sooner && !isLoopThread) {
-      LockSupport.unpark(thread);
+      LockSupport.unpark(loopThread);
     }
   }
 }

@@ -1,9 +1,9 @@
 package minos.node;
 
-import java.util.concurrent.TimeUnit;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import minos.disk.Disk;
@@ -55,7 +55,8 @@ final class SabotageCommands {
   }
 
   /**
-   * Runs a {@link SabotagedDisk#execute} command or {@code wait MILLIS}. The latter only sleeps, so that the caller can measure how long a sleep takes on this server.
+   * Runs a {@link SabotagedDisk#execute} command or {@code wait MILLIS}. The latter only sleeps, so
+   * that the caller can measure how long a sleep takes on this server.
    *
    * @return JSON with the active faults and the wall and monotonic times
    * @throws IllegalArgumentException if there is no such command
@@ -64,7 +65,7 @@ final class SabotageCommands {
     String normalized = command.strip().toLowerCase(Locale.ROOT);
     if (normalized.matches("wait [0-9]{1,4}")) {
       long millis = Long.parseLong(normalized.substring("wait ".length()));
-sleep(TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_WAIT_MILLIS, millis)));
+      sleep(TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_WAIT_MILLIS, millis)));
       return toJson(disk.execute("report"));
     }
     return toJson(disk.execute(command));

@@ -67,8 +67,8 @@ final class SegmentPreallocator {
         Optional<String> allocationError =
             stopping ? Optional.empty() : log.preallocate(this::pause);
         boolean hadSpace = hasSpace;
-hasSpace = allocationError.isEmpty();
-if (hasSpace != hadSpace) {
+        hasSpace = allocationError.isEmpty();
+        if (hasSpace != hadSpace) {
           onSpaceChanged.run();
         }
       }

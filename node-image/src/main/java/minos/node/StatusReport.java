@@ -41,7 +41,7 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String status() {
-    return queryLoop(replica -> JsonFormatter.of(statusFields(replica)));
+    return computeOnLoop(replica -> JsonFormatter.of(statusFields(replica)));
   }
 
   /**
@@ -50,10 +50,10 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String metrics() {
-    return queryLoop(this::formatMetrics);
+    return computeOnLoop(this::formatMetrics);
   }
 
-  private String queryLoop(Function<Replica, String> query) {
+  private String computeOnLoop(Function<Replica, String> query) {
     CompletableFuture<String> result = new CompletableFuture<>();
     boolean accepted = loop.trySubmit(replica -> result.complete(query.apply(replica)));
     try {

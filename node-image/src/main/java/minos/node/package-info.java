@@ -2,7 +2,8 @@
  * A server as a process: the event loop that runs the pure Raft core, the durable log, the sockets
  * of peers and clients, and the admin endpoint. All I/O of the node is here.
  *
- * <p>How a put is handled, by thread ("the loop" is {@link minos.node.ReplicaLoop}, which any thread may run, one at a time):
+ * <p>How a put is handled, by thread ("the loop" is {@link minos.node.ReplicaLoop}, which any
+ * thread may run, one at a time):
  *
  * <ol>
  *   <li>Leader, reactor thread: reads the client's request and runs the loop, which queues an entry

@@ -8,15 +8,18 @@ import java.util.List;
  * only entries that are on its disk.
  */
 record AppendEntriesHandler(ServerState server, RaftRules rules) {
-/** The result of {@link #onRequest} if the logs do not match. */
-private static final long REJECTED = -1;
+  /** The result of {@link #onRequest} if the logs do not match. */
+  private static final long REJECTED = -1;
 
   /**
-   * Rejects a stale leader's request. The reply has the current term. It does not echo the request's heartbeat round, so it cannot confirm a read.
+   * Rejects a stale leader's request. The reply has the current term. It does not echo the
+   * request's heartbeat round, so it cannot confirm a read.
    */
   void rejectStale(NodeId from) {
-    Message reply = new Message.AppendReply(server.term(), false, server.log().lastIndex(), /* round= */ 0);
-server.emit(new Effect.Send(from, reply, /* afterWrite= */ 0));
+    Message reply =
+        new Message.AppendReply(
+            server.term(), /* matched= */ false, server.log().lastIndex(), /* round= */ 0);
+    server.emit(new Effect.Send(from, reply, /* afterWrite= */ 0));
   }
 
   /**
@@ -28,8 +31,8 @@ server.emit(new Effect.Send(from, reply, /* afterWrite= */ 0));
     Log log = server.log();
     EntryId previous = request.previous();
     if (previous.index() > log.lastIndex()) {
-      reply(leader, request, false, log.lastIndex());
-return REJECTED;
+      reply(leader, request, /* matched= */ false, log.lastIndex());
+      return REJECTED;
     }
     if (previous.index() < log.base().index()) {
       return onCompactedPrevious(leader, request);
@@ -37,14 +40,14 @@ return REJECTED;
     long localTerm = log.idAt(previous.index()).term();
     if (!rules.isConsistent(previous, localTerm, log.last().term())) {
       // The hint lets the leader skip the whole conflicting term at once (§5.3).
-      reply(leader, request, false, log.lastIndexBeforeTerm(localTerm));
-return REJECTED;
+      reply(leader, request, /* matched= */ false, log.lastIndexBeforeTerm(localTerm));
+      return REJECTED;
     }
     long lastNewIndex = previous.index() + request.entries().size();
     boolean hasPlantedFlaw = !rules.stopsOnViolation();
-storeEntries(hasPlantedFlaw ? renumbered(request) : request.entries());
+    storeEntries(hasPlantedFlaw ? renumbered(request) : request.entries());
     Assertion.that(log.lastIndex() >= lastNewIndex, "an acknowledged entry must be in the log");
-    reply(leader, request, true, lastNewIndex);
+    reply(leader, request, /* matched= */ true, lastNewIndex);
     return lastNewIndex;
   }
 
@@ -53,15 +56,18 @@ storeEntries(hasPlantedFlaw ? renumbered(request) : request.entries());
    * committed, so every leader has it.
    */
   private long onCompactedPrevious(NodeId leader, Message.AppendRequest request) {
-    long base = server.log().base().index();
+    long lastCompactedIndex = server.log().base().index();
     long lastNewIndex = request.previous().index() + request.entries().size();
-    storeEntries(request.entries().stream().filter(entry -> entry.index() > base).toList());
-    reply(leader, request, true, lastNewIndex);
+    storeEntries(
+        request.entries().stream().filter(entry -> entry.index() > lastCompactedIndex).toList());
+    reply(leader, request, /* matched= */ true, lastNewIndex);
     return lastNewIndex;
   }
 
   /**
-   * Renumbers a request's entries consecutively from prevLogIndex + 1. A server with a planted flaw does this to mimic most stores, which send no per-entry index and so cannot notice a skipped entry.
+   * Renumbers a request's entries consecutively from prevLogIndex + 1. A server with a planted flaw
+   * does this to mimic most stores, which send no per-entry index and so cannot notice a skipped
+   * entry.
    */
   private static List<Entry> renumbered(Message.AppendRequest request) {
     List<Entry> renumbered = new ArrayList<>();
@@ -81,7 +87,7 @@ storeEntries(hasPlantedFlaw ? renumbered(request) : request.entries());
    */
   private void storeEntries(List<Entry> entries) {
     int matchingCount = 0;
-while (matchingCount < entries.size() && isInLog(entries.get(matchingCount))) {
+    while (matchingCount < entries.size() && isInLog(entries.get(matchingCount))) {
       matchingCount++;
     }
     if (matchingCount < entries.size()) {
@@ -90,16 +96,17 @@ while (matchingCount < entries.size() && isInLog(entries.get(matchingCount))) {
   }
 
   private boolean isInLog(Entry entry) {
-Log log = server.log();
-return entry.index() <= log.lastIndex() && !rules.conflicts(log.idAt(entry.index()), entry.id());
-}
+    Log log = server.log();
+    return entry.index() <= log.lastIndex()
+        && !rules.conflicts(log.idAt(entry.index()), entry.id());
+  }
 
-private void reply(NodeId leader, Message.AppendRequest request, boolean matched, long index) {
+  private void reply(NodeId leader, Message.AppendRequest request, boolean matched, long index) {
     long afterWrite = 0;
     if (matched) {
       UnsyncedWrites writes = server.unsyncedWrites();
       long lastNeededWrite = Math.max(writes.pendingVoteWrite(), writes.pendingLogWrite(index));
-afterWrite = rules.acknowledgementLeavesAfter(lastNeededWrite);
+      afterWrite = rules.acknowledgementLeavesAfter(lastNeededWrite);
     }
     Message reply = new Message.AppendReply(server.term(), matched, index, request.round());
     server.emit(new Effect.Send(leader, reply, afterWrite));

@@ -29,7 +29,7 @@ record CampaignVotes(
     this(phase, term, rules, new TreeMap<>(), new TreeMap<>());
   }
 
-  boolean matches(Phase expectedPhase, long expectedTerm) {
+  boolean isFor(Phase expectedPhase, long expectedTerm) {
     return phase == expectedPhase && term == expectedTerm;
   }
 
@@ -41,7 +41,7 @@ record CampaignVotes(
   void add(NodeId voter, long incarnation) {
     incarnations.put(voter, incarnation);
     boolean countedBefore = votes.containsKey(voter);
-if (rules.countsVote(countedBefore)) {
+    if (rules.countsVote(countedBefore)) {
       votes.merge(voter, 1, Integer::sum);
     }
   }

@@ -1,14 +1,18 @@
 package minos.raft;
 
 /**
- * Raft's rules on reads, outcomes of commands and client sessions, one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that the correct rule ignores is there for a flaw.
+ * Raft's rules on reads, outcomes of commands and client sessions, one per method; a part of {@link
+ * RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that
+ * the correct rule ignores is there for a flaw.
  */
 public interface ClientRules {
 
   // Reading
 
   /**
-   * Whether a server must involve the leader in a read. A non-leader must: it redirects the client (§8), or sends "a request to the leader that just asked for a current readIndex" and then answers the read itself (dissertation §6.4).
+   * Whether a server must involve the leader in a read. A non-leader must: it redirects the client
+   * (§8), or sends "a request to the leader that just asked for a current readIndex" and then
+   * answers the read itself (dissertation §6.4).
    */
   default boolean asksLeaderBeforeItReads(Role role) {
     return role != Role.LEADER;
@@ -74,16 +78,17 @@ public interface ClientRules {
   // Clients
 
   /**
-   * Whether a server that knows no leader queues requests until it learns of one. Rejecting them would cause
-   * immediate retries.
+   * Whether a server that knows no leader queues requests until it learns of one. Rejecting them
+   * would cause immediate retries.
    */
   default boolean waitsForLeader() {
     return true;
   }
 
   /**
-   * Whether a deposed leader's pending commands can still commit. They can, so the server must report their outcome as unknown, not as failed. The same holds "if the leader crashes after committing the log entry
-   * but before responding to the client" (§8).
+   * Whether a deposed leader's pending commands can still commit. They can, so the server must
+   * report their outcome as unknown, not as failed. The same holds "if the leader crashes after
+   * committing the log entry but before responding to the client" (§8).
    */
   default boolean mayStillCommit() {
     return true;
@@ -117,7 +122,8 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a command with an unknown session runs in a new session. It does not: the command is rejected, since it may already have run before its session expired (dissertation §6.3).
+   * Whether a command with an unknown session runs in a new session. It does not: the command is
+   * rejected, since it may already have run before its session expired (dissertation §6.3).
    */
   default boolean recreatesExpiredSessions() {
     return false;

@@ -15,30 +15,37 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
     long leaderMatchIndex =
         rules.ownMatch(server.unsyncedWrites().durableIndex(), server.log().lastIndex());
     // The leader is the only voter without a FollowerProgress.
-    long index =
-server.quorum().majorityValue(
-rules.timesLeaderCounts(),
-voter -> leadership.progressOf(voter).map(this::replicatedIndex).orElse(leaderMatchIndex));
-    if (index > server.commitIndex()
-        && rules.mayCommitUpTo(index, server.log().lastIndex())
-        && rules.mayCommitByCounting(server.log().idAt(index).term(), leadership.term())) {
-      server.commitUpTo(index);
+    long majorityIndex =
+        server
+            .quorum()
+            .majorityValue(
+                rules.timesLeaderCounts(),
+                voter ->
+                    leadership
+                        .progressOf(voter)
+                        .map(this::replicatedIndex)
+                        .orElse(leaderMatchIndex));
+    if (majorityIndex > server.commitIndex()
+        && rules.mayCommitUpTo(majorityIndex, server.log().lastIndex())
+        && rules.mayCommitByCounting(server.log().idAt(majorityIndex).term(), leadership.term())) {
+      server.commitUpTo(majorityIndex);
     }
   }
 
   private long replicatedIndex(FollowerProgress follower) {
     long lastSentIndex = follower.nextIndex() - 1;
-return rules.replicatedUpTo(follower.matchIndex(), lastSentIndex);
+    return rules.replicatedUpTo(follower.matchIndex(), lastSentIndex);
   }
 
   /** Adopts the leader's commit index on a follower, capped at the last entry known to match. */
   void onLeaderCommit(long leaderCommit, long lastNewIndex) {
     long lastIndex = server.log().lastIndex();
-    long index = rules.followerCommit(server.commitIndex(), leaderCommit, lastNewIndex, lastIndex);
+    long newCommitIndex =
+        rules.followerCommit(server.commitIndex(), leaderCommit, lastNewIndex, lastIndex);
     // A planted flaw may have truncated committed entries. Such a server skips an index past the
     // end of its log; a correct one would halt in commitUpTo.
-if (rules.stopsOnViolation() || index <= lastIndex) {
-      server.commitUpTo(index);
+    if (rules.stopsOnViolation() || newCommitIndex <= lastIndex) {
+      server.commitUpTo(newCommitIndex);
     }
   }
 }

@@ -6,7 +6,8 @@ import java.util.OptionalLong;
 
 /**
  * An output of {@link RaftCore}: an action for the driver, the code that does the core's I/O.
- * Effects must run in order. Only a {@link Send} may be delayed, until the write that it waits for is durable. A {@code request} is the number that the client's request has in its {@link Event}.
+ * Effects must run in order. Only a {@link Send} may be delayed, until the write that it waits for
+ * is durable. A {@code request} is the number that the client's request has in its {@link Event}.
  */
 public sealed interface Effect {
 

@@ -46,7 +46,7 @@ public sealed interface Event {
   record ReadRequested(long request, boolean allowsFollower) implements Event {
     /** Creates a read that only the leader may answer. */
     public ReadRequested(long request) {
-      this(request, false);
+      this(request, /* allowsFollower= */ false);
     }
   }
 

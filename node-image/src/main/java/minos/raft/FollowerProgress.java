@@ -5,7 +5,8 @@ import java.util.Deque;
 
 /**
  * A leader's view of one follower: nextIndex, matchIndex and the batches in flight. The leader
- * streams batches, limited by a window of unacknowledged bytes. After a rejection, it probes with empty AppendEntries requests for the last matching entry, and resumes from there.
+ * streams batches, limited by a window of unacknowledged bytes. After a rejection, it probes with
+ * empty AppendEntries requests for the last matching entry, and resumes from there.
  *
  * <p>The leader numbers its rounds of heartbeats, and each reply echoes the round of its request.
  */
@@ -22,7 +23,7 @@ final class FollowerProgress {
   /** The leader's heartbeat round when {@link #matchIndex} last increased. */
   private long roundAtLastAck;
 
-  private long round;
+  private long newestConfirmedRound;
   private long lastHeardNanos;
   private long lastHeartbeatNanos;
   private boolean probing;
@@ -50,7 +51,7 @@ final class FollowerProgress {
 
   /** The newest heartbeat round that the follower has acknowledged. */
   long confirmedRound() {
-    return round;
+    return newestConfirmedRound;
   }
 
   long lastHeardNanos() {
@@ -101,7 +102,7 @@ final class FollowerProgress {
 
   void onReply(long nowNanos, long confirmedRound) {
     lastHeardNanos = nowNanos;
-    round = Math.max(round, confirmedRound);
+    newestConfirmedRound = Math.max(newestConfirmedRound, confirmedRound);
   }
 
   /**
@@ -115,7 +116,7 @@ final class FollowerProgress {
     }
     matchIndex = newMatchIndex;
     boolean confirmsProbe = probing && ackedIndex >= nextIndex - 1;
-if (confirmsProbe) {
+    if (confirmsProbe) {
       probing = false;
     }
     nextIndex = Math.max(nextIndex, matchIndex + 1);
@@ -134,7 +135,7 @@ if (confirmsProbe) {
    */
   boolean onRejected(long hintIndex) {
     boolean lowersNextIndex = hintIndex < nextIndex - 1;
-if (!lowersNextIndex) {
+    if (!lowersNextIndex) {
       return false;
     }
     probeFrom(hintIndex + 1);
@@ -147,8 +148,8 @@ if (!lowersNextIndex) {
   }
 
   /** Whether this round began after matchIndex last increased. */
-  boolean isRoundAfterAck(long laterRound) {
-    return laterRound > roundAtLastAck;
+  boolean isRoundAfterLastAck(long heartbeatRound) {
+    return heartbeatRound > roundAtLastAck;
   }
 
   /** Records that the follower's disk has lost acknowledged entries after this index. */
@@ -159,10 +160,12 @@ if (!lowersNextIndex) {
   /**
    * Starts probing a silent follower, since sent batches may be lost.
    *
-   * @param base the leader's last compacted index. Probing starts after it, because a lower nextIndex would trigger a snapshot transfer, and silence does not prove that one is needed
+   * @param lastCompactedIndex the leader's last compacted index. Probing starts after it, because a
+   *     lower nextIndex would trigger a snapshot transfer, and silence does not prove that one is
+   *     needed
    */
-  void onUnresponsive(long base) {
-    probeFrom(Math.max(matchIndex, base) + 1);
+  void onUnresponsive(long lastCompactedIndex) {
+    probeFrom(Math.max(matchIndex, lastCompactedIndex) + 1);
   }
 
   private void probeFrom(long index) {

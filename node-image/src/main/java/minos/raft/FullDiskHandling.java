@@ -26,21 +26,26 @@ final class FullDiskHandling {
   }
 
   /**
-   * Whether a follower handles this request, rather than dropping it. With a full disk, the follower takes only no-op and membership entries, which are small and may help free space. It drops even those if they would leave a gap in its log, since rejecting them would cause endless resends.
+   * Whether a follower handles this request, rather than dropping it. With a full disk, the
+   * follower takes only no-op and membership entries, which are small and may help free space. It
+   * drops even those if they would leave a gap in its log, since rejecting them would cause endless
+   * resends.
    */
   boolean accepts(Message.AppendRequest request) {
     if (server.diskSpace() != DiskSpace.NONE || request.entries().isEmpty()) {
-return true;
-}
-boolean leavesGap = request.previous().index() > server.log().lastIndex();
-return !leavesGap && request.entries().stream().noneMatch(entry -> entry.kind() == Entry.Kind.COMMAND);
+      return true;
+    }
+    boolean leavesGap = request.previous().index() > server.log().lastIndex();
+    return !leavesGap
+        && request.entries().stream().noneMatch(entry -> entry.kind() == Entry.Kind.COMMAND);
   }
 
   /**
-   * While the disk is full, offers leadership to one voter after another, since any voter's disk may be full, too.
+   * While the disk is full, offers leadership to one voter after another, since any voter's disk
+   * may be full, too.
    */
-  void offerLeadership(LeaderState leadership) {
-    if (!server.hasDiskSpace() && server.nowNanos() >= nextOfferNanos) {
+  void offerLeadershipIfFull(LeaderState leadership) {
+    if (!server.hasEnoughDiskSpace() && server.nowNanos() >= nextOfferNanos) {
       nextOfferNanos = server.nowNanos() + server.maxElectionTimeoutNanos();
       transfers.offerLeadership(leadership, offerCount++);
     }

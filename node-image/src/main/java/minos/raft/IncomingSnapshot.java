@@ -18,12 +18,13 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Whether to keep this transfer: the request is for the same snapshot, or is stale. A leader never goes back to an older snapshot, so its request for an older one is stale.
+   * Whether to keep this transfer: the request is for the same snapshot, or is stale. A leader
+   * never goes back to an older snapshot, so its request for an older one is stale.
    */
   boolean staysValidAfter(Message.InstallRequest request) {
     SnapshotMetadata offered = request.mark();
-boolean isStale = request.term() == term && offered.index() < metadata.index();
-return offered.equals(metadata) || isStale;
+    boolean isStale = request.term() == term && offered.index() < metadata.index();
+    return offered.equals(metadata) || isStale;
   }
 
   boolean endsAt(EntryId lastIncluded) {
@@ -31,7 +32,9 @@ return offered.equals(metadata) || isStale;
   }
 
   /**
-   * Whether a completely received snapshot ends this transfer, because it is this snapshot or a newer one. It can be newer if a new leader starts sending an older snapshot while the old leader's last chunk is being stored.
+   * Whether a completely received snapshot ends this transfer, because it is this snapshot or a
+   * newer one. It can be newer if a new leader starts sending an older snapshot while the old
+   * leader's last chunk is being stored.
    */
   boolean isCoveredBy(SnapshotMetadata received) {
     return endsAt(received.last()) || received.index() > metadata.index();
@@ -40,7 +43,8 @@ return offered.equals(metadata) || isStale;
   /** Whether the request contains the next chunk, undamaged. */
   boolean isNextChunk(Message.InstallRequest request, SnapshotRules rules) {
     SnapshotMetadata offered = request.mark();
-return !storing && offered.equals(metadata)
+    return !storing
+        && offered.equals(metadata)
         && rules.isNextChunk(request.chunk().offset(), nextOffset, request.chunk().isIntact());
   }
 
@@ -53,9 +57,9 @@ return !storing && offered.equals(metadata)
     return storing;
   }
 
-  void onStored(long offset) {
+  void onStored(long newNextOffset) {
     storing = false;
-    nextOffset = offset;
+    nextOffset = newNextOffset;
   }
 
   EntryId lastIncluded() {

@@ -64,15 +64,15 @@ final class LeaderElection {
   void onTick() {
     long overdueNanos = server.nowNanos() - electionDeadline;
     if (overdueNanos < 0) {
-return;
-}
-if (!waitedAfterPause && rules.wasPaused(overdueNanos, timeoutMinNanos)) {
+      return;
+    }
+    if (!waitedAfterPause && rules.wasPaused(overdueNanos, timeoutMinNanos)) {
       waitedAfterPause = true;
       restartTimer();
       if (campaignIn(Phase.PRE_VOTE).isPresent()) {
-campaign = Optional.empty(); // pre-votes from before the pause are outdated
-}
-} else {
+        campaign = Optional.empty(); // pre-votes from before the pause are outdated
+      }
+    } else {
       waitedAfterPause = false;
       if (!mayCampaign()) {
         restartTimer();
@@ -94,7 +94,7 @@ campaign = Optional.empty(); // pre-votes from before the pause are outdated
     boolean isLearner = membership.learners().contains(server.self());
     boolean isNonMember = !isLearner && !membership.isVoter(server.self());
     boolean isRemoved = isNonMember && server.isMembershipCommitted();
-return server.matchesIncarnation(server.self(), server.config().incarnation())
+    return server.matchesIncarnation(server.self(), server.config().incarnation())
         && server.mayVote()
         && rules.mayCampaign(isLearner)
         && !isRemoved;
@@ -105,20 +105,22 @@ return server.matchesIncarnation(server.self(), server.config().incarnation())
     CampaignVotes preVote = new CampaignVotes(Phase.PRE_VOTE, server.term(), rules);
     campaign = Optional.of(preVote);
     restartTimer();
-    sendToVoters(new Message.PreVoteRequest(server.term(), server.log().last()), /* afterWrite= */ 0);
-    advancePreVote(preVote);
+    sendToVoters(
+        new Message.PreVoteRequest(server.term(), server.log().last()), /* afterWrite= */ 0);
+    startElectionIfPreVoteWon(preVote);
   }
 
-  private void advancePreVote(CampaignVotes preVote) {
+  private void startElectionIfPreVoteWon(CampaignVotes preVote) {
     if (hasEnoughVotes(preVote, /* selfVotes= */ 1)) {
       startElection(false);
     }
   }
 
   /**
-   * Whether the votes win. Where disks may be wiped, a candidate with an empty log needs all votes; see {@link MembershipRules#isMajorityEnough}.
+   * Whether the votes win. Where disks may be wiped, a candidate with an empty log needs all votes;
+   * see {@link MembershipRules#isMajorityEnough}.
    */
-private boolean hasEnoughVotes(CampaignVotes tally, int selfVotes) {
+  private boolean hasEnoughVotes(CampaignVotes tally, int selfVotes) {
     ToIntFunction<NodeId> votes =
         voter -> voter.equals(server.self()) ? selfVotes : tally.votesOf(voter);
     boolean hasLogEntries = server.log().lastIndex() > 0;
@@ -138,13 +140,13 @@ private boolean hasEnoughVotes(CampaignVotes tally, int selfVotes) {
     restartTimer();
     sendToVoters(
         new Message.VoteRequest(server.term(), server.log().last(), byTransfer),
-awaitedVoteWrite());
-}
+        awaitedVoteWrite());
+  }
 
-/** The number of the disk write that this server's vote waits for; 0 if the vote is durable. */
-private long awaitedVoteWrite() {
-return rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite());
-}
+  /** The number of the disk write that this server's vote waits for; 0 if the vote is durable. */
+  private long awaitedVoteWrite() {
+    return rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite());
+  }
 
   private void sendToVoters(Message message, long afterWrite) {
     for (NodeId member : server.membership().all()) {
@@ -162,19 +164,21 @@ return rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite());
     Optional<CampaignVotes> election = campaignIn(Phase.ELECTION);
     Assertion.that(election.isPresent(), "a candidate must have an election in its term");
     boolean isSelfVoteDurable = awaitedVoteWrite() == 0;
-int selfVotes = isSelfVoteDurable ? 1 : 0;
+    int selfVotes = isSelfVoteDurable ? 1 : 0;
     return hasEnoughVotes(election.get(), selfVotes);
   }
 
   /** Records the incarnations (disk ids) of the servers that elected this leader. */
   void recordVoterIncarnations(LeaderState leadership) {
     for (var voter : campaignIn(Phase.ELECTION).orElseThrow().incarnations().entrySet()) {
-      leadership.progressOf(voter.getKey()).ifPresent(progress -> progress.setIncarnation(voter.getValue()));
+      leadership
+          .progressOf(voter.getKey())
+          .ifPresent(progress -> progress.setIncarnation(voter.getValue()));
     }
   }
 
   private Optional<CampaignVotes> campaignIn(Phase phase) {
-    return campaign.filter(votes -> votes.matches(phase, server.term()));
+    return campaign.filter(votes -> votes.isFor(phase, server.term()));
   }
 
   /**
@@ -184,10 +188,10 @@ int selfVotes = isSelfVoteDurable ? 1 : 0;
     return switch (message) {
       case Message.VoteRequest request -> {
         // With leases, even a vote in the current term could elect a rival to the lease holder.
-boolean threatensLeader = request.term() > server.term() || usesLeases();
-boolean isTransfer = request.byTransfer() && server.membership().isVoter(from);
-yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader());
-}
+        boolean threatensLeader = request.term() > server.term() || usesLeases();
+        boolean isTransfer = request.byTransfer() && server.membership().isVoter(from);
+        yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader());
+      }
       case Message.PreVoteRequest request -> rules.ignoresCandidates(hasLiveLeader());
       case Message.Response response -> false;
       case Message.AppendRequest request -> false;
@@ -198,7 +202,9 @@ yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader())
   }
 
   /**
-   * Whether this server leads, or has heard from a leader within the minimum election timeout. A restart or a newer term makes a server forget its leader. With leases, the old leader still counts as alive until that timeout ends.
+   * Whether this server leads, or has heard from a leader within the minimum election timeout. A
+   * restart or a newer term makes a server forget its leader. With leases, the old leader still
+   * counts as alive until that timeout ends.
    */
   private boolean hasLiveLeader() {
     boolean heardLately = server.nowNanos() - lastLeaderContactNanos < timeoutMinNanos;
@@ -215,7 +221,9 @@ yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader())
         !rules.isStale(request.term(), server.term())
             && server.mayVote()
             && rules.isUpToDate(request.lastEntry(), server.log().last());
-    server.emit(new Effect.Send(candidate, new Message.PreVoteReply(server.term(), granted), /* afterWrite= */ 0));
+    server.emit(
+        new Effect.Send(
+            candidate, new Message.PreVoteReply(server.term(), granted), /* afterWrite= */ 0));
   }
 
   void onPreVoteReply(NodeId voter, long incarnation, Message.PreVoteReply reply) {
@@ -223,7 +231,7 @@ yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader())
       campaignIn(Phase.PRE_VOTE)
           .ifPresent(preVote -> {
             preVote.add(voter, incarnation);
-            advancePreVote(preVote);
+            startElectionIfPreVoteWon(preVote);
           });
     }
   }
@@ -236,7 +244,7 @@ yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader())
     boolean fromLeader = server.leader().equals(Optional.of(leader));
     if (rules.campaignsWhenAsked(request.term(), server.term(), fromLeader)
         && server.role() == Role.FOLLOWER
-        && server.hasDiskSpace()
+        && server.hasEnoughDiskSpace()
         && mayCampaign()) {
       startElection(true);
     }
@@ -259,8 +267,7 @@ yield threatensLeader && !isTransfer && rules.ignoresCandidates(hasLiveLeader())
     if (rules.restartsTimerAfterVote(granted)) {
       restartTimer();
     }
-    long afterWrite =
-        granted ? awaitedVoteWrite() : 0;
+    long afterWrite = granted ? awaitedVoteWrite() : 0;
     server.emit(
         new Effect.Send(candidate, new Message.VoteReply(server.term(), granted), afterWrite));
   }

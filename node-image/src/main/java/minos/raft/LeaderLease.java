@@ -11,7 +11,8 @@ import java.util.OptionalDouble;
  *
  * <p>A lease is safe under three conditions. (1) Monotonic clock rates differ by at most the drift
  * bound, and no clock stops. Migrating or suspending a VM may stop a clock. (2) Voters ignore
- * candidates for a whole timeout, even after a restart. (3) No server campaigns early. The target of a leadership transfer does, so a transfer ends the lease.
+ * candidates for a whole timeout, even after a restart. (3) No server campaigns early. The target
+ * of a leadership transfer does, so a transfer ends the lease.
  */
 final class LeaderLease {
   private record SentRound(long round, long sentNanos) {}
@@ -20,7 +21,7 @@ final class LeaderLease {
   private final long durationNanos; // on the leader's own clock
   private final Deque<SentRound> unconfirmed = new ArrayDeque<>();
   private long startNanos;
-  private boolean isConfirmed;
+  private boolean hasStarted;
   private boolean isEnded;
 
   /** Creates the lease. It is disabled unless the config has a clock drift bound. */
@@ -46,12 +47,12 @@ final class LeaderLease {
   void onRoundConfirmed(long round, long nowNanos) {
     while (!unconfirmed.isEmpty() && unconfirmed.getFirst().round() <= round) {
       startNanos = rules.leaseBeginsAt(unconfirmed.removeFirst().sentNanos(), nowNanos);
-      isConfirmed = true;
+      hasStarted = true;
     }
   }
 
   boolean isValidAt(long nowNanos) {
-    return isEnabled() && isConfirmed && nowNanos - startNanos < durationNanos;
+    return isEnabled() && hasStarted && nowNanos - startNanos < durationNanos;
   }
 
   /**

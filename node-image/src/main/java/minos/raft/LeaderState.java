@@ -87,8 +87,8 @@ final class LeaderState {
     return pendingChange;
   }
 
-  void beginChange(PendingMembershipChange next) {
-    pendingChange = Optional.of(next);
+  void beginChange(PendingMembershipChange change) {
+    pendingChange = Optional.of(change);
   }
 
   void endChange() {

@@ -17,7 +17,7 @@ final class LeadershipTransfer {
    * @param request the number of the operator's request
    * @param term the term of the leader that received the request
    */
-  private record Transfer(long request, NodeId target, long term, long deadline) {}
+  private record Transfer(long request, NodeId target, long term, long deadlineNanos) {}
 
   private final ServerState server;
 
@@ -27,7 +27,10 @@ final class LeadershipTransfer {
   /** Whether TimeoutNow was sent for the current transfer. */
   private boolean sentTimeoutNow;
 
-  /** The transfer for which this server has stepped down; the operator gets an answer once the new leader is known. */
+  /**
+   * The transfer for which this server has stepped down; the operator gets an answer once the new
+   * leader is known.
+   */
   private Optional<Transfer> awaitingNewLeader = Optional.empty();
 
   LeadershipTransfer(ServerState server) {
@@ -61,20 +64,21 @@ final class LeadershipTransfer {
               .map(id -> id + " is not a voter")
               .orElse("there is no other voter that could take over"));
     } else {
-      long deadline = server.nowNanos() + server.minElectionTimeoutNanos();
+      long deadlineNanos = server.nowNanos() + server.minElectionTimeoutNanos();
       activeTransfer =
-          Optional.of(new Transfer(request, target.get(), leadership.term(), deadline));
+          Optional.of(new Transfer(request, target.get(), leadership.term(), deadlineNanos));
       sentTimeoutNow = false;
     }
   }
 
   /**
-   * Takes the next step of the active transfer, if any: "The prior leader fully updates the target server's log", then "sends a TimeoutNow request".
+   * Takes the next step of the active transfer, if any: "The prior leader fully updates the target
+   * server's log", then "sends a TimeoutNow request".
    */
   void advance(LeaderState leadership) {
     if (activeTransfer.isPresent() && activeTransfer.get().term() == leadership.term()) {
-advance(leadership, activeTransfer.get());
-}
+      advance(leadership, activeTransfer.get());
+    }
   }
 
   private void advance(LeaderState leadership, Transfer transfer) {
@@ -82,7 +86,7 @@ advance(leadership, activeTransfer.get());
     if (target.isEmpty()) {
       activeTransfer = Optional.empty();
       decline(transfer.request(), transfer.target() + " has left the cluster");
-    } else if (server.nowNanos() >= transfer.deadline()) {
+    } else if (server.nowNanos() >= transfer.deadlineNanos()) {
       activeTransfer = Optional.empty();
       decline(transfer.request(), transfer.target() + " did not take over in time");
     } else if (!sentTimeoutNow && target.get().matchIndex() == server.log().lastIndex()) {
@@ -128,7 +132,8 @@ advance(leadership, activeTransfer.get());
     if (leadership.lease().isEnabled() && server.rules().endsLeaseAtTransfer()) {
       leadership.lease().end();
     }
-    server.emit(new Effect.Send(target, new Message.TimeoutNow(leadership.term()), /* afterWrite= */ 0));
+    server.emit(
+        new Effect.Send(target, new Message.TimeoutNow(leadership.term()), /* afterWrite= */ 0));
   }
 
   private Optional<NodeId> mostUpToDateVoter(LeaderState leadership) {
@@ -163,7 +168,7 @@ advance(leadership, activeTransfer.get());
     if (server.leader().isPresent()) {
       awaitingNewLeader = Optional.empty();
       answerOperator(transfer, server.leader().get());
-    } else if (server.nowNanos() >= transfer.deadline() + server.maxElectionTimeoutNanos()) {
+    } else if (server.nowNanos() >= transfer.deadlineNanos() + server.maxElectionTimeoutNanos()) {
       awaitingNewLeader = Optional.empty();
       server.emit(new Effect.Abandon(transfer.request(), /* leader= */ Optional.empty()));
     }

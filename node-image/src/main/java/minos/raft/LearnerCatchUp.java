@@ -10,8 +10,8 @@ final class LearnerCatchUp {
 
   private long targetIndex;
   private long roundStartNanos;
-  private int rounds;
-  private long lastRoundNanos;
+  private int completedRounds;
+  private long lastRoundDurationNanos;
 
   LearnerCatchUp(long lastIndex, long nowNanos) {
     this.targetIndex = lastIndex;
@@ -26,19 +26,19 @@ final class LearnerCatchUp {
    */
   void onProgress(long matchIndex, long lastIndex, long nowNanos) {
     if (matchIndex >= targetIndex) {
-      rounds++;
-      lastRoundNanos = nowNanos - roundStartNanos;
+      completedRounds++;
+      lastRoundDurationNanos = nowNanos - roundStartNanos;
       targetIndex = lastIndex;
       roundStartNanos = nowNanos;
     }
   }
 
   /** The number of rounds that have ended. */
-  int rounds() {
-    return rounds;
+  int completedRounds() {
+    return completedRounds;
   }
 
-  long lastRoundNanos() {
-    return lastRoundNanos;
+  long lastRoundDurationNanos() {
+    return lastRoundDurationNanos;
   }
 }

@@ -27,8 +27,10 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     PendingReads reads = leadership.reads();
     extendLease(leadership);
     serveConfirmed(leadership);
-    boolean hasStartableReads = reads.hasQueued() && rules.mayStartRead(server.commitIndex(), leadership.firstIndexOfTerm());
-if (!hasStartableReads) {
+    boolean hasStartableReads =
+        reads.hasQueued()
+            && rules.mayStartRead(server.commitIndex(), leadership.firstIndexOfTerm());
+    if (!hasStartableReads) {
       return;
     }
     if (leadership.lease().isValidAt(server.nowNanos())) {
@@ -36,7 +38,7 @@ if (!hasStartableReads) {
     } else if (reads.mayBeginRound()) {
       reads.beginRound(server.commitIndex());
       replication.broadcastReadRound(leadership);
-serveConfirmed(leadership); // a sole voter needs no reply
+      serveConfirmed(leadership); // a sole voter needs no reply
     }
   }
 
@@ -50,7 +52,10 @@ serveConfirmed(leadership); // a sole voter needs no reply
     return switch (reader) {
       case PendingReads.Reader.Local(long request) -> new Effect.Reject(request, server.leader());
       case PendingReads.Reader.Remote(NodeId peer, long id) ->
-          new Effect.Send(peer, new Message.ReadIndexReply(server.term(), id, false, /* index= */ 0), /* afterWrite= */ 0);
+          new Effect.Send(
+              peer,
+              new Message.ReadIndexReply(server.term(), id, /* granted= */ false, /* index= */ 0),
+              /* afterWrite= */ 0);
     };
   }
 
@@ -61,7 +66,9 @@ serveConfirmed(leadership); // a sole voter needs no reply
       case PendingReads.Reader.Remote(NodeId peer, long id) ->
           server.emit(
               new Effect.Send(
-                  peer, new Message.ReadIndexReply(server.term(), id, true, readIndex), /* afterWrite= */ 0));
+                  peer,
+                  new Message.ReadIndexReply(server.term(), id, /* granted= */ true, readIndex),
+                  /* afterWrite= */ 0));
     }
   }
 
@@ -88,10 +95,10 @@ serveConfirmed(leadership); // a sole voter needs no reply
   private void extendLease(LeaderState leadership) {
     if (leadership.lease().isEnabled()) {
       long newestRound = leadership.reads().newestRound();
-      ToLongFunction<NodeId> roundOf =
+      ToLongFunction<NodeId> confirmedRoundOf =
           id -> leadership.progressOf(id).map(FollowerProgress::confirmedRound).orElse(newestRound);
-      long majorityRound = server.quorum().majorityValue(/* selfWeight= */ 1, roundOf);
-leadership.lease().onRoundConfirmed(majorityRound, server.nowNanos());
+      long majorityRound = server.quorum().majorityValue(/* selfWeight= */ 1, confirmedRoundOf);
+      leadership.lease().onRoundConfirmed(majorityRound, server.nowNanos());
     }
   }
 }

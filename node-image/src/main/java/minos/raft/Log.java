@@ -24,28 +24,28 @@ final class Log {
    *     index + 1
    */
   Log(Optional<EntryId> snapshot, List<Entry> recovered) {
-long firstIndex = recovered.isEmpty() ? Long.MAX_VALUE : recovered.getFirst().index();
-EntryId lastIncluded = snapshot.orElse(EntryId.NONE);
-Assertion.that(
-recovered.isEmpty() || firstIndex <= lastIncluded.index() + 1,
-"the log must not begin after the end of the snapshot",
-firstIndex,
-lastIncluded.index());
-if (firstIndex == 1) {
-base = EntryId.NONE;
-recovered.forEach(this::append);
-} else if (firstIndex > lastIncluded.index()) {
-base = lastIncluded;
-recovered.forEach(this::append);
-} else {
+    long firstIndex = recovered.isEmpty() ? Long.MAX_VALUE : recovered.getFirst().index();
+    EntryId lastIncluded = snapshot.orElse(EntryId.NONE);
+    Assertion.that(
+        recovered.isEmpty() || firstIndex <= lastIncluded.index() + 1,
+        "the log must not begin after the end of the snapshot",
+        firstIndex,
+        lastIncluded.index());
+    if (firstIndex == 1) {
+      base = EntryId.NONE;
+      recovered.forEach(this::append);
+    } else if (firstIndex > lastIncluded.index()) {
+      base = lastIncluded;
+      recovered.forEach(this::append);
+    } else {
       // The log overlaps the snapshot. The term of the entry before the first is unknown, so the
       // first entry becomes the base.
-base = recovered.getFirst().id();
+      base = recovered.getFirst().id();
       recovered.stream().skip(1).forEach(this::append);
     }
     Assertion.that(
         lastIncluded.index() == 0 || contains(lastIncluded),
-"the log must contain the snapshot's last entry: " + lastIncluded);
+        "the log must contain the snapshot's last entry: " + lastIncluded);
   }
 
   static long entryBytes(Entry entry) {
@@ -108,9 +108,9 @@ base = recovered.getFirst().id();
 
   /** Removes this entry and all before it, since a snapshot has replaced them. */
   void compactTo(long index) {
-    EntryId last = idAt(index);
+    EntryId newBase = idAt(index);
     entries.subList(0, listIndex(index) + 1).clear();
-    base = last;
+    base = newBase;
   }
 
   /**
@@ -127,14 +127,15 @@ base = recovered.getFirst().id();
   }
 
   /**
-   * The index to compact to, so that at most {@code retainedBytes} of the entries up to {@code snapshotIndex} stay in the log.
+   * The index to compact to, so that at most {@code retainedBytes} of the entries up to {@code
+   * snapshotIndex} stay in the log.
    */
-  long compactionIndex(long index, long bytes) {
-    long upTo = index;
+  long compactionIndex(long snapshotIndex, long retainedBytes) {
+    long upTo = snapshotIndex;
     long totalBytes = 0;
     while (upTo > base.index()) {
       totalBytes += entryBytes(entryAt(upTo));
-      if (totalBytes > bytes) {
+      if (totalBytes > retainedBytes) {
         return upTo;
       }
       upTo--;
@@ -154,7 +155,7 @@ base = recovered.getFirst().id();
     while (end < entries.size()) {
       bytes += entryBytes(entries.get(end));
       boolean isFirstEntry = end == start;
-if (bytes > maxBytes && !isFirstEntry) {
+      if (bytes > maxBytes && !isFirstEntry) {
         break;
       }
       end++;

@@ -18,9 +18,9 @@ final class LogCompaction {
   private final CompactionSettings settings;
   private Optional<SnapshotMetadata> pendingSnapshot = Optional.empty();
   // The server's total of applied bytes when the pending snapshot and the last one were taken
-private long bytesAtPendingSnapshot;
-private long bytesAtSnapshot;
-  private long snapshotBytes;
+  private long appliedBytesAtPendingSnapshot;
+  private long appliedBytesAtLastSnapshot;
+  private long lastSnapshotSizeBytes;
 
   LogCompaction(ServerState server) {
     this.server = server;
@@ -37,20 +37,21 @@ private long bytesAtSnapshot;
               rules.lastIncluded(applied, server.term()),
               server.membershipAt(server.lastApplied()));
       pendingSnapshot = Optional.of(metadata);
-      bytesAtPendingSnapshot = server.appliedBytes();
+      appliedBytesAtPendingSnapshot = server.appliedBytes();
       server.emit(new Effect.TakeSnapshot(metadata));
       if (rules.mayCompact(false)) {
-compactLog(metadata); // only a planted flaw compacts before the snapshot is durable
+        compactLog(metadata); // only a planted flaw compacts before the snapshot is durable
       }
     }
   }
 
   /**
-   * Whether to take a snapshot. A new snapshot would restart the transfer of the current one to a follower, so it is postponed during a transfer, up to a limit.
+   * Whether to take a snapshot. A new snapshot would restart the transfer of the current one to a
+   * follower, so it is postponed during a transfer, up to a limit.
    */
   private boolean isDue() {
-    long thresholdBytes = Math.max(settings.thresholdBytes(), snapshotBytes);
-    long newBytes = server.appliedBytes() - bytesAtSnapshot;
+    long thresholdBytes = Math.max(settings.thresholdBytes(), lastSnapshotSizeBytes);
+    long newBytes = server.appliedBytes() - appliedBytesAtLastSnapshot;
     return newBytes >= thresholdBytes
         && (newBytes >= MAX_DELAY_FACTOR * thresholdBytes || !isSendingSnapshot());
   }
@@ -67,8 +68,8 @@ compactLog(metadata); // only a planted flaw compacts before the snapshot is dur
    */
   void onTaken(SnapshotMetadata metadata, long bytes) {
     if (pendingSnapshot.equals(Optional.of(metadata))) {
-pendingSnapshot = Optional.empty();
-onDurable(metadata, bytes, bytesAtPendingSnapshot);
+      pendingSnapshot = Optional.empty();
+      onDurable(metadata, bytes, appliedBytesAtPendingSnapshot);
     }
   }
 
@@ -79,7 +80,7 @@ onDurable(metadata, bytes, bytesAtPendingSnapshot);
   void onFailed(SnapshotMetadata metadata) {
     if (pendingSnapshot.equals(Optional.of(metadata))) {
       pendingSnapshot = Optional.empty();
-      bytesAtSnapshot = bytesAtPendingSnapshot;
+      appliedBytesAtLastSnapshot = appliedBytesAtPendingSnapshot;
     }
   }
 
@@ -92,8 +93,8 @@ onDurable(metadata, bytes, bytesAtPendingSnapshot);
   }
 
   private void onDurable(SnapshotMetadata metadata, long bytes, long appliedBytes) {
-    snapshotBytes = bytes;
-    bytesAtSnapshot = appliedBytes;
+    lastSnapshotSizeBytes = bytes;
+    appliedBytesAtLastSnapshot = appliedBytes;
     if (metadata.index() > server.snapshotIndex() && rules.mayCompact(true)) {
       compactLog(metadata);
     }
@@ -111,7 +112,7 @@ onDurable(metadata, bytes, bytesAtPendingSnapshot);
    */
   void onInstalled(long bytes) {
     pendingSnapshot = Optional.empty();
-    snapshotBytes = bytes;
-    bytesAtSnapshot = server.appliedBytes();
+    lastSnapshotSizeBytes = bytes;
+    appliedBytesAtLastSnapshot = server.appliedBytes();
   }
 }

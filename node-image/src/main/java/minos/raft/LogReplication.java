@@ -10,14 +10,15 @@ import java.util.function.Predicate;
  * Copies the leader's log to its followers (§5.3); {@link AppendEntriesHandler} is the receiver.
  * The leader sends entries before they are on its own disk (dissertation §10.2.1).
  *
- * <p>Each request carries the number of the leader's newest heartbeat round, which the reply echoes. A round that a majority has answered confirms reads and extends the leader's lease.
+ * <p>Each request carries the number of the leader's newest heartbeat round, which the reply
+ * echoes. A round that a majority has answered confirms reads and extends the leader's lease.
  */
 final class LogReplication {
   private final ServerState server;
   private final RaftRules rules;
 
   private long heartbeatDeadline;
-  private long quorumDeadline;
+  private long quorumCheckDeadline;
 
   LogReplication(ServerState server) {
     this.server = server;
@@ -25,19 +26,19 @@ final class LogReplication {
   }
 
   /** The time of the next heartbeat or quorum check, whichever comes first. */
-  long deadline() {
-    return Math.min(heartbeatDeadline, quorumDeadline);
+  long nextDeadlineNanos() {
+    return Math.min(heartbeatDeadline, quorumCheckDeadline);
   }
 
   /** Begins a term with an empty entry, which commits all entries before it (§8). */
   void beginTerm(LeaderState leadership) {
     heartbeatDeadline = server.nowNanos() + server.config().timeouts().heartbeat().toNanos();
-    quorumDeadline = server.nowNanos() + server.maxElectionTimeoutNanos();
+    quorumCheckDeadline = server.nowNanos() + server.maxElectionTimeoutNanos();
     append(leadership, Entry.Kind.NO_OP, Payload.EMPTY);
   }
 
   void propose(LeaderState leadership, long request, Payload command) {
-    if (server.hasDiskSpace()) {
+    if (server.hasEnoughDiskSpace()) {
       leadership.proposals().add(append(leadership, Entry.Kind.COMMAND, command), request);
     } else {
       server.emit(new Effect.NoSpace(request));
@@ -55,19 +56,20 @@ final class LogReplication {
   /** Sends new entries to all followers that may receive another batch. */
   void sendNewEntries(LeaderState leadership) {
     boolean batchesAreHeartbeats = server.config().batching().minimizesMessages();
-if (batchesAreHeartbeats && leadership.allProgress().stream().anyMatch(this::hasNewEntriesFor)) {
+    if (batchesAreHeartbeats
+        && leadership.allProgress().stream().anyMatch(this::maySendNewEntriesTo)) {
       beginLeaseRound(leadership);
     }
     leadership
         .followers()
         .forEach((peer, progress) -> {
-          while (hasNewEntriesFor(progress)) {
+          while (maySendNewEntriesTo(progress)) {
             sendBatch(leadership, peer, progress);
           }
         });
   }
 
-  private boolean hasNewEntriesFor(FollowerProgress follower) {
+  private boolean maySendNewEntriesTo(FollowerProgress follower) {
     return follower.maySend(server.config().batching().windowBytes())
         && follower.nextIndex() > server.log().base().index()
         && follower.nextIndex() <= server.log().lastIndex();
@@ -78,7 +80,7 @@ if (batchesAreHeartbeats && leadership.allProgress().stream().anyMatch(this::has
     int maxBytes = server.config().batching().maxBytes();
     boolean tooLarge = Log.entryBytes(server.log().entryAt(nextIndex)) > maxBytes;
     long firstIndex = Math.min(rules.sendsFrom(nextIndex, tooLarge), server.log().lastIndex());
-List<Entry> batch = server.log().entriesFrom(firstIndex, maxBytes);
+    List<Entry> batch = server.log().entriesFrom(firstIndex, maxBytes);
     emitAppend(leadership, peer, nextIndex - 1, batch);
     long bytes = batch.stream().mapToLong(Log::entryBytes).sum();
     progress.onBatchSent(batch.getLast().index(), bytes);
@@ -114,12 +116,15 @@ List<Entry> batch = server.log().entriesFrom(firstIndex, maxBytes);
 
   private void beginLeaseRound(LeaderState leadership) {
     if (leadership.lease().isEnabled()) {
-      leadership.reads().beginEmptyRound();
+      leadership.reads().beginRoundWithoutReads();
       leadership.lease().onRoundSent(leadership.reads().newestRound(), server.nowNanos());
     }
   }
 
-  /** Whether a follower needs a heartbeat. A leader that minimizes messages skips a follower to which it has recently sent entries. */
+  /**
+   * Whether a follower needs a heartbeat. A leader that minimizes messages skips a follower to
+   * which it has recently sent entries.
+   */
   private boolean isHeartbeatDue(FollowerProgress follower) {
     return !server.config().batching().minimizesMessages()
         || server.nowNanos() - follower.lastHeartbeatNanos()
@@ -134,8 +139,7 @@ List<Entry> batch = server.log().entriesFrom(firstIndex, maxBytes);
     leadership.lease().onRoundSent(leadership.reads().newestRound(), server.nowNanos());
     leadership
         .followers()
-        .forEach(
-            (peer, progress) -> emitEmptyAppend(leadership, peer, progress.matchIndex()));
+        .forEach((peer, progress) -> emitEmptyAppend(leadership, peer, progress.matchIndex()));
   }
 
   /**
@@ -155,13 +159,14 @@ List<Entry> batch = server.log().entriesFrom(firstIndex, maxBytes);
   }
 
   private void emitEmptyAppend(LeaderState leadership, NodeId peer, long prevLogIndex) {
-emitAppend(leadership, peer, prevLogIndex, /* entries= */ List.of());
-}
+    emitAppend(leadership, peer, prevLogIndex, /* entries= */ List.of());
+  }
 
-/**
+  /**
    * Sends AppendEntries to a follower.
    *
-   * @param prevLogIndex if this entry was compacted, the last compacted entry is used instead; a rejection then means that the follower needs a snapshot
+   * @param prevLogIndex if this entry was compacted, the last compacted entry is used instead; a
+   *     rejection then means that the follower needs a snapshot
    */
   private void emitAppend(
       LeaderState leadership, NodeId peer, long prevLogIndex, List<Entry> entries) {
@@ -185,24 +190,25 @@ emitAppend(leadership, peer, prevLogIndex, /* entries= */ List.of());
           server.log().entriesFrom(matchIndex + 1, server.config().batching().maxBytes());
       EntryId previous = server.log().idAt(matchIndex);
       Message request =
-          new Message.AppendRequest(server.term(), previous, entries, server.commitIndex(), /* round= */ 0);
-server.emit(new Effect.Send(follower.getKey(), request, /* afterWrite= */ 0));
+          new Message.AppendRequest(
+              server.term(), previous, entries, server.commitIndex(), /* round= */ 0);
+      server.emit(new Effect.Send(follower.getKey(), request, /* afterWrite= */ 0));
     }
   }
 
   void onTick(LeaderState leadership) {
-    if (server.nowNanos() >= quorumDeadline) {
-scheduleNextQuorumCheck(leadership);
-boolean hasQuorum = server.quorum().confirmsLeadership(server::isReachable);
-if (!hasQuorum && rules.stepsDownWhenUnconfirmed()) {
-server.becomeFollower(server.term(), /* newLeader= */ Optional.empty());
-return;
-}
-}
+    if (server.nowNanos() >= quorumCheckDeadline) {
+      scheduleNextQuorumCheck(leadership);
+      boolean hasQuorum = server.quorum().confirmsLeadership(server::isReachable);
+      if (!hasQuorum && rules.stepsDownWhenUnconfirmed()) {
+        server.becomeFollower(server.term(), /* newLeader= */ Optional.empty());
+        return;
+      }
+    }
     if (server.nowNanos() >= heartbeatDeadline) {
       for (FollowerProgress progress : leadership.allProgress()) {
         long silentNanos = server.nowNanos() - progress.lastHeardNanos();
-if (silentNanos >= server.minElectionTimeoutNanos() && rules.retries()) {
+        if (silentNanos >= server.minElectionTimeoutNanos() && rules.retries()) {
           progress.onUnresponsive(server.log().base().index());
         }
       }
@@ -211,7 +217,8 @@ if (silentNanos >= server.minElectionTimeoutNanos() && rules.retries()) {
   }
 
   /**
-   * Schedules the check for one election timeout after a majority last replied. If that time has passed, counts the timeout from now.
+   * Schedules the check for one election timeout after a majority last replied. If that time has
+   * passed, counts the timeout from now.
    */
   private void scheduleNextQuorumCheck(LeaderState leadership) {
     long now = server.nowNanos();
@@ -220,10 +227,10 @@ if (silentNanos >= server.minElectionTimeoutNanos() && rules.retries()) {
         server
             .quorum()
             .majorityValue(
-/* selfWeight= */ 1,
+                /* selfWeight= */ 1,
                 id -> leadership.progressOf(id).map(FollowerProgress::lastHeardNanos).orElse(now));
     boolean isContactRecent = now - quorumContactNanos < timeoutNanos;
-quorumDeadline = (isContactRecent ? quorumContactNanos : now) + timeoutNanos;
+    quorumCheckDeadline = (isContactRecent ? quorumContactNanos : now) + timeoutNanos;
   }
 
   void onReply(LeaderState leadership, NodeId follower, Message.AppendReply reply) {
@@ -253,8 +260,8 @@ quorumDeadline = (isContactRecent ? quorumContactNanos : now) + timeoutNanos;
         onAcknowledgedEntryRejected(leadership, progress, reply);
       }
       long hintIndex = rules.mayAgreeUpTo(progress.matchIndex(), reply.index());
-boolean needsProbe = progress.onRejected(hintIndex);
-if (needsProbe) {
+      boolean needsProbe = progress.onRejected(hintIndex);
+      if (needsProbe) {
         probeAgain(leadership, follower, progress);
       }
     }
@@ -270,14 +277,16 @@ if (needsProbe) {
 
   /**
    * Handles the rejection of an already acknowledged entry. Usually the rejection is just stale.
-   * But if the rejected request's round began after the acknowledgement, the follower has lost entries from its disk. If no round has begun since the acknowledgement, the leader begins one, so that the next reply can tell the two cases apart.
+   * But if the rejected request's round began after the acknowledgement, the follower has lost
+   * entries from its disk. If no round has begun since the acknowledgement, the leader begins one,
+   * so that the next reply can tell the two cases apart.
    */
   private void onAcknowledgedEntryRejected(
       LeaderState leadership, FollowerProgress progress, Message.AppendReply reply) {
-    if (progress.isRoundAfterAck(reply.round())) {
+    if (progress.isRoundAfterLastAck(reply.round())) {
       progress.onEntriesLost(reply.index());
-    } else if (!progress.isRoundAfterAck(leadership.reads().newestRound())) {
-      leadership.reads().beginEmptyRound();
+    } else if (!progress.isRoundAfterLastAck(leadership.reads().newestRound())) {
+      leadership.reads().beginRoundWithoutReads();
     }
   }
 }

@@ -69,9 +69,7 @@ public record MembershipChange(
       }
     }
     boolean leavesNoVoters = voters.isEmpty() && leaving.containsAll(current.voters());
-return leavesNoVoters
-        ? Optional.of("the cluster would have no voters")
-        : Optional.empty();
+    return leavesNoVoters ? Optional.of("the cluster would have no voters") : Optional.empty();
   }
 
   /** The membership once this change is complete. */

@@ -56,9 +56,9 @@ public final class MembershipCodec {
       NodeId id = new NodeId(decoder.string());
       roleBits.put(id, readRoleBits(decoder));
       String address = decoder.string();
-long incarnation = decoder.varint();
-Member duplicate = members.put(id, new Member(address, incarnation));
-if (duplicate != null) {
+      long incarnation = decoder.varint();
+      Member duplicate = members.put(id, new Member(address, incarnation));
+      if (duplicate != null) {
         throw decoder.malformed("server " + id + " appears twice");
       }
     }
@@ -73,8 +73,8 @@ if (duplicate != null) {
   private static int readRoleBits(Decoder decoder) throws MalformedBytesException {
     int roleBits = decoder.octet();
     boolean hasUnknownBits = roleBits > (VOTER | OUTGOING | LEARNER);
-boolean isVoterAndLearner = (roleBits & VOTER) != 0 && (roleBits & LEARNER) != 0;
-if (roleBits == 0 || hasUnknownBits || isVoterAndLearner) {
+    boolean isVoterAndLearner = (roleBits & VOTER) != 0 && (roleBits & LEARNER) != 0;
+    if (roleBits == 0 || hasUnknownBits || isVoterAndLearner) {
       throw decoder.malformed("unknown role of a member: " + roleBits);
     }
     return roleBits;

@@ -74,11 +74,12 @@ final class MembershipHistory {
 
   /** The membership that the server uses: the latest one, unless a planted flaw skips it. */
   Membership current(long commitIndex) {
-    int last = memberships.size() - 1;
-    while (last > 0 && !rules.usesMembershipAt(memberships.get(last).index(), commitIndex)) {
-      last--;
+    int position = memberships.size() - 1;
+    while (position > 0
+        && !rules.usesMembershipAt(memberships.get(position).index(), commitIndex)) {
+      position--;
     }
-    return memberships.get(last).membership();
+    return memberships.get(position).membership();
   }
 
   /** The membership in effect at this index, as a snapshot records it. */
@@ -86,8 +87,8 @@ final class MembershipHistory {
     IndexedMembership latest = memberships.getFirst();
     for (IndexedMembership next : memberships) {
       if (next.index() <= index) {
-latest = next;
-}
+        latest = next;
+      }
     }
     return latest.membership();
   }

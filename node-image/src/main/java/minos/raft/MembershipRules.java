@@ -5,7 +5,8 @@ import java.util.SortedSet;
 
 /**
  * Raft's rules on membership changes and leadership transfer (§6; dissertation §3.10, chapter 4),
- * one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted flaw may override.
+ * one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted
+ * flaw may override.
  */
 public interface MembershipRules {
 
@@ -45,8 +46,8 @@ public interface MembershipRules {
 
   /**
    * Whether a leader may change the membership. It must first commit an entry of its own term.
-   * Until then, an earlier leader's uncommitted change may compete with the new one (Ongaro, "bug in single-server
-   * membership changes", raft-dev, 10 July 2015).
+   * Until then, an earlier leader's uncommitted change may compete with the new one (Ongaro, "bug
+   * in single-server membership changes", raft-dev, 10 July 2015).
    */
   default boolean mayChangeMembership(long commitIndex, long firstIndexOfTerm) {
     return commitIndex >= firstIndexOfTerm;
@@ -105,7 +106,10 @@ public interface MembershipRules {
   }
 
   /**
-   * Whether stepping down ends a leadership transfer. It must, or the server would still refuse requests when it is elected again. A transfer also ends if the leader has not stepped down within about an election timeout: the leader "aborts the transfer and resumes accepting client requests" (dissertation §3.10).
+   * Whether stepping down ends a leadership transfer. It must, or the server would still refuse
+   * requests when it is elected again. A transfer also ends if the leader has not stepped down
+   * within about an election timeout: the leader "aborts the transfer and resumes accepting client
+   * requests" (dissertation §3.10).
    */
   default boolean transferEndsOnStepDown() {
     return true;

@@ -35,7 +35,8 @@ public sealed interface Message {
    *
    * @param previous the entry before {@code entries}
    * @param commitIndex the leader's commit index
-   * @param round the number of the leader's newest heartbeat round; the reply echoes it, which confirms reads (see {@link LinearizableReads})
+   * @param round the number of the leader's newest heartbeat round; the reply echoes it, which
+   *     confirms reads (see {@link LinearizableReads})
    */
   record AppendRequest(
       long term, EntryId previous, List<Entry> entries, long commitIndex, long round)

@@ -6,12 +6,14 @@ import java.util.Optional;
  * Decides which messages from non-members to ignore. The sender may be a new member that this
  * server's log does not show yet (dissertation §4.2.2). But a removed or foreign server must not
  * depose a leader. So replies from non-members are dropped, and candidates are ignored while a
- * leader is alive (§4.2.3). A non-member's AppendEntries or InstallSnapshot may raise this server's term; its ReadIndex or TimeoutNow may not.
+ * leader is alive (§4.2.3). A non-member's AppendEntries or InstallSnapshot may raise this server's
+ * term; its ReadIndex or TimeoutNow may not.
  */
 record NonMemberFilter(ServerState server, RaftRules rules) {
 
   /**
-   * Whether to accept a reply: the sender must be a member, or a follower to which this leader still replicates. Its incarnation (disk id) must match the recorded one, if any.
+   * Whether to accept a reply: the sender must be a member, or a follower to which this leader
+   * still replicates. Its incarnation (disk id) must match the recorded one, if any.
    */
   boolean acceptsReply(NodeId from, long incarnation) {
     Optional<FollowerProgress> follower =

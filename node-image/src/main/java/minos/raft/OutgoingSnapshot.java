@@ -23,7 +23,7 @@ final class OutgoingSnapshot {
   /** Whether to send the current chunk: it was not sent yet, or its acknowledgement is overdue. */
   boolean isDue(long nowNanos, long retryTimeoutNanos, SnapshotRules rules) {
     boolean isAckOverdue = nowNanos - sentNanos >= retryTimeoutNanos;
-return !awaitsAck || (isAckOverdue && rules.retriesChunks());
+    return !awaitsAck || (isAckOverdue && rules.retriesChunks());
   }
 
   void onChunkSent(long nowNanos) {
@@ -32,11 +32,12 @@ return !awaitsAck || (isAckOverdue && rules.retriesChunks());
   }
 
   /**
-   * Handles the follower's request for a chunk. A request for the same or an earlier chunk may be stale, so the leader follows it only after the ack timeout.
+   * Handles the follower's request for a chunk. A request for the same or an earlier chunk may be
+   * stale, so the leader follows it only after the ack timeout.
    */
   void onChunkRequest(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
     boolean isAckOverdue = nowNanos - sentNanos >= ackTimeoutNanos;
-if (nextOffset > offset || (isAckOverdue && rules.retriesChunks())) {
+    if (nextOffset > offset || (isAckOverdue && rules.retriesChunks())) {
       offset = nextOffset;
       awaitsAck = false;
     }

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The bytes of a log entry: a membership, or a command of the state machine, which the protocol never decodes. The array must not be modified.
+ * The bytes of a log entry: a membership, or a command of the state machine, which the protocol
+ * never decodes. The array must not be modified.
  */
 @SuppressWarnings("ArrayRecordComponent") // equality is defined below
 public record Payload(byte[] bytes) {

@@ -24,7 +24,7 @@ final class PendingProposals {
   /** Removes and returns the request that created this entry (same term and index), if any. */
   OptionalLong removeRequestFor(EntryId applied) {
     boolean isOldestProposal = !proposals.isEmpty() && proposals.getFirst().entry().equals(applied);
-if (!isOldestProposal) {
+    if (!isOldestProposal) {
       Assertion.that(
           proposals.isEmpty() || proposals.getFirst().entry().index() > applied.index(),
           "a proposal must be applied at its own index");

@@ -59,7 +59,7 @@ final class PendingReads {
   }
 
   /** Begins a round without reads, to renew the lease or detect a follower's lost entries. */
-  void beginEmptyRound() {
+  void beginRoundWithoutReads() {
     newestRound++;
   }
 

@@ -15,11 +15,9 @@ import java.util.function.ToLongFunction;
  */
 final class Quorum {
   /** The groups of voters that each need a majority: one, or two during a membership change. */
-private final List<NodeId[]> electionGroups = new ArrayList<>();
+  private final List<NodeId[]> electionGroups = new ArrayList<>();
 
-  /**
-   * The same groups for commits, unless a planted flaw adds the learners.
-   */
+  /** The same groups for commits, unless a planted flaw adds the learners. */
   private final List<NodeId[]> commitGroups = new ArrayList<>();
 
   private final RaftRules rules;
@@ -75,24 +73,25 @@ private final List<NodeId[]> electionGroups = new ArrayList<>();
   }
 
   /**
-   * The highest value, such as a matchIndex, that a majority has reached. For the values 3, 5 and 9, it is 5.
+   * The highest value, such as a matchIndex, that a majority has reached. For the values 3, 5 and
+   * 9, it is 5.
    *
    * @param selfWeight how many times this server counts, if it is a voter; 1 without a planted flaw
    */
-  long majorityValue(int selfWeight, ToLongFunction<NodeId> value) {
-    long highest = Long.MAX_VALUE;
+  long majorityValue(int selfWeight, ToLongFunction<NodeId> valueOf) {
+    long reachedInAllGroups = Long.MAX_VALUE;
     for (NodeId[] group : commitGroups) {
-      highest = Math.min(highest, majorityValue(group, selfWeight, value));
+      reachedInAllGroups = Math.min(reachedInAllGroups, majorityValue(group, selfWeight, valueOf));
     }
-    return highest;
+    return reachedInAllGroups;
   }
 
-  private long majorityValue(NodeId[] group, int selfWeight, ToLongFunction<NodeId> value) {
+  private long majorityValue(NodeId[] group, int selfWeight, ToLongFunction<NodeId> valueOf) {
     long[] values = new long[group.length + selfWeight];
     int count = 0;
     for (NodeId voter : group) {
       int weight = voter.equals(self) ? selfWeight : 1;
-      Arrays.fill(values, count, count + weight, value.applyAsLong(voter));
+      Arrays.fill(values, count, count + weight, valueOf.applyAsLong(voter));
       count += weight;
     }
     int quorumSize = quorumSize(group);

@@ -38,7 +38,8 @@ public record RaftConfig(
    *     plus 32 bytes each; a single larger entry is sent alone
    * @param windowBytes the size limit for unacknowledged entries of one follower, counted in the
    *     same way
-   * @param minimizesMessages whether a leader sends fewer messages: a batch of entries then also serves as a heartbeat and, after a rejection, as the probe for the last matching entry
+   * @param minimizesMessages whether a leader sends fewer messages: a batch of entries then also
+   *     serves as a heartbeat and, after a rejection, as the probe for the last matching entry
    */
   public record Batching(int maxBytes, int windowBytes, boolean minimizesMessages) {
     public Batching {
@@ -65,7 +66,7 @@ public record RaftConfig(
         incarnation,
         initialMembership,
         timeouts,
-        new Batching(maxBatchBytes, DEFAULT_WINDOW_BYTES, false),
+        new Batching(maxBatchBytes, DEFAULT_WINDOW_BYTES, /* minimizesMessages= */ false),
         seed,
         /* leaseDrift= */ OptionalDouble.empty(),
         CompactionSettings.DEFAULT);
@@ -108,7 +109,9 @@ public record RaftConfig(
   /** A copy that sends fewer messages, for networks where messages are costly. */
   public RaftConfig withFewerMessages() {
     return with(
-        new Batching(batching.maxBytes(), batching.windowBytes(), true), leaseDrift, compaction);
+        new Batching(batching.maxBytes(), batching.windowBytes(), /* minimizesMessages= */ true),
+        leaseDrift,
+        compaction);
   }
 
   private RaftConfig with(

@@ -64,7 +64,8 @@ public final class RaftCore {
   }
 
   /**
-   * Handles several events in order. A leader defers its disk writes, messages and commits until after the last event, so that the events share them.
+   * Handles several events in order. A leader defers its disk writes, messages and commits until
+   * after the last event, so that the events share them.
    */
   public void step(List<Event> events, Consumer<Effect> effects) {
     server.setEffectSink(effects);
@@ -148,11 +149,11 @@ public final class RaftCore {
             () -> heldRequests.propose(request, command));
   }
 
-  private void read(long request, boolean followerRead) {
+  private void read(long request, boolean allowsFollower) {
     if (server.leaderState().isPresent()) {
       server.leaderState().get().reads().add(new PendingReads.Reader.Local(request));
     } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
-      heldRequests.read(request, followerRead);
+      heldRequests.read(request, allowsFollower);
     } else {
       reads.serveLocally(request); // only with a planted flaw
     }
@@ -188,12 +189,12 @@ public final class RaftCore {
     commitIndex.advanceOnLeader(leadership);
     reconfiguration.advance(leadership);
     boolean isStillLeader = server.leaderState().isPresent(); // a removed leader steps down
-if (isStillLeader) {
+    if (isStillLeader) {
       // Send a new membership entry at once, without waiting for a heartbeat.
-replication.sendNewEntries(leadership);
+      replication.sendNewEntries(leadership);
       reads.advance(leadership);
       transfers.advance(leadership);
-      fullDisk.offerLeadership(leadership);
+      fullDisk.offerLeadershipIfFull(leadership);
     }
   }
 
@@ -245,15 +246,15 @@ replication.sendNewEntries(leadership);
 
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
     boolean isFromCurrentLeader = tryAcceptLeader(from, request);
-if (!isFromCurrentLeader || !fullDisk.accepts(request)) {
+    if (!isFromCurrentLeader || !fullDisk.accepts(request)) {
       return; // the current leader will retry
     }
     long matchIndex = appendEntries.onRequest(from, request);
     boolean logsMatch = matchIndex >= 0;
-if (logsMatch) {
+    if (logsMatch) {
       commitIndex.onLeaderCommit(request.commitIndex(), matchIndex);
     } else {
-      snapshots.onLogGap(from);
+      snapshots.onAppendRejected(from);
     }
   }
 
@@ -273,8 +274,10 @@ if (logsMatch) {
   /** The time at which the next {@link Event.Tick} is needed; earlier ticks do no harm. */
   public long nextDeadlineNanos() {
     long roleDeadline =
-        server.role() == Role.LEADER ? replication.deadline() : election.electionDeadline();
-    return Math.min(roleDeadline, heldRequests.deadline());
+        server.role() == Role.LEADER
+            ? replication.nextDeadlineNanos()
+            : election.electionDeadline();
+    return Math.min(roleDeadline, heldRequests.nextDeadlineNanos());
   }
 
   /** Index of the first entry in the log; last index + 1 if the log is empty. */

@@ -4,12 +4,13 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Raft's rules, one per method, each quoting the Raft paper (§, figures) or Ongaro's dissertation. The protocol calls the method where the
- * rule applies. A flaw ({@code minos.raft.flaw}) is a subclass that breaks exactly one rule, to
- * prove that Minos detects it.
+ * Raft's rules, one per method, each quoting the Raft paper (§, figures) or Ongaro's dissertation.
+ * The protocol calls the method where the rule applies. A flaw ({@code minos.raft.flaw}) is a
+ * subclass that breaks exactly one rule, to prove that Minos detects it.
  *
- * <p>All methods are pure. A parameter that the correct rule ignores is there for a flaw. This interface holds the rules on terms, majorities and elections; its
- * superinterfaces hold the others.
+ * <p>All methods are pure. A parameter that the correct rule ignores is there for a flaw. This
+ * interface holds the rules on terms, majorities and elections; its superinterfaces hold the
+ * others.
  */
 public interface RaftRules
     extends ReplicationRules, MembershipRules, ClientRules, SnapshotRules, StorageRules {
@@ -156,8 +157,8 @@ public interface RaftRules
   }
 
   /**
-   * Whether a server may act as leader in this term. It must have won the election of this very term: "there can be at
-   * most one leader in a given term" (§5.2).
+   * Whether a server may act as leader in this term. It must have won the election of this very
+   * term: "there can be at most one leader in a given term" (§5.2).
    */
   default boolean leadsIn(long term, long termWon) {
     return term == termWon;
@@ -175,7 +176,8 @@ public interface RaftRules
   }
 
   /**
-   * The time that timers and leases use: a monotonic clock, which cannot be set. The server's event loop calls this, since the Raft core has no clock.
+   * The time that timers and leases use: a monotonic clock, which cannot be set. The server's event
+   * loop calls this, since the Raft core has no clock.
    *
    * @param wallNanos the wall-clock time since 1970
    */

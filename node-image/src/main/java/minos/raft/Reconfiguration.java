@@ -34,21 +34,23 @@ record Reconfiguration(
       askToRetry(request);
     } else if (isDuplicate(leadership, requested)) {
       leadership.pendingChange().orElseThrow().requestIds().add(request);
-    } else if (rules.mayBeginChange(isInProgress(leadership))) {
+    } else if (rules.mayBeginChange(isChangeInProgress(leadership))) {
       // Only with a planted flaw can another change still be pending here.
-      leadership.pendingChange().ifPresent(
-old -> answerAll(old, superseded -> new Effect.Abandon(superseded, server.leader())));
+      leadership
+          .pendingChange()
+          .ifPresent(
+              old -> answerAll(old, superseded -> new Effect.Abandon(superseded, server.leader())));
       leadership.beginChange(new PendingMembershipChange(request, requested, server.membership()));
     } else if (leadership.pendingChange().isPresent()) {
       server.emit(new Effect.Decline(request, "another membership change is in progress"));
     } else {
       askToRetry(request); // the last membership is still uncommitted or joint
-}
-}
+    }
+  }
 
-private void askToRetry(long request) {
-server.emit(new Effect.Reject(request, /* leader= */ Optional.empty()));
-}
+  private void askToRetry(long request) {
+    server.emit(new Effect.Reject(request, /* leader= */ Optional.empty()));
+  }
 
   private static boolean isDuplicate(LeaderState leadership, MembershipChange requested) {
     return leadership
@@ -61,7 +63,7 @@ server.emit(new Effect.Reject(request, /* leader= */ Optional.empty()));
     change.requestIds().forEach(request -> server.emit(answer.apply(request)));
   }
 
-  private boolean isInProgress(LeaderState leadership) {
+  private boolean isChangeInProgress(LeaderState leadership) {
     return leadership.pendingChange().isPresent()
         || !server.isMembershipCommitted()
         || server.membership().isJoint();
@@ -71,18 +73,18 @@ server.emit(new Effect.Reject(request, /* leader= */ Optional.empty()));
   void logInitialMembers(LeaderState leadership) {
     if (server.log().lastIndex() == 0) {
       withNewIncarnations(leadership)
-          .ifPresent(initialMembers -> append(leadership, initialMembers));
+          .ifPresent(initialMembers -> appendMembership(leadership, initialMembers));
     }
   }
 
   /** Takes the next step once the previous membership entry is committed. */
   void advance(LeaderState leadership) {
     boolean isEntryUncommitted = !server.isMembershipCommitted();
-if (!rules.mayBeginChange(isEntryUncommitted)) {
+    if (!rules.mayBeginChange(isEntryUncommitted)) {
       return;
     }
     if (server.membership().isJoint()) {
-      append(leadership, leaveJoint(server.membership()));
+      appendMembership(leadership, leaveJoint(server.membership()));
       return;
     }
     replication.dropNonMembers(leadership, server.membership().all());
@@ -93,7 +95,7 @@ if (!rules.mayBeginChange(isEntryUncommitted)) {
     }
     Optional<Membership> updated = withNewIncarnations(leadership);
     if (updated.isPresent()) {
-      append(leadership, updated.get());
+      appendMembership(leadership, updated.get());
     } else {
       leadership.pendingChange().ifPresent(change -> takeNextStep(leadership, change));
     }
@@ -124,19 +126,24 @@ if (!rules.mayBeginChange(isEntryUncommitted)) {
     SortedSet<NodeId> newVoters = new TreeSet<>(goal.voters());
     newVoters.removeAll(current.voters());
     if (!current.learners().containsAll(newVoters)) {
-append(leadership, withLearners(current, newVoters, change));
-return;
-}
-if (goal.voters().equals(current.voters())) {
-append(leadership, goal); // the voters stay the same, so no joint consensus is needed
-return;
-}
-boolean allCaughtUp = updateCatchUp(leadership, change, newVoters);
-if (allCaughtUp) {
-Membership joint = current.with(
-goal.voters(), /* newOutgoing= */ current.voters(), goal.learners(), change.requested().addresses());
-append(leadership, joint);
-} else {
+      appendMembership(leadership, withLearners(current, newVoters, change));
+      return;
+    }
+    if (goal.voters().equals(current.voters())) {
+      appendMembership(
+          leadership, goal); // the voters stay the same, so no joint consensus is needed
+      return;
+    }
+    boolean allCaughtUp = updateCatchUp(leadership, change, newVoters);
+    if (allCaughtUp) {
+      Membership joint =
+          current.with(
+              goal.voters(),
+              /* newOutgoing= */ current.voters(),
+              goal.learners(),
+              change.requested().addresses());
+      appendMembership(leadership, joint);
+    } else {
       abortIfTooSlow(leadership, change, newVoters);
     }
   }
@@ -150,7 +157,11 @@ append(leadership, joint);
   }
 
   private static Membership leaveJoint(Membership joint) {
-    return joint.with(joint.voters(), /* newOutgoing= */ new TreeSet<>(), joint.learners(), /* addresses= */ new TreeMap<>());
+    return joint.with(
+        joint.voters(),
+        /* newOutgoing= */ new TreeSet<>(),
+        joint.learners(),
+        /* addresses= */ new TreeMap<>());
   }
 
   private boolean updateCatchUp(
@@ -162,7 +173,9 @@ append(leadership, joint);
           progressOf(leadership, id).matchIndex(), server.log().lastIndex(), server.nowNanos());
       allCaughtUp &=
           rules.isCaughtUp(
-              catchUp.rounds(), catchUp.lastRoundNanos(), server.minElectionTimeoutNanos());
+              catchUp.completedRounds(),
+              catchUp.lastRoundDurationNanos(),
+              server.minElectionTimeoutNanos());
     }
     return allCaughtUp;
   }
@@ -189,7 +202,7 @@ append(leadership, joint);
         abort(leadership, change, id + " does not answer");
         return;
       }
-      if (catchUpOf(change, id).rounds() >= LearnerCatchUp.ROUNDS_MAX) {
+      if (catchUpOf(change, id).completedRounds() >= LearnerCatchUp.ROUNDS_MAX) {
         abort(leadership, change, id + " is too slow to catch up");
         return;
       }
@@ -201,13 +214,17 @@ append(leadership, joint);
     SortedSet<NodeId> learners = new TreeSet<>(current.learners());
     learners.retainAll(change.oldMembership().learners()); // drops those that the change added
     leadership.endChange();
-    append(
-        leadership, current.with(current.voters(), current.outgoing(), learners, /* addresses= */ new TreeMap<>()));
+    appendMembership(
+        leadership,
+        current.with(
+            current.voters(), current.outgoing(), learners, /* addresses= */ new TreeMap<>()));
     answerAll(change, request -> new Effect.Decline(request, why));
   }
 
   /**
-   * Returns the membership with newly learned incarnations; empty if there is nothing to log yet. The leader waits until it knows all incarnations; during a membership change, those of the learners suffice.
+   * Returns the membership with newly learned incarnations; empty if there is nothing to log yet.
+   * The leader waits until it knows all incarnations; during a membership change, those of the
+   * learners suffice.
    */
   private Optional<Membership> withNewIncarnations(LeaderState leadership) {
     Membership current = server.membership();
@@ -222,9 +239,9 @@ append(leadership, joint);
         long incarnation = observedIncarnation(leadership, id);
         observedIncarnations.put(id, incarnation);
         if (incarnation == Member.UNKNOWN) {
-allKnown = false;
-learnersKnown &= !current.learners().contains(id);
-}
+          allKnown = false;
+          learnersKnown &= !current.learners().contains(id);
+        }
       }
     }
     Membership updated = current.withIncarnations(observedIncarnations);
@@ -238,7 +255,7 @@ learnersKnown &= !current.learners().contains(id);
         : progressOf(leadership, id).incarnation();
   }
 
-  private void append(LeaderState leadership, Membership next) {
+  private void appendMembership(LeaderState leadership, Membership next) {
     replication.append(leadership, Entry.Kind.MEMBERSHIP, MembershipCodec.encode(next));
   }
 }

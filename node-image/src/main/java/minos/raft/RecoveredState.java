@@ -24,7 +24,8 @@ public record RecoveredState(
   }
 
   /** A copy with a snapshot, and with the part of the log that follows it. */
-  public RecoveredState with(Optional<SnapshotMetadata> newSnapshot, List<Entry> logSuffix) {
+  public RecoveredState withSnapshot(
+      Optional<SnapshotMetadata> newSnapshot, List<Entry> logSuffix) {
     return new RecoveredState(termAndVote, newSnapshot, logSuffix, damagedInTerm);
   }
 
@@ -41,10 +42,11 @@ public record RecoveredState(
     return snapshot.isPresent() && !log.isEmpty() && !logConnectsTo(snapshot.get().last());
   }
 
-  private boolean logConnectsTo(EntryId last) {
-    long position = last.index() - log.getFirst().index();
+  private boolean logConnectsTo(EntryId snapshotLast) {
+    long position = snapshotLast.index() - log.getFirst().index();
     boolean beginsRightAfter = position == -1;
-boolean containsEntry = position >= 0 && position < log.size() && log.get((int) position).id().equals(last);
-return beginsRightAfter || containsEntry;
+    boolean containsEntry =
+        position >= 0 && position < log.size() && log.get((int) position).id().equals(snapshotLast);
+    return beginsRightAfter || containsEntry;
   }
 }

@@ -1,15 +1,17 @@
 package minos.raft;
 
 /**
- * Raft's rules on log replication and commitment (§5.3, §5.4.2), one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that the correct rule ignores is there for a flaw.
+ * Raft's rules on log replication and commitment (§5.3, §5.4.2), one per method; a part of {@link
+ * RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that
+ * the correct rule ignores is there for a flaw.
  */
 public interface ReplicationRules {
 
   // Replication
 
   /**
-   * The number of the disk write to wait for before sending entries. Always 0 (none): "the leader can write to
-   * its disk in parallel with replicating to the followers" (dissertation §10.2.1).
+   * The number of the disk write to wait for before sending entries. Always 0 (none): "the leader
+   * can write to its disk in parallel with replicating to the followers" (dissertation §10.2.1).
    *
    * @param logWrite the write that holds the leader's last entry; 0 if already durable
    */
@@ -73,8 +75,8 @@ public interface ReplicationRules {
   }
 
   /**
-   * The number of the disk write that must be durable before an append is acknowledged: "Persistent state on all
-   * servers (Updated on stable storage before responding to RPCs)" (figure 2).
+   * The number of the disk write that must be durable before an append is acknowledged: "Persistent
+   * state on all servers (Updated on stable storage before responding to RPCs)" (figure 2).
    *
    * @param logWrite the write that holds the acknowledged entries; 0 if they are durable already
    */
@@ -122,7 +124,9 @@ public interface ReplicationRules {
   }
 
   /**
-   * Whether an index that a majority holds may be committed, even if it is not the leader's last index. It may: "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N" (figure 2).
+   * Whether an index that a majority holds may be committed, even if it is not the leader's last
+   * index. It may: "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >=
+   * N" (figure 2).
    */
   default boolean mayCommitUpTo(long majorityIndex, long lastIndex) {
     return true;

@@ -10,8 +10,8 @@ import java.util.SplittableRandom;
 /**
  * Holds client requests while there is no leader, so that an election causes no retry storm. Held
  * requests are limited in number and size, and wait at most an election timeout. Once a leader is
- * known, clients are redirected to it. A read that a follower may answer itself is not redirected: it waits here for the leader's read index
- * (dissertation §6.4).
+ * known, clients are redirected to it. A read that a follower may answer itself is not redirected:
+ * it waits here for the leader's read index (dissertation §6.4).
  */
 final class RequestsAwaitingLeader {
   /** The maximum number of held requests; further ones are rejected at once. */
@@ -23,11 +23,11 @@ final class RequestsAwaitingLeader {
    * A held request.
    *
    * @param command the command to propose; empty for a read
-   * @param followerRead whether this server may answer the read itself
+   * @param allowsFollower whether this server may answer the read itself
    * @param deadlineNanos the time at which the request is rejected
    */
   private record HeldRequest(
-      long request, Optional<Payload> command, boolean followerRead, long deadlineNanos) {
+      long request, Optional<Payload> command, boolean allowsFollower, long deadlineNanos) {
     long bytes() {
       return command.map(payload -> (long) payload.size()).orElse(0L);
     }
@@ -41,8 +41,10 @@ final class RequestsAwaitingLeader {
   private final ServerState server;
   private final RaftRules rules;
   private final Deque<HeldRequest> heldRequests = new ArrayDeque<>();
+
   /** Follower reads for the next ReadIndex request; only one such request is pending at a time. */
-private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
+  private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
+
   private Optional<ReadIndexQuery> pendingQuery = Optional.empty();
   private long heldBytes;
   private long resendAtNanos;
@@ -57,15 +59,17 @@ private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
     this.server = server;
     this.rules = server.rules();
     SplittableRandom random = new SplittableRandom(server.config().seed() * 31 + server.nowNanos());
-this.lastQueryId = random.nextLong() >>> 2; // not negative, and far from overflowing
+    this.lastQueryId = random.nextLong() >>> 2; // not negative, and far from overflowing
   }
 
   void propose(long request, Payload command) {
-    holdOrReject(new HeldRequest(request, Optional.of(command), false, newDeadline()));
+    holdOrReject(
+        new HeldRequest(request, Optional.of(command), /* allowsFollower= */ false, newDeadline()));
   }
 
-  void read(long request, boolean followerRead) {
-    holdOrReject(new HeldRequest(request, /* command= */ Optional.empty(), followerRead, newDeadline()));
+  void read(long request, boolean allowsFollower) {
+    holdOrReject(
+        new HeldRequest(request, /* command= */ Optional.empty(), allowsFollower, newDeadline()));
   }
 
   private long newDeadline() {
@@ -73,13 +77,16 @@ this.lastQueryId = random.nextLong() >>> 2; // not negative, and far from overfl
   }
 
   private void holdOrReject(HeldRequest request) {
-    if (followsLeader()) {
-      if (request.followerRead()) {
+    if (followsKnownLeader()) {
+      if (request.allowsFollower()) {
         queuedReads.addLast(request);
       } else {
         reject(request);
       }
-    } else if (rules.waitsForLeader() && expectsLeader() && !isExpired(request) && hasCapacityFor(request)) {
+    } else if (rules.waitsForLeader()
+        && expectsLeader()
+        && !isExpired(request)
+        && hasCapacityFor(request)) {
       heldRequests.addLast(request);
       heldBytes += request.bytes();
     } else {
@@ -88,15 +95,16 @@ this.lastQueryId = random.nextLong() >>> 2; // not negative, and far from overfl
   }
 
   private boolean isExpired(HeldRequest request) {
-return request.deadlineNanos() <= server.nowNanos();
-}
+    return request.deadlineNanos() <= server.nowNanos();
+  }
 
-private boolean hasCapacityFor(HeldRequest request) {
-return heldRequests.size() < REQUESTS_MAX && heldBytes + request.bytes() <= BYTES_MAX;
-}
+  private boolean hasCapacityFor(HeldRequest request) {
+    return heldRequests.size() < REQUESTS_MAX && heldBytes + request.bytes() <= BYTES_MAX;
+  }
 
-/**
-   * Whether this server leads, or a leader will contact it. No leader contacts a non-member, so it rejects requests at once, and its clients reach a member in time.
+  /**
+   * Whether this server leads, or a leader will contact it. No leader contacts a non-member, so it
+   * rejects requests at once, and its clients reach a member in time.
    */
   private boolean expectsLeader() {
     return server.leaderState().isPresent() || server.membership().all().contains(server.self());
@@ -113,13 +121,14 @@ return heldRequests.size() < REQUESTS_MAX && heldBytes + request.bytes() <= BYTE
    */
   void resumeUnblocked(LogReplication replication, boolean isTransferring) {
     List<HeldRequest> ready = new ArrayList<>();
-    boolean leaderChangedSinceQuery = pendingQuery.isPresent()
-&& !server.leader().equals(Optional.of(pendingQuery.get().leader()));
-if (leaderChangedSinceQuery) {
-ready.addAll(pendingQuery.orElseThrow().reads());
+    boolean leaderChangedSinceQuery =
+        pendingQuery.isPresent()
+            && !server.leader().equals(Optional.of(pendingQuery.get().leader()));
+    if (leaderChangedSinceQuery) {
+      ready.addAll(pendingQuery.orElseThrow().reads());
       pendingQuery = Optional.empty();
     }
-    if (!queuedReads.isEmpty() && !followsLeader()) {
+    if (!queuedReads.isEmpty() && !followsKnownLeader()) {
       ready.addAll(queuedReads);
       queuedReads.clear();
     }
@@ -134,7 +143,7 @@ ready.addAll(pendingQuery.orElseThrow().reads());
     }
   }
 
-  private boolean followsLeader() {
+  private boolean followsKnownLeader() {
     return server.leaderState().isEmpty() && server.leader().isPresent();
   }
 
@@ -151,8 +160,8 @@ ready.addAll(pendingQuery.orElseThrow().reads());
 
   private void requestReadIndex() {
     NodeId leader = server.leader().orElseThrow();
-lastQueryId++;
-pendingQuery = Optional.of(new ReadIndexQuery(leader, lastQueryId, List.copyOf(queuedReads)));
+    lastQueryId++;
+    pendingQuery = Optional.of(new ReadIndexQuery(leader, lastQueryId, List.copyOf(queuedReads)));
     queuedReads.clear();
     sendQuery();
   }
@@ -162,7 +171,9 @@ pendingQuery = Optional.of(new ReadIndexQuery(leader, lastQueryId, List.copyOf(q
     pendingQuery.ifPresent(query ->
         server.emit(
             new Effect.Send(
-                query.leader(), new Message.ReadIndexRequest(server.term(), query.id()), /* afterWrite= */ 0)));
+                query.leader(),
+                new Message.ReadIndexRequest(server.term(), query.id()),
+                /* afterWrite= */ 0)));
   }
 
   /** Handles the read index that the leader has sent; ignores late and repeated answers. */
@@ -181,23 +192,22 @@ pendingQuery = Optional.of(new ReadIndexQuery(leader, lastQueryId, List.copyOf(q
   }
 
   void onTick() {
-    while (!heldRequests.isEmpty()
-        && isExpired(heldRequests.getFirst())) {
+    while (!heldRequests.isEmpty() && isExpired(heldRequests.getFirst())) {
       HeldRequest expired = heldRequests.removeFirst();
       heldBytes -= expired.bytes();
       reject(expired);
     }
     if (pendingQuery.isPresent() && isExpired(pendingQuery.get().reads().getFirst())) {
-pendingQuery.get().reads().forEach(this::reject);
-pendingQuery = Optional.empty();
-}
+      pendingQuery.get().reads().forEach(this::reject);
+      pendingQuery = Optional.empty();
+    }
     if (pendingQuery.isPresent() && resendAtNanos <= server.nowNanos()) {
       sendQuery();
     }
   }
 
   /** The time at which {@link #onTick} must be called next. */
-  long deadline() {
+  long nextDeadlineNanos() {
     long firstExpiry = heldRequests.isEmpty() ? NEVER : heldRequests.getFirst().deadlineNanos();
     return pendingQuery.isPresent() ? Math.min(firstExpiry, resendAtNanos) : firstExpiry;
   }

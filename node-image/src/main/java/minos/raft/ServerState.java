@@ -76,7 +76,7 @@ final class ServerState {
   }
 
   /** Whether there is enough disk space to accept commands. */
-  boolean hasDiskSpace() {
+  boolean hasEnoughDiskSpace() {
     return space == DiskSpace.ENOUGH;
   }
 
@@ -247,8 +247,8 @@ final class ServerState {
     Assertion.atMost(index, log.lastIndex(), "the commit index must not exceed the log");
     commitIndex = index;
     useLatestMembership();
-    long end = rules.appliesUpTo(commitIndex, log.lastIndex());
-    while (lastApplied < end) {
+    long applyUpTo = rules.appliesUpTo(commitIndex, log.lastIndex());
+    while (lastApplied < applyUpTo) {
       lastApplied++;
       apply(log.entryAt(lastApplied));
     }

@@ -22,13 +22,14 @@ public record SnapshotChunk(long offset, Payload bytes, boolean last, int checks
   }
 
   /** The offset of the first byte after this chunk. */
-  public long end() {
+  public long endOffset() {
     return offset + bytes.size();
   }
 
   private static int checksum(long offset, Payload bytes, boolean last) {
     CRC32C crc = new CRC32C();
-    crc.update(ByteBuffer.allocate(Long.BYTES + 1).putLong(offset).put((byte) (last ? 1 : 0)).flip());
+    crc.update(
+        ByteBuffer.allocate(Long.BYTES + 1).putLong(offset).put((byte) (last ? 1 : 0)).flip());
     crc.update(bytes.bytes());
     return (int) crc.getValue();
   }

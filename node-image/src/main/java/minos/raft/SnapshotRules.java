@@ -1,7 +1,9 @@
 package minos.raft;
 
 /**
- * Raft's rules on snapshots and log compaction (§7), one per method; a part of {@link RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that the correct rule ignores is there for a flaw.
+ * Raft's rules on snapshots and log compaction (§7), one per method; a part of {@link RaftRules}.
+ * Each default is the correct rule, which a planted flaw may override. A parameter that the correct
+ * rule ignores is there for a flaw.
  */
 public interface SnapshotRules {
 
@@ -42,9 +44,9 @@ public interface SnapshotRules {
   }
 
   /**
-   * The value of lastApplied after a restart. It is the snapshot's last index, since the snapshot "replaces all
-   * log entries" up to there (§7). Anything lower would break "lastApplied increases monotonically"
-   * (figure 2).
+   * The value of lastApplied after a restart. It is the snapshot's last index, since the snapshot
+   * "replaces all log entries" up to there (§7). Anything lower would break "lastApplied increases
+   * monotonically" (figure 2).
    *
    * @param base the last compacted index; at most {@code snapshotIndex}
    */

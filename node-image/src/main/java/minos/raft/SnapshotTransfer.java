@@ -8,9 +8,9 @@ import java.util.Optional;
  */
 final class SnapshotTransfer {
   /** The heartbeat round in a reply that answers no particular request, and so confirms no read. */
-private static final long UNSOLICITED_ROUND = 0;
+  private static final long UNSOLICITED_ROUND = 0;
 
-private final ServerState server;
+  private final ServerState server;
   private final RaftRules rules;
   private final LogCompaction compaction;
 
@@ -31,7 +31,7 @@ private final ServerState server;
 
   // On the leader
 
-/** Sends chunks to the followers that need compacted entries. */
+  /** Sends chunks to the followers that need compacted entries. */
   void sendChunks(LeaderState leadership) {
     leadership
         .followers()
@@ -94,8 +94,8 @@ private final ServerState server;
   /** Receives a chunk of a snapshot from the current leader. */
   void onRequest(NodeId leader, Message.InstallRequest request) {
     SnapshotMetadata offered = request.mark();
-EntryId last = offered.last();
-if (hasEntry(last)) {
+    EntryId last = offered.last();
+    if (hasEntry(last)) {
       // The snapshot is not needed, but it proves that its entries are committed.
       server.commitUpTo(Math.max(server.commitIndex(), last.index()));
       acknowledge(leader, last.index(), request.round());
@@ -115,13 +115,14 @@ if (hasEntry(last)) {
   }
 
   private boolean hasEntry(EntryId id) {
-return id.index() <= server.commitIndex() || server.log().contains(id);
-}
+    return id.index() <= server.commitIndex() || server.log().contains(id);
+  }
 
-/**
-   * Called when this follower rejects AppendEntries. If it is receiving a snapshot, it requests the next chunk again, since that chunk may have been lost.
+  /**
+   * Called when this follower rejects AppendEntries. If it is receiving a snapshot, it requests the
+   * next chunk again, since that chunk may have been lost.
    */
-  void onLogGap(NodeId leader) {
+  void onAppendRejected(NodeId leader) {
     incoming
         .filter(transfer -> !transfer.isStoring())
         .ifPresent(transfer -> requestNextChunk(leader, transfer, UNSOLICITED_ROUND));
@@ -132,7 +133,8 @@ return id.index() <= server.commitIndex() || server.log().contains(id);
         .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
         .ifPresent(transfer -> {
           transfer.onStored(nextOffset);
-          leaderToAnswer().ifPresent(leader -> requestNextChunk(leader, transfer, UNSOLICITED_ROUND));
+          leaderToAnswer()
+              .ifPresent(leader -> requestNextChunk(leader, transfer, UNSOLICITED_ROUND));
         });
   }
 
@@ -143,7 +145,7 @@ return id.index() <= server.commitIndex() || server.log().contains(id);
   void onChunksLost(EntryId snapshot) {
     incoming
         .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
-        .ifPresent(transfer -> transfer.onStored(/* offset= */ 0));
+        .ifPresent(transfer -> transfer.onStored(/* newNextOffset= */ 0));
   }
 
   /**
@@ -152,12 +154,11 @@ return id.index() <= server.commitIndex() || server.log().contains(id);
    */
   void onReceived(SnapshotMetadata metadata, long bytes) {
     boolean endsTransfer = incoming.isPresent() && incoming.get().isCoveredBy(metadata);
-if (!endsTransfer) {
+    if (!endsTransfer) {
       return;
     }
     incoming = Optional.empty();
-    boolean hasLastEntry =
-        hasEntry(metadata.last());
+    boolean hasLastEntry = hasEntry(metadata.last());
     boolean keepsSuffix = rules.retainsRest(hasLastEntry);
     if (hasLastEntry) {
       server.commitUpTo(Math.max(server.commitIndex(), metadata.index()));
@@ -187,10 +188,10 @@ if (!endsTransfer) {
   private void acknowledge(NodeId leader, long index, long round) {
     UnsyncedWrites writes = server.unsyncedWrites();
     boolean isInDurableSnapshot = index <= server.snapshotIndex();
-long logWrite = isInDurableSnapshot ? 0 : writes.pendingLogWrite(index);
+    long logWrite = isInDurableSnapshot ? 0 : writes.pendingLogWrite(index);
     long afterWrite =
         rules.acknowledgementLeavesAfter(Math.max(writes.pendingVoteWrite(), logWrite));
-    Message reply = new Message.AppendReply(server.term(), true, index, round);
+    Message reply = new Message.AppendReply(server.term(), /* matched= */ true, index, round);
     server.emit(new Effect.Send(leader, reply, afterWrite));
   }
 }

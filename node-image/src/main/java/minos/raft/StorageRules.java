@@ -4,7 +4,7 @@ package minos.raft;
  * Rules on what a server may do with its disk, one per method; a part of {@link RaftRules}. All
  * follow from "Persistent state on all servers (Updated on stable storage before responding to
  * RPCs)" (figure 2). Each default is the correct rule, which a planted flaw may override.
-*/
+ */
 public interface StorageRules {
   /**
    * Term and vote after a restart: "currentTerm: latest term server has seen"; "votedFor" (figure
@@ -17,8 +17,11 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a server whose log was damaged may vote and lead. The server must first hold an entry from a term after the damage. That term's leader was elected without this server's vote, so the leader has every committed entry (Leader Completeness). A server that holds an entry of that leader also holds all earlier entries, including those it had lost (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage",
-   * FAST 2018).
+   * Whether a server whose log was damaged may vote and lead. The server must first hold an entry
+   * from a term after the damage. That term's leader was elected without this server's vote, so the
+   * leader has every committed entry (Leader Completeness). A server that holds an entry of that
+   * leader also holds all earlier entries, including those it had lost (Alagappan et al.,
+   * "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018).
    *
    * @param damagedInTerm term in which the damage was found; 0 if never
    */
@@ -39,7 +42,10 @@ public interface StorageRules {
     return true;
   }
 
-  /** Whether a server stops if it cannot persist its vote. A vote that is not durable must never be sent. */
+  /**
+   * Whether a server stops if it cannot persist its vote. A vote that is not durable must never be
+   * sent.
+   */
   default boolean stopsWhenVoteIsLost() {
     return true;
   }
@@ -101,7 +107,8 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a snapshot replaces the one on disk: only if it is newer. A leader's snapshot may arrive after this server has taken a later one itself.
+   * Whether a snapshot replaces the one on disk: only if it is newer. A leader's snapshot may
+   * arrive after this server has taken a later one itself.
    */
   default boolean replacesSnapshot(long newestIndex, long index) {
     return index > newestIndex;

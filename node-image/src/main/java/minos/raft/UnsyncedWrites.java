@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Numbers the writes of votes and log entries, and tracks those that are not durable yet. Votes, acks and the leader's own
- * matchIndex must wait for them.
+ * Numbers the writes of votes and log entries, and tracks those that are not durable yet. Votes,
+ * acks and the leader's own matchIndex must wait for them.
  */
 final class UnsyncedWrites {
   /** A pending write, and the last of its entries that has not been truncated. */
@@ -33,9 +33,12 @@ final class UnsyncedWrites {
 
   Effect.Write issueVoteWrite(TermAndVote termAndVote) {
     lastIssuedWrite++;
-lastVoteWrite = lastIssuedWrite;
+    lastVoteWrite = lastIssuedWrite;
     return new Effect.Write(
-        lastIssuedWrite, Optional.of(termAndVote), /* truncateFrom= */ OptionalLong.empty(), /* append= */ List.of());
+        lastIssuedWrite,
+        Optional.of(termAndVote),
+        /* truncateFrom= */ OptionalLong.empty(),
+        /* append= */ List.of());
   }
 
   /**
@@ -48,7 +51,8 @@ lastVoteWrite = lastIssuedWrite;
     lastIssuedWrite++;
     truncateFrom.ifPresent(this::invalidateFrom);
     pendingAppends.addLast(new PendingAppend(lastIssuedWrite, entries.getLast().index()));
-    return new Effect.Write(lastIssuedWrite, /* termAndVote= */ Optional.empty(), truncateFrom, entries);
+    return new Effect.Write(
+        lastIssuedWrite, /* termAndVote= */ Optional.empty(), truncateFrom, entries);
   }
 
   /**
@@ -61,7 +65,7 @@ lastVoteWrite = lastIssuedWrite;
     for (int i = 0; i < count; i++) {
       PendingAppend next = pendingAppends.removeFirst();
       long lastKeptIndex = rules.writtenAfterReplacing(next.lastIndex(), index);
-pendingAppends.addLast(new PendingAppend(next.writeNumber(), lastKeptIndex));
+      pendingAppends.addLast(new PendingAppend(next.writeNumber(), lastKeptIndex));
     }
   }
 

@@ -22,7 +22,8 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   private static final int MAX_TOKEN_BYTES = 128;
 
   /** No TLS and no token: every connection is accepted. */
-  public static final Credentials NONE = new Credentials(/* tls= */ Optional.empty(), /* token= */ "");
+  public static final Credentials NONE =
+      new Credentials(/* tls= */ Optional.empty(), /* token= */ "");
 
   /**
    * Reads a token from a file, stripping surrounding whitespace.

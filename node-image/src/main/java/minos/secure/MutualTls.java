@@ -27,10 +27,11 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class MutualTls {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-  /** The type of a subject alternative name that is a DNS name (RFC 5280). */
-private static final int SAN_TYPE_DNS = 2;
 
-private static final char[] NO_PASSWORD = {};
+  /** The type of a subject alternative name that is a DNS name (RFC 5280). */
+  private static final int SAN_TYPE_DNS = 2;
+
+  private static final char[] NO_PASSWORD = {};
 
   private final SSLContext context;
 
@@ -129,8 +130,8 @@ private static final char[] NO_PASSWORD = {};
       var alternativeNames = peerCertificate.getSubjectAlternativeNames();
       if (alternativeNames != null) {
         for (List<?> typeAndName : alternativeNames) {
-if (typeAndName.get(0).equals(SAN_TYPE_DNS)) {
-names.add(typeAndName.get(1).toString());
+          if (typeAndName.get(0).equals(SAN_TYPE_DNS)) {
+            names.add(typeAndName.get(1).toString());
           }
         }
       }

@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 /** Reads certificates and private keys from PEM files (RFC 7468). */
 final class PemFiles {
   /** Matches {@code -----BEGIN CERTIFICATE-----MIIB...-----END CERTIFICATE-----}. */
-private static final Pattern BLOCK =
-Pattern.compile("-----BEGIN (?<kind>[A-Z0-9 ]+)-----(?<base64>[^-]*)-----END \\k<kind>-----");
+  private static final Pattern BLOCK =
+      Pattern.compile("-----BEGIN (?<kind>[A-Z0-9 ]+)-----(?<base64>[^-]*)-----END \\k<kind>-----");
+
   private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
   private PemFiles() {}

@@ -27,7 +27,9 @@ import minos.raft.NodeId;
 import minos.raft.Role;
 
 /**
- * Codecs for admin requests (to the cluster or to one server) and their responses. A number is the tag byte of a subtype. A string such as {@code "from max"} lists a record's components in the order of encoding.
+ * Codecs for admin requests (to the cluster or to one server) and their responses. A number is the
+ * tag byte of a subtype. A string such as {@code "from max"} lists a record's components in the
+ * order of encoding.
  */
 final class AdminCodecs {
   static final Codec<NodeId> NODE_ID = RecordLayout.of(NodeId.class, "name");
@@ -52,8 +54,8 @@ final class AdminCodecs {
   private static final Codec<Integer> ENTRY_LIMIT =
       new Codec<>(
           int.class,
-          (to, max) -> to.varint(max),
-          from -> Math.clamp(from.varint(), 0, Integer.MAX_VALUE));
+          (encoder, max) -> encoder.varint(max),
+          decoder -> Math.clamp(decoder.varint(), 0, Integer.MAX_VALUE));
 
   static final Codec<ServerAdminRequest> SERVER_REQUEST =
       new CodecTable<>(ServerAdminRequest.class, "admin request", ENTRY_LIMIT)
@@ -70,7 +72,9 @@ final class AdminCodecs {
               NODE_ID,
               MessageCodec.ENTRY,
               new Codec<Role>(
-                  Role.class, (to, role) -> to.string(role.name()), AdminCodecs::decodeRole),
+                  Role.class,
+                  (encoder, role) -> encoder.string(role.name()),
+                  AdminCodecs::decodeRole),
               RecordLayout.of(LogIndices.class, "firstIndex commitIndex appliedIndex lastIndex"),
               addressMap(Map.class, LinkedHashMap::new),
               nodeIdSet(Set.class, LinkedHashSet::new))
@@ -89,12 +93,14 @@ final class AdminCodecs {
       Class<?> type, Supplier<Map<NodeId, String>> newMap) {
     return new Codec<>(
         type,
-        (to, map) ->
-            to.list(map.entrySet(), server -> to.string(server.getKey().name()).string(server.getValue())),
-        from -> {
+        (encoder, map) ->
+            encoder.list(
+                map.entrySet(),
+                server -> encoder.string(server.getKey().name()).string(server.getValue())),
+        decoder -> {
           Map<NodeId, String> map = newMap.get();
-          for (int remaining = from.readCount(); remaining > 0; remaining--) {
-            map.put(NODE_ID.decode(from), from.string());
+          for (int remaining = decoder.readCount(); remaining > 0; remaining--) {
+            map.put(NODE_ID.decode(decoder), decoder.string());
           }
           return map;
         });
@@ -104,17 +110,17 @@ final class AdminCodecs {
       Class<?> type, Function<List<NodeId>, Set<NodeId>> newSet) {
     return new Codec<>(
         type,
-        (to, ids) -> to.list(ids, id -> to.string(id.name())),
-        from -> newSet.apply(from.list(NODE_ID::decode)));
+        (encoder, ids) -> encoder.list(ids, id -> encoder.string(id.name())),
+        decoder -> newSet.apply(decoder.list(NODE_ID::decode)));
   }
 
-  private static Role decodeRole(Decoder from) throws MalformedBytesException {
-    String name = from.string();
+  private static Role decodeRole(Decoder decoder) throws MalformedBytesException {
+    String name = decoder.string();
     for (Role role : Role.values()) {
       if (role.name().equals(name)) {
         return role;
       }
     }
-    throw from.malformed("unknown role");
+    throw decoder.malformed("unknown role");
   }
 }

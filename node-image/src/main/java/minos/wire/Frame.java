@@ -70,7 +70,7 @@ public sealed interface Frame {
   record Peer(Message message) implements Frame {}
 
   /** A client's request to the cluster; an {@link Answer} carries the response. */
-record Ask(ClientRequest request) implements Frame {}
+  record Ask(ClientRequest request) implements Frame {}
 
   record Answer(ClientResponse response) implements Frame {}
 

@@ -6,7 +6,10 @@ import java.util.Arrays;
 import minos.bytes.MalformedBytesException;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles frames (a 4-byte length, then the content) from bytes as they arrive, on one thread. Holds no buffer between frames. */
+/**
+ * Assembles frames (a 4-byte length, then the content) from bytes as they arrive, on one thread.
+ * Holds no buffer between frames.
+ */
 public final class FrameAssembler {
   /** Receives complete frames. */
   public interface Sink {
@@ -68,7 +71,7 @@ public final class FrameAssembler {
   /** Whether the buffer starts with a whole frame. */
   static boolean hasWholeFrame(ByteBuffer bytes) {
     int bytesAfterLength = bytes.remaining() - Integer.BYTES;
-return bytesAfterLength >= 0 && bytesAfterLength >= bytes.getInt(bytes.position());
+    return bytesAfterLength >= 0 && bytesAfterLength >= bytes.getInt(bytes.position());
   }
 
   /** Whether the length of a frame has arrived, but not all of its content. */
@@ -113,14 +116,14 @@ return bytesAfterLength >= 0 && bytesAfterLength >= bytes.getInt(bytes.position(
   }
 
   /**
-   * Copies received bytes into the partial frame, until it has the target size. The buffer grows only as data arrives, so a bogus length cannot force a
-   * large allocation.
+   * Copies received bytes into the partial frame, until it has the target size. The buffer grows
+   * only as data arrives, so a bogus length cannot force a large allocation.
    */
   private void fill(ByteBuffer bytes, int targetSize) {
     int count = Math.min(Math.max(0, targetSize - partialSize), bytes.remaining());
     if (partialSize + count > partialFrame.length) {
       int grownSize = Math.max(2 * partialFrame.length, partialSize + count);
-partialFrame = Arrays.copyOf(partialFrame, Math.min(targetSize, grownSize));
+      partialFrame = Arrays.copyOf(partialFrame, Math.min(targetSize, grownSize));
     }
     bytes.get(partialFrame, partialSize, count);
     partialSize += count;

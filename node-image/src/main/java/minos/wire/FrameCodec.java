@@ -17,7 +17,9 @@ import minos.client.SubscriptionEnd;
 import minos.raft.NodeId;
 
 /**
- * Encodes frames, without the length prefix. A number is the tag byte of a subtype. The tag of a request or response is also the tag of its frame. A string such as {@code "id command"} lists a record's components in the order of encoding.
+ * Encodes frames, without the length prefix. A number is the tag byte of a subtype. The tag of a
+ * request or response is also the tag of its frame. A string such as {@code "id command"} lists a
+ * record's components in the order of encoding.
  */
 public final class FrameCodec {
   private static final int HELLO_TAG = 1;
@@ -31,7 +33,7 @@ public final class FrameCodec {
   private static final Codec<Optional<NodeId>> OPTIONAL_NODE_ID =
       new Codec<>(
           Optional.class,
-          (to, id) -> to.string(id.map(NodeId::name).orElse("")),
+          (encoder, id) -> encoder.string(id.map(NodeId::name).orElse("")),
           FrameCodec::decodeOptionalNodeId);
 
   private static final Codec<Frame.Caller> CALLER =
@@ -44,10 +46,14 @@ public final class FrameCodec {
           .addWriter(ClientRequest.Read.class, FrameCodec::encodeRead)
           .addReader(
               READ_TAG,
-              decoder -> new ClientRequest.Read(decoder.varint(), QUERY.decode(decoder), false))
+              decoder ->
+                  new ClientRequest.Read(
+                      decoder.varint(), QUERY.decode(decoder), /* anywhere= */ false))
           .addReader(
               FOLLOWER_READ_TAG,
-              decoder -> new ClientRequest.Read(decoder.varint(), QUERY.decode(decoder), true));
+              decoder ->
+                  new ClientRequest.Read(
+                      decoder.varint(), QUERY.decode(decoder), /* anywhere= */ true));
 
   private static final CodecTable<ClientResponse> RESPONSES =
       new CodecTable<>(
@@ -99,20 +105,23 @@ public final class FrameCodec {
     return FRAME.fromBytes(bytes);
   }
 
-  private static Optional<NodeId> decodeOptionalNodeId(Decoder decoder) throws MalformedBytesException {
-String name = decoder.string();
-return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
-}
-
-private static void encodeRead(Encoder to, ClientRequest.Read read) {
-    to.octet(read.anywhere() ? FOLLOWER_READ_TAG : READ_TAG).varint(read.id());
-    QUERY.encode(read.query(), to);
+  private static Optional<NodeId> decodeOptionalNodeId(Decoder decoder)
+      throws MalformedBytesException {
+    String name = decoder.string();
+    return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
   }
 
-  private static void encodeHello(Encoder to, Frame.Hello hello) {
-    to.octet(HELLO_TAG).string(PROTOCOL);
-    OPTIONAL_NODE_ID.encode(hello.to(), to);
-    to.optional(hello.server(), caller -> CALLER.encode(caller, to)).string(hello.token());
+  private static void encodeRead(Encoder encoder, ClientRequest.Read read) {
+    encoder.octet(read.anywhere() ? FOLLOWER_READ_TAG : READ_TAG).varint(read.id());
+    QUERY.encode(read.query(), encoder);
+  }
+
+  private static void encodeHello(Encoder encoder, Frame.Hello hello) {
+    encoder.octet(HELLO_TAG).string(PROTOCOL);
+    OPTIONAL_NODE_ID.encode(hello.to(), encoder);
+    encoder
+        .optional(hello.server(), caller -> CALLER.encode(caller, encoder))
+        .string(hello.token());
   }
 
   private static Frame decodeHello(Decoder decoder) throws MalformedBytesException {
@@ -121,8 +130,8 @@ private static void encodeRead(Encoder to, ClientRequest.Read read) {
       throw decoder.malformed("unknown protocol: " + protocol);
     }
     Optional<NodeId> receiver = OPTIONAL_NODE_ID.decode(decoder);
-Optional<Frame.Caller> server = decoder.optional(CALLER::decode);
-String token = decoder.string();
-return new Frame.Hello(server, receiver, token);
+    Optional<Frame.Caller> server = decoder.optional(CALLER::decode);
+    String token = decoder.string();
+    return new Frame.Hello(server, receiver, token);
   }
 }

@@ -17,16 +17,24 @@ import minos.raft.SnapshotChunk;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Codecs for Raft messages, log entries and snapshot metadata. A number is the tag byte of a message. A string such as {@code "term index"} lists a record's components in the order of encoding.
+ * Codecs for Raft messages, log entries and snapshot metadata. A number is the tag byte of a
+ * message. A string such as {@code "term index"} lists a record's components in the order of
+ * encoding.
  */
 public final class MessageCodec {
   private static final Codec<EntryId> ENTRY_ID = RecordLayout.of(EntryId.class, "term index");
 
   private static final Codec<Payload> PAYLOAD =
-      new Codec<>(Payload.class, (to, it) -> to.blob(it.bytes()), from -> new Payload(from.blob()));
+      new Codec<>(
+          Payload.class,
+          (encoder, payload) -> encoder.blob(payload.bytes()),
+          decoder -> new Payload(decoder.blob()));
 
   private static final Codec<Entry.Kind> KIND =
-      new Codec<>(Entry.Kind.class, (to, kind) -> to.octet(codeOf(kind)), MessageCodec::decodeKind);
+      new Codec<>(
+          Entry.Kind.class,
+          (encoder, kind) -> encoder.octet(codeOf(kind)),
+          MessageCodec::decodeKind);
 
   static final Codec<Entry> ENTRY =
       RecordLayout.of(Entry.class, "kind id payload", KIND, ENTRY_ID, PAYLOAD);
@@ -37,7 +45,8 @@ public final class MessageCodec {
           SnapshotMetadata.class, MessageCodec::encodeMetadata, MessageCodec::decodeMetadata);
 
   private static final Codec<Integer> CHECKSUM =
-      new Codec<>(int.class, (to, sum) -> to.varint(sum), from -> (int) from.varint());
+      new Codec<>(
+          int.class, (encoder, sum) -> encoder.varint(sum), decoder -> (int) decoder.varint());
 
   private static final Codec<SnapshotChunk> CHUNK =
       RecordLayout.of(SnapshotChunk.class, "offset bytes last checksum", PAYLOAD, CHECKSUM);
@@ -85,26 +94,26 @@ public final class MessageCodec {
     };
   }
 
-  private static Entry.Kind decodeKind(Decoder from) throws MalformedBytesException {
-    int code = from.octet();
+  private static Entry.Kind decodeKind(Decoder decoder) throws MalformedBytesException {
+    int code = decoder.octet();
     for (Entry.Kind kind : Entry.Kind.values()) {
       if (codeOf(kind) == code) {
         return kind;
       }
     }
-    throw from.malformed("unknown kind of entry: " + code);
+    throw decoder.malformed("unknown kind of entry: " + code);
   }
 
-  private static void encodeMetadata(Encoder to, SnapshotMetadata metadata) {
-    ENTRY_ID.encode(metadata.last(), to);
-    MembershipCodec.CODEC.encode(metadata.membership(), to);
+  private static void encodeMetadata(Encoder encoder, SnapshotMetadata metadata) {
+    ENTRY_ID.encode(metadata.last(), encoder);
+    MembershipCodec.CODEC.encode(metadata.membership(), encoder);
   }
 
-  private static SnapshotMetadata decodeMetadata(Decoder from) throws MalformedBytesException {
-    EntryId last = ENTRY_ID.decode(from);
-    Membership membership = MembershipCodec.CODEC.decode(from);
+  private static SnapshotMetadata decodeMetadata(Decoder decoder) throws MalformedBytesException {
+    EntryId last = ENTRY_ID.decode(decoder);
+    Membership membership = MembershipCodec.CODEC.decode(decoder);
     if (last.index() < 1) {
-      throw from.malformed("snapshot without a last entry");
+      throw decoder.malformed("snapshot without a last entry");
     }
     return new SnapshotMetadata(last, membership);
   }

@@ -96,7 +96,7 @@ class EmptyDiskCampaignTest {
         new SnapshotMetadata(
             new EntryId(1, 9), Membership.of(List.of(ANNA, BERT, new NodeId("me"))));
     RecoveredState durable = new RecoveredState(new TermAndVote(1, Optional.empty()), List.of());
-    SingleServer server = server(durable.with(Optional.of(mark), List.of()));
+    SingleServer server = server(durable.withSnapshot(Optional.of(mark), List.of()));
     server.timesOut();
 
     server.receives(ANNA, new Message.PreVoteReply(1, true));

@@ -27,8 +27,8 @@ record Gallery(List<GalleryStore> stores) {
       throw new IllegalStateException(README + " is missing in this build; build Minos with Maven");
     }
     try {
-      Path root = path(readme.toURI()).resolveSibling(""); // the README's folder
-return read(root);
+      Path root = readmePath(readme.toURI()).resolveSibling(""); // the README's folder
+      return read(root);
     } catch (IOException | URISyntaxException | MalformedYamlException e) {
       throw new IllegalStateException("the gallery cannot be read: " + e.getMessage(), e);
     }
@@ -45,7 +45,7 @@ return read(root);
     return new Gallery(List.copyOf(stores));
   }
 
-  private static Path path(URI file) throws IOException {
+  private static Path readmePath(URI file) throws IOException {
     if (!file.getScheme().equals("jar")) {
       return Path.of(file);
     }

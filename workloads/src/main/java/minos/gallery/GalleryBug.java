@@ -58,7 +58,8 @@ record GalleryBug(
   /** Whether this bug fully accounts for a violation. The caller must check the version. */
   boolean explains(ObservedViolation violation) {
     String requiredWorkload = options.get("workload");
-boolean workloadMatches = requiredWorkload == null || requiredWorkload.equals(violation.workload());
-return workloadMatches && symptoms.match(violation);
+    boolean workloadMatches =
+        requiredWorkload == null || requiredWorkload.equals(violation.workload());
+    return workloadMatches && symptoms.match(violation);
   }
 }

@@ -57,7 +57,8 @@ final class GallerySystem extends DescribedStoreSystem {
   private static StoreDescription readDescription(Path file, Map<String, String> variables) {
     try {
       return StoreDescriptionParser.reread(
-          StoreDescriptionParser.read(file), new StoreChoices(variables, /* nodeCounts= */ Map.of()));
+          StoreDescriptionParser.read(file),
+          new StoreChoices(variables, /* nodeCounts= */ Map.of()));
     } catch (MalformedYamlException | TextFiles.EncodingException | IOException e) {
       throw new IllegalStateException(
           file + " comes with Minos but cannot be read: " + e.getMessage(), e);
@@ -107,15 +108,20 @@ final class GallerySystem extends DescribedStoreSystem {
     Map<String, String> options =
         new LinkedHashMap<>(
             Map.of("in", (store.needsContainers() ? World.DOCKER : World.PROCESS).label()));
-    Optional<Map<String, String>> bugOptions = store.bugs(version).stream().map(GalleryBug::options).findFirst();
-options.putAll(bugOptions.or(this::cleanRunOptions).orElseGet(super::defaultOptions));
-return options;
-}
+    Optional<Map<String, String>> bugOptions =
+        store.bugs(version).stream().map(GalleryBug::options).findFirst();
+    options.putAll(bugOptions.or(this::cleanRunOptions).orElseGet(super::defaultOptions));
+    return options;
+  }
 
-/** The options of the first control run that uses this version. */
-private Optional<Map<String, String>> cleanRunOptions() {
-  return store.bugs().stream() .map(GalleryBug::cleanRun) .filter(run -> run.version().equals(version.name())) .map(GalleryBug.CleanRun::options) .findFirst();
-}
+  /** The options of the first control run that uses this version. */
+  private Optional<Map<String, String>> cleanRunOptions() {
+    return store.bugs().stream()
+        .map(GalleryBug::cleanRun)
+        .filter(run -> run.version().equals(version.name()))
+        .map(GalleryBug.CleanRun::options)
+        .findFirst();
+  }
 
   @Override
   public Optional<KnownBug> explain(ObservedViolation violation) {
@@ -147,7 +153,8 @@ private Optional<Map<String, String>> cleanRunOptions() {
       throw new ClusterFailed("cannot use the JDBC driver of " + name() + ": " + e.getMessage(), e);
     }
     // Use the cache's copy of the description, so that its paths point to the fetched packages.
-return new DescribedStoreSystem( readDescription(folder.resolve(version.descriptionFile()), /* variables= */ Map.of()))
+    return new DescribedStoreSystem(
+            readDescription(folder.resolve(version.descriptionFile()), /* variables= */ Map.of()))
         .choosing(new StoreChoices(variables(), roles().counts()))
         .start(setup, time);
   }

@@ -28,14 +28,16 @@ public final class GallerySystems implements VersionedSystems {
   }
 
   /** Finds {@code nats@2.9.10}; a name without a version means the newest one. */
-@Override
-public Optional<SystemUnderTest> find(String name) {
-    int at = name.indexOf(SEPARATOR);
-    String storeName = at < 0 ? name : name.substring(0, at);
+  @Override
+  public Optional<SystemUnderTest> find(String name) {
+    int separatorIndex = name.indexOf(SEPARATOR);
+    String storeName = separatorIndex < 0 ? name : name.substring(0, separatorIndex);
     for (GalleryStore store : LazyGallery.GALLERY.stores()) {
       if (store.name().equals(storeName)) {
         GalleryVersion version =
-            at < 0 ? store.versions().getLast() : store.version(name.substring(at + 1));
+            separatorIndex < 0
+                ? store.versions().getLast()
+                : store.version(name.substring(separatorIndex + 1));
         return Optional.of(system(store, version));
       }
     }

@@ -14,10 +14,11 @@ import minos.gallery.fetch.StorePackages;
 record GalleryVersion(
     String name, String descriptionFile, Map<String, String> variables, StorePackages packages) {
   boolean isSimulated() {
-    return descriptionFile.endsWith(".java"); }
+    return descriptionFile.endsWith(".java");
+  }
 
-/** The name of the {@link minos.sim.SimSystem} class; only for a simulated version. */
-String adapterClassName() {
-  return descriptionFile.replace(".java", "");
-}
+  /** The name of the {@link minos.sim.SimSystem} class; only for a simulated version. */
+  String adapterClassName() {
+    return descriptionFile.replace(".java", "");
+  }
 }

@@ -82,9 +82,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
               store.folder(),
               Optional.of(minosClassPath),
               progress);
-      adapter =
-          new LibraryLoader(folder.resolve("lib"))
-              .loadClass(version.adapterClassName());
+      adapter = new LibraryLoader(folder.resolve("lib")).loadClass(version.adapterClassName());
       ADAPTERS.put(key, adapter);
     }
     return adapter;

@@ -34,7 +34,8 @@ public final class Etcd implements SystemUnderTest {
   /** Delays parsing the store description until this system is used. */
   private static final class LazySystem {
     static final DescribedStoreSystem SYSTEM =
-        DescribedStoreSystem.fromDescription(DESCRIPTION, BundledText.of(Etcd.class, DESCRIPTION));
+        DescribedStoreSystem.fromDescription(
+            DESCRIPTION, BundledText.read(Etcd.class, DESCRIPTION));
   }
 
   @Override
@@ -63,8 +64,8 @@ public final class Etcd implements SystemUnderTest {
   }
 
   /** For an unsupported workload, returns the list of supported ones. */
-@Override
-public Optional<String> refuses(String workload) {
+  @Override
+  public Optional<String> refuses(String workload) {
     List<String> supportedWorkloads = LazySystem.SYSTEM.workloads();
     return supportedWorkloads.contains(workload)
         ? Optional.empty()
@@ -103,11 +104,11 @@ public Optional<String> refuses(String workload) {
   }
 
   private static void ensureImage(StartProgress progress) throws ClusterFailed {
-    String dockerfile = BundledText.of(Etcd.class, DOCKERFILE);
+    String dockerfile = BundledText.read(Etcd.class, DOCKERFILE);
     String fingerprint = dockerfile.replaceAll("\\s+", " ");
     try (Engine engine = Engine.connect()) {
       if (Images.current(engine, IMAGE, fingerprint).isEmpty()) {
-        ImagePuller.ensure(engine, Images.BASE, progress);
+        ImagePuller.pullIfMissing(engine, Images.BASE, progress);
         String ignored =
             Images.ensure(
                 engine,

@@ -57,8 +57,10 @@ public final class LeaderLookup implements AutoCloseable {
             "{}",
             status -> {
               String memberId = status.path("header").path("member_id").asText();
-              boolean isLeader = !memberId.isEmpty() && memberId.equals(status.path("leader").asText());
-return isLeader ? OptionalLong.of(status.path("raftTerm").asLong())
+              boolean isLeader =
+                  !memberId.isEmpty() && memberId.equals(status.path("leader").asText());
+              return isLeader
+                  ? OptionalLong.of(status.path("raftTerm").asLong())
                   : OptionalLong.empty();
             });
 

@@ -83,8 +83,8 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   /** For each flaw, where it is visible, such as to clients. */
-@Override
-public Map<String, Set<String>> sights() {
+  @Override
+  public Map<String, Set<String>> sights() {
     return Flaws.all().stream()
         .map(Flaw::card)
         .collect(
@@ -97,8 +97,8 @@ public Map<String, Set<String>> sights() {
   }
 
   /** For an unsupported workload, returns a description of the supported ones. */
-@Override
-public Optional<String> refuses(String workload) {
+  @Override
+  public Optional<String> refuses(String workload) {
     return MAELSTROM_WORKLOADS.contains(workload) || UNSUPPORTED_WORKLOADS.contains(workload)
         ? Optional.of("workloads of registers, sets, counters, queues, lists and locks")
         : Optional.empty();
@@ -119,14 +119,16 @@ public Optional<String> refuses(String workload) {
     unavailable.put(Capability.UPGRADE, NO_UPGRADE_REASON);
     unavailable.put(Capability.SPARES, "raft-kv has no spare nodes");
     if (world.isRemote()) {
-      StoreWorld.of(world).unavailableFaults(/* store= */ Optional.empty()).forEach(unavailable::putIfAbsent);
-      unavailable.keySet().removeAll(RaftKvWorlds.BUILT_IN_FAULTS);
+      StoreWorld.of(world)
+          .unavailableFaults(/* store= */ Optional.empty())
+          .forEach(unavailable::putIfAbsent);
+      unavailable.keySet().removeAll(RaftKvWorlds.SELF_INJECTED_FAULTS);
       return unavailable;
     }
 
     unavailable.putAll(
         world.runsImages()
-            ? EngineFaultLimits.of(RaftKvImage.NAME)
+            ? EngineFaultLimits.unavailableCapabilities(RaftKvImage.NAME)
             : SimulatedStore.lacksInSimulation());
     return unavailable;
   }
@@ -134,7 +136,7 @@ public Optional<String> refuses(String workload) {
   @Override
   public Map<Capability, String> means(World world) {
     boolean isDocker = world.runsImages() && !world.isRemote();
-return isDocker ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
+    return isDocker ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
   }
 
   @Override
@@ -153,7 +155,7 @@ return isDocker ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
     if (world.hasVirtualTime()) {
       return startSimulation(setup, time);
     }
-    requireBuiltInFlaw(rules(setup.deployment().flaws())); // before any container starts
+    rejectFlawFromJar(rules(setup.deployment().flaws())); // before any container starts
     RaftKvWorlds realWorlds = new RaftKvWorlds(setup, time);
     if (!world.isRemote()) {
       return realWorlds.startInContainers();
@@ -171,7 +173,7 @@ return isDocker ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
     return true;
   }
 
-  private static void requireBuiltInFlaw(RaftRules rules) throws ClusterFailed {
+  private static void rejectFlawFromJar(RaftRules rules) throws ClusterFailed {
     if (rules instanceof Flaw flaw && !Flaws.builtIn().contains(flaw)) {
       throw new ClusterFailed(
           "flaw " + flaw.card().id() + " comes from a jar, which containers lack; use --in sim");
@@ -199,10 +201,13 @@ return isDocker ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
     boolean hasClockFaults = setup.needsAny(Capability.CLOCK_RATE, Capability.CLOCK_WALL);
     boolean hasFileFaults =
         setup.needsAny(Capability.CRASH_POINT, Capability.DISK_ROT, Capability.DISK_TROUBLE);
-    boolean swarm = setup.deployment().swarm();
+    boolean randomizesSettings = setup.deployment().swarm();
     SimulatedKvSettings baseTuning =
-        swarm ? SimulatedKvSettings.random(setup.seed(), settings) : SimulatedKvSettings.DEFAULT;
-    SimulatedKvSettings tuning = swarm && hasFileFaults ? baseTuning.withSmallFiles() : baseTuning;
+        randomizesSettings
+            ? SimulatedKvSettings.random(setup.seed(), settings)
+            : SimulatedKvSettings.DEFAULT;
+    SimulatedKvSettings tuning =
+        randomizesSettings && hasFileFaults ? baseTuning.withSmallFiles() : baseTuning;
     return tuning.withLeases(hasClockFaults || tuning.leases());
   }
 

@@ -116,9 +116,11 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     return leaderLookup.claimedLeaders();
   }
 
-  /** Prepares the clock faults on machines, and returns those that do not work there, with reasons. */
-@Override
-public Map<Capability, String> lacks() {
+  /**
+   * Prepares the clock faults on machines, and returns those that do not work there, with reasons.
+   */
+  @Override
+  public Map<Capability, String> lacks() {
     return hasClockFaults(setup) && servers instanceof Machines
         ? servers.prepareClocks(setup.nodes())
         : Map.of();

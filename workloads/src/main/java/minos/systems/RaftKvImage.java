@@ -43,7 +43,7 @@ record RaftKvImage(Engine engine, StartProgress progress) {
   }
 
   private String build(String fingerprint) throws ClusterFailed {
-    ImagePuller.ensure(engine, Images.BASE, progress);
+    ImagePuller.pullIfMissing(engine, Images.BASE, progress);
     HostJavaRuntime hostRuntime;
     try {
       hostRuntime = HostJavaRuntime.forBaseImage(inspectBaseImage());
@@ -54,7 +54,7 @@ record RaftKvImage(Engine engine, StartProgress progress) {
       return build(fingerprint, hostRuntime);
     } catch (ClusterFailed e) {
       // Fall back only if the copied glibc may have caused the failure.
-if (!hostRuntime.copiesLibraries()) {
+      if (!hostRuntime.copiesLibraries()) {
         throw e;
       }
       return buildWithPublicJdk(fingerprint, String.valueOf(e.getMessage()));
@@ -69,7 +69,7 @@ if (!hostRuntime.copiesLibraries()) {
   private String buildWithPublicJdk(String fingerprint, String why) throws ClusterFailed {
     LOG.info("using the Java runtime of {}: {}", JDK_IMAGE, why);
     try {
-      ImagePuller.ensure(engine, JDK_IMAGE, progress);
+      ImagePuller.pullIfMissing(engine, JDK_IMAGE, progress);
     } catch (ClusterFailed e) {
       throw new ClusterFailed(
           "no Java runtime for the nodes: %s; %s".formatted(why, e.getMessage()), e);

@@ -61,7 +61,7 @@ record RaftKvWorlds(Setup setup, Time time) {
       """;
 
   /** The faults that remote servers inject themselves. */
-  static final Set<Capability> BUILT_IN_FAULTS =
+  static final Set<Capability> SELF_INJECTED_FAULTS =
       Set.of(
           Capability.POWER_LOSS,
           Capability.TORN_WRITES,
@@ -106,10 +106,13 @@ record RaftKvWorlds(Setup setup, Time time) {
                     node,
                     RaftKvAdapter.hasClockFaults(setup)
                         ? ContainerSpec.withClocks(commandInImage(node))
-                        : commandInImage(node), /* environment= */ Map.of(), PORTS,
+                        : commandInImage(node),
+                    /* environment= */ Map.of(),
+                    PORTS,
                     IMAGE_DATA_FOLDER,
                     List.of(IMAGE_EVENTS_FILE),
-                    RaftKvWorlds::matchesFileKind, /* diskMegabytes= */ 0))
+                    RaftKvWorlds::matchesFileKind,
+                    /* diskMegabytes= */ 0))
             .toList();
     return new ContainerSpec(setup.run(), image, nodes, setup.keep());
   }
@@ -121,7 +124,14 @@ record RaftKvWorlds(Setup setup, Time time) {
         Pods.create(
             setup.nodes().stream()
                 .map(node ->
-                    new PodSpec(node, image, PORTS, List.of(IMAGE_DATA_FOLDER), /* hostNames= */ List.of(), /* user= */ "", /* workingFolder= */ ""))
+                    new PodSpec(
+                        node,
+                        image,
+                        PORTS,
+                        List.of(IMAGE_DATA_FOLDER),
+                        /* hostNames= */ List.of(),
+                        /* user= */ "",
+                        /* workingFolder= */ ""))
                 .toList(),
             (node, addresses) ->
                 launchSpec(commandInImage(node), IMAGE_DATA_FOLDER, IMAGE_EVENTS_FILE),
@@ -137,10 +147,11 @@ record RaftKvWorlds(Setup setup, Time time) {
           new MachineInstallation(
               "raft-kv",
               ImageBuildContext.fingerprint(),
-              RaftKvWorlds::pack, /* privatePacker= */ Optional.empty(),
+              RaftKvWorlds::pack,
+              /* privatePacker= */ Optional.empty(),
               INSTALL_SCRIPT),
           setup.nodes(),
-          false,
+          /* refusesRoot= */ false,
           setup.progress());
       String eventsFile = Machines.DATA_FOLDER + "/events.jsonl";
       String dataFolder = Machines.DATA_FOLDER + "/store";
@@ -158,7 +169,7 @@ record RaftKvWorlds(Setup setup, Time time) {
                     eventsFile),
                 dataFolder,
                 eventsFile),
-            false);
+            /* refusesRoot= */ false);
       }
     } catch (FaultNotInjected | IOException e) {
       machines.close();
@@ -170,7 +181,9 @@ record RaftKvWorlds(Setup setup, Time time) {
   private static void pack(Path archive) throws IOException {
     Path folder = Files.createDirectory(archive.resolveSibling("raft-kv"));
     ImageBuildContext.write(
-        folder, new HostJavaRuntime(Path.of(System.getProperty("java.home")), false));
+        folder,
+        new HostJavaRuntime(
+            Path.of(System.getProperty("java.home")), /* copiesLibraries= */ false));
     FileArchives.pack(folder, List.of("minos-node.jar", "runtime"), archive);
   }
 
@@ -197,7 +210,11 @@ record RaftKvWorlds(Setup setup, Time time) {
   private static ServerLaunch launchSpec(
       List<String> command, String dataFolder, String eventsFile) {
     return new ServerLaunch(
-        /* prelude= */ "", command, /* environment= */ Map.of(), /* files= */ List.of(), Path.of(dataFolder),
+        /* prelude= */ "",
+        command,
+        /* environment= */ Map.of(),
+        /* files= */ List.of(),
+        Path.of(dataFolder),
         List.of(new FileGlob(eventsFile)),
         RaftKvWorlds::matchesFileKind);
   }
@@ -268,7 +285,7 @@ record RaftKvWorlds(Setup setup, Time time) {
     }
     if (RaftKvAdapter.hasClockFaults(setup)) {
       long driftPercent = Math.round(RaftKvSimulation.LEASE_DRIFT * 100);
-arguments.addAll(List.of("--lease-reads", String.valueOf(driftPercent)));
+      arguments.addAll(List.of("--lease-reads", String.valueOf(driftPercent)));
     }
     if (setup.needsAny(
         Capability.CRASH_POINT,
@@ -276,7 +293,7 @@ arguments.addAll(List.of("--lease-reads", String.valueOf(driftPercent)));
         Capability.DISK_TROUBLE,
         Capability.DISK_ROT)) {
       // Small limits, so that the faults also hit snapshots and new log segments.
-arguments.addAll(List.of("--snapshot-after", "1k", "--keep-log", "1k", "--segment", "64k"));
+      arguments.addAll(List.of("--snapshot-after", "1k", "--keep-log", "1k", "--segment", "64k"));
     }
     return arguments;
   }

@@ -1,5 +1,6 @@
 /**
- * Old names of classes in {@code minos.systems}. Before version 0.2.0, the tutorial told users to copy {@code minos.target.Etcd}. Their copies need these names to compile.
+ * Old names of classes in {@code minos.systems}. Before version 0.2.0, the tutorial told users to
+ * copy {@code minos.target.Etcd}. Their copies need these names to compile.
  */
 @NullMarked
 package minos.target;

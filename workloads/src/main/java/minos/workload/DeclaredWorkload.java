@@ -36,7 +36,9 @@ public record DeclaredWorkload(
         operations,
         finalReads,
         checkerFactory,
-        /* settings= */ Map.of(), /* pauseBeforeFinalReads= */ Duration.ZERO, /* isolationFilter= */ promised -> true);
+        /* settings= */ Map.of(),
+        /* pauseBeforeFinalReads= */ Duration.ZERO,
+        /* isolationFilter= */ promised -> true);
   }
 
   /** Returns a generator factory that draws operations from the run's seed. */
@@ -49,19 +51,19 @@ public record DeclaredWorkload(
     return options -> AggregateChecks.named(check).orElseThrow();
   }
 
-  public DeclaredWorkload withSettings(Map<String, String> descriptions) {
+  public DeclaredWorkload withSettings(Map<String, String> helpBySetting) {
     return new DeclaredWorkload(
         name,
         summary,
         operations,
         finalReads,
         checkerFactory,
-        descriptions,
+        helpBySetting,
         pauseBeforeFinalReads,
         isolationFilter);
   }
 
-  public DeclaredWorkload withPause(Duration pause) {
+  public DeclaredWorkload withPauseBeforeFinalReads(Duration pause) {
     return new DeclaredWorkload(
         name, summary, operations, finalReads, checkerFactory, settings, pause, isolationFilter);
   }

@@ -14,7 +14,8 @@ import minos.run.Workload;
  * Each client alternates between acquiring and releasing a lock. One release in four targets a
  * random lock, in case an earlier release did not take effect.
  *
- * <p>Locks belong to clients, not Jepsen processes. If an acquire has an unknown outcome, the client continues as a new process, which can still release the lock.
+ * <p>Locks belong to clients, not Jepsen processes. If an acquire has an unknown outcome, the
+ * client continues as a new process, which can still release the lock.
  *
  * @param readFraction the fraction of operations that are reads
  * @param lockByClient the lock that each client last tried to acquire; empty after a release

@@ -98,7 +98,8 @@ public final class MixedWorkload {
 
   /**
    * Draws each operation from a random kind's generator. Read-only clients use only registers and
-   * counters. The generators of the other kinds would make them write, and a write can redirect a client to another server.
+   * counters. The generators of the other kinds would make them write, and a write can redirect a
+   * client to another server.
    */
   private record RandomKindGenerator(Seed seed, int concurrency, List<Generator> generators)
       implements Generator {
@@ -157,7 +158,7 @@ public final class MixedWorkload {
     public List<Invocation> after(Invocation succeeded) {
       long key = (Long) Objects.requireNonNull(succeeded.key());
       long originalKey = key / KINDS.size();
-return generator.after(withKey(succeeded, originalKey)).stream()
+      return generator.after(withKey(succeeded, originalKey)).stream()
           .map(this::renumbered)
           .toList();
     }

@@ -49,7 +49,8 @@ public final class MutexWorkload implements Workload {
   }
 
   /**
-   * Returns a checker that accepts a lock without any successful operation. Each final acquire that times out leaves such a lock.
+   * Returns a checker that accepts a lock without any successful operation. Each final acquire that
+   * times out leaves such a lock.
    */
   @Override
   public Checker checker(Options options) {

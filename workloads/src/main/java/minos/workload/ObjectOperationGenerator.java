@@ -16,7 +16,8 @@ import minos.run.WorkloadSettings;
  * <p>Values are unique, so each read identifies the change that it saw, and counterexamples stay
  * small.
  *
- * <p>Each entry of {@code objects} is a slot. When an object is replaced, the next generation in its slot gets the old key plus the number of slots.
+ * <p>Each entry of {@code objects} is a slot. When an object is replaced, the next generation in
+ * its slot gets the old key plus the number of slots.
  *
  * @param nextValue the next unused value
  * @param objects the active objects
@@ -57,10 +58,10 @@ record ObjectOperationGenerator(
    * @param latestValue value of the last change; 0 if there is none
    */
   record ActiveObject(long key, long changeCount, long latestValue) {
-static ActiveObject fresh(long key) {
-return new ActiveObject(key, /* changeCount= */ 0, /* latestValue= */ 0);
-}
-}
+    static ActiveObject fresh(long key) {
+      return new ActiveObject(key, /* changeCount= */ 0, /* latestValue= */ 0);
+    }
+  }
 
   /** Creates an endless generator of operations. */
   static Generator of(Workload.Options options, ObjectWorkload workload) {
@@ -69,8 +70,9 @@ return new ActiveObject(key, /* changeCount= */ 0, /* latestValue= */ 0);
         new Seed(options.seed()),
         new Parameters(
             options.concurrency(), options.settings().count(WorkloadSettings.CHANGES_PER_KEY, 0)),
-        /* nextValue= */ 1, LongStream.range(0, options.keys()).mapToObj(ActiveObject::fresh).toList(),
-        false);
+        /* nextValue= */ 1,
+        LongStream.range(0, options.keys()).mapToObj(ActiveObject::fresh).toList(),
+        /* isSurging= */ false);
   }
 
   /**
@@ -78,12 +80,12 @@ return new ActiveObject(key, /* changeCount= */ 0, /* latestValue= */ 0);
    * read until it succeeds.
    */
   static Generator finalReads(Workload.Options options, ObjectWorkload workload) {
-    int readers = 1 + options.settings().count(ReadsAfterWrites.SETTING, 0);
+    int readsPerObject = 1 + options.settings().count(ReadsAfterWrites.SETTING, 0);
     return Generators.each(
         LongStream.range(0, options.keys())
             .boxed()
-            .flatMap(
-                key -> Collections.nCopies(readers, workload.readFactory().apply(key)).stream())
+            .flatMap(key ->
+                Collections.nCopies(readsPerObject, workload.readFactory().apply(key)).stream())
             .toList());
   }
 
@@ -107,10 +109,10 @@ return new ActiveObject(key, /* changeCount= */ 0, /* latestValue= */ 0);
    */
   private boolean shouldRead(Context context, long changeCount) {
     if (workload.objectsGrow()) {
-double readProbability = 0.5 / (1 + changeCount / READ_HALVING_CHANGES);
-return seed.child("reads").uniform() < readProbability;
-}
-return isReadOnlyClient(context, parameters.concurrency) || seed.child("reads").flip();
+      double readProbability = 0.5 / (1 + changeCount / READ_HALVING_CHANGES);
+      return seed.child("reads").uniform() < readProbability;
+    }
+    return isReadOnlyClient(context, parameters.concurrency) || seed.child("reads").flip();
   }
 
   /**
@@ -119,10 +121,10 @@ return isReadOnlyClient(context, parameters.concurrency) || seed.child("reads").
    */
   static boolean isReadOnlyClient(Context context, int concurrency) {
     if (concurrency <= 1) {
-return false;
-}
-int client = context.process() % concurrency;
-return client % 3 == 0;
+      return false;
+    }
+    int client = context.process() % concurrency;
+    return client % 3 == 0;
   }
 
   private Next read(int slot) {
@@ -141,15 +143,16 @@ return client % 3 == 0;
     }
     long generationsBack = (long) Math.pow(MAX_READ_LOOKBACK, seed.child("back").uniform());
     long earlierGenerations = activeKey / objects.size();
-return activeKey - Math.min(generationsBack, earlierGenerations) * objects.size();
+    return activeKey - Math.min(generationsBack, earlierGenerations) * objects.size();
   }
 
   private Next change(int slot) {
     ActiveObject before = objects.get(slot);
     boolean reachesSizeLimit = workload.objectsGrow() && before.changeCount + 1 == CHANGES_MAX;
-boolean shouldReplace = parameters.changesPerKey > 0
-? seed.child("last").below(parameters.changesPerKey) == 0
-: reachesSizeLimit;
+    boolean shouldReplace =
+        parameters.changesPerKey > 0
+            ? seed.child("last").below(parameters.changesPerKey) == 0
+            : reachesSizeLimit;
     List<ActiveObject> after = new ArrayList<>(objects);
     after.set(
         slot,

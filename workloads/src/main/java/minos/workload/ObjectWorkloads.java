@@ -166,7 +166,7 @@ public final class ObjectWorkloads {
   }
 
   private static Invocation objectOperation(
-      String object, String f, long key, @Nullable Long value) {
-    return new Invocation(f, key, value, Map.of("object", object));
+      String objectKind, String f, long key, @Nullable Long value) {
+    return new Invocation(f, key, value, Map.of("object", objectKind));
   }
 }

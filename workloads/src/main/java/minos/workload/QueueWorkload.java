@@ -44,7 +44,12 @@ public final class QueueWorkload {
       new DeclaredWorkload(
               "queue",
               "enqueues and dequeues of a few FIFO queues",
-              options -> new PhasedGenerator(new Seed(options.seed()), options.keys(), /* opIndex= */ 0, false),
+              options ->
+                  new PhasedGenerator(
+                      new Seed(options.seed()),
+                      options.keys(),
+                      /* opIndex= */ 0,
+                      /* isSurging= */ false),
               QueueWorkload::finalGenerator,
               options -> new Linearizability(new FifoQueue()))
           .withSettings(
@@ -64,7 +69,7 @@ public final class QueueWorkload {
             .toList();
     Generator drainOnce = Generators.each(drain);
     boolean checksLinearizability = options.settings().text(RunChecker.SETTING).isEmpty();
-return checksLinearizability
+    return checksLinearizability
         ? drainOnce
         : Generators.sequence(drainOnce, Generators.delay(REDELIVERY_DELAY.toNanos(), drainOnce));
   }
@@ -85,11 +90,12 @@ return checksLinearizability
     public Next next(Context context) {
       long key = isSurging ? 0 : seed.child("key").below(keyCount);
       long phase = opIndex / OPERATIONS_PER_PHASE;
-boolean filling = phase % 2 == 0;
+      boolean filling = phase % 2 == 0;
       double enqueueFraction = filling ? FILL_ENQUEUE_FRACTION : DRAIN_ENQUEUE_FRACTION;
       boolean enqueues = seed.child("enqueue").uniform() < enqueueFraction;
-return new Next.Invoke(
-enqueues ? new Invocation("enqueue", key, /* value= */ opIndex + 1, QUEUE_FIELDS)
+      return new Next.Invoke(
+          enqueues
+              ? new Invocation("enqueue", key, /* value= */ opIndex + 1, QUEUE_FIELDS)
               : dequeue(key),
           new PhasedGenerator(seed.next(), keyCount, opIndex + 1, isSurging));
     }

@@ -33,7 +33,7 @@ record ReadsAfterWrites(ObjectWorkload workload, int readsPerWrite, Generator op
     }
     Invocation read = workload.readFactory().apply(key);
     boolean wasRead = succeeded.f().equals(read.f());
-return wasRead ? List.of() : Collections.nCopies(readsPerWrite, read);
+    return wasRead ? List.of() : Collections.nCopies(readsPerWrite, read);
   }
 
   @Override

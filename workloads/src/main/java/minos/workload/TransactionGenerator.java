@@ -62,7 +62,8 @@ public record TransactionGenerator(
         new Seed(options.seed()),
         LongStream.range(0, options.keys()).boxed().toList(),
         Collections.nCopies(options.keys(), 0L),
-        /* nextUnusedKey= */ options.keys(), new Sizes(stepsMax, options.settings().count(WRITES_SETTING, DEFAULT_MAX_WRITES)));
+        /* nextUnusedKey= */ options.keys(),
+        new Sizes(stepsMax, options.settings().count(WRITES_SETTING, DEFAULT_MAX_WRITES)));
   }
 
   /** Creates a transaction that reads the initial keys. */
@@ -76,8 +77,8 @@ public record TransactionGenerator(
    * Creates a transaction tagged with its object kind, which cannot be inferred from reads alone.
    */
   private static Invocation transaction(String writeFunction, List<Object> steps) {
-    String object = writeFunction.equals(APPEND) ? "list" : "register";
-    return new Invocation("txn", /* key= */ null, steps, Map.of("object", object));
+    String objectKind = writeFunction.equals(APPEND) ? "list" : "register";
+    return new Invocation("txn", /* key= */ null, steps, Map.of("object", objectKind));
   }
 
   private static List<@Nullable Object> read(long key) {
@@ -88,7 +89,7 @@ public record TransactionGenerator(
   public Next next(Context context) {
     List<Object> steps = new ArrayList<>();
     List<Long> nextKeys = new ArrayList<>(keys);
-    List<Long> counts = new ArrayList<>(writeCounts);
+    List<Long> nextWriteCounts = new ArrayList<>(writeCounts);
     long unusedKey = nextUnusedKey;
     int size = 1 + seed.child("size").below(sizes.stepsMax());
     for (int step = 0; step < size; step++) {
@@ -98,16 +99,17 @@ public record TransactionGenerator(
         steps.add(read(nextKeys.get(slot)));
         continue;
       }
-      long value = counts.get(slot) + 1;
+      long value = nextWriteCounts.get(slot) + 1;
       steps.add(List.of(writeFunction, nextKeys.get(slot), value));
-      counts.set(slot, value);
+      nextWriteCounts.set(slot, value);
       if (value == sizes.writesMax()) {
         nextKeys.set(slot, unusedKey++);
-        counts.set(slot, 0L);
+        nextWriteCounts.set(slot, 0L);
       }
     }
     return new Next.Invoke(
         transaction(writeFunction, steps),
-        new TransactionGenerator(writeFunction, seed.next(), nextKeys, counts, unusedKey, sizes));
+        new TransactionGenerator(
+            writeFunction, seed.next(), nextKeys, nextWriteCounts, unusedKey, sizes));
   }
 }

@@ -22,7 +22,10 @@ public final class TransactionWorkloads {
           TransactionGenerator.APPEND);
 
   public static final Workload RW_REGISTER =
-      of("txn-rw-register", "transactions that read and write registers (Maelstrom)", /* writeFunction= */ "w");
+      of(
+          "txn-rw-register",
+          "transactions that read and write registers (Maelstrom)",
+          /* writeFunction= */ "w");
 
   private TransactionWorkloads() {}
 

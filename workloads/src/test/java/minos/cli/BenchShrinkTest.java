@@ -23,7 +23,7 @@ class BenchShrinkTest {
     PrintWriter writer = new PrintWriter(out, true);
 
     int code =
-        Main.commandLine(
+        Main.fullCommandLine(
                 new Console(writer, writer, false, false, 120), InstalledExtensions.fromClassPath())
             .execute("bench", "shrink", "--flaw", "CL12", "--seeds", "1", "--budget", "1s");
 

@@ -199,7 +199,7 @@ class FailingProgramTest {
     all.addAll(List.of(more));
     all.addAll(List.of("--results", folder.toString()));
     PrintWriter writer = new PrintWriter(out, true);
-    return Main.commandLine(
+    return Main.fullCommandLine(
             new Console(writer, writer, false, false, 120), InstalledExtensions.fromClassPath())
         .execute(all.toArray(String[]::new));
   }

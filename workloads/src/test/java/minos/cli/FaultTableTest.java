@@ -96,7 +96,7 @@ class FaultTableTest {
   private record Offer(String cell, FaultSupport support) {
     boolean has(BuiltInFaultType type) {
       try {
-        return !NamedFaults.of(List.of(type.label()), support).isEmpty();
+        return !NamedFaults.resolveNames(List.of(type.label()), support).isEmpty();
       } catch (IllegalArgumentException e) {
         return false;
       }

@@ -39,7 +39,7 @@ class ListProgramTest {
     String[] all = new String[arguments.length + 1];
     all[0] = "list";
     System.arraycopy(arguments, 0, all, 1, arguments.length);
-    return Main.commandLine(
+    return Main.fullCommandLine(
             new Console(writer, writer, false, false, 120), InstalledExtensions.fromClassPath())
         .execute(all);
   }

@@ -19,7 +19,7 @@ public final class OfferedCommands {
     PrintWriter nowhere = new PrintWriter(new StringWriter());
     Console console = new Console(nowhere, nowhere, false, false, 100);
     OfferedCommands all = new OfferedCommands();
-    Main.commandLine(console, InstalledExtensions.fromClassPath())
+    Main.fullCommandLine(console, InstalledExtensions.fromClassPath())
         .getSubcommands()
         .values()
         .forEach(all::add);

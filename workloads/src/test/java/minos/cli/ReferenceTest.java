@@ -45,7 +45,7 @@ class ReferenceTest {
   @Test
   void lists_every_command_and_option() throws IOException {
     StringBuilder page = new StringBuilder("# Commands\n\n" + HOW);
-    CommandLine line = Main.commandLine(silent(), extensions);
+    CommandLine line = Main.fullCommandLine(silent(), extensions);
     line.getSubcommands().values().forEach(command -> add(command, page));
 
     assertUpToDate("commands.md", page.toString());
@@ -104,7 +104,7 @@ class ReferenceTest {
     StringWriter out = new StringWriter();
     Console console = new Console(new PrintWriter(out), new PrintWriter(out), false, false, 100);
 
-    int code = Main.commandLine(console, extensions).execute("generate-completion");
+    int code = Main.fullCommandLine(console, extensions).execute("generate-completion");
 
     assertEquals(0, code);
     assertTrue(out.toString().contains("complete -F _complete_minos"), "bash");
@@ -170,7 +170,7 @@ class ReferenceTest {
 
   @Test
   void the_help_lists_every_command() {
-    CommandLine line = Main.commandLine(silent(), InstalledExtensions.fromClassPath());
+    CommandLine line = Main.fullCommandLine(silent(), InstalledExtensions.fromClassPath());
     String help = EmbeddedCommandLine.execute(List.of("--help")).text();
 
     assertEquals(help, line.getUsageMessage());

@@ -135,7 +135,7 @@ class ShippedSuitesTest {
     words.addAll(List.of("suite", Path.of("suites", suite + ".yaml").toString(), "--list"));
     words.addAll(List.of(options));
     int code =
-        Main.commandLine(console, InstalledExtensions.fromClassPath())
+        Main.fullCommandLine(console, InstalledExtensions.fromClassPath())
             .execute(words.toArray(String[]::new));
     return new Listed(code, out.toString(), err.toString());
   }

@@ -54,7 +54,7 @@ class SuiteDocsTest {
     }
 
     CommandLine line =
-        Main.commandLine(Console.standard(Map.of()), InstalledExtensions.fromClassPath());
+        Main.fullCommandLine(Console.standard(Map.of()), InstalledExtensions.fromClassPath());
     commands.forEach(command -> {
       CommandLine.ParseResult unused = line.parseArgs(command.split(" +", -1));
     });

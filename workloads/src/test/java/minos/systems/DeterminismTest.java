@@ -44,7 +44,7 @@ class DeterminismTest {
             Duration.ofSeconds(20),
             seed);
     StringBuilder lines = new StringBuilder();
-    SimulatedRun.of(test, ObjectWorkloads.REGISTER, new RaftKv())
+    SimulatedRun.execute(test, ObjectWorkloads.REGISTER, new RaftKv())
         .history()
         .forEach(op -> lines.append(JsonLines.line(op)).append('\n'));
     return lines.toString();

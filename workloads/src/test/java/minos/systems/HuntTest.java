@@ -43,9 +43,11 @@ class HuntTest {
     FlawResult flawed = hunt(List.of("CL01"), 2, PLENTY).run(1, row -> {}).getFirst();
 
     assertEquals(2, flawed.caught(), flawed::toString);
-    assertTrue(flawed.byDetector().getOrDefault(BugDetector.HISTORY, 0L) > 0, flawed::toString);
+    assertTrue(
+        flawed.catchesByDetector().getOrDefault(BugDetector.HISTORY, 0L) > 0, flawed::toString);
     assertEquals("counter", flawed.firstExample().orElseThrow().conditions().workload());
-    assertTrue(flawed.median().orElseThrow().virtualNanos() > 10_000_000_000L, flawed::toString);
+    assertTrue(
+        flawed.medianCost().orElseThrow().virtualNanos() > 10_000_000_000L, flawed::toString);
   }
 
   @Test
@@ -105,7 +107,8 @@ class HuntTest {
   void goes_on_until_the_history_alone_has_caught_what_clients_can_see() throws Exception {
     FlawResult flawed = hunt(List.of("RD01"), 1, PLENTY).run(1, row -> {}).getFirst();
 
-    assertEquals(1, flawed.byDetector().getOrDefault(BugDetector.HISTORY, 0L), flawed::toString);
+    assertEquals(
+        1, flawed.catchesByDetector().getOrDefault(BugDetector.HISTORY, 0L), flawed::toString);
     assertTrue(flawed.caught() > 1, "others saw it before");
   }
 
@@ -118,16 +121,16 @@ class HuntTest {
     FlawResult.Example example = flawed.firstExample().orElseThrow();
     assertEquals(BugDetector.INVARIANT, example.firstDetector(), flawed::toString);
     assertTrue(
-        example.what().startsWith("Entries must be durable before they are acknowledged: "),
-        example::what);
-    assertEquals(Set.of(BugDetector.INVARIANT), flawed.firstBy().keySet());
+        example.report().startsWith("Entries must be durable before they are acknowledged: "),
+        example::report);
+    assertEquals(Set.of(BugDetector.INVARIANT), flawed.firstCatchesByDetector().keySet());
   }
 
   @Test
   void asks_only_the_judges_that_may_catch() throws Exception {
     FlawResult flawed = swarm("CL01", EnumSet.of(BugDetector.HISTORY)).run(1, row -> {}).getFirst();
 
-    assertEquals(Set.of(BugDetector.HISTORY), flawed.byDetector().keySet());
+    assertEquals(Set.of(BugDetector.HISTORY), flawed.catchesByDetector().keySet());
   }
 
   @Test

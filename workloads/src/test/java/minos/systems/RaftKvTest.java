@@ -65,7 +65,8 @@ class RaftKvTest {
     assertEquals(
         session.count(Op.Type.INVOKE), session.history.size() - session.count(Op.Type.INVOKE));
     Set<String> states = new TreeSet<>();
-    cluster.inspect(server -> states.add(server.status().commitIndex() + " " + server.digest()));
+    cluster.forEachRunningProgram(
+        server -> states.add(server.status().commitIndex() + " " + server.digest()));
     assertEquals(1, states.size(), states::toString);
     for (Node node : cluster.nodes()) {
       assertEquals(Node.State.RUNNING, node.state(), node.name());

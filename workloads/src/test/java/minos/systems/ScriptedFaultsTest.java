@@ -277,7 +277,7 @@ class ScriptedFaultsTest {
       }
       used += 1;
     }
-    return new FaultScript("random", script).inOrder();
+    return new FaultScript("random", script).entriesByStartTime();
   }
 
   private static boolean isFree(List<Entry> script, long... moments) {

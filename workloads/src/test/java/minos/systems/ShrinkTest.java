@@ -50,7 +50,7 @@ class ShrinkTest {
     SimulatedRun first = run(test);
 
     RunSchedule schedule =
-        RecordedSchedules.of(test, new History(first.history()), first.faults(), true);
+        RecordedSchedules.extract(test, new History(first.history()), first.faults(), true);
     SimulatedRun again = run(schedule.toTest(test));
 
     assertEquals(client(first), client(again));
@@ -93,7 +93,7 @@ class ShrinkTest {
     minos.run.Test test = test("SM01", 1);
     SimulatedRun run = run(test);
     RunSchedule schedule =
-        RecordedSchedules.of(test, new History(run.history()), run.faults(), true);
+        RecordedSchedules.extract(test, new History(run.history()), run.faults(), true);
     Finding wanted =
         Finding.of(RunCheck.HISTORY, true, List.of("A cycle."))
             .with(new Signature("G0", List.of()), Finding.Evidence.of(Optional.empty()));
@@ -139,7 +139,7 @@ class ShrinkTest {
   }
 
   private static SimulatedRun run(minos.run.Test test) throws ClusterFailed {
-    return SimulatedRun.of(test, ObjectWorkloads.REGISTER, SYSTEM);
+    return SimulatedRun.execute(test, ObjectWorkloads.REGISTER, SYSTEM);
   }
 
   /** What clients did in the first twenty seconds; numbers count the lines of faults, too. */

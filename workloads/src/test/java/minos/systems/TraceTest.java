@@ -52,7 +52,7 @@ class TraceTest {
 
   @BeforeAll
   void look() throws Exception {
-    SimulatedRun run = SimulatedRun.of(RUN, ObjectWorkloads.REGISTER, new RaftKv());
+    SimulatedRun run = SimulatedRun.execute(RUN, ObjectWorkloads.REGISTER, new RaftKv());
     List<Traced> events =
         new SimulationTracer(run.history(), TraceWindow.WHOLE, nanos -> {})
             .recordEvents(RUN, ObjectWorkloads.REGISTER, new RaftKv())
@@ -64,7 +64,8 @@ class TraceTest {
   @Test
   void changes_nothing_of_what_happens() throws Exception {
     assertEquals(
-        SimulatedRun.of(RUN, ObjectWorkloads.REGISTER, new RaftKv()).history(), timeline.ops());
+        SimulatedRun.execute(RUN, ObjectWorkloads.REGISTER, new RaftKv()).history(),
+        timeline.ops());
   }
 
   @Test

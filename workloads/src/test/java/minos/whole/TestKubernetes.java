@@ -26,7 +26,7 @@ record TestKubernetes(Path folder, Process process) implements AutoCloseable {
 
   static TestKubernetes start(Path folder) throws IOException, ClusterFailed {
     try (Engine engine = Engine.connect()) {
-      ToolsImage.ensure(engine, line -> {});
+      ToolsImage.buildIfNeeded(engine, line -> {});
     }
     // Kubernetes always pulls the tag "latest", unless it is told not to.
     TestMachines.run(

@@ -26,7 +26,7 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
 
   static TestMachines start(Path folder, int count) throws IOException, ClusterFailed {
     try (Engine engine = Engine.connect()) {
-      ToolsImage.ensure(engine, line -> {});
+      ToolsImage.buildIfNeeded(engine, line -> {});
     }
     run("docker", "build", "-q", "-t", IMAGE, "src/test/programs/machine");
     run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder.resolve("key").toString());

@@ -112,7 +112,7 @@ class MixedWorkloadTest {
   }
 
   private static List<Op> run(Map<String, String> settings, List<String> faults) throws Exception {
-    return SimulatedRun.of(
+    return SimulatedRun.execute(
             new minos.run.Test(
                 new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
                 new ClientPlan("mixed", 10, 100, 4).with(new WorkloadSettings(settings)),

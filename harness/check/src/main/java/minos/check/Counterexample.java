@@ -15,7 +15,8 @@ import minos.model.Model;
  * Contradictory operations on one object, with an explanation.
  *
  * @param refused the first operation, by completion, that fits no legal order
- * @param possible the object's possible states when {@code refused} returned; empty if unknown. The list may be incomplete, and it ignores indeterminate operations that no result depends on
+ * @param possible the object's possible states when {@code refused} returned; empty if unknown. The
+ *     list may be incomplete, and it ignores indeterminate operations that no result depends on
  * @param certificate the violated rule and the operations involved
  * @param explanation a step-by-step explanation; computed on demand
  * @param order the longest legal ordering of these operations; empty if none is known

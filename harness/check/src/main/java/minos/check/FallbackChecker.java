@@ -13,14 +13,14 @@ public record FallbackChecker(String name, List<Checker> checkers) implements Ch
 
   @Override
   public Verdict check(Columns history, Budget budget) {
-    Verdict first =
+    Verdict firstVerdict =
         ComposedChecker.verdictOrUnknown(name, () -> checkers.getFirst().check(history, budget));
-    Verdict verdict = first;
+    Verdict verdict = firstVerdict;
     for (int next = 1; next < checkers.size() && isUnknown(verdict); next++) {
-      Checker other = checkers.get(next);
-      verdict = ComposedChecker.verdictOrUnknown(name, () -> other.check(history, budget));
+      Checker fallback = checkers.get(next);
+      verdict = ComposedChecker.verdictOrUnknown(name, () -> fallback.check(history, budget));
     }
-    return isUnknown(verdict) ? first : verdict;
+    return isUnknown(verdict) ? firstVerdict : verdict;
   }
 
   private static boolean isUnknown(Verdict verdict) {

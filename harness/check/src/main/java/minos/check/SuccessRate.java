@@ -34,15 +34,15 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   public static SuccessRate of(Columns columns) {
     int functionCount = columns.fs();
     int outcomeCount = Columns.OPEN + 1;
-    long[][] outcomeCounts = new long[functionCount][outcomeCount];
+    long[][] countsByFunction = new long[functionCount][outcomeCount];
     for (int operation = 0; operation < columns.size(); operation++) {
-      outcomeCounts[columns.f(operation)][columns.outcome(operation)]++;
+      countsByFunction[columns.f(operation)][columns.outcome(operation)]++;
     }
     Map<String, Counts> counts = new TreeMap<>();
     Map<String, String> errors = new TreeMap<>();
-    for (int f = 0; f < outcomeCounts.length; f++) {
-      long[] byOutcome = outcomeCounts[f];
-      long begun =
+    for (int f = 0; f < countsByFunction.length; f++) {
+      long[] byOutcome = countsByFunction[f];
+      long invoked =
           byOutcome[Columns.OK]
               + byOutcome[Columns.FAIL]
               + byOutcome[Columns.INFO]
@@ -51,7 +51,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
       counts.put(
           name,
           new Counts(
-              begun, byOutcome[Columns.OK], byOutcome[Columns.FAIL], byOutcome[Columns.INFO]));
+              invoked, byOutcome[Columns.OK], byOutcome[Columns.FAIL], byOutcome[Columns.INFO]));
       if (byOutcome[Columns.OK] == 0) {
         firstError(columns, f).ifPresent(error -> errors.put(name, error));
       }
@@ -86,7 +86,9 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   public Optional<String> lowSuccessReason() {
     Counts total = total();
     boolean isSmallExample = total.fail() == total.invoked() && total.invoked() < MIN_SUCCESSES;
-    return isSmallExample ? Optional.empty() : lowSuccessReason(/* ignoredSuccesses= */ 0, /* phase= */ "");
+    return isSmallExample
+        ? Optional.empty()
+        : lowSuccessReason(/* ignoredSuccesses= */ 0, /* phase= */ "");
   }
 
   /**
@@ -138,10 +140,11 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
    * rate is squared because a compare-and-set needs two requests to reach the leader: the preceding
    * write, and itself.
    */
-  private double expectedSuccesses(Counts failed) {
+  private double expectedSuccesses(Counts typeWithoutSuccess) {
     Counts total = total();
-    double otherRate = (double) total.ok() / Math.max(1, total.invoked() - failed.invoked());
-    return failed.invoked() * otherRate * otherRate;
+    double otherRate =
+        (double) total.ok() / Math.max(1, total.invoked() - typeWithoutSuccess.invoked());
+    return typeWithoutSuccess.invoked() * otherRate * otherRate;
   }
 
   private static String errorSuffix(Optional<String> error) {

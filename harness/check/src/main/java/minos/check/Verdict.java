@@ -11,8 +11,8 @@ import minos.check.proof.ViolationExplainer;
  * The result of a check, with its reasons.
  *
  * @param checker the name of the checker
- * @param reasons full sentences. A valid verdict may have none; any other has at least one. Combine them with
- *     {@link Reasons}, which keeps the operation references that reports show as times
+ * @param reasons full sentences. A valid verdict may have none; any other has at least one. Combine
+ *     them with {@link Reasons}, which keeps the operation references that reports show as times
  * @param parts sub-verdicts, such as one for each key; may be empty
  * @param counterexample this verdict's own counterexample; parts have their own
  */
@@ -62,13 +62,13 @@ public record Verdict(
     for (Verdict part : parts) {
       validity = validity.and(part.validity());
       for (Reason reason : Reasons.unwrap(part.reasons())) {
-        reasons.add(Reason.of(prefix(checker, part), reason));
+        reasons.add(Reason.of(reasonPrefix(checker, part), reason));
       }
     }
     return new Verdict(validity, checker, Reasons.of(reasons), List.copyOf(parts));
   }
 
-  private static String prefix(String checker, Verdict part) {
+  private static String reasonPrefix(String checker, Verdict part) {
     return part.checker.equals(checker) ? "" : part.checker + ": ";
   }
 }

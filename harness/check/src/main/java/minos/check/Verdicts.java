@@ -39,7 +39,7 @@ public final class Verdicts {
    * The operations of the smallest counterexample in a verdict or its parts; empty if there is
    * none.
    */
-  public static List<Operation> contradiction(Verdict verdict) {
+  public static List<Operation> smallestContradiction(Verdict verdict) {
     return counterexamples(verdict)
         .map(Counterexample::core)
         .min(Comparator.comparingInt(List::size))

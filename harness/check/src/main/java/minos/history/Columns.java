@@ -75,8 +75,8 @@ public final class Columns {
   }
 
   /** The event at this position, packed into an int; {@link Events} decodes it. */
-  public int event(int event) {
-    return events[event];
+  public int event(int position) {
+    return events[position];
   }
 
   public Values values() {
@@ -260,20 +260,20 @@ public final class Columns {
       }
     }
     int[] order = new int[isMoved.length];
-    int next = 0;
-    int placed = 0;
+    int nextMoved = 0;
+    int orderSize = 0;
     for (int event = 0; event < isMoved.length; event++) {
-      while (next < movedCount
-          && invocationTime.applyAsLong(Events.operationOf(movedEvents[next]))
+      while (nextMoved < movedCount
+          && invocationTime.applyAsLong(Events.operationOf(movedEvents[nextMoved]))
               <= builder.times[event]) {
-        order[placed++] = movedEvents[next++];
+        order[orderSize++] = movedEvents[nextMoved++];
       }
       if (!isMoved[event]) {
-        order[placed++] = events[event];
+        order[orderSize++] = events[event];
       }
     }
-    while (next < movedCount) {
-      order[placed++] = movedEvents[next++];
+    while (nextMoved < movedCount) {
+      order[orderSize++] = movedEvents[nextMoved++];
     }
     return new Columns(builder, order);
   }

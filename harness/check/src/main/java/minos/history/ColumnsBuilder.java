@@ -142,17 +142,17 @@ public final class ColumnsBuilder {
       long time,
       int processId,
       Op.Type type,
-      int name,
-      int object,
+      int nameId,
+      int keyId,
       int value,
       int extra) {
     int processIndex = indexOfProcess(processId);
     int processState = processStates[processIndex];
     boolean isInOrder = index > lastIndex && time >= lastTime;
     boolean fitsProcess =
-        type == Op.Type.INVOKE ? processState == IDLE : matchesOpenOp(processState, name, object);
+        type == Op.Type.INVOKE ? processState == IDLE : matchesOpenOp(processState, nameId, keyId);
     if (!isInOrder || !fitsProcess) {
-      String nameText = String.valueOf(values.get(name));
+      String nameText = String.valueOf(values.get(nameId));
       return Optional.of(
           describeError(
               new Op(
@@ -161,14 +161,14 @@ public final class ColumnsBuilder {
                   processId,
                   type,
                   nameText,
-                  values.get(object),
+                  values.get(keyId),
                   values.get(value),
                   /* extra= */ Map.of())));
     }
     lastIndex = index;
     lastTime = time;
     if (type == Op.Type.INVOKE) {
-      invoke(processIndex, name, object, value);
+      invoke(processIndex, nameId, keyId, value);
     } else {
       complete(processIndex, processState, type, value);
     }
@@ -183,29 +183,30 @@ public final class ColumnsBuilder {
   }
 
   /** Whether an op matches the name and key of its process's open operation. */
-  public boolean mayComplete(Op op) {
+  public boolean matchesOpenOperation(Op op) {
     int processIndex = indexOfProcess(op.process());
     return matchesOpenOp(processStates[processIndex], values.of(op.f()), values.of(op.key()));
   }
 
   /** Whether an operation has this name. */
-  public boolean hasOperation(String name) {
+  public boolean hasOperationNamed(String name) {
     return operationNames.find(values.find(name)) >= 0;
   }
 
   /** Reserves a process number for later events; returns false if it is in use. */
-  public boolean reserveProcess(int processId) {
+  public boolean tryReserveProcess(int processId) {
     int countBefore = processes.size();
     return indexOfProcess(processId) == countBefore;
   }
 
   /** The invocation or completion with this index. */
   public Optional<Op> opAt(long index) {
-    long at = indices.length == 0 ? index : Arrays.binarySearch(indices, 0, eventCount, index);
-    if (at < 0 || at >= eventCount) {
+    long position =
+        indices.length == 0 ? index : Arrays.binarySearch(indices, 0, eventCount, index);
+    if (position < 0 || position >= eventCount) {
       return Optional.empty();
     }
-    int event = events[(int) at];
+    int event = events[(int) position];
     Operation operation = columns().operation(Events.operationOf(event));
     return Events.isInvocation(event)
         ? Optional.of(operation.invocation())
@@ -236,20 +237,20 @@ public final class ColumnsBuilder {
     return processIndex;
   }
 
-  private boolean matchesOpenOp(int processState, int name, int object) {
+  private boolean matchesOpenOp(int processState, int nameId, int keyId) {
     int openOperation = processState - 1;
     return processState > IDLE
-        && operationNames.key(f[openOperation]) == name
-        && keys.key(key[openOperation]) == object;
+        && operationNames.key(f[openOperation]) == nameId
+        && keys.key(key[openOperation]) == keyId;
   }
 
-  private void invoke(int processIndex, int name, int object, int value) {
+  private void invoke(int processIndex, int nameId, int keyId, int value) {
     if (size == f.length) {
       growOperations();
     }
     process[size] = processIndex;
-    f[size] = operationNames.intern(name);
-    key[size] = keys.intern(object);
+    f[size] = operationNames.intern(nameId);
+    key[size] = keys.intern(keyId);
     argument[size] = value;
     invoked[size] = eventCount;
     completed[size] = Columns.NEVER;
@@ -331,7 +332,15 @@ public final class ColumnsBuilder {
     if (lastIndex >= 0) {
       // A dummy nemesis op gives the check the last index and time, and affects no client.
       rules.checkNext(
-          new Op(lastIndex, lastTime, Op.NEMESIS, Op.Type.INFO, /* f= */ "", /* key= */ null, /* value= */ null, Map.of()));
+          new Op(
+              lastIndex,
+              lastTime,
+              Op.NEMESIS,
+              Op.Type.INFO,
+              /* f= */ "",
+              /* key= */ null,
+              /* value= */ null,
+              Map.of()));
     }
     return rules
         .checkNext(op)

@@ -12,7 +12,7 @@ public final class EmptyInitialValueDetector {
    * Whether keys start as the empty string, as in Porcupine's key-value histories. True if "" was
    * read but never written, and no read returned nil.
    */
-  public static boolean startsWithEmptyString(Columns columns) {
+  public static boolean isInitialValueEmptyString(Columns columns) {
     int emptyStringId = columns.values().find("");
     if (emptyStringId == Values.NONE) {
       return false;

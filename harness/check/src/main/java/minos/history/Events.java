@@ -1,8 +1,8 @@
 package minos.history;
 
 /**
- * Packs events (invocations and completions) into ints, and decodes them. The lowest bit is set for a completion; the other
- * bits are the number of the operation.
+ * Packs events (invocations and completions) into ints, and decodes them. The lowest bit is set for
+ * a completion; the other bits are the number of the operation.
  */
 public final class Events {
   private Events() {}

@@ -32,18 +32,19 @@ public record History(List<Op> ops) {
   /** All operations of clients with their completions, in order of invocation. */
   public List<Operation> operations() {
     List<Operation> operations = new ArrayList<>(ops.size() / 2 + 1);
-    Map<Integer, Integer> open = new HashMap<>();
+    Map<Integer, Integer> positionOfOpenByProcess = new HashMap<>();
     for (Op op : ops) {
       if (op.isByNemesis()) {
         continue;
       }
       if (op.type() == Op.Type.INVOKE) {
-        open.put(op.process(), operations.size());
+        positionOfOpenByProcess.put(op.process(), operations.size());
         operations.add(new Operation(op, Optional.empty()));
       } else {
-        Integer at = open.remove(op.process());
-        if (at != null) {
-          operations.set(at, new Operation(operations.get(at).invocation(), Optional.of(op)));
+        Integer position = positionOfOpenByProcess.remove(op.process());
+        if (position != null) {
+          operations.set(
+              position, new Operation(operations.get(position).invocation(), Optional.of(op)));
         }
       }
     }

@@ -20,7 +20,7 @@ public final class IndependentTuples {
    *
    * @return whether they were split
    */
-  public static boolean split(ColumnsBuilder columns) {
+  public static boolean trySplit(ColumnsBuilder columns) {
     if (!areAllTuples(columns)) {
       return false;
     }
@@ -29,10 +29,10 @@ public final class IndependentTuples {
     for (int operation = 0; operation < columns.size; operation++) {
       int argument = withNestedCas(columns, operation, columns.argument[operation]);
       int result = withNestedCas(columns, operation, columns.result[operation]);
-      int object = values.first(argument);
-      columns.key[operation] = keys.intern(object);
+      int keyId = values.first(argument);
+      columns.key[operation] = keys.intern(keyId);
       columns.argument[operation] = values.second(argument);
-      if (values.first(result) == object) {
+      if (values.first(result) == keyId) {
         columns.result[operation] = values.second(result);
       }
     }
@@ -45,10 +45,11 @@ public final class IndependentTuples {
    */
   private static int withNestedCas(ColumnsBuilder columns, int operation, int value) {
     Values values = columns.values;
-    int pair = values.withoutLast(value);
-    boolean isTriple = pair != Values.NONE && values.first(pair) != Values.NONE;
+    int firstTwo = values.withoutLast(value);
+    boolean isTriple = firstTwo != Values.NONE && values.first(firstTwo) != Values.NONE;
     return isTriple && isCas(columns, operation)
-        ? values.ofPair(values.first(pair), values.ofPair(values.second(pair), values.last(value)))
+        ? values.ofPair(
+            values.first(firstTwo), values.ofPair(values.second(firstTwo), values.last(value)))
         : value;
   }
 
@@ -80,12 +81,12 @@ public final class IndependentTuples {
   private static boolean isTuple(ColumnsBuilder columns, int operation) {
     Values values = columns.values;
     int argument = withNestedCas(columns, operation, columns.argument[operation]);
-    int object = values.first(argument);
-    if (object == Values.NONE || !isKey(values.get(object))) {
+    int keyId = values.first(argument);
+    if (keyId == Values.NONE || !isKey(values.get(keyId))) {
       return false;
     }
-    boolean hasPair = values.first(values.second(argument)) != Values.NONE;
-    return hasPair || !isCas(columns, operation);
+    boolean isValueAPair = values.first(values.second(argument)) != Values.NONE;
+    return isValueAPair || !isCas(columns, operation);
   }
 
   /** Whether a value is a list of steps, such as {@code [["r", 1, nil], ["append", 2, 3]]}. */

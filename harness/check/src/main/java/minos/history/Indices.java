@@ -38,14 +38,14 @@ public final class Indices {
 
   /** The indices in {@code [0, count)} that pass a test; much faster than a stream. */
   public static int[] where(int count, IntPredicate test) {
-    int[] found = new int[count];
+    int[] matches = new int[count];
     int size = 0;
     for (int index = 0; index < count; index++) {
       if (test.test(index)) {
-        found[size++] = index;
+        matches[size++] = index;
       }
     }
-    return Arrays.copyOf(found, size);
+    return Arrays.copyOf(matches, size);
   }
 
   /** Sorts indices by a key, breaking ties by index. */

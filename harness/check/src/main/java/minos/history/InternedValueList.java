@@ -38,8 +38,8 @@ final class InternedValueList extends AbstractList<@Nullable Object> implements 
 
   @Override
   public boolean equals(@Nullable Object other) {
-    if (other instanceof InternedValueList same && same.values == values) {
-      return Arrays.equals(numbers, from, to, same.numbers, same.from, same.to);
+    if (other instanceof InternedValueList otherList && otherList.values == values) {
+      return Arrays.equals(numbers, from, to, otherList.numbers, otherList.from, otherList.to);
     }
     return super.equals(other);
   }

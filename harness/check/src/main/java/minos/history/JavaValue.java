@@ -34,7 +34,7 @@ public record JavaValue(Object value) {
       case List<?> list -> list.stream().allMatch(JavaValue::isJson);
       case Map<?, ?> map ->
           map.entrySet().stream()
-              .allMatch(it -> it.getKey() instanceof String && isJson(it.getValue()));
+              .allMatch(entry -> entry.getKey() instanceof String && isJson(entry.getValue()));
       case null, default ->
           !(value instanceof Record
               || value instanceof Enum
@@ -96,9 +96,9 @@ public record JavaValue(Object value) {
 
   private static List<@Nullable Object> mapEach(
       Collection<?> values, Function<@Nullable Object, @Nullable Object> mapper) {
-    List<@Nullable Object> changed = new ArrayList<>();
-    values.forEach(value -> changed.add(mapper.apply(value)));
-    return Collections.unmodifiableList(changed);
+    List<@Nullable Object> mapped = new ArrayList<>();
+    values.forEach(value -> mapped.add(mapper.apply(value)));
+    return Collections.unmodifiableList(mapped);
   }
 
   /**

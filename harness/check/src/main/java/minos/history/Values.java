@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interns the values of a history: equal values get equal ids, and nil gets {@link #NIL}. Integers
- * and lists are stored in primitive arrays. Other types have few distinct values and stay objects. An {@code int} named {@code value} or {@code list} is an id.
+ * and lists are stored in primitive arrays. Other types have few distinct values and stay objects.
+ * An {@code int} named {@code value} or {@code list} is an id.
  *
  * <p>A list is stored as (prefix, last element), so all reads of a growing list need no more memory
- * than the longest read. A list of two is stored as a pair of its elements instead: [a, b, c] is LIST(PAIR(a, b), c).
+ * than the longest read. A list of two is stored as a pair of its elements instead: [a, b, c] is
+ * LIST(PAIR(a, b), c).
  */
 public final class Values {
   public static final int NIL = 0;
@@ -29,7 +31,7 @@ public final class Values {
   private static final byte OTHER = 4;
 
   /** The content of the empty list. */
-  private static final long EMPTY = -1;
+  private static final long EMPTY_LIST = -1;
 
   private byte[] typeTags = new byte[CAPACITY_MIN];
 
@@ -41,6 +43,7 @@ public final class Values {
 
   private int size = 1;
   private boolean hasNestedLists;
+
   /** A hash table of ids with linear probing; {@link #NIL} marks a free slot. */
   private int[] table = new int[2 * CAPACITY_MIN];
 
@@ -121,7 +124,7 @@ public final class Values {
   /** The list minus its last element; {@link #NONE} if it has fewer than three elements. */
   public int withoutLast(int list) {
     int rest = typeTags[list] == LIST ? highId(list) : NONE;
-    return rest == NONE || contents[rest] == EMPTY ? NONE : rest;
+    return rest == NONE || contents[rest] == EMPTY_LIST ? NONE : rest;
   }
 
   /** The length of each value that is a list; 0 for all others. */
@@ -130,7 +133,7 @@ public final class Values {
     for (int value = 1; value < size; value++) {
       if (typeTags[value] == PAIR) {
         lengths[value] = 2;
-      } else if (typeTags[value] == LIST && contents[value] != EMPTY) {
+      } else if (typeTags[value] == LIST && contents[value] != EMPTY_LIST) {
         lengths[value] = lengths[highId(value)] + 1; // the prefix has a smaller id
       }
     }
@@ -140,7 +143,7 @@ public final class Values {
   private int length(int value) {
     int length = 0;
     int rest = value;
-    for (; typeTags[rest] == LIST && contents[rest] != EMPTY; length++) {
+    for (; typeTags[rest] == LIST && contents[rest] != EMPTY_LIST; length++) {
       rest = highId(rest);
     }
     return typeTags[rest] == PAIR ? length + 2 : length;
@@ -183,7 +186,7 @@ public final class Values {
   public int ofList(int[] elements, int from, int to) {
     if (to - from < 2) {
       hasNestedLists |= from < to && isList(elements[from]);
-      int empty = of(LIST, EMPTY);
+      int empty = of(LIST, EMPTY_LIST);
       return from == to ? empty : of(LIST, pack(empty, elements[from]));
     }
     int list = ofPair(elements[from], elements[from + 1]);
@@ -237,16 +240,14 @@ public final class Values {
       }
     }
     if (elements.length < 2) {
-      int empty = lookup(LIST, EMPTY);
-      return empty == NONE || elements.length == 0
-          ? empty
-          : lookup(LIST, pack(empty, elements[0]));
+      int empty = lookup(LIST, EMPTY_LIST);
+      return empty == NONE || elements.length == 0 ? empty : lookup(LIST, pack(empty, elements[0]));
     }
-    int found = lookup(PAIR, pack(elements[0], elements[1]));
-    for (int at = 2; at < elements.length && found != NONE; at++) {
-      found = lookup(LIST, pack(found, elements[at]));
+    int listId = lookup(PAIR, pack(elements[0], elements[1]));
+    for (int at = 2; at < elements.length && listId != NONE; at++) {
+      listId = lookup(LIST, pack(listId, elements[at]));
     }
-    return found;
+    return listId;
   }
 
   private int lookup(byte typeTag, long content) {
@@ -259,10 +260,10 @@ public final class Values {
     if (cachedId != null) {
       return cachedId;
     }
-    int number = append(OTHER, others.size());
+    int id = append(OTHER, others.size());
     others.add(Objects.requireNonNull(value));
-    otherIds.put(value, number);
-    return number;
+    otherIds.put(value, id);
+    return id;
   }
 
   private int of(byte typeTag, long content) {
@@ -284,9 +285,9 @@ public final class Values {
       enlargeTable();
       slot = slot(typeTag, content);
     }
-    int number = append(typeTag, content);
-    table[slot] = number;
-    return number;
+    int id = append(typeTag, content);
+    table[slot] = id;
+    return id;
   }
 
   private int append(byte typeTag, long content) {
@@ -303,8 +304,7 @@ public final class Values {
   private int slot(byte typeTag, long content) {
     int mask = table.length - 1;
     int slot = DenseNumbering.hash(content + typeTag) & mask;
-    while (table[slot] != NIL
-        && !hasContent(table[slot], typeTag, content)) {
+    while (table[slot] != NIL && !hasContent(table[slot], typeTag, content)) {
       slot = (slot + 1) & mask;
     }
     return slot;

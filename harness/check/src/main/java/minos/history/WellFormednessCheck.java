@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * one open operation.
  */
 public final class WellFormednessCheck {
-  private final Map<Integer, Op> open = new HashMap<>();
-  private final Set<Integer> crashed = new HashSet<>();
+  private final Map<Integer, Op> openInvocations = new HashMap<>();
+  private final Set<Integer> crashedProcesses = new HashSet<>();
   private @Nullable Op previousOp;
 
   /** Returns an error message for the next op; empty if the op is well-formed. */
@@ -47,21 +47,21 @@ public final class WellFormednessCheck {
   }
 
   private Optional<String> checkInvocation(Op op) {
-    if (crashed.contains(op.process())) {
+    if (crashedProcesses.contains(op.process())) {
       return Optional.of(
           "process %d invokes %s after its info; use a new process number"
               .formatted(op.process(), op.f()));
     }
-    Op before = open.put(op.process(), op);
-    return before == null
+    Op stillOpen = openInvocations.put(op.process(), op);
+    return stillOpen == null
         ? Optional.empty()
         : Optional.of(
             "process %d invokes %s before its %s (index %d) has completed; record the completion first"
-                .formatted(op.process(), op.f(), before.f(), before.index()));
+                .formatted(op.process(), op.f(), stillOpen.f(), stillOpen.index()));
   }
 
   private Optional<String> checkCompletion(Op op) {
-    Op invocation = open.remove(op.process());
+    Op invocation = openInvocations.remove(op.process());
     if (invocation == null) {
       return Optional.of(
           "process %d completes %s without invoking it; record the invocation first"
@@ -78,7 +78,7 @@ public final class WellFormednessCheck {
               .formatted(op.process(), op.f(), op.key(), invocation.key(), invocation.index()));
     }
     if (op.type() == Op.Type.INFO) {
-      crashed.add(op.process());
+      crashedProcesses.add(op.process());
     }
     return Optional.empty();
   }

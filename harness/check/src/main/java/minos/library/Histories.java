@@ -1,6 +1,5 @@
 package minos.library;
 
-import minos.history.read.event.HistoryAssembler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import minos.history.read.FilePerClientFolder;
 import minos.history.read.HistoryPostProcessor;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
+import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.MissingEventCounts;
 import minos.history.read.jepsen.JepsenRunFolder;
 import minos.history.read.operation.OperationHistoryBuilder;
@@ -44,14 +44,14 @@ public final class Histories {
     builder.keepOriginalProcesses();
     for (TimedCall timed : calls) {
       Call call = timed.call();
-      RequestOutcome exchange =
+      RequestOutcome outcome =
           new RequestOutcome(
               call.f(),
               JavaValue.wrap(call.argument()),
               JavaValue.wrap(call.result()),
               call.known() ? Op.Type.OK : Op.Type.INFO);
       builder.add(
-          timed.client(), JavaValue.toJson(timed.key()), exchange, timed.start(), timed.end());
+          timed.client(), JavaValue.toJson(timed.key()), outcome, timed.start(), timed.end());
     }
     HistoryAssembler assembler = builder.build();
     return assembler.builder().columns().history();
@@ -111,10 +111,10 @@ public final class Histories {
     }
     try {
       if (!Files.isDirectory(file)) {
-        return HistoryReader.load(file, false, names);
+        return HistoryReader.load(file, /* lenient= */ false, names);
       }
       try (InputStream in = FilePerClientFolder.open(FilePerClientFolder.clientFiles(file))) {
-        return HistoryReader.load(in, file.toString(), false, names);
+        return HistoryReader.load(in, file.toString(), /* lenient= */ false, names);
       }
     } catch (MalformedHistoryException e) {
       throw new IOException(e.getMessage(), e);
@@ -132,7 +132,12 @@ public final class Histories {
     if (!isForCustomModel) {
       HistoryPostProcessor.markRefusedAsFailed(builder, warnings::add);
     }
-    return new LoadedHistory(builder.columns(), warnings, /* skippedLines= */ 0, MissingEventCounts.NONE, /* notes= */ List.of());
+    return new LoadedHistory(
+        builder.columns(),
+        warnings,
+        /* skippedLines= */ 0,
+        MissingEventCounts.NONE,
+        /* notes= */ List.of());
   }
 
   private static Op withJsonValue(Op op) {

@@ -44,7 +44,7 @@ public final class HistoryCheck {
     this.verdict = verdict;
     this.warnings = warnings;
     this.smallestContradiction =
-        Contradiction.of(verdict).map(RecordedTimes.forCharts(columns)::of);
+        Contradiction.of(verdict).map(RecordedTimes.forCharts(columns)::forDisplay);
   }
 
   /** Finds the checkers for a history, the most likely first. */
@@ -61,7 +61,10 @@ public final class HistoryCheck {
   }
 
   public static HistoryCheck of(History history, Limits limits) {
-    return run(Histories.load(history, false), autoChooser(JepsenTest.NONE), limits);
+    return run(
+        Histories.load(history, /* isForCustomModel= */ false),
+        autoChooser(JepsenTest.NONE),
+        limits);
   }
 
   /**
@@ -89,7 +92,7 @@ public final class HistoryCheck {
   }
 
   public static HistoryCheck ofIsolation(String level, History history, Limits limits) {
-    return run(Histories.load(history, false), levelChooser(level), limits);
+    return run(Histories.load(history, /* isForCustomModel= */ false), levelChooser(level), limits);
   }
 
   /** Checks the transactions in a file. Also accepts formats without timestamps. */
@@ -125,7 +128,9 @@ public final class HistoryCheck {
   static List<ChosenChecker> explicitChoice(Checker checker, String model) {
     return List.of(
         new ChosenChecker(
-            checker, new AssumedModel(model, /* initial= */ null, AssumedModel.Source.ASKED), checker.name()));
+            checker,
+            new AssumedModel(model, /* initial= */ null, AssumedModel.Source.ASKED),
+            checker.name()));
   }
 
   static HistoryCheck run(LoadedHistory loaded, CheckerChooser chooser, Limits limits) {
@@ -137,10 +142,10 @@ public final class HistoryCheck {
       AmbiguousModelCheck.Result result =
           history.check(
               choices,
-              false,
-              it ->
+              /* needsCompletions= */ false,
+              choice ->
                   ComposedChecker.verdictOrUnknown(
-                      it.checker().name(), () -> it.checker().check(columns, budget)));
+                      choice.checker().name(), () -> choice.checker().check(columns, budget)));
       return new HistoryCheck(
           columns,
           result.verdict(),
@@ -166,7 +171,7 @@ public final class HistoryCheck {
 
   /** The few operations that show a violation; empty if there is no violation. */
   public List<Operation> contradiction() {
-    return Verdicts.contradiction(verdict);
+    return Verdicts.smallestContradiction(verdict);
   }
 
   /** The contradiction as SVG source; empty if there is no contradiction. */

@@ -76,7 +76,7 @@ public final class LinearizabilityCheck {
    */
   public Optional<List<Operation>> order() {
     return verdict().validity() == Validity.VALID
-        ? WitnessSearch.ofHistory(checker, columns, new Budget(limits, System::nanoTime))
+        ? WitnessSearch.linearizeHistory(checker, columns, new Budget(limits, System::nanoTime))
         : Optional.empty();
   }
 

@@ -32,14 +32,20 @@ public record TimedCall(int client, @Nullable Object key, Call call, long start,
       @Nullable Object result,
       long start,
       long end) {
-    return new TimedCall(client, /* key= */ null, new Call(f, argument, true, result), start, end);
+    return new TimedCall(
+        client, /* key= */ null, new Call(f, argument, /* known= */ true, result), start, end);
   }
 
   /**
    * A call without an answer, as after a timeout: it may take effect at any later time, or never.
    */
   public static TimedCall unknown(int client, String f, @Nullable Object argument, long start) {
-    return new TimedCall(client, /* key= */ null, new Call(f, argument, false, /* result= */ null), start, /* end= */ start);
+    return new TimedCall(
+        client,
+        /* key= */ null,
+        new Call(f, argument, /* known= */ false, /* result= */ null),
+        start,
+        /* end= */ start);
   }
 
   /** Returns a copy of this call with the given key. */

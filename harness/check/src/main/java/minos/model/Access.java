@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 public record Access(boolean finds, @Nullable Object found, boolean leaves, @Nullable Object left) {
 
   /** A no-op: legal in every state, and writes nothing. */
-  public static final Access NONE = new Access(false, null, false, null);
+  public static final Access NONE = new Access(/* finds= */ false, null, /* leaves= */ false, null);
 
   static Access read(@Nullable Object expected) {
-    return new Access(true, expected, false, null);
+    return new Access(/* finds= */ true, expected, /* leaves= */ false, null);
   }
 
   static Access write(@Nullable Object written) {
-    return new Access(false, null, true, written);
+    return new Access(/* finds= */ false, null, /* leaves= */ true, written);
   }
 
   static Access swap(@Nullable Object expected, @Nullable Object written) {
-    return new Access(true, expected, true, written);
+    return new Access(/* finds= */ true, expected, /* leaves= */ true, written);
   }
 }

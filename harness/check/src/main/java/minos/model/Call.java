@@ -24,8 +24,9 @@ public record Call(String f, @Nullable Object argument, boolean known, @Nullable
   /** Converts an operation of a history to a call. */
   public static Call of(Operation operation) {
     return operation.isOk()
-        ? new Call(operation.f(), operation.invocation().value(), true, operation.result())
-        : new Call(operation.f(), operation.invocation().value(), false, null);
+        ? new Call(
+            operation.f(), operation.invocation().value(), /* known= */ true, operation.result())
+        : new Call(operation.f(), operation.invocation().value(), /* known= */ false, null);
   }
 
   /** Converts an operation to the call that this model expects. */

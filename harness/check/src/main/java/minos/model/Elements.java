@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set with {@code add}, {@code remove}, {@code contains} and {@code read}. The first three may
- * return {@code [element, boolean]}, where the boolean is what {@code java.util.Set} would return. Other results of
- * add and remove are not checked. {@code read} returns each element once, in any order; a null read
- * matches any state.
+ * return {@code [element, boolean]}, where the boolean is what {@code java.util.Set} would return.
+ * Other results of add and remove are not checked. {@code read} returns each element once, in any
+ * order; a null read matches any state.
  */
 public record Elements() implements Model<Set<Object>> {
 

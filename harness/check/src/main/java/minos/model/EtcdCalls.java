@@ -26,7 +26,7 @@ public final class EtcdCalls {
   /** The revision of the store after the call. */
   public static Optional<Long> revision(Call call) {
     Object reported = call.result() instanceof Map<?, ?> result ? result.get("revision") : null;
-    return Optional.ofNullable(reported).map(EtcdCalls::number);
+    return Optional.ofNullable(reported).map(EtcdCalls::asLong);
   }
 
   /**
@@ -46,7 +46,8 @@ public final class EtcdCalls {
     return Set.of("revision", "succeeded", "results").containsAll(txn.keySet())
         && Objects.requireNonNullElse(txn.get("results"), List.of()) instanceof List<?> results
         && results.stream()
-            .allMatch(result -> !(result instanceof Map<?, ?> range) || isRangeFullyCheckable(range));
+            .allMatch(
+                result -> !(result instanceof Map<?, ?> range) || isRangeFullyCheckable(range));
   }
 
   private static boolean isRangeFullyCheckable(Map<?, ?> range) {
@@ -59,9 +60,9 @@ public final class EtcdCalls {
    * revision.
    */
   public static Optional<Long> readRevision(Call call) {
-    Object requested = map(call.argument()).get("at");
+    Object requested = asMap(call.argument()).get("at");
     Object at = requested != null ? requested : result(call).get("at");
-    return at != null ? Optional.of(number(at)) : revision(call);
+    return at != null ? Optional.of(asLong(at)) : revision(call);
   }
 
   /** The keys and values that a transaction may put, in either branch. */
@@ -69,20 +70,20 @@ public final class EtcdCalls {
     return possibleSteps(call, "put")
         .map(step ->
             Map.<String, Object>entry(
-                string(elementAt(step, 1)), Objects.requireNonNullElse(elementAt(step, 2), "")))
+                asString(elementAt(step, 1)), Objects.requireNonNullElse(elementAt(step, 2), "")))
         .toList();
   }
 
   /** The keys that a transaction may delete, in either branch. */
   public static List<String> possibleDeletes(Call call) {
-    return possibleSteps(call, "delete").map(step -> string(elementAt(step, 1))).toList();
+    return possibleSteps(call, "delete").map(step -> asString(elementAt(step, 1))).toList();
   }
 
   /** The steps of one kind in both branches. A step is {@code [kind, key, ...]}. */
   private static Stream<List<?>> possibleSteps(Call call, String kind) {
     return Stream.of("then", "else")
-        .flatMap(branch -> list(map(call.argument()).get(branch)).stream())
-        .<List<?>>map(EtcdCalls::list)
+        .flatMap(branch -> asList(asMap(call.argument()).get(branch)).stream())
+        .<List<?>>map(EtcdCalls::asList)
         .filter(step -> kind.equals(elementAt(step, 0)));
   }
 
@@ -91,20 +92,20 @@ public final class EtcdCalls {
     Map<String, @Nullable Object> changes = new TreeMap<>();
     List<?> steps = executedSteps(call);
     for (int i = 0; i < steps.size(); i++) {
-      List<?> step = list(steps.get(i));
+      List<?> step = asList(steps.get(i));
       // A put is ["put", key, value]. Skip one with a lease as its fourth element: it does nothing
       // if the lease has ended.
       if ("put".equals(elementAt(step, 0)) && step.size() == 3) {
-        changes.put(string(step.get(1)), step.get(2));
+        changes.put(asString(step.get(1)), step.get(2));
       } else if ("delete".equals(elementAt(step, 0)) && deletedOneKey(call, i)) {
-        changes.put(string(elementAt(step, 1)), null);
+        changes.put(asString(elementAt(step, 1)), null);
       }
     }
     return changes;
   }
 
   private static boolean deletedOneKey(Call txn, int stepIndex) {
-    Object deletedCount = elementAt(list(result(txn).get("results")), stepIndex);
+    Object deletedCount = elementAt(asList(result(txn).get("results")), stepIndex);
     return Objects.equals(deletedCount, 1L);
   }
 
@@ -120,7 +121,7 @@ public final class EtcdCalls {
       return observedKeys(result(call), readRevision(call).orElseThrow()).toList();
     }
     // The transaction may have created this revision, so its reads hold only up to the one before.
-    return list(result(call).get("results")).stream()
+    return asList(result(call).get("results")).stream()
         .flatMap(reported ->
             reported instanceof Map<?, ?> range
                 ? observedKeys(range, revision - 1)
@@ -131,12 +132,12 @@ public final class EtcdCalls {
 
   private static Stream<ObservedKey> observedKeys(Map<?, ?> range, long unchangedUntil) {
     // An entry begins with [key, value, mod revision].
-    return list(range.get("found")).stream()
-        .map(EtcdCalls::list)
+    return asList(range.get("found")).stream()
+        .map(EtcdCalls::asList)
         .filter(entry -> elementAt(entry, 2) != null)
         .map(entry ->
             new ObservedKey(
-                string(entry.getFirst()), entry.get(1), number(entry.get(2)), unchangedUntil));
+                asString(entry.getFirst()), entry.get(1), asLong(entry.get(2)), unchangedUntil));
   }
 
   /**
@@ -145,23 +146,23 @@ public final class EtcdCalls {
    */
   private static List<?> executedSteps(Call call) {
     return call.f().equals("txn") && result(call).get("succeeded") instanceof Boolean succeeded
-        ? list(map(call.argument()).get(succeeded ? "then" : "else"))
+        ? asList(asMap(call.argument()).get(succeeded ? "then" : "else"))
         : List.of();
   }
 
   /** Returns the result of a call; empty if it is unknown or nil. */
   static Map<?, ?> result(Call call) {
-    return call.known() && call.result() != null ? map(call.result()) : Map.of();
+    return call.known() && call.result() != null ? asMap(call.result()) : Map.of();
   }
 
-  static Map<?, ?> map(@Nullable Object value) {
+  static Map<?, ?> asMap(@Nullable Object value) {
     if (value instanceof Map<?, ?> map) {
       return map;
     }
     throw unexpected("an object", value);
   }
 
-  static List<?> list(@Nullable Object value) {
+  static List<?> asList(@Nullable Object value) {
     if (value == null) {
       return List.of();
     }
@@ -171,14 +172,14 @@ public final class EtcdCalls {
     throw unexpected("a list", value);
   }
 
-  static String string(@Nullable Object value) {
+  static String asString(@Nullable Object value) {
     if (value instanceof String text) {
       return text;
     }
     throw unexpected("a string", value);
   }
 
-  static long number(@Nullable Object value) {
+  static long asLong(@Nullable Object value) {
     if (value instanceof Long number) {
       return number;
     }

@@ -1,11 +1,11 @@
 package minos.model;
 
+import static minos.model.EtcdCalls.asList;
+import static minos.model.EtcdCalls.asLong;
+import static minos.model.EtcdCalls.asMap;
+import static minos.model.EtcdCalls.asString;
 import static minos.model.EtcdCalls.elementAt;
-import static minos.model.EtcdCalls.list;
-import static minos.model.EtcdCalls.map;
-import static minos.model.EtcdCalls.number;
 import static minos.model.EtcdCalls.result;
-import static minos.model.EtcdCalls.string;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -72,12 +72,12 @@ public final class EtcdStore implements Model<EtcdStore.State> {
       case "txn" -> stepTxn(state, call);
       case "grant" -> {
         Set<Long> leases = new TreeSet<>(state.leases());
-        leases.add(number(call.argument()));
+        leases.add(asLong(call.argument()));
         yield stateIfRevisionMatches(
             new State(state.revision(), state.entries(), leases), call, call.result());
       }
       case "revoke" ->
-          stateIfRevisionMatches(revokeLease(state, number(call.argument())), call, call.result());
+          stateIfRevisionMatches(revokeLease(state, asLong(call.argument())), call, call.result());
       default -> throw new UnknownOperationException(this, "range, txn, grant and revoke", call);
     };
   }
@@ -87,8 +87,8 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     return call.f().equals("range")
         || (call.f().equals("txn")
             && List.of("then", "else").stream()
-                .flatMap(branch -> list(map(call.argument()).get(branch)).stream())
-                .allMatch(step -> list(step).getFirst().equals("range")));
+                .flatMap(branch -> asList(asMap(call.argument()).get(branch)).stream())
+                .allMatch(step -> asList(step).getFirst().equals("range")));
   }
 
   @Override
@@ -104,7 +104,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
    */
   public boolean resultMatches(State state, Call call) {
     return call.f().equals("range")
-        ? rangeMatches(state.entries(), map(call.argument()), result(call))
+        ? rangeMatches(state.entries(), asMap(call.argument()), result(call))
         : step(state, call).isPresent();
   }
 
@@ -113,18 +113,18 @@ public final class EtcdStore implements Model<EtcdStore.State> {
    * calls.
    */
   public static Optional<Map<String, Entry>> allEntries(Call call) {
-    if (!call.f().equals("range") || !map(call.argument()).isEmpty()) {
+    if (!call.f().equals("range") || !asMap(call.argument()).isEmpty()) {
       return Optional.empty();
     }
     Map<String, Entry> entries = new TreeMap<>();
-    for (Object each : list(result(call).get("found"))) {
-      List<?> reported = list(each); // [key, value, mod revision, version]
+    for (Object each : asList(result(call).get("found"))) {
+      List<?> reported = asList(each); // [key, value, mod revision, version]
       entries.put(
-          string(elementAt(reported, 0)),
+          asString(elementAt(reported, 0)),
           new Entry(
               Objects.requireNonNullElse(elementAt(reported, 1), ""),
-              number(elementAt(reported, 2)),
-              number(elementAt(reported, 3)),
+              asLong(elementAt(reported, 2)),
+              asLong(elementAt(reported, 3)),
               NO_LEASE));
     }
     return Optional.of(entries);
@@ -138,9 +138,9 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   }
 
   private static Optional<State> stepRange(State state, Call call) {
-    Map<?, ?> range = map(call.argument());
+    Map<?, ?> range = asMap(call.argument());
     Map<?, ?> result = result(call);
-    long readRevision = range.get("at") == null ? state.revision() : number(range.get("at"));
+    long readRevision = range.get("at") == null ? state.revision() : asLong(range.get("at"));
     if (!call.known()) {
       return Optional.of(state);
     }
@@ -170,16 +170,16 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     if (result.get("found") == null) {
       return true;
     }
-    long limit = range.get("limit") == null ? entriesInRange.size() : number(range.get("limit"));
-    List<?> found = list(result.get("found"));
+    long limit = range.get("limit") == null ? entriesInRange.size() : asLong(range.get("limit"));
+    List<?> found = asList(result.get("found"));
     return found.size() == Math.min(limit, entriesInRange.size())
         && IntStream.range(0, found.size())
-            .allMatch(i -> entryMatches(list(found.get(i)), entriesInRange.get(i)));
+            .allMatch(i -> entryMatches(asList(found.get(i)), entriesInRange.get(i)));
   }
 
   private static boolean isInRange(String key, Map<?, ?> range) {
-    return (range.get("from") == null || key.compareTo(string(range.get("from"))) >= 0)
-        && (range.get("to") == null || key.compareTo(string(range.get("to"))) < 0);
+    return (range.get("from") == null || key.compareTo(asString(range.get("from"))) >= 0)
+        && (range.get("to") == null || key.compareTo(asString(range.get("to"))) < 0);
   }
 
   /** Whether a reported {@code [key, value, mod revision, version]} matches the actual entry. */
@@ -193,30 +193,30 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   }
 
   private static Optional<State> stepTxn(State state, Call call) {
-    Map<?, ?> transaction = map(call.argument());
+    Map<?, ?> transaction = asMap(call.argument());
     boolean succeeds =
-        list(transaction.get("if")).stream()
-            .allMatch(condition -> conditionHolds(state, list(condition)));
+        asList(transaction.get("if")).stream()
+            .allMatch(condition -> conditionHolds(state, asList(condition)));
     Map<?, ?> result = result(call);
     if (result.get("succeeded") instanceof Boolean reported && reported != succeeds) {
       return Optional.empty();
     }
-    List<?> steps = list(transaction.get(succeeds ? "then" : "else"));
-    List<?> results = list(result.get("results"));
+    List<?> steps = asList(transaction.get(succeeds ? "then" : "else"));
+    List<?> results = asList(result.get("results"));
     TreeMap<String, Entry> entries = new TreeMap<>(state.entries());
     long nextRevision = state.revision() + 1;
     boolean hasChanged = false;
     for (int i = 0; i < steps.size(); i++) {
-      List<?> step = list(steps.get(i));
+      List<?> step = asList(steps.get(i));
       Object reported = elementAt(results, i);
       switch (String.valueOf(step.getFirst())) {
         case "put" -> {
           // The step is ["put", key, value] or ["put", key, value, lease].
-          long lease = step.size() < 4 ? NO_LEASE : number(step.get(3));
+          long lease = step.size() < 4 ? NO_LEASE : asLong(step.get(3));
           if (lease == NO_LEASE || state.leases().contains(lease)) {
             put(
                 entries,
-                string(step.get(1)),
+                asString(step.get(1)),
                 Objects.requireNonNull(step.get(2)),
                 nextRevision,
                 lease);
@@ -224,7 +224,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
           }
         }
         case "delete" -> {
-          boolean existed = entries.remove(string(step.get(1))) != null;
+          boolean existed = entries.remove(asString(step.get(1))) != null;
           hasChanged |= existed;
           int deletedCount = existed ? 1 : 0;
           if (!matchesIfReported(reported, deletedCount)) {
@@ -232,7 +232,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
           }
         }
         case "range" -> {
-          if (reported != null && !rangeMatches(entries, map(step.get(1)), map(reported))) {
+          if (reported != null && !rangeMatches(entries, asMap(step.get(1)), asMap(reported))) {
             return Optional.empty();
           }
         }
@@ -254,14 +254,14 @@ public final class EtcdStore implements Model<EtcdStore.State> {
    * Whether a condition such as {@code ["x", "revision", 3]} holds; a missing key compares as 0.
    */
   private static boolean conditionHolds(State state, List<?> condition) {
-    Entry entry = state.entries().get(string(condition.get(0)));
+    Entry entry = state.entries().get(asString(condition.get(0)));
     long actual =
-        switch (string(condition.get(1))) {
+        switch (asString(condition.get(1))) {
           case "revision" -> entry == null ? 0 : entry.revision();
           case "version" -> entry == null ? 0 : entry.version();
           default -> throw new IllegalArgumentException("unknown condition: " + condition);
         };
-    return actual == number(condition.get(2));
+    return actual == asLong(condition.get(2));
   }
 
   /** Ends a lease and removes its keys. */
@@ -277,6 +277,6 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   }
 
   private static boolean matchesIfReported(@Nullable Object reported, long actual) {
-    return reported == null || number(reported) == actual;
+    return reported == null || asLong(reported) == actual;
   }
 }

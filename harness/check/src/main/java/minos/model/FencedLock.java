@@ -42,14 +42,14 @@ public record FencedLock() implements Model<FencedLock.State> {
 
   private static Optional<State> acquire(State state, Call call) {
     if (!call.known()) {
-      return state.held() ? Optional.empty() : Optional.of(new State(true, false, state.last()));
+      return state.held()
+          ? Optional.empty()
+          : Optional.of(new State(/* held= */ true, /* known= */ false, state.last()));
     }
     if (!(call.result() instanceof Long token)) {
       throw new IllegalArgumentException("acquire returns a whole number, not " + call.result());
     }
-    return !state.held() && token > state.last()
-        ? Optional.of(heldWith(token))
-        : Optional.empty();
+    return !state.held() && token > state.last() ? Optional.of(heldWith(token)) : Optional.empty();
   }
 
   private static Optional<State> release(State state, Call call) {
@@ -82,11 +82,11 @@ public record FencedLock() implements Model<FencedLock.State> {
   }
 
   private static State free(long lastToken) {
-    return new State(false, false, lastToken);
+    return new State(/* held= */ false, /* known= */ false, lastToken);
   }
 
   private static State heldWith(long token) {
-    return new State(true, true, token);
+    return new State(/* held= */ true, /* known= */ true, token);
   }
 
   @Override

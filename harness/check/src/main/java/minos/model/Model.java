@@ -73,7 +73,8 @@ public interface Model<S> {
    *
    * @param call a successful call with its result; or a call of unknown outcome, which may have any
    *     result
-   * @throws IllegalArgumentException if the model has no such operation, or the call's argument or result is malformed
+   * @throws IllegalArgumentException if the model has no such operation, or the call's argument or
+   *     result is malformed
    */
   Optional<S> step(S state, Call call);
 

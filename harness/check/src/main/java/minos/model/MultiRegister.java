@@ -121,10 +121,10 @@ public final class MultiRegister implements Model<Map<String, Object>> {
       String register = String.valueOf(parts.get(1));
       String verb = String.valueOf(parts.get(0));
       if (verb.equals("read") || verb.equals("r")) {
-        return new Step(true, register, parts.get(2));
+        return new Step(/* isRead= */ true, register, parts.get(2));
       }
       if (verb.equals("write") || verb.equals("w")) {
-        return new Step(false, register, parts.get(2));
+        return new Step(/* isRead= */ false, register, parts.get(2));
       }
     }
     throw new IllegalArgumentException(

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * nil, since Go recorders write nil that way.
  *
  * @param returning the operation that returns the old value: write or append
- * @param atFirst the value before the first write; null for nil
+ * @param initialValue the value before the first write; null for nil
  */
-public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
+public record OldValueStore(OneValue.Deed returning, @Nullable Object initialValue)
     implements Model<Optional<Object>> {
   private static final KeyValue KEY_VALUE = new KeyValue();
 
@@ -21,7 +21,7 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
 
   @Override
   public Optional<Object> initial() {
-    return emptyStringAsNil(atFirst);
+    return emptyStringAsNil(initialValue);
   }
 
   @Override

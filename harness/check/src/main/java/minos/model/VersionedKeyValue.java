@@ -35,12 +35,12 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
 
   private static Optional<VersionedRegister.State> put(VersionedRegister.State state, Call call) {
     VersionedRegister.State requested = parseVersionedValue(call, call.argument());
-    boolean matches = requested.version() == state.version();
+    boolean versionMatches = requested.version() == state.version();
     boolean isPossible =
         switch (call.known() ? String.valueOf(call.result()) : "ErrMaybe") {
-          case "OK" -> matches;
-          case "ErrVersion" -> !matches;
-          case "ErrNoKey" -> !matches && state.version() == 0;
+          case "OK" -> versionMatches;
+          case "ErrVersion" -> !versionMatches;
+          case "ErrNoKey" -> !versionMatches && state.version() == 0;
           case "ErrMaybe" -> true;
           default ->
               throw new IllegalArgumentException(
@@ -51,7 +51,9 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
       return Optional.empty();
     }
     return Optional.of(
-        matches ? new VersionedRegister.State(state.version() + 1, requested.value()) : state);
+        versionMatches
+            ? new VersionedRegister.State(state.version() + 1, requested.value())
+            : state);
   }
 
   private static VersionedRegister.State parseVersionedValue(Call call, @Nullable Object value) {

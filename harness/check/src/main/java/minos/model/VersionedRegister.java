@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record VersionedRegister() implements Model<VersionedRegister.State> {
   private static final int VERSION_INDEX = 0;
   private static final int VALUE_INDEX = 1;
+
   /**
    * The number of changes so far, and the current value; the value is empty before the first write.
    */

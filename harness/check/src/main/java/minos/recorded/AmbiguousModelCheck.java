@@ -40,7 +40,8 @@ public final class AmbiguousModelCheck {
   public static <E extends Exception> Result check(
       CheckerRunner<E> runner, Columns columns, List<ChosenChecker> choices) throws E {
     ChosenChecker first = choices.getFirst();
-    List<Result> results = new ArrayList<>(List.of(new Result(first, runner.check(first), true)));
+    List<Result> results =
+        new ArrayList<>(List.of(new Result(first, runner.check(first), /* isDecided= */ true)));
     // Assume that queues are FIFO; try other orders only if FIFO is violated.
     boolean isFifoQueue = first.model().name().equals(new FifoQueue().name());
     if (isFifoQueue && validity(results.getFirst()) == Validity.VALID) {
@@ -50,7 +51,8 @@ public final class AmbiguousModelCheck {
       if (validity(results.getLast()) == Validity.UNKNOWN) {
         break;
       }
-      results.add(new Result(other, runner.check(other.withoutExplanations()), true));
+      results.add(
+          new Result(other, runner.check(other.withoutExplanations()), /* isDecided= */ true));
     }
     Validity firstValidity = validity(results.getFirst());
     boolean modelsAgree = results.stream().allMatch(result -> validity(result) == firstValidity);
@@ -69,18 +71,21 @@ public final class AmbiguousModelCheck {
     IgnoredResults ignored = new IgnoredResults(columns);
     boolean isValid = validity(result) == Validity.VALID;
     Optional<String> doubt =
-        isValid ? passDoubt(model, ignored, choices) : violationDoubt(result, ignored);
+        isValid ? doubtAboutPass(model, ignored, choices) : doubtAboutViolation(result, ignored);
     if (doubt.isEmpty()) {
       return result;
     }
     String reason =
         "Minos inferred %s, which found %s violation, but %s. If that model is correct, add %s %1$s; see minos list for others."
             .formatted(model.name(), isValid ? "no" : "a", doubt.get(), model.option());
-    return new Result(result.choice(), Verdict.unknown(result.verdict().checker(), reason), false);
+    return new Result(
+        result.choice(),
+        Verdict.unknown(result.verdict().checker(), reason),
+        /* isDecided= */ false);
   }
 
   /** Why a pass with an inferred model cannot be trusted; empty if it can. */
-  private static Optional<String> passDoubt(
+  private static Optional<String> doubtAboutPass(
       AssumedModel model, IgnoredResults ignored, List<ChosenChecker> choices) {
     return switch (model.source()) {
       case ASKED, JEPSEN, RUN -> Optional.empty();
@@ -100,7 +105,7 @@ public final class AmbiguousModelCheck {
     };
   }
 
-  private static Optional<String> violationDoubt(Result result, IgnoredResults ignored) {
+  private static Optional<String> doubtAboutViolation(Result result, IgnoredResults ignored) {
     AssumedModel model = result.choice().model();
     boolean isInferred = model.source() == AssumedModel.Source.OPERATIONS;
     if (validity(result) != Validity.INVALID || !isInferred) {
@@ -137,7 +142,7 @@ public final class AmbiguousModelCheck {
     return new Result(
         choices.getFirst().withModelName(String.join(" or ", names)),
         new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), modelVerdicts),
-        false);
+        /* isDecided= */ false);
   }
 
   private static String verdictWord(Result result) {

@@ -34,7 +34,8 @@ public record CheckerChoice(
   private static final String MULTI_REGISTER = new MultiRegister().name();
 
   /**
-   * In a multi-register history with more transactions than this, cycle detection is faster than the linearizability search.
+   * In a multi-register history with more transactions than this, cycle detection is faster than
+   * the linearizability search.
    */
   private static final int SEARCH_TRANSACTIONS_MAX = 500;
 
@@ -51,7 +52,10 @@ public record CheckerChoice(
 
   public static CheckerChoice defaults() {
     return new CheckerChoice(
-        /* initial= */ null, NilReads.ABSENT, Algorithm.AUTO, Runtime.getRuntime().availableProcessors());
+        /* initial= */ null,
+        NilReads.ABSENT,
+        Algorithm.AUTO,
+        Runtime.getRuntime().availableProcessors());
   }
 
   /**
@@ -60,7 +64,7 @@ public record CheckerChoice(
    */
   public List<ChosenChecker> inferCheckers(Columns columns, JepsenTest test)
       throws UncheckableHistoryException {
-    Optional<String> aggregate = AggregateCheckInference.of(columns, test);
+    Optional<String> aggregate = AggregateCheckInference.inferCheckName(columns, test);
     if (aggregate.isPresent()) {
       return ChosenChecker.ofAggregate(aggregate.get(), test);
     }
@@ -83,16 +87,18 @@ public record CheckerChoice(
    * do.
    */
   public List<AssumedModel> inferredModels(Columns columns) throws UncheckableHistoryException {
-    List<Model<?>> fitting = ModelInference.of(columns);
-    if (fitting.isEmpty()) {
+    List<Model<?>> fittingModels = ModelInference.fittingModels(columns);
+    if (fittingModels.isEmpty()) {
       throw new UncheckableHistoryException(ModelInference.whyNoModelFits(columns));
     }
-    List<Model<?>> compatibleModels =
-        fitting.stream().filter(each -> Models.begins(each, initialValue(each.name()))).toList();
-    List<Model<?>> models = compatibleModels.isEmpty() ? fitting : compatibleModels;
-    return models.stream()
-            .map(each -> assumedModel(each.name(), columns, AssumedModel.Source.OPERATIONS))
+    List<Model<?>> acceptingInitial =
+        fittingModels.stream()
+            .filter(each -> Models.begins(each, initialValue(each.name())))
             .toList();
+    List<Model<?>> models = acceptingInitial.isEmpty() ? fittingModels : acceptingInitial;
+    return models.stream()
+        .map(each -> assumedModel(each.name(), columns, AssumedModel.Source.OPERATIONS))
+        .toList();
   }
 
   /** Pairs a built-in model with its initial value: the user's, or "" if the history implies it. */
@@ -134,11 +140,12 @@ public record CheckerChoice(
   }
 
   /**
-   * Returns the initial value for transaction checks. For formats without timestamps, 0 becomes nil, since the parsers of those formats also convert a read of 0 to nil.
+   * Returns the initial value for transaction checks. For formats without timestamps, 0 becomes
+   * nil, since the parsers of those formats also convert a read of 0 to nil.
    */
   public @Nullable Object txnInitialValue(Columns columns) {
-    boolean isAlreadyNil = !columns.hasRealTime() && "0".equals(initial);
-    return isAlreadyNil ? null : initialValue(AssumedModel.TRANSACTIONS);
+    boolean zeroMeansNil = !columns.hasRealTime() && "0".equals(initial);
+    return zeroMeansNil ? null : initialValue(AssumedModel.TRANSACTIONS);
   }
 
   public @Nullable Object initialValue(String model) {

@@ -45,7 +45,9 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
     AssumedModel.Source source =
         isLevelFromJepsen ? AssumedModel.Source.JEPSEN : AssumedModel.Source.OPERATIONS;
     return new ChosenChecker(
-        checker, new AssumedModel(AssumedModel.TRANSACTIONS, /* initial= */ null, source), checker.name());
+        checker,
+        new AssumedModel(AssumedModel.TRANSACTIONS, /* initial= */ null, source),
+        checker.name());
   }
 
   /** The same checker without explanations of violations. */

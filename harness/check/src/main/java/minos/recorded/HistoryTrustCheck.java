@@ -41,11 +41,11 @@ public final class HistoryTrustCheck {
       MissingEventCounts missingEvents, Verdict verdict, boolean needsCompletions) {
     boolean isInvalid = verdict.validity() == Validity.INVALID;
     boolean isViolationDespiteMissingCompletions = isInvalid && !needsCompletions;
-    boolean uncertain =
+    boolean verdictMayChange =
         isViolationDespiteMissingCompletions
             ? missingEvents.mayCauseFalseAlarm()
             : missingEvents.mayHideViolation();
-    if (!uncertain) {
+    if (!verdictMayChange) {
       return verdict;
     }
     String why =

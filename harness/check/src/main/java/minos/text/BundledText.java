@@ -10,7 +10,7 @@ public final class BundledText {
   private BundledText() {}
 
   /** Reads a resource in the package of a class. */
-  public static String of(Class<?> owner, String name) {
+  public static String read(Class<?> owner, String name) {
     try (InputStream in = owner.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException(name + " is missing in this build; build Minos with Maven");

@@ -14,11 +14,11 @@ public final class ClosestMatch {
 
   /** Builds an "unknown ...; did you mean ...?" message that lists the known words. */
   public static String unknownMessage(String kind, String word, Collection<String> known) {
-    String guess = of(word, known).map(match -> "; did you mean '" + match + "'?").orElse("");
-    return "unknown " + kind + " '" + word + "'" + guess + " (" + list(known) + ")";
+    String guess = find(word, known).map(match -> "; did you mean '" + match + "'?").orElse("");
+    return "unknown " + kind + " '" + word + "'" + guess + " (" + describeKnown(known) + ")";
   }
 
-  private static String list(Collection<String> known) {
+  private static String describeKnown(Collection<String> known) {
     if (known.isEmpty()) {
       return "there are none";
     }
@@ -28,7 +28,7 @@ public final class ClosestMatch {
   }
 
   /** The closest known word, if it is similar enough. */
-  public static Optional<String> of(String word, Collection<String> known) {
+  public static Optional<String> find(String word, Collection<String> known) {
     String lower = word.toLowerCase(Locale.ROOT);
     return known.stream()
         .filter(
@@ -57,7 +57,10 @@ public final class ClosestMatch {
         int insertedOrDeleted = Math.min(previousRow[j], row[j - 1]) + 1;
         row[j] = Math.min(replaced, insertedOrDeleted);
         boolean areSwapped =
-            i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
+            i > 1
+                && j > 1
+                && a.charAt(i - 1) == b.charAt(j - 2)
+                && a.charAt(i - 2) == b.charAt(j - 1);
         if (areSwapped) {
           row[j] = Math.min(row[j], secondPreviousRow[j - 2] + 1);
         }

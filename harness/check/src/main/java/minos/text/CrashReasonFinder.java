@@ -84,7 +84,8 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
-   * @param reason the full reason. A truncated one would end at a different word for each length of its paths and numbers, which would change the fingerprint of the crash.
+   * @param reason the full reason. A truncated one would end at a different word for each length of
+   *     its paths and numbers, which would change the fingerprint of the crash.
    * @param report the crash report, including its stack trace
    * @param laterOutput the output after the report
    */
@@ -109,11 +110,12 @@ public final class CrashReasonFinder {
 
   /** The last error in the final three lines, falling back to the last line. */
   public static Optional<String> lastMessage(String output) {
-    List<String> last =
+    List<String> tailNewestFirst =
         sanitize(output).lines().filter(HAS_ALPHANUMERIC).toList().reversed().stream()
             .limit(TAIL_LINES)
             .toList();
-    return Stream.concat(last.stream().filter(ERROR_LINE), last.stream()).findFirst();
+    return Stream.concat(tailNewestFirst.stream().filter(ERROR_LINE), tailNewestFirst.stream())
+        .findFirst();
   }
 
   /** The crash report that ends last; empty if another error follows it. */
@@ -128,8 +130,7 @@ public final class CrashReasonFinder {
           String message = match.group(1);
           return new Crash(withRootCause(message, report), report, text.substring(match.end()));
         })
-        .filter(
-            crash -> crash.laterOutput().lines().noneMatch(isNewError));
+        .filter(crash -> crash.laterOutput().lines().noneMatch(isNewError));
   }
 
   /**
@@ -156,12 +157,12 @@ public final class CrashReasonFinder {
     List<String> lines = text.lines().filter(HAS_ALPHANUMERIC).toList();
     int tailStart = Math.max(0, lines.size() - TAIL_LINES);
     // Drop duplicates: a server that fails at each restart repeats its last line.
-    List<String> last = lines.reversed().stream().limit(TAIL_LINES).distinct().toList().reversed();
+    List<String> tail = lines.reversed().stream().limit(TAIL_LINES).distinct().toList().reversed();
     Stream<String> earlierError =
-        last.stream().anyMatch(ERROR_LINE)
+        tail.stream().anyMatch(ERROR_LINE)
             ? Stream.empty()
             : lines.subList(0, tailStart).stream().filter(ERROR_LINE).limit(1);
-    return Stream.concat(earlierError, last.stream())
+    return Stream.concat(earlierError, tail.stream())
         .map(String::strip)
         .map(CrashReasonFinder::truncate)
         .collect(Collectors.joining(" | "));

@@ -15,10 +15,11 @@ public final class KeywordFilter implements Predicate<String> {
   private static final Pattern ESCAPE = Pattern.compile("\\\\[bBdDsSwW\\W]");
 
   private static final Pattern CHARACTER_CLASS = Pattern.compile("\\[[^\\[\\]]+]");
-  private static final Pattern GROUP = Pattern.compile("\\([^()]*\\)");
+  private static final Pattern INNERMOST_GROUP = Pattern.compile("\\([^()]*\\)");
 
   /** Matches a character with a quantifier that may allow zero repetitions, such as {@code s?}. */
   private static final Pattern OPTIONAL_ATOM = Pattern.compile("[^|](?:[?*]|\\{[^}]*})+");
+
   private static final Pattern NON_LITERAL = Pattern.compile("[^\\w :=-]");
 
   /**
@@ -74,8 +75,8 @@ public final class KeywordFilter implements Predicate<String> {
     if (hasOtherEscape || UNSUPPORTED_SYNTAX.matcher(simplified).find() || hasOtherFlag) {
       return List.of("");
     }
-    while (GROUP.matcher(simplified).find()) {
-      simplified = GROUP.matcher(simplified).replaceAll(".");
+    while (INNERMOST_GROUP.matcher(simplified).find()) {
+      simplified = INNERMOST_GROUP.matcher(simplified).replaceAll(".");
     }
     simplified = OPTIONAL_ATOM.matcher(simplified).replaceAll(".");
     List<String> words = new ArrayList<>();

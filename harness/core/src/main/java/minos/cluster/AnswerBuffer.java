@@ -13,7 +13,10 @@ public final class AnswerBuffer implements AutoCloseable {
   public static final int BYTES_MAX = 64 << 20;
   public static final String TOO_LARGE_ERROR = "the answer has more than 64 MiB";
 
-  /** The limit for all buffers together. It is only a fraction of the heap, since buffering and decoding both copy an answer. */
+  /**
+   * The limit for all buffers together. It is only a fraction of the heap, since buffering and
+   * decoding both copy an answer.
+   */
   private static final long TOTAL_BYTES_MAX =
       Math.max(2L * BYTES_MAX, Runtime.getRuntime().maxMemory() / 8);
 

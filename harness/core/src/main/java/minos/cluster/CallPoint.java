@@ -19,10 +19,10 @@ public record CallPoint(
   public static final String ANY_KIND_PREFIX = "any call by ";
 
   /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
-private static final Pattern LABEL_PATTERN =
-Pattern.compile(
-"(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
-+ "hold (?<millis>\\d{1,5}) ms; (?<action>kill|power loss|go on|fail)");
+  private static final Pattern LABEL_PATTERN =
+      Pattern.compile(
+          "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
+              + "hold (?<millis>\\d{1,5}) ms; (?<action>kill|power loss|go on|fail)");
 
   /** What happens after the hold. */
   public enum Action {
@@ -70,10 +70,10 @@ Pattern.compile(
     return Optional.of(
         new CallPoint(
             parts.group("kind"),
-parts.group("side").equals("after"),
-Long.parseLong(parts.group("millis")),
-Action.valueOf(parts.group("action").toUpperCase(Locale.ROOT).replace(' ', '_')),
-Timing.fromPrefix(parts.group("timing"))));
+            parts.group("side").equals("after"),
+            Long.parseLong(parts.group("millis")),
+            Action.valueOf(parts.group("action").toUpperCase(Locale.ROOT).replace(' ', '_')),
+            Timing.fromPrefix(parts.group("timing"))));
   }
 
   /** Example: {@code before 'rename *.snap after fsync'; hold 40 ms; kill}. */
@@ -87,8 +87,8 @@ Timing.fromPrefix(parts.group("timing"))));
     return new CallPoint(newKind, isAfterCall, holdMillis, action, timing);
   }
 
-  public CallPoint withTiming(Timing other) {
-    return new CallPoint(kind, isAfterCall, holdMillis, action, other);
+  public CallPoint withTiming(Timing newTiming) {
+    return new CallPoint(kind, isAfterCall, holdMillis, action, newTiming);
   }
 
   public CallPoint withHoldMillis(long millis) {

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Client extends AutoCloseable {
   /**
-   * The field of an invocation that names the node that the client should use from now on. Always present if {@link
-   * SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose their node ignore it.
+   * The field of an invocation that names the node that the client should use from now on. Always
+   * present if {@link SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose their node
+   * ignore it.
    */
   String CONTINUE_AT = "continue-at";
 

@@ -72,7 +72,8 @@ public interface Cluster
   }
 
   /**
-   * Called when all faults are healed. The simulation then also stops the background disturbances of its network.
+   * Called when all faults are healed. The simulation then also stops the background disturbances
+   * of its network.
    */
   default void clearUp() {}
 

@@ -10,7 +10,7 @@ public final class ClusterFailed extends Exception {
   }
 
   public ClusterFailed(String message, Throwable cause) {
-    this(message, cause, false);
+    this(message, cause, /* logged= */ false);
   }
 
   private ClusterFailed(String message, Throwable cause, boolean logged) {
@@ -20,7 +20,7 @@ public final class ClusterFailed extends Exception {
 
   /** Creates an exception whose details, such as build output, are in the run's log. */
   public static ClusterFailed logged(String message, Throwable cause) {
-    return new ClusterFailed(message, cause, true);
+    return new ClusterFailed(message, cause, /* logged= */ true);
   }
 
   public boolean isLogged() {

@@ -48,8 +48,18 @@ public record Deployment(
       Roles roles,
       Map<String, String> variables) {
     this(
-        system, world, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables,
-/* hosts= */ List.of());
+        system,
+        world,
+        nodes,
+        flaws,
+        image,
+        program,
+        latency,
+        swarm,
+        firstNode,
+        roles,
+        variables,
+        /* hosts= */ List.of());
   }
 
   /** Creates a deployment without roles and variables. */
@@ -74,7 +84,7 @@ public record Deployment(
         swarm,
         firstNode,
         Roles.NONE,
-/* variables= */ Map.of());
+        /* variables= */ Map.of());
   }
 
   /** Creates a deployment whose nodes are named {@code n1, n2, ...}. */
@@ -92,12 +102,20 @@ public record Deployment(
 
   /** Creates a deployment with the default network and no user-provided program. */
   public Deployment(String system, World world, int nodes, List<String> flaws, String image) {
-    this(system, world, nodes, flaws, image, /* program= */ List.of(), /* latency= */ Optional.empty(), false);
+    this(
+        system,
+        world,
+        nodes,
+        flaws,
+        image,
+        /* program= */ List.of(),
+        /* latency= */ Optional.empty(),
+        /* swarm= */ false);
   }
 
-  public Deployment in(World other) {
+  public Deployment in(World newWorld) {
     return new Deployment(
-        system, other, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables,
+        system, newWorld, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables,
         hosts);
   }
 

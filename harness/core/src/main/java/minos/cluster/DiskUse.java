@@ -27,7 +27,7 @@ public record DiskUse(
     Optional<String> blindness,
     boolean isOnlyPosix) {
   private static final int LISTED_FILES_MAX = 8;
-private static final String UNSYNCED_PREFIX = "; files that were not synced: ";
+  private static final String UNSYNCED_PREFIX = "; files that were not synced: ";
   private static final String UNDONE_PREFIX =
       "; changes of names in an unsynced folder were undone: ";
 
@@ -39,11 +39,18 @@ private static final String UNSYNCED_PREFIX = "; files that were not synced: ";
       List<String> unsynced,
       List<String> undone,
       Optional<String> blindness) {
-    this(folders, written, lost, torn, unsynced, undone, blindness, false);
+    this(folders, written, lost, torn, unsynced, undone, blindness, /* isOnlyPosix= */ false);
   }
 
   public DiskUse(String folders, long written, OptionalLong lost, long torn) {
-    this(folders, written, lost, torn, /* unsynced= */ List.of(), /* undone= */ List.of(), /* blindness= */ Optional.empty());
+    this(
+        folders,
+        written,
+        lost,
+        torn,
+        /* unsynced= */ List.of(),
+        /* undone= */ List.of(),
+        /* blindness= */ Optional.empty());
   }
 
   /** Whether a power loss could have discarded any data. */
@@ -55,7 +62,7 @@ private static final String UNSYNCED_PREFIX = "; files that were not synced: ";
   public String describe(String node) {
     String keptDataNote = blindness.map(what -> "; Minos had to spare " + what).orElse("");
     boolean noFileLostChanges = unsynced.isEmpty() && undone.isEmpty();
-if (blindness.isPresent() && noFileLostChanges) {
+    if (blindness.isPresent() && noFileLostChanges) {
       return node + " lost nothing" + keptDataNote;
     }
     if (written == 0 && undone.isEmpty()) {
@@ -87,6 +94,6 @@ if (blindness.isPresent() && noFileLostChanges) {
         ? ""
         : prefix
             + String.join(", ", files.stream().limit(LISTED_FILES_MAX).toList())
-+ (files.size() > LISTED_FILES_MAX ? " and more" : "");
+            + (files.size() > LISTED_FILES_MAX ? " and more" : "");
   }
 }

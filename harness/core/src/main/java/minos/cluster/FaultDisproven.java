@@ -1,7 +1,8 @@
 package minos.cluster;
 
 /**
- * Thrown if healing reveals that a fault never took effect. Unlike other healing errors, this one is not cleared by a successful retry.
+ * Thrown if healing reveals that a fault never took effect. Unlike other healing errors, this one
+ * is not cleared by a successful retry.
  */
 public final class FaultDisproven extends FaultNotInjected {
 

@@ -55,8 +55,8 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
     this(drops, Manner.DROP);
   }
 
-  public Grudge in(Manner other) {
-    return new Grudge(drops, other);
+  public Grudge in(Manner newManner) {
+    return new Grudge(drops, newManner);
   }
 
   /** Merges two partitions, keeping this grudge's {@link Manner}. */
@@ -86,23 +86,23 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
 
   private boolean isConnectedMajority(Set<String> component, Collection<String> nodes) {
     boolean isMajority = 2 * component.size() > nodes.size();
-return isMajority
-&& component.stream()
-.allMatch(node ->
-nodes.stream()
-.allMatch(other ->
-component.contains(other)
-? isOpenBothWays(node, other)
-: isSymmetric(node, other)));
-}
+    return isMajority
+        && component.stream()
+            .allMatch(node ->
+                nodes.stream()
+                    .allMatch(other ->
+                        component.contains(other)
+                            ? isOpenBothWays(node, other)
+                            : isSymmetric(node, other)));
+  }
 
-private boolean isOpenBothWays(String node, String other) {
-return !cuts(node, other) && !cuts(other, node);
-}
+  private boolean isOpenBothWays(String node, String other) {
+    return !cuts(node, other) && !cuts(other, node);
+  }
 
-private boolean isSymmetric(String node, String other) {
-return cuts(node, other) == cuts(other, node);
-}
+  private boolean isSymmetric(String node, String other) {
+    return cuts(node, other) == cuts(other, node);
+  }
 
   /** Whether packets between clients and any node are dropped. */
   public boolean namesClients() {

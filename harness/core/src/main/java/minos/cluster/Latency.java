@@ -30,9 +30,9 @@ public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
    *
    * @param baseLatency provides the mean latency; empty for a fast local network
    */
-  public static Latency quiet(Optional<Latency> baseLatency, List<Mishap> exceptions) {
+  public static Latency quiet(Optional<Latency> baseLatency, List<Mishap> mishaps) {
     return new Latency(
-        baseLatency.map(Latency::mean).orElse(LOCAL_NETWORK_LATENCY), Spread.CONSTANT, exceptions);
+        baseLatency.map(Latency::mean).orElse(LOCAL_NETWORK_LATENCY), Spread.CONSTANT, mishaps);
   }
 
   /** A copy with another list of lost, duplicated or late messages. */

@@ -37,8 +37,8 @@ public final class LogArrivalTimes {
         String[] fields = line.split(" ", 2);
         try {
           long size = Long.parseLong(fields[1]);
-long micros = Long.parseLong(fields[0]);
-times.microsBySize.put(size, micros);
+          long micros = Long.parseLong(fields[0]);
+          times.microsBySize.put(size, micros);
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
           break; // The last line is incomplete.
         }

@@ -44,21 +44,21 @@ public final class LogLineState {
       return false;
     }
     for (String path : format.fields().values()) {
-String name = firstSegment(path);
-// A name with a JSON Pointer escape (~0, ~1) is spelled differently in the line.
-if (line.contains(name) || name.contains("~")) {
-return true;
-}
-}
-return line.contains("\\u");
-}
+      String name = firstSegment(path);
+      // A name with a JSON Pointer escape (~0, ~1) is spelled differently in the line.
+      if (line.contains(name) || name.contains("~")) {
+        return true;
+      }
+    }
+    return line.contains("\\u");
+  }
 
-/** Returns {@code raft} for both {@code /raft/term} and {@code raft/term}. */
-private static String firstSegment(String path) {
-int start = path.startsWith("/") ? 1 : 0;
-int slash = path.indexOf('/', 1);
-return path.substring(start, slash < 0 ? path.length() : slash);
-}
+  /** Returns {@code raft} for both {@code /raft/term} and {@code raft/term}. */
+  private static String firstSegment(String path) {
+    int start = path.startsWith("/") ? 1 : 0;
+    int slash = path.indexOf('/', 1);
+    return path.substring(start, slash < 0 ? path.length() : slash);
+  }
 
   private static void addFields(ServerLogFormat format, String json, Map<String, String> state) {
     // Some log lines are not JSON, including the last line of a killed server.

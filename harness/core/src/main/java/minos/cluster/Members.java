@@ -16,7 +16,9 @@ public interface Members {
    */
   List<String> ask(List<Wish> changes) throws FaultNotInjected;
 
-  /** Whether a node with an empty disk must be added as a member before it is started, as in etcd. */
+  /**
+   * Whether a node with an empty disk must be added as a member before it is started, as in etcd.
+   */
   default boolean mustJoinBeforeStart() {
     return false;
   }

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
  */
 public record Mishap(String source, String target, long number, List<Long> lateMicros) {
   /** Matches {@code n1 to n2, 17: lost}. */
-private static final Pattern LABEL_PATTERN =
-Pattern.compile("(?<source>\\S+) to (?<target>\\S+), (?<number>\\d{1,18}): (?<effect>.+)");
+  private static final Pattern LABEL_PATTERN =
+      Pattern.compile("(?<source>\\S+) to (?<target>\\S+), (?<number>\\d{1,18}): (?<effect>.+)");
 
-private static final String EFFECT_REGEX = "lost|\\d{1,18} us( and \\d{1,18} us)*";
+  private static final String EFFECT_REGEX = "lost|\\d{1,18} us( and \\d{1,18} us)*";
   private static final String LOST = "lost";
   private static final String UNIT = " us";
   private static final String DELAY_SEPARATOR = " and ";
@@ -46,7 +46,11 @@ private static final String EFFECT_REGEX = "lost|\\d{1,18} us( and \\d{1,18} us)
             : Arrays.stream(effect.split(DELAY_SEPARATOR, -1))
                 .map(each -> Long.valueOf(each.substring(0, each.length() - UNIT.length())))
                 .toList();
-    return new Mishap(parts.group("source"), parts.group("target"), Long.parseLong(parts.group("number")), delays);
+    return new Mishap(
+        parts.group("source"),
+        parts.group("target"),
+        Long.parseLong(parts.group("number")),
+        delays);
   }
 
   /**

@@ -19,7 +19,10 @@ public interface Node {
     return List.of();
   }
 
-  /** Begins a {@link #start} without waiting. By default, the whole start happens in {@link Restart#await}. */
+  /**
+   * Begins a {@link #start} without waiting. By default, the whole start happens in {@link
+   * Restart#await}.
+   */
   default Restart beginStart() throws FaultNotInjected {
     return this::start;
   }
@@ -106,7 +109,8 @@ public interface Node {
   }
 
   /**
-   * What the server wrote to disk and, while it is down after a power loss, what it lost. Empty if disk faults are injected inside the server process, since those always cover the server's data.
+   * What the server wrote to disk and, while it is down after a power loss, what it lost. Empty if
+   * disk faults are injected inside the server process, since those always cover the server's data.
    */
   default Optional<DiskUse> diskUse() throws FaultNotInjected {
     return Optional.empty();

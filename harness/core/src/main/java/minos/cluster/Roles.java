@@ -16,7 +16,14 @@ public record Roles(List<NodeRole> all) {
 
   /** Puts all nodes in one unnamed role. */
   public static Roles singleRole(List<String> nodes) {
-    return new Roles(List.of(new NodeRole(/* name= */ "", nodes, NodeRole.Use.SERVER, true, true)));
+    return new Roles(
+        List.of(
+            new NodeRole(
+                /* name= */ "",
+                nodes,
+                NodeRole.Use.SERVER,
+                /* servesClients= */ true,
+                /* hasLeader= */ true)));
   }
 
   /** These roles or, if there are none, one unnamed role with all nodes. */
@@ -65,12 +72,13 @@ public record Roles(List<NodeRole> all) {
   }
 
   /**
-   * The role whose leader a run tracks. Prefers a role that is a fault target, then one that has a leader, then one that serves clients.
+   * The role whose leader a run tracks. Prefers a role that is a fault target, then one that has a
+   * leader, then one that serves clients.
    */
   public NodeRole mainRole() {
     // The keys are negated because false sorts first.
-return all.stream()
-.min(
+    return all.stream()
+        .min(
             Comparator.comparing((NodeRole role) -> !role.isFaultTarget())
                 .thenComparing(role -> !role.hasLeader())
                 .thenComparing(role -> !role.servesClients()))

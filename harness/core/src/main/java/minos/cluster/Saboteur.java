@@ -52,8 +52,8 @@ public interface Saboteur {
   /**
    * The node's active faults, and their effects since the process started.
    *
-   * @param disk the disk mode, which says which writes survive a kill: {@code real} keeps all, {@code volatile} keeps synced
-   *     writes, {@code torn} also keeps random unsynced writes
+   * @param disk the disk mode, which says which writes survive a kill: {@code real} keeps all,
+   *     {@code volatile} keeps synced writes, {@code torn} also keeps random unsynced writes
    * @param armed label of the pending crash point, or empty
    * @param slowed number of delayed fsyncs
    * @param failed number of failed disk operations

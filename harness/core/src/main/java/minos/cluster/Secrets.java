@@ -18,7 +18,9 @@ public final class Secrets {
   public static final Secrets NONE = new Secrets(List.of());
 
   /**
-   * Secrets of at least this length are masked wherever they occur. Shorter ones, such as {@code pw}, also occur inside other words, so they are masked only as whole words and after MySQL's password flag, as in {@code -ppw}.
+   * Secrets of at least this length are masked wherever they occur. Shorter ones, such as {@code
+   * pw}, also occur inside other words, so they are masked only as whole words and after MySQL's
+   * password flag, as in {@code -ppw}.
    */
   private static final int SUBSTRING_LENGTH_MIN = 8;
 
@@ -29,12 +31,12 @@ public final class Secrets {
   private static final int PREFIX_LENGTH_MIN = 5;
 
   /** Matches at the start of a word, or right after the flag {@code -p}. */
-private static final String WORD_START = "(?:(?<![A-Za-z0-9])|(?<= -p))";
+  private static final String WORD_START = "(?:(?<![A-Za-z0-9])|(?<= -p))";
 
-private static final String WORD_END = "(?![A-Za-z0-9])";
+  private static final String WORD_END = "(?![A-Za-z0-9])";
 
-/** All encodings of all secrets, longest first. */
-private final List<String> encodings;
+  /** All encodings of all secrets, longest first. */
+  private final List<String> encodings;
 
   /** The encoded secrets as UTF-8 bytes, one char per byte. */
   private final List<String> byteEncodings;
@@ -92,8 +94,8 @@ private final List<String> encodings;
         stringPattern.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
     for (String encoding : encodings) {
       if (encoding.length() >= SUBSTRING_LENGTH_MIN) {
-masked = maskTruncated(masked, encoding);
-}
+        masked = maskTruncated(masked, encoding);
+      }
     }
     return masked;
   }
@@ -109,7 +111,7 @@ masked = maskTruncated(masked, encoding);
         to++;
       }
       boolean endsAtTruncation = to == text.length() || ".;".indexOf(text.charAt(to)) >= 0;
-if (endsAtTruncation) {
+      if (endsAtTruncation) {
         return text.substring(0, from) + "***" + maskTruncated(text.substring(to), secret);
       }
     }

@@ -21,7 +21,7 @@ public record ServerExit(
     String output,
     String coreStack) {
   /** Shells and Java report a signal as 128 plus its number. */
-  private static final Map<String, String> SIGNALS =
+  private static final Map<String, String> SIGNALS_BY_EXIT_CODE =
       Map.of(
           "132", "SIGILL", "133", "SIGTRAP", "134", "SIGABRT", "135", "SIGBUS", "136", "SIGFPE",
           "137", "SIGKILL", "139", "SIGSEGV", "141", "SIGPIPE");
@@ -29,18 +29,23 @@ public record ServerExit(
   /** Creates an exit from a message alone, if the cluster has no details. */
   public static ServerExit fromMessage(String message) {
     String node = message.split("\\W", 2)[0];
-return new ServerExit(
-node, message, /* status= */ "", /* nanos= */ OptionalLong.empty(), /* output= */ message, /* coreStack= */ "");
+    return new ServerExit(
+        node,
+        message,
+        /* status= */ "",
+        /* nanos= */ OptionalLong.empty(),
+        /* output= */ message,
+        /* coreStack= */ "");
   }
 
   /** The exit status, or the name of the signal that ended the server. */
   public String cause() {
     String exitCode = status.substring(status.lastIndexOf(' ') + 1);
-return SIGNALS.getOrDefault(exitCode, status);
+    return SIGNALS_BY_EXIT_CODE.getOrDefault(exitCode, status);
   }
 
-  public ServerExit withMessage(String other) {
-    return new ServerExit(node, other, status, nanos, output, coreStack);
+  public ServerExit withMessage(String newMessage) {
+    return new ServerExit(node, newMessage, status, nanos, output, coreStack);
   }
 
   public ServerExit withCoreStack(String stack) {

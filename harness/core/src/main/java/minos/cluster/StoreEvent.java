@@ -17,7 +17,9 @@ public record StoreEvent(Kind kind, String node) {
     VOTE,
     /** A client's change was acknowledged. */
     WRITE,
-    /** A client's change timed out, or the store refused one that a healthy store always accepts. */
+    /**
+     * A client's change timed out, or the store refused one that a healthy store always accepts.
+     */
     FAILED_WRITE,
     /** Killed nodes are running again. */
     RESTART,

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The parts of a store description that runs and checks use. {@link SystemUnderTest#profile} returns them together, so that a new setting needs no new method in that interface.
+ * The parts of a store description that runs and checks use. {@link SystemUnderTest#profile}
+ * returns them together, so that a new setting needs no new method in that interface.
  *
  * @param logFormat how to parse term, role and commit index from the logs of the first
  *     client-facing role
@@ -24,9 +25,9 @@ public record StoreProfile(
   public static final StoreProfile NONE =
       new StoreProfile(
           /* logFormat= */ Optional.empty(),
-LogLineRules.NONE,
-/* clientTimeout= */ Optional.empty(),
-StateRequest.NONE,
-/* weakReadGuarantee= */ Optional.empty(),
-          false);
+          LogLineRules.NONE,
+          /* clientTimeout= */ Optional.empty(),
+          StateRequest.NONE,
+          /* weakReadGuarantee= */ Optional.empty(),
+          /* survivesEmptyDisk= */ false);
 }

@@ -16,7 +16,8 @@ public interface SystemCalls {
   record Hit(CallPoint point, String file) {}
 
   /**
-   * Data that a real power loss could discard, but that survives the power loss that Minos simulates for plain processes.
+   * Data that a real power loss could discard, but that survives the power loss that Minos
+   * simulates for plain processes.
    */
   enum Spared {
     ASYNCHRONOUS_IO("what is written with io_uring or AIO", "let the store use ordinary calls"),
@@ -65,7 +66,7 @@ public interface SystemCalls {
     public static final Kinds NONE = new Kinds(/* seen= */ 0, /* hit= */ 0, /* spared= */ Set.of());
 
     /** Reads the counts from any one node, since all nodes of a cluster share them. */
-    public static Kinds of(List<Node> nodes) {
+    public static Kinds sharedBy(List<Node> nodes) {
       return nodes.stream()
           .flatMap(node -> node.systemCalls().stream())
           .map(SystemCalls::kindCounts)
@@ -77,10 +78,10 @@ public interface SystemCalls {
   /**
    * Waits until a thread of the node is held at a matching call.
    *
-   * @param isDisarmed cancels the wait
+   * @param isCancelled cancels the wait
    * @return empty if no call matched in time
    */
-  Optional<Hit> awaitCall(CallPoint point, BooleanSupplier isDisarmed) throws FaultNotInjected;
+  Optional<Hit> awaitCall(CallPoint point, BooleanSupplier isCancelled) throws FaultNotInjected;
 
   /**
    * Applies the fault at the call that {@link #awaitCall} returned: kills the node, fails the call,

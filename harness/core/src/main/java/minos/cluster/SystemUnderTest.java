@@ -210,7 +210,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
       throw new IllegalArgumentException("--var: " + name() + " has no variables; drop --var");
     }
     boolean namesRole = choices.nodeCounts().keySet().stream().anyMatch(role -> !role.isEmpty());
-if (namesRole) {
+    if (namesRole) {
       throw new IllegalArgumentException("--nodes: " + name() + " has no roles; give one number");
     }
     return this;
@@ -282,7 +282,15 @@ if (namesRole) {
 
     /** Creates a setup for any workload, without faults that need preparation. */
     public Setup(String run, Deployment deployment, long seed) {
-      this(run, deployment, seed, /* workload= */ "", /* needs= */ Set.of(), false, false, /* logs= */ Optional.empty());
+      this(
+          run,
+          deployment,
+          seed,
+          /* workload= */ "",
+          /* needs= */ Set.of(),
+          /* watched= */ false,
+          /* keep= */ false,
+          /* logs= */ Optional.empty());
     }
 
     /** The node names; never empty. */
@@ -292,9 +300,9 @@ if (namesRole) {
 
     /** A copy with a folder for the output of nodes that do not start. */
     public Setup leavingLogsIn(Path folder) {
-      Optional<Path> other = Optional.of(folder);
+      Optional<Path> newLogs = Optional.of(folder);
       return new Setup(
-          run, deployment, seed, workload, needs, watched, keep, other, progress, settings);
+          run, deployment, seed, workload, needs, watched, keep, newLogs, progress, settings);
     }
 
     /** A copy with a progress listener. */

@@ -66,7 +66,10 @@ public enum World {
     return properties.contains(Property.OUTLIVES_MINOS);
   }
 
-  /** Whether the nodes are real programs that send their messages through Minos, which can delay and record them. */
+  /**
+   * Whether the nodes are real programs that send their messages through Minos, which can delay and
+   * record them.
+   */
   public boolean relaysMessages() {
     return properties.contains(Property.RELAYED_MESSAGES);
   }

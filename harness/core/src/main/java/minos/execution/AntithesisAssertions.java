@@ -65,12 +65,12 @@ final class AntithesisAssertions {
     } else if (!type.equals("sometimes") && !isExcusedByFault.test(line)) {
       String sentence = "An assertion has failed at %s: %s.".formatted(line.node(), message);
       String details =
-"location: %.500s\ndetails: %.2000s"
-.formatted(assertion.path("location"), assertion.path("details"));
-OptionalLong unknownTime = OptionalLong.empty();
-failures.putIfAbsent(
+          "location: %.500s\ndetails: %.2000s"
+              .formatted(assertion.path("location"), assertion.path("details"));
+      OptionalLong unknownTime = OptionalLong.empty();
+      failures.putIfAbsent(
           message,
-          Finding.of(RunCheck.LOG_REPORTS, true, List.of(sentence))
+          Finding.of(RunCheck.LOG_REPORTS, /* isViolation= */ true, List.of(sentence))
               .with(
                   new Signature("failed assertion: " + message, /* frames= */ List.of()),
                   Finding.Evidence.at(line.node(), unknownTime, details)));

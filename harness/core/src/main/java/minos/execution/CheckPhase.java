@@ -121,23 +121,23 @@ final class CheckPhase {
       return Optional.empty();
     }
 
-    Set<String> injected =
+    Set<String> injectedFaults =
         faults.stream().filter(FaultRecord::proven).map(it -> it.fault().label()).collect(toSet());
     String workload = request.test().clients().workload();
     return request
         .system()
         .explain(
             new ObservedViolation(
-                workload, outcome.anomalies(), outcome.verdict().reasons(), injected));
+                workload, outcome.anomalies(), outcome.verdict().reasons(), injectedFaults));
   }
 
   private Outcome checkRepeatability(Outcome outcome, History history) {
     boolean skipsRerun =
-!request.rerunsSeed()
-|| stopRequested
-|| history.ops().isEmpty()
-|| outcome.hasDoubtFrom(RunCheck.REPEATABILITY);
-if (skipsRerun) {
+        !request.rerunsSeed()
+            || stopRequested
+            || history.ops().isEmpty()
+            || outcome.hasDoubtFrom(RunCheck.REPEATABILITY);
+    if (skipsRerun) {
       return outcome;
     }
     listener.onPhase("running the seed again");
@@ -152,7 +152,8 @@ if (skipsRerun) {
   private CheckedHistory checkHistory(RunFolder folder, Optional<LiveChecker> live)
       throws FileAccessException {
     Checker workloadChecker = request.run().checker();
-    Checker checker = SecondOpinionChecker.of(workloadChecker, request.knossos());
+    Checker checker =
+        SecondOpinionChecker.wrapIfLinearizability(workloadChecker, request.knossos());
     try {
       History history =
           readHistory(

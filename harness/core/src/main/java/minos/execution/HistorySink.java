@@ -30,8 +30,8 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
       writer.append(op);
     } catch (IOException e) {
       if (failure == null) {
-failure = FileAccessException.writeError(folder.historyFile(), e);
-}
+        failure = FileAccessException.writeError(folder.historyFile(), e);
+      }
       throw new IllegalStateException(failure.getMessage(), e);
     }
   }

@@ -28,17 +28,22 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   private static final int QUEUE_CAPACITY = 1 << 17;
   private static final int OPS_PER_PROGRESS_UPDATE = 1024;
 
-  /** How long the thread sleeps once the queue is empty. Waking it for each operation would cost more than the check itself. */
+  /**
+   * How long the thread sleeps once the queue is empty. Waking it for each operation would cost
+   * more than the check itself.
+   */
   private static final Duration BATCH_INTERVAL = Duration.ofMillis(20);
 
   private final LinearizabilityMonitor monitor;
   private final Duration drainTimeout;
   private final Consumer<LinearizabilityViolation> onViolation;
-  /** The operations that wait for the thread; an empty element marks the end of the history. */
-private final BlockingQueue<Optional<Op>> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
 
-/** Empty if the check is synchronous. */
-private final Optional<Thread> thread;
+  /** The operations that wait for the thread; an empty element marks the end of the history. */
+  private final BlockingQueue<Optional<Op>> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
+
+  /** Empty if the check is synchronous. */
+  private final Optional<Thread> thread;
+
   private volatile LinearizabilityMonitor.Progress progress = LinearizabilityMonitor.Progress.NONE;
 
   private volatile Optional<LinearizabilityViolation> violation = Optional.empty();
@@ -89,10 +94,10 @@ private final Optional<Thread> thread;
   /** Checks an op. If the checker throws, the run continues; its history is checked afterward. */
   private void checkOp(Op op) {
     try {
-      Optional<LinearizabilityViolation> found = monitor.accept(op);
-      if (found.isPresent()) {
-        violation = found;
-        onViolation.accept(found.get());
+      Optional<LinearizabilityViolation> newViolation = monitor.accept(op);
+      if (newViolation.isPresent()) {
+        violation = newViolation;
+        onViolation.accept(newViolation.get());
       }
       if (queue.isEmpty() || op.index() % OPS_PER_PROGRESS_UPDATE == 0) {
         progress = monitor.progress();
@@ -141,8 +146,8 @@ private final Optional<Thread> thread;
   /** Waits for the thread to finish, and stops it when time is up. */
   private void awaitThread(Thread checkerThread) throws InterruptedException {
     boolean isEndQueued = queue.offer(Optional.empty());
-boolean hasFinished = isEndQueued && checkerThread.join(drainTimeout);
-if (!hasFinished) {
+    boolean hasFinished = isEndQueued && checkerThread.join(drainTimeout);
+    if (!hasFinished) {
       abort(
           "The live check did not finish within %d s after the run."
               .formatted(drainTimeout.toSeconds()));

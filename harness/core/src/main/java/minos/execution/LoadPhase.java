@@ -70,8 +70,8 @@ final class LoadPhase {
       List<FaultRecord> faults,
       Coverage coverage,
       Optional<LiveChecker> liveChecker) {
-    Result withOutcome(Outcome other) {
-      return new Result(info, other, faults, coverage, liveChecker);
+    Result withOutcome(Outcome newOutcome) {
+      return new Result(info, newOutcome, faults, coverage, liveChecker);
     }
   }
 
@@ -91,11 +91,11 @@ final class LoadPhase {
   /**
    * Throws if the running servers do not support a fault that the user requested.
    *
-   * @param lacks see {@link Cluster#lacks()}
+   * @param missingCapabilities see {@link Cluster#lacks()}
    */
-  void requireFaultSupport(Map<Capability, String> lacks) throws ClusterFailed {
-    if (!lacks.isEmpty()) {
-      request.test().faults().requireInjectable(request.run().faultSupport(lacks));
+  void requireFaultSupport(Map<Capability, String> missingCapabilities) throws ClusterFailed {
+    if (!missingCapabilities.isEmpty()) {
+      request.test().faults().requireInjectable(request.run().faultSupport(missingCapabilities));
     }
   }
 
@@ -108,10 +108,10 @@ final class LoadPhase {
     Deployment deployment = request.test().deployment();
     var setup = new StoreMemory.ProbedSetup(requested, deployment.world(), deployment.variables());
     boolean isBallastOff = requested.valueBytes().isEmpty();
-Optional<BallastLimits> knownLimits =
-isBallastOff ? Optional.of(requested) : storeMemory.ballastLimits(setup);
-if (knownLimits.isPresent()) {
-return new BallastProbe.Result(knownLimits.get(), false);
+    Optional<BallastLimits> knownLimits =
+        isBallastOff ? Optional.of(requested) : storeMemory.ballastLimits(setup);
+    if (knownLimits.isPresent()) {
+      return new BallastProbe.Result(knownLimits.get(), /* mayHaveBrokenStore= */ false);
     }
     BallastProbe.Result probed =
         BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
@@ -133,7 +133,7 @@ return new BallastProbe.Result(knownLimits.get(), false);
     Optional<LiveChecker> liveChecker = startLiveChecker();
     try {
       FaultSupport support = request.run().faultSupport(cluster.lacks());
-      warnOfUnknownLeader(request.test().faults().scheduled(support));
+      warnOfUnknownLeader(request.test().faults().scheduledKinds(support));
       RunPlan plan = request.run().plan(cluster).withStoreState(ballast, storeMemory);
       NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
       NotTestedText.sentences(finder.requiredButImpossible())
@@ -174,11 +174,14 @@ return new BallastProbe.Result(knownLimits.get(), false);
     } catch (UnexpectedReplyException e) {
       liveChecker.ifPresent(LiveChecker::close);
       Finding unexpectedReply =
-          Finding.of(RunCheck.RUN, true, List.of("A client received " + e.getMessage() + "."));
+          Finding.of(
+              RunCheck.RUN,
+              /* isViolation= */ true,
+              List.of("A client received " + e.getMessage() + "."));
       return new Result(
           info,
           Outcome.EMPTY.withFindings(List.of(unexpectedReply)),
-/* faults= */ List.of(),
+          /* faults= */ List.of(),
           Coverage.NONE,
           liveChecker);
     } catch (RuntimeException e) {
@@ -221,14 +224,14 @@ return new BallastProbe.Result(knownLimits.get(), false);
           listener.onStatus(status);
           stopIfAllNodesExited(cluster);
           runner.ifPresent(this::failFastOnBallastViolation);
-});
-}
+        });
+  }
 
-private void failFastOnBallastViolation(Runner activeRunner) {
-if (request.failFast() && activeRunner.hasBallastViolation()) {
-activeRunner.stop();
-}
-}
+  private void failFastOnBallastViolation(Runner activeRunner) {
+    if (request.failFast() && activeRunner.hasBallastViolation()) {
+      activeRunner.stop();
+    }
+  }
 
   /**
    * Ends the run if all nodes have exited for good: clients would only wait for timeouts, and final
@@ -268,7 +271,9 @@ activeRunner.stop();
   }
 
   /**
-   * Chooses how the run checks that the cluster has recovered. Only simulated runs that hunt or reproduce node bugs check liveness, because that check takes nodes down, which a user's store need not tolerate.
+   * Chooses how the run checks that the cluster has recovered. Only simulated runs that hunt or
+   * reproduce node bugs check liveness, because that check takes nodes down, which a user's store
+   * need not tolerate.
    */
   private FinalCheck finalCheck() {
     boolean isBugHunt =
@@ -284,10 +289,10 @@ activeRunner.stop();
   /** Adds the violation at which {@code --fail-fast} stopped the run, if any. */
   private Outcome withStopReason(Outcome outcome, Optional<LiveChecker> liveChecker) {
     if (!request.failFast()) {
-return outcome;
-}
-return liveChecker
-.flatMap(LiveChecker::violation)
+      return outcome;
+    }
+    return liveChecker
+        .flatMap(LiveChecker::violation)
         .map(violation ->
             RunTrustCheck.withStopReason(outcome, violation.detectionTime(), violation.reason()))
         .orElse(outcome);

@@ -60,7 +60,8 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
   }
 
   /**
-   * One finding for each distinct forbidden line, earliest first, so that the line of a known bug does not hide the others.
+   * One finding for each distinct forbidden line, earliest first, so that the line of a known bug
+   * does not hide the others.
    */
   List<Finding> findings(List<NodeLogs.Line> lines) {
     Map<Signature, NodeLogs.Line> firstBySignature = new LinkedHashMap<>();
@@ -71,7 +72,7 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     return firstBySignature.values().stream()
         .limit(FINDINGS_MAX)
         .map(line ->
-            Finding.of(RunCheck.LOG_LINES, true, check(List.of(line)).reasons())
+            Finding.of(RunCheck.LOG_LINES, /* isViolation= */ true, check(List.of(line)).reasons())
                 .with(
                     signature(line),
                     Finding.Evidence.at(
@@ -83,21 +84,27 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     return Signature.of(line.text(), /* frames= */ List.of());
   }
 
-  /** A stateful filter that keeps only the lines that may change the verdict, since millions may match: the first match of each required pattern, the earliest forbidden line so far, and forbidden lines with a new signature. */
+  /**
+   * A stateful filter that keeps only the lines that may change the verdict, since millions may
+   * match: the first match of each required pattern, the earliest forbidden line so far, and
+   * forbidden lines with a new signature.
+   */
   private Predicate<NodeLogs.Line> relevantLineFilter() {
-    List<Pattern> missing = new ArrayList<>(rules.required());
+    List<Pattern> unmatchedRequired = new ArrayList<>(rules.required());
     AtomicLong earliestNanos = new AtomicLong(Long.MAX_VALUE);
-    Set<Signature> seen = new HashSet<>();
+    Set<Signature> seenSignatures = new HashSet<>();
     AtomicLong comparedCount = new AtomicLong();
     return line -> {
-      boolean isRequired = missing.removeIf(pattern -> matches(line, pattern));
+      boolean isRequired = unmatchedRequired.removeIf(pattern -> matches(line, pattern));
       boolean isEarliest = line.nanos() < earliestNanos.get() && isForbidden(line);
       if (isEarliest) {
         earliestNanos.set(line.nanos());
       }
       boolean mayCompare =
-seen.size() < FINDINGS_MAX && comparedCount.incrementAndGet() <= COMPARED_LINES_MAX;
-boolean isNewSignature = mayCompare && isForbidden(line) && seen.add(signature(line));
+          seenSignatures.size() < FINDINGS_MAX
+              && comparedCount.incrementAndGet() <= COMPARED_LINES_MAX;
+      boolean isNewSignature =
+          mayCompare && isForbidden(line) && seenSignatures.add(signature(line));
       return isRequired || isEarliest || isNewSignature;
     };
   }
@@ -149,7 +156,7 @@ boolean isNewSignature = mayCompare && isForbidden(line) && seen.add(signature(l
     Fault fault = record.fault();
     if (fault.type() == BuiltInFaultType.ERROR_AT_CALL) {
       long healedNanos = Objects.requireNonNullElse(record.healedNanos(), Long.MAX_VALUE);
-return nanos - LOG_DELAY_NANOS <= healedNanos;
+      return nanos - LOG_DELAY_NANOS <= healedNanos;
     }
     return fault.family() == Fault.Family.DISK && fault.type() != BuiltInFaultType.DISK_SLOW;
   }

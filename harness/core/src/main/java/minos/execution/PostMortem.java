@@ -36,14 +36,17 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
   private static final MinosLog LOG = MinosLog.of(PostMortem.class);
   private static final long KEPT_BYTES_MAX = 256L << 20;
 
-  /** Larger files are skipped. Blocks of zeros do not count against {@link #KEPT_BYTES_MAX}, so only this limit bounds the time spent reading a file. */
+  /**
+   * Larger files are skipped. Blocks of zeros do not count against {@link #KEPT_BYTES_MAX}, so only
+   * this limit bounds the time spent reading a file.
+   */
   private static final long FILE_BYTES_MAX = 2L << 30;
 
   private static final int BLOCK_BYTES = 1 << 16;
 
   private record FileCopy(Path from, Path to) {}
 
-/** Adds the servers' stacks to the finding of a hang. Dumping the stacks may end the servers. */
+  /** Adds the servers' stacks to the finding of a hang. Dumping the stacks may end the servers. */
   Outcome collectStacks(Outcome outcome, Cluster cluster) throws FileAccessException {
     boolean isStuck =
         !outcome.findingsOf(RunCheck.RECOVERY).isEmpty()
@@ -63,7 +66,10 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
     return outcome.mapFindings(RunCheck.RECOVERY, hang -> withStacks(hang, dumps));
   }
 
-  /** Adds the stacks of the hung nodes to a finding. A deadlock gets the same signature whether it stops one replica or the whole cluster. */
+  /**
+   * Adds the stacks of the hung nodes to a finding. A deadlock gets the same signature whether it
+   * stops one replica or the whole cluster.
+   */
   static Finding withStacks(Finding hang, SortedMap<String, String> dumps) {
     SortedMap<String, String> hungDumps = new TreeMap<>(dumps);
     hang.evidence().node().ifPresent(node -> hungDumps.keySet().retainAll(List.of(node)));
@@ -88,9 +94,9 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
     Map<Path, Long> sizes = new HashMap<>();
     for (Map.Entry<String, Path> source : cluster.remains().entrySet()) {
       Path sourceFolder = source.getValue();
-for (Path file : Folders.files(sourceFolder)) {
-Path targetFolder = folder.dataFolder().resolve(source.getKey());
-copies.add(new FileCopy(file, targetFolder.resolve(sourceFolder.relativize(file))));
+      for (Path file : Folders.files(sourceFolder)) {
+        Path targetFolder = folder.dataFolder().resolve(source.getKey());
+        copies.add(new FileCopy(file, targetFolder.resolve(sourceFolder.relativize(file))));
         sizes.put(file, file.toFile().length());
       }
     }
@@ -99,12 +105,12 @@ copies.add(new FileCopy(file, targetFolder.resolve(sourceFolder.relativize(file)
     List<String> skippedFiles = new ArrayList<>();
     long remainingBytes = KEPT_BYTES_MAX;
     for (FileCopy copy : copies) {
-// Once a file does not fit, the budget stays negative, and all later files are skipped.
+      // Once a file does not fit, the budget stays negative, and all later files are skipped.
       boolean mayFit = remainingBytes >= 0 && copy.from().toFile().length() <= FILE_BYTES_MAX;
-remainingBytes = mayFit ? copySparse(copy.from(), copy.to(), remainingBytes) : -1;
-if (remainingBytes < 0) {
-Files.deleteIfExists(copy.to());
-skippedFiles.add(folder.dataFolder().relativize(copy.to()).toString());
+      remainingBytes = mayFit ? copySparse(copy.from(), copy.to(), remainingBytes) : -1;
+      if (remainingBytes < 0) {
+        Files.deleteIfExists(copy.to());
+        skippedFiles.add(folder.dataFolder().relativize(copy.to()).toString());
       }
     }
     if (!skippedFiles.isEmpty()) {

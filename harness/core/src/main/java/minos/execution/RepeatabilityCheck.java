@@ -40,7 +40,7 @@ record RepeatabilityCheck(RunnableTest run) {
         new InheritableThreadLocal<>() {
           @Override
           protected Boolean childValue(Boolean isCreatedBySimulation) {
-if (isCreatedBySimulation) {
+            if (isCreatedBySimulation) {
               threadCreators.add(creatorFrame());
             }
             return false;
@@ -54,10 +54,9 @@ if (isCreatedBySimulation) {
         return Verdict.valid(NAME);
       }
       // Two traced runs may happen to agree; then compare the two histories that differed.
-RunDifference difference =
-RunDifference.findFirst(rerunWithTrace(), rerunWithTrace())
-.or(() ->
-RunDifference.findFirst(toSteps(recorded.ops()), toSteps(repeatedOps)))
+      RunDifference difference =
+          RunDifference.findFirst(rerunWithTrace(), rerunWithTrace())
+              .or(() -> RunDifference.findFirst(toSteps(recorded.ops()), toSteps(repeatedOps)))
               .orElseThrow();
       String cause =
           threadCreators.isEmpty()
@@ -73,7 +72,7 @@ RunDifference.findFirst(toSteps(recorded.ops()), toSteps(repeatedOps)))
   }
 
   /** The innermost stack frame outside the JDK and this package. */
-private static String creatorFrame() {
+  private static String creatorFrame() {
     return StackWalker.getInstance()
         .walk(frames ->
             frames
@@ -101,7 +100,7 @@ private static String creatorFrame() {
 
   private void rerun(Consumer<Op> history, Consumer<Traced> traceListener) {
     try {
-      SimulatedRun.perform(run, history, traceListener);
+      SimulatedRun.executeWithoutHistory(run, history, traceListener);
     } catch (ClusterFailed | RuntimeException e) {
       // The history ends early; the comparison detects this unless both runs fail here.
     }

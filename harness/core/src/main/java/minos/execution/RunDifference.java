@@ -23,10 +23,12 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
   private static final int EXCERPT_CHARS_MAX = 160;
   private static final int SECONDS_PER_HOUR = 3600;
 
-/** Matches the end of {@code Vote@1b6d3586}, from the at sign on. */
-private static final Pattern IDENTITY_HASH = Pattern.compile("(?<=\\w)@\\p{XDigit}{4,8}\\b");
+  /** Matches the end of {@code Vote@1b6d3586}, from the at sign on. */
+  private static final Pattern IDENTITY_HASH = Pattern.compile("(?<=\\w)@\\p{XDigit}{4,8}\\b");
+
   /** Matches {@code 2025-01-31T12:00:00.5} or {@code 1738324800}. */
-private static final Pattern NUMBER = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+");
+  private static final Pattern DATE_OR_INTEGER =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+");
 
   /** A message or a history line, stored as a string since a message may be mutated later. */
   record Step(long nanos, String text) {
@@ -115,13 +117,14 @@ private static final Pattern NUMBER = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d
       return "an identity hash, which orders a HashMap or HashSet whose keys are enums or have no"
           + " hashCode";
     }
-    boolean differsInRealTimestamp = NUMBER
-.matcher(firstRunStep.text)
-.results()
-.map(MatchResult::group)
-.filter(it -> !secondRunStep.text.contains(it))
-.anyMatch(RunDifference::isRealTimestamp);
-if (differsInRealTimestamp) {
+    boolean differsInRealTimestamp =
+        DATE_OR_INTEGER
+            .matcher(firstRunStep.text)
+            .results()
+            .map(MatchResult::group)
+            .filter(it -> !secondRunStep.text.contains(it))
+            .anyMatch(RunDifference::isRealTimestamp);
+    if (differsInRealTimestamp) {
       return "a real clock, such as System.currentTimeMillis or System.nanoTime";
     }
     return firstRunStep.nanos == secondRunStep.nanos
@@ -129,18 +132,23 @@ if (differsInRealTimestamp) {
         : "a real clock or random numbers without a seed, in the delay of a timer";
   }
 
-  /** Whether the text is a date in this year, or a number within an hour of this machine's wall clock (in s, ms, us or ns) or monotonic clock. */
-  private static boolean isRealTimestamp(String number) {
+  /**
+   * Whether the text is a date in this year, or a number within an hour of this machine's wall
+   * clock (in s, ms, us or ns) or monotonic clock.
+   */
+  private static boolean isRealTimestamp(String text) {
     Instant now = WallClock.now();
-    boolean isDate = number.contains("T");
-if (isDate) {
-String currentYear = now.toString().substring(0, 4);
-return number.startsWith(currentYear);
-}
-    double value = Double.parseDouble(number);
-    boolean isNearWallClock = DoubleStream.of(1, 1e3, 1e6, 1e9)
-.anyMatch(perSecond -> Math.abs(value / perSecond - now.getEpochSecond()) < SECONDS_PER_HOUR);
-return isNearWallClock
-|| (value > 1e9 && Math.abs(value - RealTime.systemNanos()) < SECONDS_PER_HOUR * 1e9);
+    boolean isDate = text.contains("T");
+    if (isDate) {
+      String currentYear = now.toString().substring(0, 4);
+      return text.startsWith(currentYear);
+    }
+    double value = Double.parseDouble(text);
+    boolean isNearWallClock =
+        DoubleStream.of(1, 1e3, 1e6, 1e9)
+            .anyMatch(
+                perSecond -> Math.abs(value / perSecond - now.getEpochSecond()) < SECONDS_PER_HOUR);
+    return isNearWallClock
+        || (value > 1e9 && Math.abs(value - RealTime.systemNanos()) < SECONDS_PER_HOUR * 1e9);
   }
 }

@@ -86,8 +86,8 @@ public final class RunExecution {
             request.limits(),
             started,
             SoftwareVersions.current(),
-/* clusterInfo= */ Map.of(),
-/* knownBug= */ Optional.empty());
+            /* clusterInfo= */ Map.of(),
+            /* knownBug= */ Optional.empty());
     info.writeTo(folder);
     try (RunLog log = FileAccessException.writeOrThrow(folder.logFile(), RunLog::open)) {
       log.info(info.repeatCommand(folder.path().toString()));
@@ -99,8 +99,8 @@ public final class RunExecution {
         // should try other faults.
         storeMemory.addTested(finished.faults());
         boolean hasFindings = !finished.outcome().findings().isEmpty();
-storeMemory.addOutcome(finished.faults(), hasFindings);
-if (!hasFindings && Files.exists(folder.dataFolder())) {
+        storeMemory.addOutcome(finished.faults(), hasFindings);
+        if (!hasFindings && Files.exists(folder.dataFolder())) {
           Folders.deleteTemporary(folder.dataFolder());
         }
         return finished;
@@ -142,7 +142,10 @@ if (!hasFindings && Files.exists(folder.dataFolder())) {
     return aborted;
   }
 
-  /** Ends the run by throwing on its event loop. If faults would outlive Minos, it throws an ordinary exception, after which they are healed; {@link RunAbortedException} skips healing. */
+  /**
+   * Ends the run by throwing on its event loop. If faults would outlive Minos, it throws an
+   * ordinary exception, after which they are healed; {@link RunAbortedException} skips healing.
+   */
   private void abortEventLoop(Time time) {
     boolean mustHeal = request.test().deployment().world().outlivesMinos();
     Time.Timer unused =
@@ -172,7 +175,7 @@ if (!hasFindings && Files.exists(folder.dataFolder())) {
       Cluster cluster = probed.cluster();
       storeMemory.shareCallHits(cluster.nodes());
       RunInfo fullInfo =
-          info.withCluster(masker.mask(cluster.description()))
+          info.withClusterInfo(masker.mask(cluster.description()))
               .withStoreName(request.system().storeName());
       fullInfo.writeTo(folder);
       LoadPhase.Result loadResult =
@@ -208,7 +211,8 @@ if (!hasFindings && Files.exists(folder.dataFolder())) {
   }
 
   /**
-   * Starts and probes the cluster. The probe writes large values to find the store's limits; if that may have damaged the cluster, starts a fresh one so that the run does not fail.
+   * Starts and probes the cluster. The probe writes large values to find the store's limits; if
+   * that may have damaged the cluster, starts a fresh one so that the run does not fail.
    */
   private ProbedCluster startAndProbe(RunFolder folder, Time time) throws ClusterFailed {
     Cluster cluster = startCluster(folder, time);
@@ -293,7 +297,10 @@ if (!hasFindings && Files.exists(folder.dataFolder())) {
     }
   }
 
-  /** Saves stacks and node data. It copies the data even if nothing has failed yet, since the cluster is gone before the verdict is known. */
+  /**
+   * Saves stacks and node data. It copies the data even if nothing has failed yet, since the
+   * cluster is gone before the verdict is known.
+   */
   private Outcome runPostMortem(Cluster cluster, RunFolder folder, Outcome outcome)
       throws FileAccessException {
     PostMortem postMortem = new PostMortem(folder, masker);

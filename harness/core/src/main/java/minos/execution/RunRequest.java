@@ -1,10 +1,9 @@
 package minos.execution;
 
-import java.util.HashSet;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-
 import minos.check.Limits;
 import minos.check.knossos.Knossos;
 import minos.cluster.SystemUnderTest;
@@ -17,7 +16,8 @@ import minos.run.Workload;
  *
  * @param resultsFolder folder of all runs
  * @param limits resource limits for the check
- * @param knossos if present, gives a second opinion on a workload that is checked for linearizability
+ * @param knossos if present, gives a second opinion on a workload that is checked for
+ *     linearizability
  */
 public record RunRequest(
     RunnableTest run,
@@ -46,11 +46,11 @@ public record RunRequest(
         results,
         Limits.DEFAULT,
         /* modes= */ Set.of(),
-/* knossos= */ Optional.empty());
+        /* knossos= */ Optional.empty());
   }
 
   public RunRequest with(Test other) {
-    return new RunRequest(run.with(other), resultsFolder, limits, modes, knossos);
+    return new RunRequest(run.withTest(other), resultsFolder, limits, modes, knossos);
   }
 
   public RunRequest with(Limits other) {
@@ -60,10 +60,10 @@ public record RunRequest(
   /** A copy with this mode added, if the flag is true. */
   public RunRequest with(Mode mode, boolean isEnabled) {
     Set<Mode> newModes = new HashSet<>(modes);
-if (isEnabled) {
-newModes.add(mode);
-}
-return new RunRequest(run, resultsFolder, limits, newModes, knossos);
+    if (isEnabled) {
+      newModes.add(mode);
+    }
+    return new RunRequest(run, resultsFolder, limits, newModes, knossos);
   }
 
   public RunRequest withKnossos(Optional<Knossos> other) {

@@ -19,26 +19,27 @@ import minos.text.KeywordFilter;
 final class SanitizerReports {
   private static final KeywordFilter KEYWORDS =
       new KeywordFilter("DATA RACE", "Sanitizer: ", ": runtime error: ");
-  private static final int LINES_MAX = 200;
+  private static final int REPORT_LINES_MAX = 200;
   private static final int FINDINGS_MAX = 10;
 
   private final Map<Signature, Finding> completeFindings = new LinkedHashMap<>();
   private final List<NodeLogs.Line> reportLines = new ArrayList<>();
 
   /**
-   * The first report that was cut off, as by a kill. It counts only if no report is complete, since it would look like a separate bug.
+   * The first report that was cut off, as by a kill. It counts only if no report is complete, since
+   * it would look like a separate bug.
    */
   private Optional<Finding> truncatedFinding = Optional.empty();
 
   static List<Finding> findIn(NodeLogs logs) throws FileAccessException {
     SanitizerReports reports = new SanitizerReports();
     logs.scan(text -> reports.isInReport() || startsReport(text), reports::add);
-return reports.finish();
-}
+    return reports.finish();
+  }
 
-private boolean isInReport() {
-return !reportLines.isEmpty();
-}
+  private boolean isInReport() {
+    return !reportLines.isEmpty();
+  }
 
   private static boolean startsReport(String text) {
     return KEYWORDS.test(text) && ErrorReport.SANITIZER_START.matcher(text).find();
@@ -47,33 +48,34 @@ return !reportLines.isEmpty();
   void add(NodeLogs.Line line) {
     boolean startsReport = startsReport(line.text());
     if (isInReport() && (startsReport || !canAppend(line))) {
-finishReport(false);
-}
-if (startsReport || isInReport()) {
-reportLines.add(line);
-if (endsReport(line.text())) {
-// Go's ===== line also precedes each report, so it completes the current one only after a
+      finishReport(false);
+    }
+    if (startsReport || isInReport()) {
+      reportLines.add(line);
+      if (endsReport(line.text())) {
+        // Go's ===== line also precedes each report, so it completes the current one only after a
         // Goroutine section.
-boolean isGoSeparator = line.text().startsWith("=");
-boolean isComplete = !isGoSeparator || hasGoroutineSection();
-finishReport(isComplete);
-}
-}
-}
+        boolean isGoSeparator = line.text().startsWith("=");
+        boolean isComplete = !isGoSeparator || hasGoroutineSection();
+        finishReport(isComplete);
+      }
+    }
+  }
 
-private boolean canAppend(NodeLogs.Line line) {
-return line.node().equals(reportLines.getFirst().node()) && reportLines.size() != LINES_MAX;
-}
+  private boolean canAppend(NodeLogs.Line line) {
+    return line.node().equals(reportLines.getFirst().node())
+        && reportLines.size() != REPORT_LINES_MAX;
+  }
 
-private boolean endsReport(String text) {
-// GCC's UBSan ends a report with an empty line.
-return ErrorReport.SANITIZER_END.matcher(text).find()
-|| (text.isEmpty() && reportLines.getFirst().text().contains("runtime error"));
-}
+  private boolean endsReport(String text) {
+    // GCC's UBSan ends a report with an empty line.
+    return ErrorReport.SANITIZER_END.matcher(text).find()
+        || (text.isEmpty() && reportLines.getFirst().text().contains("runtime error"));
+  }
 
-private boolean hasGoroutineSection() {
-return reportLines.stream().anyMatch(it -> it.text().startsWith("Goroutine "));
-}
+  private boolean hasGoroutineSection() {
+    return reportLines.stream().anyMatch(it -> it.text().startsWith("Goroutine "));
+  }
 
   private void finishReport(boolean isComplete) {
     NodeLogs.Line first = reportLines.getFirst();
@@ -84,7 +86,7 @@ return reportLines.stream().anyMatch(it -> it.text().startsWith("Goroutine "));
     Finding finding =
         Finding.of(
                 RunCheck.LOG_REPORTS,
-                true,
+                /* isViolation= */ true,
                 List.of(
                     "%s has logged a report: %s."
                         .formatted(first.node(), report.signature().describe())))
@@ -101,7 +103,7 @@ return reportLines.stream().anyMatch(it -> it.text().startsWith("Goroutine "));
 
   List<Finding> finish() {
     if (isInReport()) {
-finishReport(false);
+      finishReport(false);
     }
     return completeFindings.isEmpty()
         ? truncatedFinding.stream().toList()

@@ -85,7 +85,7 @@ record SecretMasker(Secrets secrets) {
     try {
       for (Path file : Folders.files(path)) {
         boolean holdsArrivalTimes = file.toString().endsWith(".times");
-if (!holdsArrivalTimes) {
+        if (!holdsArrivalTimes) {
           maskLog(file);
         }
       }
@@ -118,22 +118,22 @@ if (!holdsArrivalTimes) {
   }
 
   private Counterexample maskOperations(Counterexample counterexample) {
-    if (!(counterexample.certificate() instanceof Certificate.Told certificate)) {
+    if (!(counterexample.certificate() instanceof Certificate.InProse certificate)) {
       return counterexample;
     }
     UnaryOperator<Operation> maskOperation =
-        it -> new Operation(it.invocation(), it.completion().map(this::maskWithValue));
+        it -> new Operation(it.invocation(), it.completion().map(this::maskIncludingValue));
     List<Operation> maskedOps = certificate.operations().stream().map(maskOperation).toList();
     Certificate maskedCertificate =
-        new Certificate.Told(
+        new Certificate.InProse(
             certificate.rule(),
             maskedOps,
-            certificate.evidence().mapStrings(secrets::mask),
+            certificate.explanation().mapStrings(secrets::mask),
             certificate.isTitled());
     return new Counterexample(
         maskOperation.apply(counterexample.refused()),
         counterexample.possible(),
-maskedCertificate,
+        maskedCertificate,
         counterexample.explanation(),
         counterexample.order());
   }
@@ -144,7 +144,7 @@ maskedCertificate,
         : mask(String.valueOf(output));
   }
 
-  private Op maskWithValue(Op op) {
+  private Op maskIncludingValue(Op op) {
     Object value = op.value() instanceof String text ? mask(text) : op.value();
     return mask(
         new Op(

@@ -33,7 +33,7 @@ final class ServerLogCheck {
 
   private static final int QUOTED_CHARS_MAX = 200;
 
-private final ServerLogFormat format;
+  private final ServerLogFormat format;
   private final List<FaultRecord> faults;
   private final boolean maySelfRestart;
   private final Map<Long, NodeLogs.Line> leaderByTerm = new HashMap<>();
@@ -59,7 +59,7 @@ private final ServerLogFormat format;
       throws FileAccessException {
     Roles roles = logs.info().test().deployment().roles();
     // Each role counts its own terms, so check only the first role that serves clients.
-Predicate<String> isInCheckedRole =
+    Predicate<String> isInCheckedRole =
         node ->
             !roles.areNamed()
                 || roles.all().stream()
@@ -102,8 +102,8 @@ Predicate<String> isInCheckedRole =
       }
     }
     return hasMatchedLine
-? Verdict.valid(NAME)
-: Verdict.unknown(NAME, "No line of the servers' logs matches 'events'.");
+        ? Verdict.valid(NAME)
+        : Verdict.unknown(NAME, "No line of the servers' logs matches 'events'.");
   }
 
   private Optional<String> checkSingleLeader(NodeLogs.Line line, Map<String, String> state) {
@@ -145,22 +145,23 @@ Predicate<String> isInCheckedRole =
   }
 
   /** Whether a fault may have restarted the server between two lines. */
-  private boolean faultMayHaveRestarted(String node, long from, long to) {
+  private boolean faultMayHaveRestarted(String node, long fromNanos, long toNanos) {
     return faults.stream()
         .filter(fault -> !fault.fault().family().has(FamilyTrait.KEEPS_PROCESSES))
         .filter(fault -> fault.nodes().isEmpty() || fault.nodes().contains(node))
         .anyMatch(fault -> {
           Long healed = fault.healedNanos();
-          return fault.requestedNanos() <= to + TIME_TOLERANCE_NANOS
-              && (healed == null || healed >= from - TIME_TOLERANCE_NANOS);
+          return fault.requestedNanos() <= toNanos + TIME_TOLERANCE_NANOS
+              && (healed == null || healed >= fromNanos - TIME_TOLERANCE_NANOS);
         });
   }
 
   static String quoteLine(NodeLogs.Line line) {
     String text = line.text().strip();
     boolean hasTime = line.nanos() > -Duration.ofDays(1).toNanos();
-    String excerpt = text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "…" : text;
-return "%s logged \"%s\"".formatted(line.node(), excerpt)
+    String excerpt =
+        text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "…" : text;
+    return "%s logged \"%s\"".formatted(line.node(), excerpt)
         + (hasTime ? String.format(Locale.ROOT, " at %.3f s", line.nanos() / 1e9) : "");
   }
 }

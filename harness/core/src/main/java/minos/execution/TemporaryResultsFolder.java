@@ -35,8 +35,9 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
     RunFolder to = RunFolder.create(results, info.test().name(), info.startTime());
     move(from, to);
     info.writeTo(to);
-    String log = to.logFile().getFileName().toString();
-    to.write(log, to.read(log).replace(from.path().toString(), to.path().toString()));
+    String logFileName = to.logFile().getFileName().toString();
+    to.write(
+        logFileName, to.read(logFileName).replace(from.path().toString(), to.path().toString()));
     Outcome outcome = finished.outcome().withoutEarlyStopDoubts();
     to.write(
         "verdict.json",

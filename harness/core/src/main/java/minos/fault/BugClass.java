@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import minos.untested.NotTested.Importance;
 
 /**
- * Classes of bugs, most common first. Each is named after the faults that trigger it, and has a remedy that tells the user how to enable these faults. A run reports
- * the classes it did not test.
+ * Classes of bugs, most common first. Each is named after the faults that trigger it, and has a
+ * remedy that tells the user how to enable these faults. A run reports the classes it did not test.
  */
 public enum BugClass {
   PARTITIONS("partitions", Importance.HIGH, Remedy.ROUTE_LINKS),

@@ -81,7 +81,7 @@ public enum BuiltInFaultType implements FaultType {
               Capability.KILL_FOR_GOOD,
               "kill -9, never restarted; a majority stays up")
           .hitsMinorityOnly()
-          .denseRole(DenseUse.ALONE)),
+          .denseUse(DenseUse.ALONE)),
   PAUSE(
       define(Family.PAUSE, Capability.PAUSE, "SIGSTOP, later SIGCONT")
           .withAction(Node::pause)
@@ -120,7 +120,7 @@ public enum BuiltInFaultType implements FaultType {
               "kill -9 that also deletes the disk, then a restart under the old name, like a"
                   + " container without a volume; the reference store readmits it later")
           .notSelectedWithFamily()
-          .denseRole(DenseUse.DAMAGE)),
+          .denseUse(DenseUse.DAMAGE)),
   CRASH_BEFORE_LOG_FORCE(
       crash(CrashPoint.BEFORE_LOG_FORCE, "after appending log entries, before the fsync")),
   CRASH_AFTER_LOG_FORCE(
@@ -227,7 +227,7 @@ public enum BuiltInFaultType implements FaultType {
       define(Family.RESOURCES, Capability.CPU, "limits a node to about a tenth of a processor")
           .withChange(NodeChanges::cpuLimit)
           .operationName("throttle-cpu")
-          .denseRole(DenseUse.BACKGROUND)),
+          .denseUse(DenseUse.BACKGROUND)),
   MEMORY_LIMIT(
       define(Family.RESOURCES, Capability.MEMORY, "limits memory to just above current use")
           .withChange(NodeChanges::memoryLimit)
@@ -292,7 +292,10 @@ public enum BuiltInFaultType implements FaultType {
     return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;
   }
 
-  /** Returns the target's weight, but 0 for an upgrade of only some nodes, because operators usually upgrade all. */
+  /**
+   * Returns the target's weight, but 0 for an upgrade of only some nodes, because operators usually
+   * upgrade all.
+   */
   @Override
   public int weight(FaultTarget target) {
     return this == UPGRADE && target != AutomaticTargetNodes.ALL ? 0 : target.weight();

@@ -22,14 +22,14 @@ public record CustomFaultType(String label) implements FaultType {
               Family.CUSTOM, Capability.CUSTOM_FAULTS, "runs a command that the store defines")
           .survivable();
 
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
+  private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
   /**
-   * Why this name is invalid for a custom fault, as the end of a sentence; empty if it is valid.
-   * A name must not end like a label such as {@code kill-leader}, or labels would be ambiguous.
+   * Why this name is invalid for a custom fault, as the end of a sentence; empty if it is valid. A
+   * name must not end like a label such as {@code kill-leader}, or labels would be ambiguous.
    */
   public static Optional<String> whyInvalid(String name) {
-    if (!NAME.matcher(name).matches()) {
+    if (!NAME_PATTERN.matcher(name).matches()) {
       return Optional.of("is not a name of lowercase letters, digits and dashes");
     }
     Optional<String> target = targetSuffix(name);

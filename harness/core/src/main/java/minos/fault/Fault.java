@@ -52,8 +52,8 @@ public sealed interface Fault {
     @Override
     public boolean appliesToSize(int nodeCount) {
       int largestMinority = (nodeCount - 1) / 2;
-return target.appliesToSize(nodeCount)
-&& (!losesData() || target.sizeMax(nodeCount) <= largestMinority);
+      return target.appliesToClusterSize(nodeCount)
+          && (!losesData() || target.targetCountMax(nodeCount) <= largestMinority);
     }
 
     @Override
@@ -137,7 +137,10 @@ return target.appliesToSize(nodeCount)
     @Override
     public Invocation operation() {
       return new Invocation(
-          type().operationName(), /* key= */ null, value.storedForm(), Map.of("as", original.label()));
+          type().operationName(),
+          /* key= */ null,
+          value.storedForm(),
+          Map.of("as", original.label()));
     }
   }
 
@@ -184,7 +187,7 @@ return target.appliesToSize(nodeCount)
 
     // The defaults for the types of this family.
     final RequiredState requiredState;
-    final DenseUse denseRole;
+    final DenseUse denseUse;
 
     private final String healOperation;
 
@@ -195,12 +198,12 @@ return target.appliesToSize(nodeCount)
         String injectOperation,
         String healOperation,
         RequiredState requiredState,
-        DenseUse denseRole,
+        DenseUse denseUse,
         Set<FamilyTrait> traits) {
       this.injectOperation = injectOperation;
       this.healOperation = healOperation;
       this.requiredState = requiredState;
-      this.denseRole = denseRole;
+      this.denseUse = denseUse;
       this.traits = traits;
     }
 
@@ -350,9 +353,9 @@ return target.appliesToSize(nodeCount)
       case KILL, PAUSE ->
           roles.faultTargets().stream()
               .allMatch(role -> {
-long hitCount = role.nodes().stream().filter(value.nodes()::contains).count();
-return 2 * hitCount < role.nodes().size();
-});
+                long hitCount = role.nodes().stream().filter(value.nodes()::contains).count();
+                return 2 * hitCount < role.nodes().size();
+              });
       case PACKETS, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> false;
     };
   }

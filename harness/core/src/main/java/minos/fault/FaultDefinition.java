@@ -40,7 +40,7 @@ public final class FaultDefinition {
   boolean losesData;
   boolean isSurvivable;
   boolean isSelectedWithFamily = true;
-  DenseUse denseRole;
+  DenseUse denseUse;
   int denseWeight = 1;
   Set<BugClass> provokedBugs = Set.of();
 
@@ -50,7 +50,7 @@ public final class FaultDefinition {
     this.summary = summary;
     this.operationName = Optional.of(family.injectOperation).filter(name -> !name.isEmpty());
     this.requiredState = family.requiredState;
-    this.denseRole = family.denseRole;
+    this.denseUse = family.denseUse;
     this.targetFilter =
         target -> family.has(FamilyTrait.HITS_MANY) || MINORITY_TARGETS.contains(target);
   }
@@ -63,7 +63,7 @@ public final class FaultDefinition {
   static FaultDefinition partition(Manner manner, Capability requiredCapability, String summary) {
     FaultDefinition partition = define(Family.PARTITION, requiredCapability, summary);
     partition.dropMode = Optional.of(manner);
-    return partition.denseRole(DenseUse.SEPARATE).provokes(BugClass.PARTITIONS);
+    return partition.denseUse(DenseUse.SEPARATE).provokes(BugClass.PARTITIONS);
   }
 
   static FaultDefinition packets(Trouble packetFault) {
@@ -91,7 +91,7 @@ public final class FaultDefinition {
     return atCall
         .withChange(seed -> NodeChanges.atCall(callAction, seed))
         .survivable()
-        .denseRole(DenseUse.AT_CALL)
+        .denseUse(DenseUse.AT_CALL)
         .provokes(BugClass.NARROW_WINDOWS);
   }
 
@@ -104,13 +104,13 @@ public final class FaultDefinition {
 
   static FaultDefinition corruption(FileCorruption corruption, String summary) {
     boolean isLog = corruption.fileKind() == StoredFiles.Kind.LOG;
-    FaultDefinition damage = define(Family.DISK, Capability.DISK_ROT, summary);
-    damage.losesData = true;
-    damage.requiredState = RequiredState.ANY;
-    return damage
+    FaultDefinition definition = define(Family.DISK, Capability.DISK_ROT, summary);
+    definition.losesData = true;
+    definition.requiredState = RequiredState.ANY;
+    return definition
         .withChange(seed -> new NodeChange.Corruption(corruption, seed.state()))
         .alsoNeeds(isLog ? Capability.LOG_FILES : Capability.SNAPSHOT_FILES)
-        .denseRole(DenseUse.DAMAGE)
+        .denseUse(DenseUse.DAMAGE)
         .provokes(isLog ? BugClass.DAMAGED_LOGS : BugClass.DAMAGED_SNAPSHOTS);
   }
 
@@ -165,8 +165,8 @@ public final class FaultDefinition {
     return this;
   }
 
-  FaultDefinition denseRole(DenseUse use) {
-    denseRole = use;
+  FaultDefinition denseUse(DenseUse use) {
+    denseUse = use;
     return this;
   }
 

@@ -13,13 +13,18 @@ public record FaultExposure(
     boolean missedLeader, Optional<String> ineffectiveReason, Optional<String> unobservedReason) {
   /** The exposure of a fault that was effective and observed. */
   public static final FaultExposure FULL =
-      new FaultExposure(false, /* ineffectiveReason= */ Optional.empty(), /* unobservedReason= */ Optional.empty());
+      new FaultExposure(
+          /* missedLeader= */ false,
+          /* ineffectiveReason= */ Optional.empty(),
+          /* unobservedReason= */ Optional.empty());
 
   public static FaultExposure leaderMissed(String why) {
-    return new FaultExposure(true, Optional.of(why), /* unobservedReason= */ Optional.empty());
+    return new FaultExposure(
+        /* missedLeader= */ true, Optional.of(why), /* unobservedReason= */ Optional.empty());
   }
 
   public static FaultExposure ineffective(String why) {
-    return new FaultExposure(false, Optional.of(why), /* unobservedReason= */ Optional.empty());
+    return new FaultExposure(
+        /* missedLeader= */ false, Optional.of(why), /* unobservedReason= */ Optional.empty());
   }
 }

@@ -63,11 +63,13 @@ public record FaultRecord(
    * @param ok client operations that succeeded during the fault; 0 until healed
    * @param leavesMajority whether the store had to stay available: it was serving and kept a
    *     healthy majority
-   * @param opsAfterFailover client operations that started after failover should have ended, and early enough to finish before healing. Set when the run ends; not stored
+   * @param opsAfterFailover client operations that started after failover should have ended, and
+   *     early enough to finish before healing. Set when the run ends; not stored
    */
   public record StoreAvailability(
       long operations, long ok, boolean leavesMajority, long opsAfterFailover) {
-    public static final StoreAvailability NONE = new StoreAvailability(0, 0, false);
+    public static final StoreAvailability NONE =
+        new StoreAvailability(0, 0, /* leavesMajority= */ false);
 
     public StoreAvailability(long operations, long ok, boolean leavesMajority) {
       this(operations, ok, leavesMajority, 0);
@@ -86,8 +88,8 @@ public record FaultRecord(
   public String label() {
     // A run confines data loss to a fixed minority, so it may redirect a fault away from the nodes
     // that the user named. The label then names the nodes that were hit.
-boolean mayBeRedirected = fault.losesData() && fault.target() instanceof ExplicitTargetNodes;
-if (mayBeRedirected && !nodes().isEmpty()) {
+    boolean mayBeRedirected = fault.losesData() && fault.target() instanceof ExplicitTargetNodes;
+    if (mayBeRedirected && !nodes().isEmpty()) {
       return Fault.onNodes(fault.type(), nodes().stream().sorted().toList()).label();
     }
     return (exposure.missedLeader() ? fault.leaderlessVariant() : fault).label();
@@ -118,10 +120,10 @@ if (mayBeRedirected && !nodes().isEmpty()) {
 
   /** A copy that records why clients could not have seen the fault's effect. */
   public FaultRecord asUnobserved(String why) {
-    FaultExposure unseen =
+    FaultExposure unobserved =
         new FaultExposure(exposure.missedLeader(), exposure.ineffectiveReason(), Optional.of(why));
     return new FaultRecord(
-        fault, value, requestedNanos, injection, healing, errors, availability, unseen);
+        fault, value, requestedNanos, injection, healing, errors, availability, unobserved);
   }
 
   public FaultRecord withOpsAfterFailover(long count) {
@@ -155,8 +157,8 @@ if (mayBeRedirected && !nodes().isEmpty()) {
     Function<String, Object> sideOf = nodes()::contains;
     if (fault.family() == Fault.Family.PARTITION && targets != null && !nodes().isEmpty()) {
       Grudge grudge = targets.grudge();
-// Nodes are on the same side if they are cut off from the same nodes and clients.
-sideOf =
+      // Nodes are on the same side if they are cut off from the same nodes and clients.
+      sideOf =
           node ->
               Stream.concat(nodes().stream(), Stream.of(Grudge.CLIENTS))
                   .filter(other -> grudge.cuts(node, other) || grudge.cuts(other, node))
@@ -203,8 +205,8 @@ sideOf =
    * active.
    */
   public Collection<String> unavailableNodes(List<String> allNodes) {
-    boolean cutsNodesOff = fault.type().denseRole() == DenseUse.SEPARATE;
-if (!cutsNodesOff) {
+    boolean cutsNodesOff = fault.type().denseUse() == DenseUse.SEPARATE;
+    if (!cutsNodesOff) {
       return List.of();
     }
     if (fault.family() != Fault.Family.PARTITION) {

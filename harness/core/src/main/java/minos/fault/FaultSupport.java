@@ -42,7 +42,13 @@ public record FaultSupport(
 
   public FaultSupport(
       int nodeCount, Map<Capability, String> missingCapabilities, Collection<String> customFaults) {
-    this(nodeCount, missingCapabilities, customFaults, /* exemptFamilies= */ Set.of(), new StoreVariants() {}, false);
+    this(
+        nodeCount,
+        missingCapabilities,
+        customFaults,
+        /* exemptFamilies= */ Set.of(),
+        new StoreVariants() {},
+        /* survivesEmptyDisk= */ false);
   }
 
   public FaultSupport(int nodeCount, Map<Capability, String> missingCapabilities) {
@@ -98,9 +104,9 @@ public record FaultSupport(
   /** Expands a fault without a role into one fault for each role to which it applies. */
   Stream<Fault> expandByRole(Fault fault) {
     boolean canConfineToRole =
-(fault instanceof Fault.Partition || fault instanceof Fault.OnNodes)
-&& !(fault.target() instanceof ExplicitTargetNodes);
-if (!variants.roles().areNamed() || !canConfineToRole) {
+        (fault instanceof Fault.Partition || fault instanceof Fault.OnNodes)
+            && !(fault.target() instanceof ExplicitTargetNodes);
+    if (!variants.roles().areNamed() || !canConfineToRole) {
       return Stream.of(fault);
     }
     Stream<Fault> perRole =
@@ -137,7 +143,7 @@ if (!variants.roles().areNamed() || !canConfineToRole) {
 
   boolean supports(Fault fault) {
     // Even a role's only node can be cut off from the nodes of other roles.
-boolean isolatesOne =
+    boolean isolatesOne =
         fault.role().isPresent()
             && fault.target() instanceof PartitionShape shape
             && RolePartitions.isolatesOne(shape)
@@ -185,8 +191,10 @@ boolean isolatesOne =
         && !variants.customFaultsOfRole(role).contains(fault.type().label())) {
       return Optional.of("the role " + role + " does not define it");
     }
-    boolean lacksNeededLeader = fault.needsLeader() && !variants.roles().findByName(role).orElseThrow().hasLeader();
-return lacksNeededLeader ? Optional.of("the role " + role + " has no 'leads'")
+    boolean lacksNeededLeader =
+        fault.needsLeader() && !variants.roles().findByName(role).orElseThrow().hasLeader();
+    return lacksNeededLeader
+        ? Optional.of("the role " + role + " has no 'leads'")
         : whyUnavailable(fault.type(), variants.lacksInRole(role));
   }
 
@@ -201,19 +209,20 @@ return lacksNeededLeader ? Optional.of("the role " + role + " has no 'leads'")
     };
   }
 
-  private Optional<String> whyNotTargeted(String name) {
-    Optional<NodeRole> role = variants.roles().findByName(name);
+  private Optional<String> whyNotTargeted(String roleName) {
+    Optional<NodeRole> role = variants.roles().findByName(roleName);
     if (role.isEmpty()) {
       return Optional.of(
           variants.roles().areNamed()
-              ? ClosestMatch.unknownMessage("role", name, variants.roles().counts().keySet())
+              ? ClosestMatch.unknownMessage("role", roleName, variants.roles().counts().keySet())
               : "the store has no roles");
     }
     if (role.get().use() == NodeRole.Use.SPARE) {
-      return Optional.of("the nodes of " + name + " are spares; target the role that they join");
+      return Optional.of(
+          "the nodes of " + roleName + " are spares; target the role that they join");
     }
     return role.get().isFaultTarget()
         ? Optional.empty()
-        : Optional.of("faults never hit the role " + name);
+        : Optional.of("faults never hit the role " + roleName);
   }
 }

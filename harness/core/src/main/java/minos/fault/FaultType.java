@@ -74,8 +74,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().isSurvivable;
   }
 
-  default DenseUse denseRole() {
-    return definition().denseRole;
+  default DenseUse denseUse() {
+    return definition().denseUse;
   }
 
   /** The type's relative probability in {@code --fault-schedule dense}. */
@@ -147,11 +147,11 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     String[] parts = variant.split("@", 2);
     if (parts.length == 2) {
       String target = parts[0];
-String role = parts[1];
-return namedVariants()
-.filter(fault -> fault.variant().equals(target))
-.findFirst()
-.map(fault -> new Fault.InRole(fault, role));
+      String role = parts[1];
+      return namedVariants()
+          .filter(fault -> fault.variant().equals(target))
+          .findFirst()
+          .map(fault -> new Fault.InRole(fault, role));
     }
     return Stream.concat(
             namedVariants().filter(fault -> fault.variant().equals(variant)),

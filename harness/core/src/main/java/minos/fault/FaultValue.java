@@ -28,8 +28,7 @@ public sealed interface FaultValue {
     return switch (this) {
       case Nodes(List<String> names) -> new Nodes(renameAll.apply(names));
       case Amounts(Map<String, Long> amounts) -> new Amounts(renameKeys(amounts, nameMapper));
-      case Changes(Map<String, NodeChange> changes) ->
-          new Changes(renameKeys(changes, nameMapper));
+      case Changes(Map<String, NodeChange> changes) -> new Changes(renameKeys(changes, nameMapper));
       case CutLinks(Grudge grudge) ->
           new CutLinks(
               new Grudge(
@@ -135,8 +134,8 @@ public sealed interface FaultValue {
       case PARTITION -> {
         Map<String, Set<String>> drops = new TreeMap<>();
         parseByNode(
-stored,
-Object.class,
+                stored,
+                Object.class,
                 "a partition maps each node to the nodes whose packets it drops")
             .forEach((node, dropped) -> drops.put(node, Set.copyOf(parseNames(node, dropped))));
         yield new CutLinks(new Grudge(drops));
@@ -144,19 +143,21 @@ Object.class,
       case PACKETS ->
           new Amounts(
               mapValues(
-                  parseByNode(stored, Number.class, "each node needs a number"), Number::longValue));
+                  parseByNode(stored, Number.class, "each node needs a number"),
+                  Number::longValue));
       case CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE ->
           new Changes(
               mapValues(
                   parseByNode(
-stored,
-String.class,
+                      stored,
+                      String.class,
                       "a fault maps each node to a string that describes its change"),
                   text -> NodeChangeParser.parse(family, text)));
     };
   }
 
-  private static <T> Map<String, T> parseByNode(Object stored, Class<T> valueType, String expected) {
+  private static <T> Map<String, T> parseByNode(
+      Object stored, Class<T> valueType, String expected) {
     if (!(stored instanceof Map<?, ?> map)
         || map.isEmpty()
         || !map.values().stream().allMatch(valueType::isInstance)) {

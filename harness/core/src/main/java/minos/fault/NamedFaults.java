@@ -28,8 +28,9 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   private static final String NONE = "none";
   private static final String ALL = "all";
+
   /** The largest cluster that an error message may suggest. */
-private static final int NODES_MAX = 99;
+  private static final int SUGGESTED_NODES_MAX = 99;
 
   /** Selects all supported faults that a correct store must survive, even when combined. */
   public static final String AVAILABLE = "available";
@@ -62,7 +63,7 @@ private static final int NODES_MAX = 99;
   private static Map<String, String> variantSummaries(BuiltInFaultType type) {
     Map<String, String> variants = new LinkedHashMap<>();
     Optional<Fault> exampleWithNodeList = type.findVariant("n1+n3");
-Stream.concat(type.faults().stream(), exampleWithNodeList.stream())
+    Stream.concat(type.faults().stream(), exampleWithNodeList.stream())
         .forEach(fault -> variants.put(fault.label(), fault.target().summary()));
     return variants;
   }
@@ -78,7 +79,7 @@ Stream.concat(type.faults().stream(), exampleWithNodeList.stream())
     Stream<String> typeNames = support.types().stream().map(FaultType::label);
     Stream<String> families = Arrays.stream(Fault.Family.values()).map(Fault.Family::label);
     Stream<String> labels = faultsOfTypes(support, type -> true).map(Fault::label);
-return Stream.of(typeNames, families, labels).flatMap(names -> names).distinct().toList();
+    return Stream.of(typeNames, families, labels).flatMap(names -> names).distinct().toList();
   }
 
   private static Stream<Fault> faultsOfTypes(FaultSupport support, Predicate<FaultType> filter) {
@@ -93,36 +94,37 @@ return Stream.of(typeNames, families, labels).flatMap(names -> names).distinct()
   /**
    * Parses the value of {@code --faults}.
    *
-   * @param list see {@link #names(String)}
+   * @param list see {@link #splitNames(String)}
    * @param support used to reject faults that are unavailable or would have no effect
    * @throws IllegalArgumentException with one clear line for the user
    */
   public static List<NamedFaults> parse(String list, FaultSupport support) {
-    return of(names(list), support);
+    return resolveNames(splitNames(list), support);
   }
 
   /**
    * Splits the value of {@code --faults} into names; {@code none} gives an empty list, and {@code
    * all} is not expanded.
    */
-  public static List<String> names(String list) {
+  public static List<String> splitNames(String list) {
     return list.strip().equals(NONE)
         ? List.of()
         : Arrays.stream(list.split(",", -1)).map(String::strip).toList();
   }
 
   /** Finds the faults with these names, as {@link #parse} does; no name means no faults. */
-  public static List<NamedFaults> of(List<String> names, FaultSupport support) {
+  public static List<NamedFaults> resolveNames(List<String> names, FaultSupport support) {
     ExcludedFaults excluded = ExcludedFaults.fromNames(names);
     if (!excluded.groups().isEmpty()) {
-      return excluded.removeFrom(of(ExcludedFaults.withoutExclusions(names), support), support);
+      return excluded.removeFrom(
+          resolveNames(ExcludedFaults.withoutExclusions(names), support), support);
     }
     if (names.equals(List.of(ALL))) {
       return groupByFamily(support, FaultType::isSelectedWithFamily);
     }
     // "available" is a keyword unless the store has a custom fault of that name.
-boolean isAvailableKeyword = !support.customFaults().contains(AVAILABLE);
-if (names.equals(List.of(AVAILABLE)) && isAvailableKeyword) {
+    boolean isAvailableKeyword = !support.customFaults().contains(AVAILABLE);
+    if (names.equals(List.of(AVAILABLE)) && isAvailableKeyword) {
       List<NamedFaults> kinds =
           groupByFamily(support, support::mustSurvive).stream()
               .filter(
@@ -139,7 +141,7 @@ if (names.equals(List.of(AVAILABLE)) && isAvailableKeyword) {
     Set<String> seen = new HashSet<>();
     for (String name : names) {
       boolean isKeyword = KEYWORDS.contains(name) || (name.equals(AVAILABLE) && isAvailableKeyword);
-if (isKeyword) {
+      if (isKeyword) {
         throw new IllegalArgumentException(
             "fault " + name + " cannot be combined with others: drop it or the others");
       }
@@ -223,9 +225,9 @@ if (isKeyword) {
     }
     // The targets cannot be compared if the fault lists its nodes, or if only the selected faults
     // are confined to a role.
-boolean matchesByType =
-fault.target() instanceof ExplicitTargetNodes
-|| (fault.role().isEmpty() && faults.getFirst().role().isPresent());
+    boolean matchesByType =
+        fault.target() instanceof ExplicitTargetNodes
+            || (fault.role().isEmpty() && faults.getFirst().role().isPresent());
     return matchesByType
         && faults.stream()
             .filter(selected -> !targetsLeader(selected.target()))
@@ -247,7 +249,7 @@ fault.target() instanceof ExplicitTargetNodes
     }
     if (selectedFaults.isEmpty()) {
       String suggestion =
-          ClosestMatch.of(name, knownNames(support))
+          ClosestMatch.find(name, knownNames(support))
               .map(closest -> ", did you mean " + closest + "?")
               .orElse("");
       throw new IllegalArgumentException(
@@ -269,13 +271,13 @@ fault.target() instanceof ExplicitTargetNodes
     if (exactMatch.isPresent()) {
       List<Fault> inRoles = support.expandByRole(exactMatch.get()).toList();
       boolean isSplitByRole = !inRoles.isEmpty() && !inRoles.contains(exactMatch.get());
-return isSplitByRole ? inRoles : List.of(exactMatch.get());
+      return isSplitByRole ? inRoles : List.of(exactMatch.get());
     }
     String[] parts = name.split("@", 2);
     if (parts.length == 2) {
       String nameWithoutRole = parts[0];
-String role = parts[1];
-FaultSupport withoutRoles =
+      String role = parts[1];
+      FaultSupport withoutRoles =
           new FaultSupport(
               support.nodeCount(), support.missingCapabilities(), support.customFaults());
       return selectedBy(nameWithoutRole, withoutRoles).stream()
@@ -310,7 +312,7 @@ FaultSupport withoutRoles =
 
   private static String nodeCountAdvice(List<Fault> selectedFaults) {
     int nodesNeeded = 1;
-    while (!anyApplies(selectedFaults, nodesNeeded) && nodesNeeded < NODES_MAX) {
+    while (!anyApplies(selectedFaults, nodesNeeded) && nodesNeeded < SUGGESTED_NODES_MAX) {
       nodesNeeded++;
     }
     return anyApplies(selectedFaults, nodesNeeded)

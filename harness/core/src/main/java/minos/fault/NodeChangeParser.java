@@ -64,8 +64,8 @@ record NodeChangeParser(String text) {
                 "([+-]\\d{1,9}) ms and back every (\\d{1,6}) ms",
                 it -> new ClockSetting.Strobe(longGroup(it, 1), longGroup(it, 2))),
             // Matches x1.6; the lookahead rejects a rate of zero.
-matchPattern(
-"x(?![0.]+$)(\\d{1,3}(?:\\.\\d{1,3})?)",
+            matchPattern(
+                "x(?![0.]+$)(\\d{1,3}(?:\\.\\d{1,3})?)",
                 it -> new ClockSetting.Rate(Double.parseDouble(it.group(1)))))
         .flatMap(matches -> matches.map(NodeChange.Clock::new));
   }
@@ -88,8 +88,8 @@ matchPattern(
 
   private Stream<NodeChange> matchCorruption(FileCorruption kind) {
     // Matches "flip-log by 42". With BigInteger, a seed that overflows a long does not throw.
-return matchPattern(
-kind.label() + " by (-?\\d{1,19})",
+    return matchPattern(
+        kind.label() + " by (-?\\d{1,19})",
         it -> new NodeChange.Corruption(kind, new BigInteger(it.group(1)).longValue()));
   }
 

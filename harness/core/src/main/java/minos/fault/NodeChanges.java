@@ -26,17 +26,17 @@ final class NodeChanges {
   /** A forward or backward jump, log-uniform from 250 ms to 256 s. */
   private static long jumpMillis(Seed seed) {
     long millis = 250L << seed.child("size").below(11);
-return seed.child("direction").flip() ? millis : -millis;
+    return seed.child("direction").flip() ? millis : -millis;
   }
 
   static NodeChange cpuLimit(Seed seed) {
     long percent = 5 + seed.below(16);
-return new NodeChange.CpuLimit(BigDecimal.valueOf(percent, /* scale= */ 2));
+    return new NodeChange.CpuLimit(BigDecimal.valueOf(percent, /* scale= */ 2));
   }
 
   static NodeChange memoryLimit(Seed seed) {
     long mebibytes = seed.between(4, 32);
-return new NodeChange.MemoryLimit(mebibytes * (1 << 20));
+    return new NodeChange.MemoryLimit(mebibytes * (1 << 20));
   }
 
   /** Draws a packet delay; the minimum is about the shortest election timeout of real stores. */
@@ -44,17 +44,20 @@ return new NodeChange.MemoryLimit(mebibytes * (1 << 20));
     return seed.between(300, 1_500);
   }
 
-  /** Draws a fault at a system call. Stalls, and half of the crashes, hold the thread for a log-uniform time. One crash in five waits for a call after a restart. */
+  /**
+   * Draws a fault at a system call. Stalls, and half of the crashes, hold the thread for a
+   * log-uniform time. One crash in five waits for a call after a restart.
+   */
   static NodeChange atCall(CallPoint.Action action, Seed seed) {
     boolean isStall = action == CallPoint.Action.GO_ON;
     boolean holdsThread = isStall || (action.kills() && seed.child("holds").flip());
     int holdMillisMax = isStall ? 3_000 : 200;
-long holdMillis =
-holdsThread ? Math.round(Math.pow(holdMillisMax, seed.child("hold").uniform())) : 0;
-String kind = CallPoint.ANY_KIND_PREFIX + seed.state();
-boolean isAfterCall = action.kills() && seed.child("after").flip();
-boolean restartsFirst = action.kills() && seed.child("start").below(5) == 0;
-CallPoint.Timing timing = restartsFirst ? CallPoint.Timing.AFTER_RESTART : CallPoint.Timing.NOW;
-return new NodeChange.AtCall(new CallPoint(kind, isAfterCall, holdMillis, action, timing));
+    long holdMillis =
+        holdsThread ? Math.round(Math.pow(holdMillisMax, seed.child("hold").uniform())) : 0;
+    String kind = CallPoint.ANY_KIND_PREFIX + seed.state();
+    boolean isAfterCall = action.kills() && seed.child("after").flip();
+    boolean restartsFirst = action.kills() && seed.child("start").below(5) == 0;
+    CallPoint.Timing timing = restartsFirst ? CallPoint.Timing.AFTER_RESTART : CallPoint.Timing.NOW;
+    return new NodeChange.AtCall(new CallPoint(kind, isAfterCall, holdMillis, action, timing));
   }
 }

@@ -20,16 +20,16 @@ public interface Generator {
   }
 
   /**
-   * The follow-up operations that idle processes start once the given operation has succeeded; usually none.
-   * They bypass the rate limit.
+   * The follow-up operations that idle processes start once the given operation has succeeded;
+   * usually none. They bypass the rate limit.
    */
   default List<Invocation> after(Invocation succeeded) {
     return List.of();
   }
 
   /**
-   * Returns a generator with a higher rate on fewer objects, for use around a fault. By default, returns
-   * this generator.
+   * Returns a generator with a higher rate on fewer objects, for use around a fault. By default,
+   * returns this generator.
    *
    * @param factor the rate multiplier; 1 ends the surge
    */

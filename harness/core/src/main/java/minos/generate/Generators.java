@@ -59,7 +59,7 @@ public final class Generators {
 
   /** Repeats a generator endlessly; ends only if it has no operation at all. */
   public static Generator repeat(Generator generator) {
-    return new Repeated(generator, generator, true);
+    return new Repeated(generator, generator, /* isAtStart= */ true);
   }
 
   /** Runs several generators, one after the other. */
@@ -126,10 +126,11 @@ public final class Generators {
    * a short stall. After a long stall, skips ahead to avoid a burst.
    */
   public static Generator stagger(Seed seed, long meanNanos, Generator generator) {
-    return new Staggered(seed, meanNanos, /* factor= */ 1, /* dueNanos= */ OptionalLong.empty(), generator);
+    return new Staggered(
+        seed, meanNanos, /* factor= */ 1, /* dueNanos= */ OptionalLong.empty(), generator);
   }
 
-  private static Next wrap(Next next, UnaryOperator<Generator> wrapper) {
+  private static Next mapRest(Next next, UnaryOperator<Generator> wrapper) {
     return switch (next) {
       case Next.Invoke(Invocation invocation, Generator rest) ->
           new Next.Invoke(invocation, wrapper.apply(rest));
@@ -151,11 +152,13 @@ public final class Generators {
     public Next next(Context context) {
       return switch (rest.next(context)) {
         case Next.Invoke(Invocation invocation, Generator newRest) ->
-            new Next.Invoke(invocation, new Repeated(original, newRest, false));
+            new Next.Invoke(invocation, new Repeated(original, newRest, /* isAtStart= */ false));
         case Next.Wait(long until, Generator newRest) ->
             new Next.Wait(until, new Repeated(original, newRest, isAtStart));
         case Next.Done done ->
-            isAtStart ? done : new Repeated(original, original, true).next(context);
+            isAtStart
+                ? done
+                : new Repeated(original, original, /* isAtStart= */ true).next(context);
       };
     }
   }
@@ -167,7 +170,7 @@ public final class Generators {
         List<Generator> later = generators.subList(i + 1, generators.size());
         Next next = generators.get(i).next(context);
         if (!(next instanceof Next.Done)) {
-          return wrap(next, rest -> followedBy(rest, later));
+          return mapRest(next, rest -> followedBy(rest, later));
         }
       }
       return new Next.Done();
@@ -190,11 +193,11 @@ public final class Generators {
       int chosen = choose();
       return switch (choices.get(chosen).generator().next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) ->
-            new Next.Invoke(invocation, new Mixed(seed.next(), with(chosen, rest)));
+            new Next.Invoke(invocation, new Mixed(seed.next(), withGeneratorAt(chosen, rest)));
         // Keep this choice until the wait is over: the seed does not advance.
         case Next.Wait(long until, Generator rest) ->
-            new Next.Wait(until, new Mixed(seed, with(chosen, rest)));
-        case Next.Done done -> new Mixed(seed.next(), without(chosen)).next(context);
+            new Next.Wait(until, new Mixed(seed, withGeneratorAt(chosen, rest)));
+        case Next.Done done -> new Mixed(seed.next(), withoutGeneratorAt(chosen)).next(context);
       };
     }
 
@@ -208,13 +211,13 @@ public final class Generators {
       return chosen;
     }
 
-    private List<Weighted> with(int chosen, Generator rest) {
+    private List<Weighted> withGeneratorAt(int chosen, Generator rest) {
       List<Weighted> changed = new ArrayList<>(choices);
       changed.set(chosen, new Weighted(choices.get(chosen).weight(), rest));
       return changed;
     }
 
-    private List<Weighted> without(int chosen) {
+    private List<Weighted> withoutGeneratorAt(int chosen) {
       List<Weighted> changed = new ArrayList<>(choices);
       changed.remove(chosen);
       return changed;

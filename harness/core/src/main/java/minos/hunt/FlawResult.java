@@ -12,10 +12,10 @@ import minos.run.Test;
  *
  * @param flaw its id, or {@link Hunt#NO_FLAW}
  * @param doubts trials with an unknown verdict, grouped by reason, most frequent first
- * @param reached trials in which the flaw took effect; empty if unknown
- * @param byDetector catches per detector; several may fire in one trial
- * @param firstBy how often each detector fired first
- * @param median median cost of a catch; empty without catches
+ * @param trialsWithFlawTriggered trials in which the flaw took effect; empty if unknown
+ * @param catchesByDetector catches per detector; several may fire in one trial
+ * @param firstCatchesByDetector how often each detector fired first
+ * @param medianCost median cost of a catch; empty without catches
  * @param conditions results per set of conditions, in trial order
  * @param examples the first 100 trials that caught the flaw
  */
@@ -24,10 +24,10 @@ public record FlawResult(
     long caught,
     long trials,
     List<Doubt> doubts,
-    OptionalLong reached,
-    Map<BugDetector, Long> byDetector,
-    Map<BugDetector, Long> firstBy,
-    Optional<Cost> median,
+    OptionalLong trialsWithFlawTriggered,
+    Map<BugDetector, Long> catchesByDetector,
+    Map<BugDetector, Long> firstCatchesByDetector,
+    Optional<Cost> medianCost,
     List<ConditionsResult> conditions,
     List<Example> examples) {
 
@@ -64,14 +64,14 @@ public record FlawResult(
    *
    * @param detectors all detectors that caught the flaw
    * @param firstDetector the detector that caught it first
-   * @param what the first detector's report
+   * @param report the first detector's report
    */
   public record Example(
       TrialConditions conditions,
       Test test,
       Set<BugDetector> detectors,
       BugDetector firstDetector,
-      String what) {}
+      String report) {}
 
   public ConfidenceInterval catchProbability() {
     return ConfidenceInterval.of(caught, trials);

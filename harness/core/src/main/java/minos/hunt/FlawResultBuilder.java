@@ -31,7 +31,7 @@ final class FlawResultBuilder {
   private final Map<TrialConditions, ConditionsResult> byConditions = new LinkedHashMap<>();
   private final Map<BugDetector, Long> byDetector = new EnumMap<>(BugDetector.class);
   private final Map<BugDetector, Long> firstByDetector = new EnumMap<>(BugDetector.class);
-  private final List<Cost> costs = new ArrayList<>();
+  private final List<Cost> costPerCatch = new ArrayList<>();
   private Cost costSinceCatch = Cost.NONE;
   private long trials;
   private final Map<String, FlawResult.Doubt> doubts = new LinkedHashMap<>();
@@ -42,21 +42,21 @@ final class FlawResultBuilder {
     this.flaw = flaw;
   }
 
-  void add(TrialConditions conditions, Test test, Trial.Result outcome) {
+  void add(TrialConditions conditions, Test test, Trial.Result result) {
     trials++;
-    costSinceCatch = costSinceCatch.plus(outcome);
+    costSinceCatch = costSinceCatch.plus(result);
     byConditions.merge(
         conditions,
-        new ConditionsResult(conditions, outcome.caught() ? 1 : 0, /* trials= */ 1),
+        new ConditionsResult(conditions, result.caught() ? 1 : 0, /* trials= */ 1),
         (sum, added) ->
             new ConditionsResult(conditions, sum.caught() + added.caught(), sum.trials() + 1));
-    outcome.doubt().ifPresent(reason -> addDoubt(test, reason));
-    if (outcome.flawDeviations().isPresent()) {
-      boolean wasTriggered = outcome.flawDeviations().getAsLong() > 0;
+    result.doubt().ifPresent(reason -> addDoubt(test, reason));
+    if (result.flawDeviations().isPresent()) {
+      boolean wasTriggered = result.flawDeviations().getAsLong() > 0;
       triggeredTrials = OptionalLong.of(triggeredTrials.orElse(0) + (wasTriggered ? 1 : 0));
     }
-    if (outcome.caught()) {
-      addCatch(conditions, test, outcome);
+    if (result.caught()) {
+      addCatch(conditions, test, result);
     }
   }
 
@@ -68,17 +68,17 @@ final class FlawResultBuilder {
         (sum, added) -> new FlawResult.Doubt(sum.trials() + 1, sum.first(), sum.reason()));
   }
 
-  private void addCatch(TrialConditions conditions, Test test, Trial.Result outcome) {
-    outcome.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
-    firstByDetector.merge(outcome.firstDetector(), 1L, Long::sum);
-    costs.add(costSinceCatch);
+  private void addCatch(TrialConditions conditions, Test test, Trial.Result result) {
+    result.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
+    firstByDetector.merge(result.firstDetector(), 1L, Long::sum);
+    costPerCatch.add(costSinceCatch);
     costSinceCatch = Cost.NONE;
     if (examples.size() < EXAMPLES_MAX) {
-      Set<BugDetector> detectors = Set.copyOf(outcome.detections().keySet());
+      Set<BugDetector> detectors = Set.copyOf(result.detections().keySet());
       String report =
-          Objects.requireNonNull(outcome.detections().get(outcome.firstDetector())).description();
+          Objects.requireNonNull(result.detections().get(result.firstDetector())).description();
       examples.add(
-          new FlawResult.Example(conditions, test, detectors, outcome.firstDetector(), report));
+          new FlawResult.Example(conditions, test, detectors, result.firstDetector(), report));
     }
   }
 
@@ -91,7 +91,7 @@ final class FlawResultBuilder {
   }
 
   long catchCount() {
-    return costs.size();
+    return costPerCatch.size();
   }
 
   long caughtBy(BugDetector detector) {
@@ -109,7 +109,7 @@ final class FlawResultBuilder {
         triggeredTrials,
         Collections.unmodifiableMap(new EnumMap<>(byDetector)),
         Collections.unmodifiableMap(new EnumMap<>(firstByDetector)),
-        costs.isEmpty()
+        costPerCatch.isEmpty()
             ? Optional.empty()
             : Optional.of(
                 new Cost(
@@ -121,6 +121,6 @@ final class FlawResultBuilder {
   }
 
   private long median(ToLongFunction<Cost> measure) {
-    return costs.stream().mapToLong(measure).sorted().toArray()[costs.size() / 2];
+    return costPerCatch.stream().mapToLong(measure).sorted().toArray()[costPerCatch.size() / 2];
   }
 }

@@ -24,8 +24,8 @@ import minos.time.RealTime;
 
 /**
  * Measures how reliably planted flaws are caught. Runs each flaw with varying conditions and seeds,
- * until it is caught often enough or time is up. Unused time goes to the other flaws. The number of threads
- * does not affect the results of the trials.
+ * until it is caught often enough or time is up. Unused time goes to the other flaws. The number of
+ * threads does not affect the results of the trials.
  */
 public final class Hunt {
   /** The control: the store without a flaw. No detector should fire. */
@@ -116,11 +116,11 @@ public final class Hunt {
         unfinished,
         threads,
         hunt -> continueHunt(hunt, isControl(hunt) ? shareNanos : shareNanos / 2, threadsPerFlaw),
-        (hunt, isOver) -> {
-          if (isOver instanceof Attempt.Failed<Boolean>) {
+        (hunt, isOverAttempt) -> {
+          if (isOverAttempt instanceof Attempt.Failed<Boolean>) {
             stop();
           }
-          if (isOver.orThrow(ClusterFailed.class)) {
+          if (isOverAttempt.orThrow(ClusterFailed.class)) {
             listener.accept(hunt.result());
           } else {
             remaining.add(hunt);
@@ -149,10 +149,10 @@ public final class Hunt {
   }
 
   private boolean isDone(FlawResultBuilder hunt) {
-    return hunt.trials() >= settings.runs || isCaught(hunt);
+    return hunt.trials() >= settings.runs || isCaughtOftenEnough(hunt);
   }
 
-  private boolean isCaught(FlawResultBuilder hunt) {
+  private boolean isCaughtOftenEnough(FlawResultBuilder hunt) {
     boolean needsHistoryCatch =
         settings.detectors.contains(BugDetector.HISTORY) && isVisibleToClients(hunt.flaw());
     return !isControl(hunt)
@@ -188,15 +188,15 @@ public final class Hunt {
         });
   }
 
-  private TrialConditions conditions(long trial) {
-    return settings.conditions.get((int) (trial % settings.conditions.size()));
+  private TrialConditions conditions(long trialIndex) {
+    return settings.conditions.get((int) (trialIndex % settings.conditions.size()));
   }
 
   private Trial trial(String flaw, long trialIndex) {
     TrialConditions conditions = conditions(trialIndex);
     Workload workload = workload(conditions.workload());
     Map<Capability, String> missingCapabilities = system.lacks(World.SIM);
-    boolean swarm = conditions.faults().equals(TrialConditions.SWARM);
+    boolean isSwarmTest = conditions.faults().equals(TrialConditions.SWARM);
     Test test =
         template
             .with(template.deployment().withFlaws(flaw.equals(NO_FLAW) ? List.of() : List.of(flaw)))
@@ -204,10 +204,11 @@ public final class Hunt {
             .with(
                 template
                     .faults()
-                    .withNames(swarm ? List.of() : faultNames(conditions, missingCapabilities)))
+                    .withNames(
+                        isSwarmTest ? List.of() : faultNames(conditions, missingCapabilities)))
             .withSeed(template.seed() + trialIndex);
     return new Trial(
-        swarm ? drawTest(test, workload, missingCapabilities) : test, workload, system);
+        isSwarmTest ? drawTest(test, workload, missingCapabilities) : test, workload, system);
   }
 
   private Workload workload(String name) {

@@ -19,35 +19,41 @@ public final class HuntResultJson {
   /** The result of an earlier hunt for a flaw. */
   public record PreviousResult(long caught, long trials) {}
 
-  public static String toJson(Iterable<FlawResult> rows) {
+  public static String toJson(Iterable<FlawResult> flawResults) {
     ObjectNode root = StoredJsonFormat.HUNT.newObject();
     ArrayNode array = root.putArray("flaws");
-    rows.forEach(row -> fill(array.addObject(), row));
+    flawResults.forEach(flawResult -> fill(array.addObject(), flawResult));
     return root.toPrettyString();
   }
 
-  private static void fill(ObjectNode node, FlawResult row) {
-    node.put("flaw", row.flaw())
-        .put("caught", row.caught())
-        .put("trials", row.trials())
-        .put("unknown", row.unknownTrials())
-        .put("probabilityLow", row.catchProbability().low())
-        .put("probabilityHigh", row.catchProbability().high());
-    row.reached().ifPresent(trials -> node.put("reached", trials));
+  private static void fill(ObjectNode node, FlawResult flawResult) {
+    node.put("flaw", flawResult.flaw())
+        .put("caught", flawResult.caught())
+        .put("trials", flawResult.trials())
+        .put("unknown", flawResult.unknownTrials())
+        .put("probabilityLow", flawResult.catchProbability().low())
+        .put("probabilityHigh", flawResult.catchProbability().high());
+    flawResult.trialsWithFlawTriggered().ifPresent(trials -> node.put("reached", trials));
     ObjectNode detectors = node.putObject("byJudge");
-    row.byDetector().forEach((detector, count) -> detectors.put(detector.label(), count));
+    flawResult
+        .catchesByDetector()
+        .forEach((detector, count) -> detectors.put(detector.label(), count));
     ObjectNode first = node.putObject("firstBy");
-    row.firstBy().forEach((detector, count) -> first.put(detector.label(), count));
-    row.median().ifPresent(median -> node.set("median", JsonTrees.toTree(median)));
-    row.firstExample()
+    flawResult
+        .firstCatchesByDetector()
+        .forEach((detector, count) -> first.put(detector.label(), count));
+    flawResult.medianCost().ifPresent(median -> node.set("median", JsonTrees.toTree(median)));
+    flawResult
+        .firstExample()
         .ifPresent(example ->
             fill(node.putObject("example"), example.conditions())
                 .put("seed", example.test().seed())
                 .put("partSeeds", example.test().partSeeds().label())
                 .put("firstBy", example.firstDetector().label())
-                .put("what", example.what()));
+                .put("what", example.report()));
     ArrayNode allConditions = node.putArray("grounds");
-    row.conditions()
+    flawResult
+        .conditions()
         .forEach(result ->
             fill(allConditions.addObject(), result.conditions())
                 .put("caught", result.caught())

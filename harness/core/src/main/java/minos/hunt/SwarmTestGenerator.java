@@ -82,9 +82,7 @@ final class SwarmTestGenerator {
   private static final List<String> ELECTION_FAULTS =
       List.of("partition-leader", "pause-leader", "kill-leader");
 
-  /**
-   * Sequences behind published bugs, rarely drawn at random.
-   */
+  /** Sequences behind published bugs, rarely drawn at random. */
   private static final List<List<String>> BUG_SEQUENCES =
       List.of(
           // A vote is forgotten between elections.
@@ -106,14 +104,14 @@ final class SwarmTestGenerator {
    */
   static Test draw(Test template, Map<Capability, String> missingCapabilities) {
     Seed seed = new Seed(template.seed()).child("swarm");
-    int nodes = seed.child("nodes").pick(List.of(3, 3, 3, 5, 5, 5, 4));
+    int nodeCount = seed.child("nodes").pick(List.of(3, 3, 3, 5, 5, 5, 4));
     SchedulePattern schedule =
         seed.child("rhythm").pick(List.of(TURNS, ROTATION, ROTATION, BURSTS, IN_ORDER, IN_ORDER));
     Duration time =
         seed.child("short").flip()
             ? template.time().dividedBy(SHORT_TEST_DIVISOR)
             : template.time();
-    FaultSupport support = new FaultSupport(nodes, missingCapabilities);
+    FaultSupport support = new FaultSupport(nodeCount, missingCapabilities);
     List<String> faults;
     if (schedule == IN_ORDER) {
       faults =
@@ -121,17 +119,17 @@ final class SwarmTestGenerator {
               ? pickKnownSequence(seed.child("order"), support)
               : drawSequence(seed.child("in order"), support);
     } else if (schedule == TURNS) {
-      faults = leaderFaults(seed.child("reigns"), support);
+      faults = drawDeposingFaults(seed.child("reigns"), support);
     } else {
       faults = drawKinds(seed, schedule, support);
     }
     boolean isRapid = schedule == TURNS || seed.child("hurry").below(4) == 0;
-    long interval =
+    long intervalMillis =
         isRapid
             ? seed.child("interval").between(RAPID_INTERVAL_MIN_MILLIS, RAPID_INTERVAL_MAX_MILLIS)
             : seed.child("interval").between(INTERVAL_MIN_MILLIS, intervalMax(time, faults.size()));
     return template
-        .with(template.deployment().withNodes(nodes).inSwarm(true))
+        .with(template.deployment().withNodes(nodeCount).inSwarm(true))
         .with(
             new ClientPlan(
                     template.clients().workload(),
@@ -139,7 +137,7 @@ final class SwarmTestGenerator {
                     seed.child("rate").pick(List.of(30, 100, 200)),
                     seed.child("keys").pick(List.of(1, 3, 5)))
                 .with(template.clients().settings()))
-        .with(faultPlan(faults, schedule, interval))
+        .with(faultPlan(faults, schedule, intervalMillis))
         .withTime(time);
   }
 
@@ -150,8 +148,9 @@ final class SwarmTestGenerator {
   }
 
   /** The longest interval that still fits every fault kind into the test, allowing for delays. */
-  private static long intervalMax(Duration time, int kinds) {
-    return Math.clamp(time.toMillis() / (kinds + 2L), INTERVAL_MIN_MILLIS + 1, INTERVAL_MAX_MILLIS);
+  private static long intervalMax(Duration time, int kindCount) {
+    return Math.clamp(
+        time.toMillis() / (kindCount + 2L), INTERVAL_MIN_MILLIS + 1, INTERVAL_MAX_MILLIS);
   }
 
   /**
@@ -170,11 +169,11 @@ final class SwarmTestGenerator {
         seed.child("usual").flip()
             ? Stream.of(seed.child("one").pick(BASIC_FAULTS))
             : Stream.empty();
-    Set<Fault.Family> families = EnumSet.noneOf(Fault.Family.class);
+    Set<Fault.Family> usedFamilies = EnumSet.noneOf(Fault.Family.class);
     List<FaultType> chosen =
         Stream.concat(basicFault, spreadByFamily(seed.child("kinds"), supported))
             .distinct()
-            .filter(type -> schedule != ROTATION || families.add(type.family()))
+            .filter(type -> schedule != ROTATION || usedFamilies.add(type.family()))
             .limit(size)
             .toList();
     // Data loss together with a membership change could leave no intact majority.
@@ -199,7 +198,7 @@ final class SwarmTestGenerator {
   }
 
   /** Chooses faults that depose one leader after the other. */
-  private static List<String> leaderFaults(Seed seed, FaultSupport support) {
+  private static List<String> drawDeposingFaults(Seed seed, FaultSupport support) {
     return seed.child("ends").shuffle(DEPOSING_FAULTS).stream()
         .distinct()
         .filter(deposingFault -> isSupported(deposingFault, support))
@@ -252,7 +251,7 @@ final class SwarmTestGenerator {
 
   static boolean isSupported(String label, FaultSupport support) {
     try {
-      return !NamedFaults.of(List.of(label), support).isEmpty();
+      return !NamedFaults.resolveNames(List.of(label), support).isEmpty();
     } catch (IllegalArgumentException e) {
       return false;
     }

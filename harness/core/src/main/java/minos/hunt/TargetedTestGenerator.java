@@ -86,12 +86,12 @@ record TargetedTestGenerator(
    */
   Test drawKnownSequences() {
     Seed seed = new Seed(template.seed()).child("sequences");
-    int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
-    List<List<NamedFaults>> possible = supportedGroups(KnownSequences.names().stream(), nodes);
+    int nodeCount = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
+    List<List<NamedFaults>> possible = supportedGroups(KnownSequences.names().stream(), nodeCount);
     List<List<NamedFaults>> chosen =
         seed.child("faults").shuffle(possible).stream().limit(SEQUENCES_PER_TEST).toList();
     boolean hasRandomSetup = seed.child("unusual").below(RANDOM_SETUP_ONE_IN) == 0;
-    return baseTest(seed, nodes, hasRandomSetup)
+    return baseTest(seed, nodeCount, hasRandomSetup)
         .with(
             SwarmTestGenerator.faultPlan(
                 safeFaultNames(chosen),
@@ -105,12 +105,12 @@ record TargetedTestGenerator(
    */
   Test drawStaggered() {
     Seed seed = new Seed(template.seed()).child("staggered");
-    int nodes = seed.child("nodes").pick(CLUSTER_SIZES);
-    Stream<List<String>> singleFaultGroups = drawFaults(seed, nodes).stream().map(List::of);
-    return baseTest(seed, nodes, true)
+    int nodeCount = seed.child("nodes").pick(CLUSTER_SIZES);
+    Stream<List<String>> singleFaultGroups = drawFaults(seed, nodeCount).stream().map(List::of);
+    return baseTest(seed, nodeCount, /* hasRandomSetup= */ true)
         .with(
             SwarmTestGenerator.faultPlan(
-                safeFaultNames(supportedGroups(singleFaultGroups, nodes)),
+                safeFaultNames(supportedGroups(singleFaultGroups, nodeCount)),
                 SchedulePattern.STAGGERED,
                 seed.child("interval").pick(List.of(1000, 1750, 2750))));
   }
@@ -119,7 +119,7 @@ record TargetedTestGenerator(
    * In half of the tests, clients read from all servers and switch every few reads, so that they
    * observe leader changes.
    */
-  private Test baseTest(Seed seed, int nodes, boolean swarm) {
+  private Test baseTest(Seed seed, int nodeCount, boolean hasRandomSetup) {
     WorkloadSettings defaults =
         canReadFromAll && seed.child("any server").flip()
             ? WorkloadSettings.NONE.readingFromAll().withReadsPerNode(READS_PER_NODE)
@@ -131,14 +131,14 @@ record TargetedTestGenerator(
             seed.child("rate").pick(List.of(50, 100, 200)),
             seed.child("keys").pick(List.of(1, 3, 5)));
     return template
-        .with(template.deployment().withNodes(nodes).inSwarm(swarm))
+        .with(template.deployment().withNodes(nodeCount).inSwarm(hasRandomSetup))
         .with(clients.with(defaults.and(template.clients().settings())));
   }
 
-  private static List<String> drawFaults(Seed seed, int nodes) {
+  private static List<String> drawFaults(Seed seed, int nodeCount) {
     List<String> faults = new ArrayList<>();
     // Even cluster sizes differ from odd sizes only in a 50/50 split.
-    faults.add(nodes % 2 == 0 ? "partition-halves" : seed.child("partition").pick(PARTITIONS));
+    faults.add(nodeCount % 2 == 0 ? "partition-halves" : seed.child("partition").pick(PARTITIONS));
     if (seed.child("kills").below(4) > 0) {
       faults.add(seed.child("kill").pick(KILLS));
     }
@@ -156,12 +156,12 @@ record TargetedTestGenerator(
   }
 
   /** The groups in which the cluster supports every fault. */
-  private List<List<NamedFaults>> supportedGroups(Stream<List<String>> groups, int nodes) {
-    FaultSupport support = new FaultSupport(nodes, missingCapabilities);
+  private List<List<NamedFaults>> supportedGroups(Stream<List<String>> groups, int nodeCount) {
+    FaultSupport support = new FaultSupport(nodeCount, missingCapabilities);
     return groups
         .filter(
             group -> group.stream().allMatch(name -> SwarmTestGenerator.isSupported(name, support)))
-        .map(group -> NamedFaults.of(group, support))
+        .map(group -> NamedFaults.resolveNames(group, support))
         .toList();
   }
 

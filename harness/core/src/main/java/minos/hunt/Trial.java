@@ -112,7 +112,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     RunnableTest run = new RunnableTest(test, workload, system);
     Time time = run.newEventLoop();
     SystemUnderTest.Setup setup =
-        run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
+        run.setup(test.name(), /* keep= */ false, detectors.contains(BugDetector.INVARIANT));
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
       RunObservations observations =
@@ -190,19 +190,23 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
     observations
         .livenessFailure()
-        .ifPresent(why ->
+        .ifPresent(reason ->
             byDetector.put(
                 BugDetector.LIVENESS,
-                new Detection(endNanos, why, /* details= */ "", nodeOutcome.findingsOf(RunCheck.LIVENESS))));
+                new Detection(
+                    endNanos,
+                    reason,
+                    /* details= */ "",
+                    nodeOutcome.findingsOf(RunCheck.LIVENESS))));
     observations
         .violatedInvariant()
-        .ifPresent(it ->
+        .ifPresent(violation ->
             byDetector.put(
                 BugDetector.INVARIANT,
                 new Detection(
-                    it.nanos(),
-                    it.property(),
-                    it.what(),
+                    violation.nanos(),
+                    violation.property(),
+                    violation.what(),
                     nodeOutcome.findingsOf(RunCheck.INVARIANTS))));
     return byDetector;
   }

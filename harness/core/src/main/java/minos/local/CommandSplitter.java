@@ -18,7 +18,7 @@ public final class CommandSplitter {
    * @throws IllegalArgumentException if a quotation mark is never closed
    */
   public static List<String> split(String command) {
-    return split(command, false, "missing closing quotation mark ");
+    return split(command, /* hasEscapes= */ false, "missing closing quotation mark ");
   }
 
   /**
@@ -32,18 +32,18 @@ public final class CommandSplitter {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     boolean inWord = false;
-    char quote = NO_QUOTE;
+    char openQuote = NO_QUOTE;
     for (int at = 0; at < command.length(); at++) {
       char character = command.charAt(at);
-      boolean isQuoted = quote != NO_QUOTE;
+      boolean isQuoted = openQuote != NO_QUOTE;
       boolean isSeparator = !isQuoted && Character.isWhitespace(character);
-      boolean isEscape = hasEscapes && character == '\\' && quote != '\'';
+      boolean isEscape = hasEscapes && character == '\\' && openQuote != '\'';
       if (isEscape && at + 1 < command.length()) {
         word.append(command.charAt(++at));
       } else if (!isQuoted && (character == '"' || character == '\'')) {
-        quote = character;
-      } else if (isQuoted && character == quote) {
-        quote = NO_QUOTE;
+        openQuote = character;
+      } else if (isQuoted && character == openQuote) {
+        openQuote = NO_QUOTE;
       } else if (!isSeparator) {
         word.append(character);
       } else if (inWord) {
@@ -52,8 +52,8 @@ public final class CommandSplitter {
       }
       inWord = !isSeparator;
     }
-    if (quote != NO_QUOTE) {
-      throw new IllegalArgumentException(unclosedMessage + quote);
+    if (openQuote != NO_QUOTE) {
+      throw new IllegalArgumentException(unclosedMessage + openQuote);
     }
     if (inWord) {
       words.add(word.toString());

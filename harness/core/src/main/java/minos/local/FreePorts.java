@@ -15,7 +15,8 @@ public final class FreePorts {
   private static final int VALID_PORT_MAX = 65_535;
 
   /**
-   * The next port to try; the first one depends on the pid, so that Minos processes start at different ports.
+   * The next port to try; the first one depends on the pid, so that Minos processes start at
+   * different ports.
    */
   private static int nextPort =
       FIRST_PORT + (int) (ProcessHandle.current().pid() * 61 % (LAST_PORT - FIRST_PORT));

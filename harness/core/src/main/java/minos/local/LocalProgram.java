@@ -66,8 +66,8 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
         .findFirst();
   }
 
-  public LocalProgram inFolder(Path other) {
-    return new LocalProgram(commandLine, other, environment);
+  public LocalProgram inFolder(Path newFolder) {
+    return new LocalProgram(commandLine, newFolder, environment);
   }
 
   public LocalProgram withEnvironment(String variable, String value) {
@@ -129,7 +129,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
   public CommandResult run(Duration timeout, String input) {
     try {
       Process process = start();
-      CompletableFuture<String> output = drain(process.getInputStream());
+      CompletableFuture<String> output = readAllInBackground(process.getInputStream());
       try (var in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
@@ -159,7 +159,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
               .orElse(ProcessBuilder.Redirect.DISCARD));
       Process process = builder.start();
       process.getOutputStream().close();
-      CompletableFuture<String> errors = drain(process.getErrorStream());
+      CompletableFuture<String> errors = readAllInBackground(process.getErrorStream());
       return new CommandResult(awaitOrKill(process, timeout), errors.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
@@ -180,7 +180,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
     }
   }
 
-  private static CompletableFuture<String> drain(InputStream out) {
+  private static CompletableFuture<String> readAllInBackground(InputStream out) {
     return CompletableFuture.supplyAsync(() -> readAll(out), Thread::startVirtualThread);
   }
 

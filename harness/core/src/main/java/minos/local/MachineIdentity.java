@@ -49,7 +49,8 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
 
   private static Optional<String> macOsBootId() {
     CommandResult sysctl =
-        LocalProgram.of("/usr/sbin/sysctl", "-n", "kern.bootsessionuuid").run(Duration.ofSeconds(5));
+        LocalProgram.of("/usr/sbin/sysctl", "-n", "kern.bootsessionuuid")
+            .run(Duration.ofSeconds(5));
     return sysctl.succeeded() ? Optional.of(sysctl.output().strip()) : Optional.empty();
   }
 

@@ -50,14 +50,15 @@ public record OwnerProcess(long pid, long startTime, String machine) {
         : MachineIdentity.CURRENT.hasRebootedSince(machine);
   }
 
-  private static Optional<Long> startTime(long pid) {
+  private static Optional<Long> startTime(long processId) {
     try {
-      String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+      String stat = Files.readString(Path.of("/proc/" + processId + "/stat"));
       // The second field, the command in parentheses, may itself hold spaces and parentheses.
       String[] afterCommand = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return Optional.of(Long.parseLong(afterCommand[START_TIME_FIELD - FIRST_FIELD_AFTER_COMMAND]));
+      return Optional.of(
+          Long.parseLong(afterCommand[START_TIME_FIELD - FIRST_FIELD_AFTER_COMMAND]));
     } catch (IOException e) {
-      return ProcessHandle.of(pid)
+      return ProcessHandle.of(processId)
           .filter(ProcessHandle::isAlive)
           .flatMap(process -> process.info().startInstant())
           .map(start -> start.getEpochSecond());

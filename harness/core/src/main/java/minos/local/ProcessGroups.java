@@ -93,8 +93,9 @@ public final class ProcessGroups {
     Optional<File> executable =
         ScriptInterpreter.findProgram(
                 commandLine.getFirst(), program.folder().toAbsolutePath().toFile())
-            .filter(
-                file -> file.canExecute() && ScriptInterpreter.describeMissing(program).isEmpty());
+            .filter(file ->
+                file.canExecute()
+                    && ScriptInterpreter.describeMissingInterpreter(program).isEmpty());
     if (executable.isEmpty()
         || !ensureWatchdog()
         || SUDO_PATTERN.matcher(String.join(" ", commandLine)).find()) {

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
  * were missing.
  */
 public final class ScriptInterpreter {
-  /** Matches {@code #!/bin/sh}. Like the kernel, it treats a carriage return as part of the interpreter's name. */
+  /**
+   * Matches {@code #!/bin/sh}. Like the kernel, it treats a carriage return as part of the
+   * interpreter's name.
+   */
   private static final Pattern SHEBANG = Pattern.compile("#![ \\t]*([^ \\t\\n]+)");
 
   private static final int FIRST_LINE_BYTES = 256;
@@ -24,7 +27,7 @@ public final class ScriptInterpreter {
   private ScriptInterpreter() {}
 
   /** Why the command cannot be started, in one line; empty unless its interpreter is missing. */
-  public static Optional<String> describeMissing(LocalProgram command) {
+  public static Optional<String> describeMissingInterpreter(LocalProgram command) {
     String program = command.commandLine().getFirst();
     File folder = command.folder().toAbsolutePath().toFile();
     return findProgram(program, folder)

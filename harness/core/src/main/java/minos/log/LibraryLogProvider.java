@@ -20,7 +20,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
  */
 public final class LibraryLogProvider implements SLF4JServiceProvider {
   /**
-   * Prefixes of the loggers to silence. Errors of these libraries reach the user as exceptions, and the rest of their logging is noise.
+   * Prefixes of the loggers to silence. Errors of these libraries reach the user as exceptions, and
+   * the rest of their logging is noise.
    */
   private static final List<String> SILENCED =
       List.of("org.testcontainers", "com.github.dockerjava", "tc.");
@@ -96,7 +97,11 @@ public final class LibraryLogProvider implements SLF4JServiceProvider {
         @Nullable Object @Nullable [] arguments,
         @Nullable Throwable cause) {
       RunLog.write(
-          level.name(), name, MessageFormatter.basicArrayFormat(format, arguments), cause, false);
+          level.name(),
+          name,
+          MessageFormatter.basicArrayFormat(format, arguments),
+          cause,
+          /* shouldFlush= */ false);
     }
   }
 }

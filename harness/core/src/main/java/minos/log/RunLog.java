@@ -51,7 +51,7 @@ public final class RunLog implements AutoCloseable {
   }
 
   static void write(String level, String loggerName, String message, @Nullable Throwable cause) {
-    write(level, loggerName, message, cause, true);
+    write(level, loggerName, message, cause, /* shouldFlush= */ true);
   }
 
   /**

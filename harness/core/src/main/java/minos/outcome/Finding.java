@@ -114,11 +114,11 @@ public record Finding(
    * Whether another finding is the same bug. Compares signatures, or just the checks if this
    * signature is generic.
    */
-  public boolean matches(Finding other) {
+  public boolean isSameBugAs(Finding other) {
     // Without stacks, the signature still distinguishes a hung replica from a hung cluster.
-    boolean areComparable =
+    boolean comparesSignatures =
         hasSpecificSignature() || (kind() == Kind.HANG && !other.hasSpecificSignature());
-    return areComparable ? signature.equals(other.signature) : check == other.check;
+    return comparesSignatures ? signature.equals(other.signature) : check == other.check;
   }
 
   /** Whether the signature points to a cause, and does not just name the symptom. */
@@ -131,7 +131,7 @@ public record Finding(
   }
 
   public Finding asViolation() {
-    return new Finding(check, true, reasons, signature, evidence);
+    return new Finding(check, /* isViolation= */ true, reasons, signature, evidence);
   }
 
   Finding mapStrings(UnaryOperator<String> mapper) {

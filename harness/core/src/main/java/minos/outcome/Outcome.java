@@ -91,7 +91,9 @@ public record Outcome(
   /** The names of the history's anomalies or, if it has none, of the other findings. */
   public Set<String> anomalies() {
     List<String> rules =
-        Verdicts.counterexamples(historyVerdict).map(found -> found.certificate().rule()).toList();
+        Verdicts.counterexamples(historyVerdict)
+            .map(counterexample -> counterexample.certificate().rule())
+            .toList();
     return Set.copyOf(
         rules.isEmpty()
             ? distinctFindings().stream().map(it -> it.signature().reason()).toList()

@@ -20,7 +20,10 @@ public final class Symptoms {
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";
 
-  /** Anomalies in which a read misses a write. The checker's name for one depends on the key's previous value. */
+  /**
+   * Anomalies in which a read misses a write. The checker's name for one depends on the key's
+   * previous value.
+   */
   private static final Set<String> STALE_READ_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
@@ -72,7 +75,7 @@ public final class Symptoms {
             .sorted(Comparator.comparingInt(counterexample -> counterexample.core().size()))
             .limit(COUNTEREXAMPLES_MAX)
             .toList();
-    Finding genericFinding = Finding.of(check, true, verdict.reasons());
+    Finding genericFinding = Finding.of(check, /* isViolation= */ true, verdict.reasons());
     if (smallestFirst.isEmpty()) {
       return List.of(genericFinding);
     }

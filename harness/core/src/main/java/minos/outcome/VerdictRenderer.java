@@ -60,7 +60,7 @@ record VerdictRenderer(Outcome outcome) {
     Validity validity = Outcome.validity(findings, doubts);
     List<String> reasons = reasons(findings, doubts);
     // The public format reports a crash or a hang as a nested verdict.
-    List<Verdict> failure =
+    List<Verdict> failureVerdicts =
         findings.isEmpty()
             ? List.of()
             : StoreFailure.forCheck(check).stream()
@@ -71,7 +71,7 @@ record VerdictRenderer(Outcome outcome) {
         validity,
         check.label(),
         reasons,
-        failure,
+        failureVerdicts,
         findings.stream().flatMap(it -> it.evidence().counterexample().stream()).findFirst());
   }
 

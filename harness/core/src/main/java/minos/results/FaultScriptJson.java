@@ -77,7 +77,8 @@ final class FaultScriptJson {
    *
    * @throws IllegalArgumentException naming the invalid fault by its number, starting at 1
    */
-  static List<FaultScript.Entry> readEntries(Iterable<JsonNode> array, Collection<String> nodes) {
+  static List<FaultScript.Entry> readEntries(
+      Iterable<JsonNode> array, Collection<String> nodeNames) {
     List<FaultScript.Entry> entries = new ArrayList<>();
     int number = 0;
     for (JsonNode node : array) {
@@ -87,9 +88,9 @@ final class FaultScriptJson {
         if (!hitNoNode(node)) {
           FaultScript.Entry entry = readEntry(node);
           if (entry.fault() instanceof Fault.Resolved resolved) {
-            requireKnownNodes(resolved, nodes);
+            requireKnownNodes(resolved, nodeNames);
           }
-          entries.add(entry.withLeader(entry.leader().filter(nodes::contains)));
+          entries.add(entry.withLeader(entry.leader().filter(nodeNames::contains)));
         }
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("fault " + number + ": " + e.getMessage(), e);
@@ -107,7 +108,7 @@ final class FaultScriptJson {
       return;
     }
     List<String> missingKeys = SCRIPT_KEYS.stream().filter(known -> !fault.has(known)).toList();
-    Optional<String> suggestion = ClosestMatch.of(key, missingKeys);
+    Optional<String> suggestion = ClosestMatch.find(key, missingKeys);
     if (suggestion.isEmpty() && TIME_LIKE_KEY.matcher(key).matches()) {
       suggestion = Stream.of(START_KEY, END_KEY).filter(missingKeys::contains).findFirst();
     }
@@ -188,11 +189,11 @@ final class FaultScriptJson {
     return node.longValue();
   }
 
-  private static void requireKnownNodes(Fault.Resolved fault, Collection<String> nodes) {
+  private static void requireKnownNodes(Fault.Resolved fault, Collection<String> nodeNames) {
     for (String nodeName : fault.namedNodes()) {
-      if (!nodes.contains(nodeName)) {
+      if (!nodeNames.contains(nodeName)) {
         throw new IllegalArgumentException(
-            fault.label() + " names node " + nodeName + ", which is not one of " + nodes);
+            fault.label() + " names node " + nodeName + ", which is not one of " + nodeNames);
       }
     }
   }

@@ -40,15 +40,16 @@ public final class FaultsJson {
    * Reads the faults of an earlier run, to inject them again.
    *
    * @param file the file to read
-   * @param nodes the names of the cluster's nodes; other names in the script are errors
+   * @param nodeNames the names of the cluster's nodes; other names in the script are errors
    * @throws FileAccessException with a one-line message that names the file and the fault
    */
-  public static FaultScript read(Path file, Collection<String> nodes) throws FileAccessException {
+  public static FaultScript read(Path file, Collection<String> nodeNames)
+      throws FileAccessException {
     return read(
         file,
         faults -> {
           FaultScript script =
-              new FaultScript(file.toString(), FaultScriptJson.readEntries(faults, nodes));
+              new FaultScript(file.toString(), FaultScriptJson.readEntries(faults, nodeNames));
           Optional<String> conflict = script.findConflict();
           if (conflict.isPresent() && !isRecorded(faults)) {
             throw new IllegalArgumentException(conflict.get());
@@ -59,18 +60,19 @@ public final class FaultsJson {
 
   /** The keys in a script or scenario that have no effect. */
   public static List<String> ignoredKeys(Path file) throws FileAccessException {
-    return RunFolder.readJson(file, StoredJsonFormat.FAULTS, /* separator= */ ": ", FaultsJson::ignoredKeys);
+    return RunFolder.readJson(
+        file, StoredJsonFormat.FAULTS, /* separator= */ ": ", FaultsJson::ignoredKeys);
   }
 
   private static List<String> ignoredKeys(JsonNode root) {
     boolean isScenario = root.has("test") && root.has("runs");
-    Set<String> known =
+    Set<String> knownKeys =
         isScenario ? Set.of("about", "failed", "finding", "runs", "test") : Set.of(FAULTS);
     JsonNode header = StoredJsonFormat.FAULTS.newObject();
     Stream<String> topLevelKeys =
         root.propertyStream()
             .map(Map.Entry::getKey)
-            .filter(key -> !known.contains(key) && !header.has(key))
+            .filter(key -> !knownKeys.contains(key) && !header.has(key))
             .map(key ->
                 FaultScriptJson.isFaultKey(key) ? key + " (it belongs inside a fault)" : key);
     JsonNode faults = isScenario ? root.at("/test/script") : root.path(FAULTS);
@@ -85,22 +87,22 @@ public final class FaultsJson {
   }
 
   /**
-   * Whether a run recorded the faults. Recorded faults may overlap in ways that a script must not, since a heal can
-   * finish late.
+   * Whether a run recorded the faults. Recorded faults may overlap in ways that a script must not,
+   * since a heal can finish late.
    */
   private static boolean isRecorded(JsonNode faults) {
     return faults.findValues("evidence").stream().anyMatch(evidence -> !evidence.isEmpty());
   }
 
   /** Reads the faults of an earlier run that took effect. */
-  static List<FaultScript.Entry> readInjected(Path file, Collection<String> nodes)
+  static List<FaultScript.Entry> readInjected(Path file, Collection<String> nodeNames)
       throws FileAccessException {
     return read(
         file,
         faults ->
             FaultScriptJson.readEntries(
                 faults.valueStream().filter(fault -> fault.hasNonNull("appliedNanos")).toList(),
-                nodes));
+                nodeNames));
   }
 
   /** Reads all faults of a run, with their evidence; empty if the run was aborted. */
@@ -136,7 +138,7 @@ public final class FaultsJson {
             node.path("ok").asLong(),
             node.path("leavesMajority").asBoolean()),
         new FaultExposure(
-            false,
+            /* missedLeader= */ false,
             Optional.ofNullable(node.path("missed").textValue()),
             Optional.ofNullable(node.path("unobserved").textValue())));
   }
@@ -151,7 +153,10 @@ public final class FaultsJson {
 
   private static <T> T read(Path file, Function<JsonNode, T> reader) throws FileAccessException {
     return RunFolder.readJson(
-        file, StoredJsonFormat.FAULTS, /* separator= */ ": ", root -> reader.apply(root.path(FAULTS)));
+        file,
+        StoredJsonFormat.FAULTS,
+        /* separator= */ ": ",
+        root -> reader.apply(root.path(FAULTS)));
   }
 
   private static void fill(ObjectNode node, FaultRecord fault) {
@@ -174,7 +179,7 @@ public final class FaultsJson {
 
   static void fillExposure(ObjectNode node, FaultRecord fault) {
     node.put("effective", fault.effective()).put("observed", fault.observed());
-    fault.exposure().ineffectiveReason().ifPresent(why -> node.put("missed", why));
-    fault.exposure().unobservedReason().ifPresent(why -> node.put("unobserved", why));
+    fault.exposure().ineffectiveReason().ifPresent(reason -> node.put("missed", reason));
+    fault.exposure().unobservedReason().ifPresent(reason -> node.put("unobserved", reason));
   }
 }

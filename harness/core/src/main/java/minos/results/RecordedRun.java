@@ -17,7 +17,11 @@ import minos.run.WorkloadSettings;
  * @param wroteBallast whether the store acknowledged any ballast (background writes)
  */
 public record RecordedRun(
-    RunFolder folder, RunInfo info, History history, List<FaultScript.Entry> faults, boolean wroteBallast) {
+    RunFolder folder,
+    RunInfo info,
+    History history,
+    List<FaultScript.Entry> faults,
+    boolean wroteBallast) {
 
   /**
    * Reads a run from its folder.
@@ -33,7 +37,11 @@ public record RecordedRun(
               + info.repeatCommand(folder.path().toString()));
     }
     return new RecordedRun(
-        folder, info, RunFolder.readHistory(folder.historyFile()), faults(folder, info), VerdictJson.hasBallast(folder));
+        folder,
+        info,
+        RunFolder.readHistory(folder.historyFile()),
+        faults(folder, info),
+        VerdictJson.hasBallast(folder));
   }
 
   /** The run's test, without ballast if the run ended before the ballast began. */
@@ -45,7 +53,8 @@ public record RecordedRun(
     boolean scriptRepeats = test.faults().script().filter(FaultScript::repeats).isPresent();
     boolean mayStartHalfway = test.deployment().nodes() > 1 && !scriptRepeats;
     // A slow store's ballast often starts at once, so the time alone does not tell.
-    boolean endedBeforeBallast = mayStartHalfway && lastOpNanos < test.time().toNanos() / 2 && !wroteBallast;
+    boolean endedBeforeBallast =
+        mayStartHalfway && lastOpNanos < test.time().toNanos() / 2 && !wroteBallast;
     Map<String, String> withoutBallast = new TreeMap<>(settings.values());
     withoutBallast.put(WorkloadSettings.BALLAST, "off");
     return endedBeforeBallast && settings.ballastBytes().isPresent()

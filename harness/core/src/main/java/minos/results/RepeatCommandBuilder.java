@@ -7,7 +7,6 @@ import static minos.run.RunOptions.FAIL_FAST;
 import static minos.run.RunOptions.FAULTS;
 import static minos.run.RunOptions.FAULT_INTERVAL;
 import static minos.run.RunOptions.FAULT_SCHEDULE;
-import static minos.run.RunOptions.IN;
 import static minos.run.RunOptions.KEYS;
 import static minos.run.RunOptions.NODES;
 import static minos.run.RunOptions.RATE;
@@ -15,6 +14,7 @@ import static minos.run.RunOptions.SEED;
 import static minos.run.RunOptions.SYSTEM;
 import static minos.run.RunOptions.TIME;
 import static minos.run.RunOptions.WORKLOAD;
+import static minos.run.RunOptions.WORLD;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ import minos.text.MinosCommandName;
 public final class RepeatCommandBuilder {
   /** The options that identify a test in reports; shown even at their defaults. */
   private static final List<RunOption<?>> IDENTIFYING_OPTIONS =
-      List.of(IN, SYSTEM, WORKLOAD, NODES, FAULTS, TIME, SEED);
+      List.of(WORLD, SYSTEM, WORKLOAD, NODES, FAULTS, TIME, SEED);
 
   private RepeatCommandBuilder() {}
 
@@ -55,14 +55,16 @@ public final class RepeatCommandBuilder {
 
   /** Whether a test cannot be expressed as options, and so needs {@code minos replay}. */
   public static boolean needsReplay(Test test) {
-    boolean losesMessages =
+    boolean hasScriptedMessageFaults =
         test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();
     boolean hasScenarioOrShrunkScript =
         test.faults()
             .script()
             .filter(it -> it.isScenario() || it.source().equals(FaultScript.SHRUNK_SOURCE))
             .isPresent();
-    return test.clients().ops().isPresent() || losesMessages || hasScenarioOrShrunkScript;
+    return test.clients().ops().isPresent()
+        || hasScriptedMessageFaults
+        || hasScenarioOrShrunkScript;
   }
 
   /** Returns the command for a test that its options describe completely. */

@@ -51,18 +51,18 @@ public record RunFolder(Path path) {
   /**
    * Creates the folder of a new run, and links {@code latest} to it if links are possible.
    *
-   * @param results created if missing
+   * @param resultsFolder created if missing
    * @param testName the name that all runs of the test share
    */
-  public static RunFolder create(Path results, String testName, Instant started)
+  public static RunFolder create(Path resultsFolder, String testName, Instant started)
       throws FileAccessException {
     String safeName = testName.replaceAll("[^A-Za-z0-9._-]|^\\.+", "-");
-    Path testFolder = results.resolve(safeName);
+    Path testFolder = resultsFolder.resolve(safeName);
     try {
       Files.createDirectories(testFolder);
       Path path = createUniqueFolder(testFolder, started);
       updateLink(testFolder.resolve(LATEST), path.getFileName());
-      updateLink(results.resolve(LATEST), results.relativize(path));
+      updateLink(resultsFolder.resolve(LATEST), resultsFolder.relativize(path));
       return new RunFolder(path);
     } catch (IOException e) {
       throw FileAccessException.writeError(testFolder, e);
@@ -72,19 +72,22 @@ public record RunFolder(Path path) {
   /**
    * Opens the folder of an earlier run.
    *
-   * @param results where to look for {@code latest}
+   * @param resultsFolder where to look for {@code latest}
    * @param folderOrAlias a folder, {@code latest} or {@code latest-failed}
    */
-  public static RunFolder open(Path results, String folderOrAlias) throws FileAccessException {
+  public static RunFolder open(Path resultsFolder, String folderOrAlias)
+      throws FileAccessException {
     if (folderOrAlias.equals(LATEST_FAILED)) {
-      return latestFailed(results)
-          .orElseThrow(() -> new FileAccessException("no run in " + results + " has a violation"));
+      return latestFailed(resultsFolder)
+          .orElseThrow(
+              () -> new FileAccessException("no run in " + resultsFolder + " has a violation"));
     }
     if (folderOrAlias.equals(LATEST)) {
-      return runsNewestFirst(results).stream()
+      return runsNewestFirst(resultsFolder).stream()
           .findFirst()
           .orElseThrow(() ->
-              new FileAccessException("no runs in " + results + " yet; start one with: minos run"));
+              new FileAccessException(
+                  "no runs in " + resultsFolder + " yet; start one with: minos run"));
     }
     Path path = Path.of(folderOrAlias);
     if (!Files.isDirectory(path)) {
@@ -94,8 +97,8 @@ public record RunFolder(Path path) {
   }
 
   /** The latest run whose verdict is a violation. */
-  public static Optional<RunFolder> latestFailed(Path results) throws FileAccessException {
-    for (RunFolder run : runsNewestFirst(results)) {
+  public static Optional<RunFolder> latestFailed(Path resultsFolder) throws FileAccessException {
+    for (RunFolder run : runsNewestFirst(resultsFolder)) {
       if (VerdictJson.readValidity(run).equals(Optional.of(Validity.INVALID))) {
         return Optional.of(run);
       }
@@ -236,11 +239,11 @@ public record RunFolder(Path path) {
     }
   }
 
-  private static List<RunFolder> runsNewestFirst(Path results) throws FileAccessException {
-    if (!Files.isDirectory(results)) {
+  private static List<RunFolder> runsNewestFirst(Path resultsFolder) throws FileAccessException {
+    if (!Files.isDirectory(resultsFolder)) {
       return List.of();
     }
-    try (Stream<Path> folders = Files.walk(results, /* maxDepth= */ 2)) {
+    try (Stream<Path> folders = Files.walk(resultsFolder, /* maxDepth= */ 2)) {
       return folders
           .filter(folder -> Files.exists(folder.resolve("run.json")))
           .filter(folder -> !Files.isSymbolicLink(folder))
@@ -249,7 +252,7 @@ public record RunFolder(Path path) {
           .map(RunFolder::new)
           .toList();
     } catch (IOException e) {
-      throw FileAccessException.readError(results, e);
+      throw FileAccessException.readError(resultsFolder, e);
     }
   }
 

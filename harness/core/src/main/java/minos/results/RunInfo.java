@@ -46,10 +46,12 @@ public record RunInfo(
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
 
-  /** A load may exceed its planned duration by this much, since deadlines are checked between tasks. */
+  /**
+   * A load may exceed its planned duration by this much, since deadlines are checked between tasks.
+   */
   private static final Duration LOAD_DURATION_TOLERANCE = Duration.ofMillis(100);
 
-  public RunInfo withCluster(Map<String, String> description) {
+  public RunInfo withClusterInfo(Map<String, String> description) {
     return new RunInfo(test, failFast, limits, startTime, versions, description, knownBug);
   }
 
@@ -57,7 +59,7 @@ public record RunInfo(
   public RunInfo withClusterEntry(String name, String value) {
     Map<String, String> description = new TreeMap<>(clusterInfo);
     description.put(name, value);
-    return withCluster(description);
+    return withClusterInfo(description);
   }
 
   public RunInfo withKnownBug(KnownBug bug) {
@@ -84,8 +86,8 @@ public record RunInfo(
     return Optional.ofNullable(clusterInfo.get(STORE_NAME));
   }
 
-  public RunInfo withTest(Test other) {
-    return new RunInfo(other, failFast, limits, startTime, versions, clusterInfo, knownBug);
+  public RunInfo withTest(Test newTest) {
+    return new RunInfo(newTest, failFast, limits, startTime, versions, clusterInfo, knownBug);
   }
 
   /** A copy with the number of messages that the nodes have sent, if it is known. */

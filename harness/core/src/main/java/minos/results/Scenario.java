@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.run.ClientPlan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import minos.fault.FaultGroups;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.ScriptText;
 import minos.json.JsonTrees;
+import minos.run.ClientPlan;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
@@ -36,12 +36,12 @@ public record Scenario(
   /** Creates a scenario with a description generated from its faults. */
   public static Scenario of(Test test, int failedRuns, int runs, Optional<String> finding) {
     List<String> description =
-        test.faults().script().map(ScriptText::of).orElse(List.of("no fault is needed"));
+        test.faults().script().map(ScriptText::describe).orElse(List.of("no fault is needed"));
     return new Scenario(description, test, failedRuns, runs, finding);
   }
 
-  public Scenario with(Test other) {
-    return of(other, failedRuns, runs, finding);
+  public Scenario withTest(Test newTest) {
+    return of(newTest, failedRuns, runs, finding);
   }
 
   /** The {@linkplain FaultGroups groups} of its faults. */
@@ -57,7 +57,7 @@ public record Scenario(
     description.forEach(root.putArray("about")::add);
     finding.ifPresent(fingerprint -> root.put("finding", fingerprint));
     TestJson.write(
-        withDefaultRule(test, PowerLossRule.LINUX),
+        withDefaultPowerLossRule(test, PowerLossRule.LINUX),
         root.put("failed", failedRuns).put("runs", runs).putObject("test"));
     return JsonTrees.prettyPrint(root);
   }
@@ -94,14 +94,14 @@ public record Scenario(
     return Optional.of(
         new Scenario(
             JsonTrees.strings(root.path("about")),
-            withDefaultRule(test, PowerLossRule.POSIX),
+            withDefaultPowerLossRule(test, PowerLossRule.POSIX),
             failedRuns,
             runs,
             Optional.ofNullable(root.path("finding").textValue())));
   }
 
   /** Sets the rule for what a power loss discards, if the test has power losses but no rule yet. */
-  private static Test withDefaultRule(Test test, PowerLossRule rule) {
+  private static Test withDefaultPowerLossRule(Test test, PowerLossRule rule) {
     boolean losesPower =
         test.faults().script().stream()
             .flatMap(script -> script.entries().stream())
@@ -114,8 +114,8 @@ public record Scenario(
   }
 
   /**
-   * Overrides the scenario's options with the user's options. Ignores the user's script, node count,
-   * workload and shorter time: they would change the test, and suites and JUnit pass them by
+   * Overrides the scenario's options with the user's options. Ignores the user's script, node
+   * count, workload and shorter time: they would change the test, and suites and JUnit pass them by
    * default. The result names the script's fault types; {@link #completeTest} adds the script.
    */
   public RunDescription mergeOptions(RunDescription userOptions) {

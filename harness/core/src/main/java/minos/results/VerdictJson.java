@@ -45,9 +45,9 @@ public final class VerdictJson {
     tested.setAll((ObjectNode) JsonTrees.toTree(coverage.total()));
     tested.set("nodes", JsonTrees.toTree(coverage.nodes()));
     coverage.leaderChanges().ifPresent(changes -> tested.put("leaderChanges", changes));
-    var array = tested.putArray("faults");
-    faults.forEach(
-        fault -> FaultsJson.fillExposure(array.addObject().put("fault", fault.label()), fault));
+    var faultsArray = tested.putArray("faults");
+    faults.forEach(fault ->
+        FaultsJson.fillExposure(faultsArray.addObject().put("fault", fault.label()), fault));
     Coverage.ReadBack readBack = coverage.readBack();
     ObjectNode objects =
         tested
@@ -86,7 +86,8 @@ public final class VerdictJson {
    * The history that {@code minos check} has checked.
    *
    * @param model the objects' model
-   * @param modelSource how the model was chosen: "asked" (by the user), or inferred from the "operations" or the "run"
+   * @param modelSource how the model was chosen: "asked" (by the user), or inferred from the
+   *     "operations" or the "run"
    * @param omissions events missing because malformed lines were skipped
    * @param jepsen Jepsen's verdict, if stored next to the history
    */
@@ -164,7 +165,9 @@ public final class VerdictJson {
 
   /** Whether the store acknowledged any ballast; false without a verdict.json. */
   static boolean hasBallast(RunFolder folder) throws FileAccessException {
-    return folder.readJson(StoredJsonFormat.VERDICT, root -> root.path("tested").has("ballast")).orElse(false);
+    return folder
+        .readJson(StoredJsonFormat.VERDICT, root -> root.path("tested").has("ballast"))
+        .orElse(false);
   }
 
   /**

@@ -47,7 +47,7 @@ public record BackgroundResults(
       long keys,
       long readBack,
       List<String> readBackAt,
-      List<Answer> contradiction) {
+      List<BallastOperation> contradiction) {
     public static final Ballast NONE = new Ballast(0, 0, 0, 0, 0, List.of(), List.of());
   }
 
@@ -63,7 +63,7 @@ public record BackgroundResults(
   }
 
   /** The description of a ballast operation, and when it ended. */
-  public record Answer(long nanos, String what) {}
+  public record BallastOperation(long nanos, String what) {}
 
   public long eventCount(StoreEvent.Kind kind) {
     return maintenance.getOrDefault(kind, 0L);

@@ -19,18 +19,19 @@ public record BallastLimits(
   private static final long MB = 1 << 20;
 
   public static final BallastLimits OFF =
-      new BallastLimits(OptionalInt.empty(), false, Optional.empty());
+      new BallastLimits(OptionalInt.empty(), /* supportsDeletes= */ false, Optional.empty());
 
   /** The default of the setting {@link WorkloadSettings#BALLAST}. */
   public static final MemorySize DEFAULT_VALUE_SIZE = new MemorySize(MB);
 
   public BallastLimits(
       OptionalInt valueBytes, boolean supportsDeletes, Optional<String> reductionReason) {
-    this(valueBytes, supportsDeletes, reductionReason, false);
+    this(valueBytes, supportsDeletes, reductionReason, /* suspectsCorruption= */ false);
   }
 
   public static BallastLimits none(String reason) {
-    return new BallastLimits(OptionalInt.empty(), false, Optional.of(reason));
+    return new BallastLimits(
+        OptionalInt.empty(), /* supportsDeletes= */ false, Optional.of(reason));
   }
 
   /** Formats {@code 16 bytes}, {@code 128 KB} or {@code 1 MB}, rounded down. */

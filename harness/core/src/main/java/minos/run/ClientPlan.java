@@ -45,14 +45,14 @@ public record ClientPlan(
         WorkloadSettings.NONE);
   }
 
-  public ClientPlan with(WorkloadSettings others) {
-    return new ClientPlan(workload, concurrency, rate, keyCount, ops, isolation, others);
+  public ClientPlan with(WorkloadSettings newSettings) {
+    return new ClientPlan(workload, concurrency, rate, keyCount, ops, isolation, newSettings);
   }
 
   /** A copy with another workload, and without operations to replay. */
-  public ClientPlan withWorkload(String other) {
+  public ClientPlan withWorkload(String newWorkload) {
     return new ClientPlan(
-        other, concurrency, rate, keyCount, Optional.empty(), isolation, settings);
+        newWorkload, concurrency, rate, keyCount, Optional.empty(), isolation, settings);
   }
 
   /** A copy in which clients replay these operations. */
@@ -61,14 +61,16 @@ public record ClientPlan(
         workload, concurrency, rate, keyCount, Optional.of(script), isolation, settings);
   }
 
-  /** A copy that replays its operations more slowly by this factor; unchanged if it replays none. */
+  /**
+   * A copy that replays its operations more slowly by this factor; unchanged if it replays none.
+   */
   public ClientPlan slowedBy(int factor) {
     return ops.map(script -> withOps(script.slowedBy(factor))).orElse(this);
   }
 
   /** A copy whose transactions are checked for another isolation level. */
-  public ClientPlan withIsolation(Isolation other) {
-    return new ClientPlan(workload, concurrency, rate, keyCount, ops, other, settings);
+  public ClientPlan withIsolation(Isolation newIsolation) {
+    return new ClientPlan(workload, concurrency, rate, keyCount, ops, newIsolation, settings);
   }
 
   /**

@@ -70,7 +70,8 @@ public record Coverage(
       names.forEach(name -> nodes.put(name, successes.getOrDefault(name, Successes.NONE)));
     }
     Successes total = successes.values().stream().reduce(Successes.NONE, Successes::plus);
-    return new Coverage(nodes, total, leaderChanges, readBack, background, /* notTested= */ List.of());
+    return new Coverage(
+        nodes, total, leaderChanges, readBack, background, /* notTested= */ List.of());
   }
 
   public Coverage withNotTested(List<NotTested> entries) {

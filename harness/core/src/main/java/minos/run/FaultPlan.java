@@ -36,7 +36,7 @@ public record FaultPlan(
 
   static FaultPlan of(Test test, FaultSupport support, boolean reportsLeader) {
     FaultSelection selected = test.faults();
-    List<NamedFaults> kinds = selected.scheduled(support);
+    List<NamedFaults> kinds = selected.scheduledKinds(support);
     Seed seed = new Seed(test.seed(Part.FAULTS));
     boolean selectsAvailable =
         ExcludedFaults.withoutExclusions(selected.names()).equals(List.of(NamedFaults.AVAILABLE));
@@ -53,7 +53,7 @@ public record FaultPlan(
         seed.child("nemesis"),
         reportsLeader,
         /* isUserSelected= */ !selectsAvailable,
-        selected.unscheduled(support),
+        selected.unscheduledKinds(support),
         new StoreMemory());
   }
 

@@ -30,13 +30,13 @@ public record FaultSelection(
 
   /** Creates a selection without a recovery limit. */
   public FaultSelection(List<String> names, Optional<FaultScript> script, FaultTiming timing) {
-    this(names, script, timing, /* recoveryLimit= */ Optional.empty(), false);
+    this(names, script, timing, /* recoveryLimit= */ Optional.empty(), /* checksNodes= */ false);
   }
 
   /** Builds the selection from options alone, without a script or system defaults. */
   public static FaultSelection from(RunDescription options) {
     return new FaultSelection(
-        NamedFaults.names(options.get(RunOptions.FAULTS)),
+        NamedFaults.splitNames(options.get(RunOptions.FAULTS)),
         /* script= */ Optional.empty(),
         options.faultTiming(),
         options.find(RunOptions.RECOVERY),
@@ -49,7 +49,7 @@ public record FaultSelection(
    * @throws IllegalArgumentException if a fault is unknown, unavailable or ineffective there
    */
   public List<NamedFaults> resolve(FaultSupport support) {
-    return NamedFaults.of(names, support);
+    return NamedFaults.resolveNames(names, support);
   }
 
   /** Why the schedule cannot work with these faults; throws as {@link #resolve} does. */
@@ -58,7 +58,7 @@ public record FaultSelection(
   }
 
   /** The selected faults that the script or the schedule uses. */
-  public List<NamedFaults> scheduled(FaultSupport support) {
+  public List<NamedFaults> scheduledKinds(FaultSupport support) {
     return script
         .map(FaultScript::kinds)
         .orElseGet(() -> timing.pattern().coveredKinds(resolve(support), support.nodeCount()));
@@ -68,11 +68,11 @@ public record FaultSelection(
    * The explicitly named faults that the schedule does not use. Ignores {@code all} and {@code
    * available}.
    */
-  List<NamedFaults> unscheduled(FaultSupport support) {
+  List<NamedFaults> unscheduledKinds(FaultSupport support) {
     if (script.isPresent()) {
       return List.of();
     }
-    List<String> scheduledNames = scheduled(support).stream().map(NamedFaults::name).toList();
+    List<String> scheduledNames = scheduledKinds(support).stream().map(NamedFaults::name).toList();
     return resolve(support).stream()
         .filter(kind -> names.contains(kind.name()) && !scheduledNames.contains(kind.name()))
         .toList();
@@ -99,18 +99,18 @@ public record FaultSelection(
   }
 
   /** A copy that injects exactly the script's faults; none if the script is absent. */
-  public FaultSelection withScript(Optional<FaultScript> other) {
+  public FaultSelection withScript(Optional<FaultScript> newScript) {
     return new FaultSelection(
-        other.map(FaultScript::labels).orElse(List.of()),
-        other,
+        newScript.map(FaultScript::labels).orElse(List.of()),
+        newScript,
         timing,
         recoveryLimit,
         checksNodes);
   }
 
   /** A copy with other faults and the same timing. */
-  public FaultSelection withNames(List<String> others) {
-    return new FaultSelection(others, script, timing, recoveryLimit, checksNodes);
+  public FaultSelection withNames(List<String> newNames) {
+    return new FaultSelection(newNames, script, timing, recoveryLimit, checksNodes);
   }
 
   /** A copy that also checks the nodes, if the flag is true. */

@@ -152,9 +152,9 @@ public final class GeneratorQueue {
       return;
     }
     long now = clock.getAsLong();
-    long wait = delayFunction.applyAsLong(now);
-    if (wait > 0) {
-      wakeIn(wait);
+    long delayNanos = delayFunction.applyAsLong(now);
+    if (delayNanos > 0) {
+      wakeIn(delayNanos);
       return;
     }
     switch (generators.remove().next(new Context(now, process))) {

@@ -27,7 +27,8 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
   public Next next(Context context) {
     return switch (operations.next(context)) {
       case Next.Invoke(Invocation invocation, Generator rest) -> {
-        boolean switchesNode = isRead(invocation) && seed.child("switch").below(reads) == 0;
+        boolean switchesNode =
+            isSingleNodeRead(invocation) && seed.child("switch").below(reads) == 0;
         yield new Next.Invoke(
             switchesNode ? routeTo(seed.child("node").pick(nodes), invocation) : invocation,
             new NodeSwitchingGenerator(seed.next(), reads, nodes, rest));
@@ -73,7 +74,7 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
   }
 
   /** Whether an operation reads at one node, and changes nothing. */
-  private static boolean isRead(Invocation invocation) {
+  private static boolean isSingleNodeRead(Invocation invocation) {
     return !OperationEffect.of(invocation.f(), invocation.value()).mayWrite()
         && !invocation.f().endsWith("-all");
   }
@@ -103,7 +104,7 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
         case Next.Invoke(Invocation invocation, Generator rest) -> {
           List<Invocation> copies = new ArrayList<>();
           boolean hasFixedNode = invocation.extra().containsKey(Client.CONTINUE_AT);
-          if (isRead(invocation) && !hasFixedNode) {
+          if (isSingleNodeRead(invocation) && !hasFixedNode) {
             nodes.forEach(node -> copies.add(routeTo(node, invocation)));
           } else {
             copies.add(invocation);

@@ -18,15 +18,19 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
   /** The placeholder key for operations that have no key. */
   public static final Object NO_KEY = "";
 
-  private static final OperationEffect READ = new OperationEffect(true, false);
-  private static final OperationEffect CHANGE = new OperationEffect(false, true);
-  private static final OperationEffect BOTH = new OperationEffect(true, true);
+  private static final OperationEffect READ =
+      new OperationEffect(/* reads= */ true, /* mayWrite= */ false);
+  private static final OperationEffect CHANGE =
+      new OperationEffect(/* reads= */ false, /* mayWrite= */ true);
+  private static final OperationEffect BOTH =
+      new OperationEffect(/* reads= */ true, /* mayWrite= */ true);
 
   public static OperationEffect of(String f, @Nullable Object value) {
     return switch (f) {
       case "read", "get", "read-all", "poll", "poll-all", "assign", "range", "watch", "watch-all" ->
           READ;
-      case "compact", "send-abort" -> new OperationEffect(false, false);
+      case "compact", "send-abort" ->
+          new OperationEffect(/* reads= */ false, /* mayWrite= */ false);
       case "write",
           "put",
           "add",
@@ -64,7 +68,9 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
         .toList();
   }
 
-  /** The steps of a transaction, each with a function, a key and a value: {@code [append, 3, 1]}. */
+  /**
+   * The steps of a transaction, each with a function, a key and a value: {@code [append, 3, 1]}.
+   */
   private static List<List<?>> steps(@Nullable Object value) {
     List<List<?>> steps = new ArrayList<>();
     if (value instanceof List<?> all) {

@@ -64,7 +64,10 @@ public record OptionType<T>(
   static final OptionType<Map<String, Integer>> NODE_COUNTS =
       single(
           OptionType::parseNodeCounts,
-          counts -> counts.containsKey(NO_ROLE) ? String.valueOf(counts.get(NO_ROLE)) : formatPairs(counts));
+          counts ->
+              counts.containsKey(NO_ROLE)
+                  ? String.valueOf(counts.get(NO_ROLE))
+                  : formatPairs(counts));
 
   static final OptionType<Boolean> FLAG =
       new OptionType<>(Form.FLAG, Boolean::valueOf, Object::toString, (first, last) -> last);
@@ -108,22 +111,24 @@ public record OptionType<T>(
   }
 
   private static World parseWorld(String text) {
-    List<String> known = Stream.of(World.values()).map(World::label).toList();
+    List<String> knownLabels = Stream.of(World.values()).map(World::label).toList();
     return Stream.of(World.values())
         .filter(world -> world.label().equals(text.toLowerCase(Locale.ROOT)))
         .findFirst()
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "'%s' is not one of %s".formatted(text, String.join(", ", known))));
+                "'%s' is not one of %s".formatted(text, String.join(", ", knownLabels))));
   }
 
   private static SchedulePattern parseSchedule(String text) {
-    List<String> known = Stream.of(SchedulePattern.values()).map(SchedulePattern::label).toList();
+    List<String> knownLabels =
+        Stream.of(SchedulePattern.values()).map(SchedulePattern::label).toList();
     return Stream.of(SchedulePattern.values())
         .filter(pattern -> pattern.label().equals(text))
         .findFirst()
         .orElseThrow(() ->
-            new IllegalArgumentException(ClosestMatch.unknownMessage("schedule", text, known)));
+            new IllegalArgumentException(
+                ClosestMatch.unknownMessage("schedule", text, knownLabels)));
   }
 
   private static Map<String, Integer> parseNodeCounts(String text) {

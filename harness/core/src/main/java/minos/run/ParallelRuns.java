@@ -67,16 +67,16 @@ public final class ParallelRuns<J, R> {
       List<J> jobs, int parallelism, Work<J, R> work, Receiver<J, R, E> receiver) throws E {
     ParallelRuns<Integer, R> runs = new ParallelRuns<>();
     Map<Integer, Attempt<R>> results = new HashMap<>();
-    int received = 0;
-    int started = 0;
+    int receivedCount = 0;
+    int startedCount = 0;
     try {
-      while (received < jobs.size()) {
-        Attempt<R> nextResult = results.remove(received);
+      while (receivedCount < jobs.size()) {
+        Attempt<R> nextResult = results.remove(receivedCount);
         if (nextResult != null) {
-          receiver.accept(jobs.get(received++), nextResult);
-        } else if (runs.activeJobs.size() < parallelism && started < jobs.size()) {
-          J job = jobs.get(started);
-          runs.start(started++, () -> work.perform(job));
+          receiver.accept(jobs.get(receivedCount++), nextResult);
+        } else if (runs.activeJobs.size() < parallelism && startedCount < jobs.size()) {
+          J job = jobs.get(startedCount);
+          runs.start(startedCount++, () -> work.perform(job));
         } else {
           runs.await().ifPresent(finished -> results.put(finished.job(), finished.result()));
         }

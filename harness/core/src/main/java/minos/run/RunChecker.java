@@ -56,8 +56,8 @@ public final class RunChecker {
     Optional<String> requestedChecks = options.settings().text(SETTING);
     if (requestedChecks.isEmpty()) {
       Checker workloadChecker = workload.checker(options);
-      return workloadChecker instanceof Linearizability linear
-          ? forReadGuarantee(linear, options.settings())
+      return workloadChecker instanceof Linearizability linearizability
+          ? forReadGuarantee(linearizability, options.settings())
           : workloadChecker;
     }
     List<Checker> checks =
@@ -70,16 +70,17 @@ public final class RunChecker {
   /** Whether a checker uses a user-defined model, which interprets all results itself. */
   public static boolean hasCustomModel(Checker checker) {
     Checker inner = checker instanceof StaleReads stale ? stale.baseChecker() : checker;
-    return inner instanceof Linearizability linear && !Models.isBuiltIn(linear.model());
+    return inner instanceof Linearizability linearizability
+        && !Models.isBuiltIn(linearizability.model());
   }
 
   private static Checker forReadGuarantee(Linearizability base, WorkloadSettings settings) {
     boolean retiresKeys = settings.text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
-    Linearizability linear = retiresKeys ? base.acceptingUnread() : base;
+    Linearizability linearizability = retiresKeys ? base.acceptingUnread() : base;
     return switch (settings.reads()) {
-      case "stale" -> new StaleReads(linear, false);
-      case "sequential" -> new StaleReads(linear, true);
-      default -> linear;
+      case "stale" -> new StaleReads(linearizability, /* checksSessions= */ false);
+      case "sequential" -> new StaleReads(linearizability, /* checksSessions= */ true);
+      default -> linearizability;
     };
   }
 

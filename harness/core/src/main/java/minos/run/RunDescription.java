@@ -57,8 +57,8 @@ public final class RunDescription {
    */
   public RunDescription withImpliedSystem() {
     // The program is shell-quoted if needed, so it may end with a quotation mark.
-    boolean isDescription = get(RunOptions.PROGRAM).matches("(?i).*\\.ya?ml'?");
-    return isDescription ? withDefault(RunOptions.SYSTEM, "exec") : this;
+    boolean isYamlFile = get(RunOptions.PROGRAM).matches("(?i).*\\.ya?ml'?");
+    return isYamlFile ? withDefault(RunOptions.SYSTEM, "exec") : this;
   }
 
   public boolean has(RunOption<?> option) {
@@ -162,7 +162,7 @@ public final class RunDescription {
 
   /** Where the nodes run, from {@code --in} or implied by {@code --hosts}. */
   public Optional<World> world() {
-    return find(RunOptions.IN).or(() -> find(RunOptions.HOSTS).map(hosts -> World.SSH));
+    return find(RunOptions.WORLD).or(() -> find(RunOptions.HOSTS).map(hosts -> World.SSH));
   }
 
   public StoreChoices storeChoices() {

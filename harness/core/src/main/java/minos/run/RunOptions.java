@@ -23,8 +23,8 @@ public final class RunOptions {
   private static final int CONCURRENCY_MAX = 10_000;
   private static final Map<String, RunOption<?>> BY_NAME = new LinkedHashMap<>();
 
-  public static final RunOption<World> IN =
-      add(
+  public static final RunOption<World> WORLD =
+      register(
           RunOption.of("in", OptionType.WORLD, "WORLD")
               .withGetter(test -> test.deployment().world())
               .help(
@@ -32,7 +32,7 @@ public final class RunOptions {
                       + " attach (default: docker if available, else sim)."));
 
   public static final RunOption<List<String>> HOSTS =
-      add(
+      register(
           RunOption.of("hosts", OptionType.list(OptionType.Form.COMMA_SEPARATED), "HOST")
               .byDefault(List.of())
               .withGetter(test -> test.deployment().hosts())
@@ -41,14 +41,14 @@ public final class RunOptions {
                       + " the address that peers use to reach that host."));
 
   public static final RunOption<String> SYSTEM =
-      add(
+      register(
           RunOption.of("system", OptionType.STRING, "NAME")
               .byDefault("raft-kv")
               .withGetter(test -> test.deployment().system())
               .help("System under test (default: {default}; see: minos list)."));
 
   public static final RunOption<String> WORKLOAD =
-      add(
+      register(
           RunOption.of("workload", OptionType.STRING, "NAME")
               .byDefault("register")
               .withGetter(test -> test.clients().workload())
@@ -57,7 +57,7 @@ public final class RunOptions {
                       + " list)."));
 
   public static final RunOption<Map<String, Integer>> NODES =
-      add(
+      register(
           RunOption.of("nodes", OptionType.NODE_COUNTS, "N")
               .byDefault(Map.of(OptionType.NO_ROLE, 5))
               .withGetter(test -> nodeCounts(test.deployment()))
@@ -67,14 +67,14 @@ public final class RunOptions {
                       + " storage=5."));
 
   public static final RunOption<Map<String, String>> VAR =
-      add(
+      register(
           RunOption.of("var", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
               .withGetter(test -> new TreeMap<>(test.deployment().variables()))
               .help("Value of a variable of the store description (default: its first one)."));
 
   public static final RunOption<Duration> RECOVERY =
-      add(
+      register(
           duration("recovery", "30s")
               .withOptionalGetter(test -> test.faults().recoveryLimit())
               .help(
@@ -83,7 +83,7 @@ public final class RunOptions {
                       + " 30s, or longer if elections are slow)."));
 
   public static final RunOption<Path> FAULT_SCRIPT =
-      add(
+      register(
           RunOption.of("fault-script", OptionType.FILE, "FILE")
               .withOptionalGetter(
                   test -> test.faults().script().map(script -> Path.of(script.source())))
@@ -92,7 +92,7 @@ public final class RunOptions {
                       + " --faults."));
 
   public static final RunOption<SchedulePattern> FAULT_SCHEDULE =
-      add(
+      register(
           RunOption.of("fault-schedule", OptionType.SCHEDULE, "NAME")
               .byDefault(SchedulePattern.TURNS)
               .withGetter(test -> test.faults().timing().pattern())
@@ -103,13 +103,13 @@ public final class RunOptions {
                       + " store)."));
 
   public static final RunOption<Duration> FAULT_INTERVAL =
-      add(
+      register(
           duration("fault-interval", "10s")
               .withOptionalGetter(test -> test.faults().timing().interval())
               .help("Average time from one fault to the next (default: 8s, less in short runs)."));
 
   public static final RunOption<String> FAULTS =
-      add(
+      register(
           RunOption.of("faults", OptionType.STRING, "LIST|available|all|none")
               .byDefault("partition,kill,pause")
               .withGetter(test -> test.faults().label())
@@ -118,7 +118,7 @@ public final class RunOptions {
                       + " available for a described store); available,-kill leaves a group out."));
 
   public static final RunOption<Duration> TIME =
-      add(
+      register(
           duration("time", "30s")
               .byDefault(Duration.ofSeconds(30))
               .withGetter(Test::time)
@@ -127,7 +127,7 @@ public final class RunOptions {
                       + " sim (default: {default}, or longer if --fault-script needs it)."));
 
   public static final RunOption<Integer> CONCURRENCY =
-      add(
+      register(
           count("concurrency")
               .mustBe(count -> count <= CONCURRENCY_MAX, "at most " + CONCURRENCY_MAX)
               .byDefault(10)
@@ -137,7 +137,7 @@ public final class RunOptions {
                       + " clients are programs)."));
 
   public static final RunOption<Double> RATE =
-      add(
+      register(
           RunOption.of("rate", OptionType.RATE, "OPS")
               .mustBe(
                   rate -> rate >= 0 && Double.isFinite(rate),
@@ -150,7 +150,7 @@ public final class RunOptions {
                       + " limit (default: 150). Reads that verify a write are not counted."));
 
   public static final RunOption<Integer> KEYS =
-      add(
+      register(
           count("keys")
               .byDefault(5)
               .withGetter(test -> test.clients().keyCount())
@@ -159,7 +159,7 @@ public final class RunOptions {
                       + " a few changes)."));
 
   public static final RunOption<Map<String, String>> SET =
-      add(
+      register(
           RunOption.of("set", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
               .withGetter(test ->
@@ -169,7 +169,7 @@ public final class RunOptions {
                       + " operations must succeed). See: minos list."));
 
   public static final RunOption<String> CHECKS =
-      add(
+      register(
           RunOption.of("checks", OptionType.STRING, "NAME,...")
               .withGetter(test -> RunChecker.toOption(test.clients().settings()))
               .help(
@@ -177,13 +177,13 @@ public final class RunOptions {
                       + " promises less, such as at-least-once (see: minos list)."));
 
   public static final RunOption<Long> SEED =
-      add(
+      register(
           RunOption.of("seed", OptionType.SEED, "N")
               .withGetter(Test::seed)
               .help("Random seed (default: new each run)."));
 
   public static final RunOption<PartSeeds> PART_SEED =
-      add(
+      register(
           RunOption.of("part-seed", OptionType.PART_SEEDS, "PART=N")
               .byDefault(PartSeeds.NONE)
               .withGetter(Test::partSeeds)
@@ -192,21 +192,21 @@ public final class RunOptions {
                       + " operations, or network (with --in sim)."));
 
   public static final RunOption<List<String>> FLAW =
-      add(
+      register(
           RunOption.of("flaw", OptionType.list(OptionType.Form.REPEATED), "ID")
               .byDefault(List.of())
               .withGetter(test -> test.deployment().flaws())
               .help("Plant a known bug in every node, to see Minos find it (see: minos list)."));
 
   public static final RunOption<String> IMAGE =
-      add(
+      register(
           RunOption.of("image", OptionType.STRING, "IMAGE")
               .byDefault("")
               .withGetter(test -> test.deployment().image())
               .help("Container image to use instead of the system's own."));
 
   public static final RunOption<String> PROGRAM =
-      add(
+      register(
           RunOption.of("program", OptionType.STRING, "COMMAND")
               .byDefault("")
               .withGetter(test -> ShellText.quoteAll(test.deployment().program()))
@@ -215,7 +215,7 @@ public final class RunOptions {
                       + " YAML file that describes the store, which implies --system exec."));
 
   public static final RunOption<Latency> LATENCY =
-      add(
+      register(
           RunOption.of("latency", OptionType.LATENCY, "100ms")
               .withOptionalGetter(test -> test.deployment().latency())
               .help(
@@ -224,7 +224,7 @@ public final class RunOptions {
                       + " network)."));
 
   public static final RunOption<Boolean> SWARM =
-      add(
+      register(
           flag("swarm")
               .withGetter(test -> test.deployment().swarm())
               .help(
@@ -232,7 +232,7 @@ public final class RunOptions {
                       + " sim only."));
 
   public static final RunOption<Boolean> CHECK_NODES =
-      add(
+      register(
           flag("check-nodes")
               .withOptionalGetter(
                   test -> test.faults().checksNodes() ? Optional.of(true) : Optional.empty())
@@ -241,23 +241,23 @@ public final class RunOptions {
                       + " invariant or do not recover, as in a hunt."));
 
   public static final RunOption<Boolean> KEEP =
-      add(flag("keep").help("Leave the cluster running at the end, with --in docker only."));
+      register(flag("keep").help("Leave the cluster running at the end, with --in docker only."));
 
   public static final RunOption<Boolean> FAIL_FAST =
-      add(
+      register(
           flag("fail-fast")
               .help(
                   "Check the history during the run and stop the clients at the first violation;"
                       + " then heal, do the final reads and check as usual."));
 
   public static final RunOption<Duration> CHECK_BUDGET =
-      add(
+      register(
           RunOption.of("check-budget", OptionType.DURATION, "60s")
               .byDefault(Limits.DEFAULT.time())
               .help("Time limit for checking a history (default: 60s)."));
 
   public static final RunOption<MemorySize> CHECK_MEMORY =
-      add(
+      register(
           RunOption.of("check-memory", OptionType.MEMORY, "256m")
               .byDefault(new MemorySize(Limits.DEFAULT.memoryBytes()))
               .help("Memory limit for the search on one object (default: {default})."));
@@ -291,7 +291,7 @@ public final class RunOptions {
     return commandLine;
   }
 
-  private static <T> RunOption<T> add(RunOption<T> option) {
+  private static <T> RunOption<T> register(RunOption<T> option) {
     BY_NAME.put(option.name(), option);
     return option;
   }

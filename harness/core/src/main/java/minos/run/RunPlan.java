@@ -48,7 +48,13 @@ public record RunPlan(
       StateRequest stateRequest,
       Seed seed) {
     public static final BackgroundPlan NONE =
-        new BackgroundPlan(BallastLimits.OFF, /* clients= */ 0, false, false, StateRequest.NONE, new Seed(0));
+        new BackgroundPlan(
+            BallastLimits.OFF,
+            /* clients= */ 0,
+            /* forbidsStaleReads= */ false,
+            /* awaitsConvergence= */ false,
+            StateRequest.NONE,
+            new Seed(0));
   }
 
   /** A copy with the store's ballast limits and the state shared across its runs. */

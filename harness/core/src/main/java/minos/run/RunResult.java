@@ -128,14 +128,14 @@ public record RunResult(
   public record LeaderChange(long nanos, List<String> leaders) {}
 
   /** A copy with the operations that no server answered after the final reads. */
-  public RunResult withPersistentErrors(Map<String, String> unanswered) {
+  public RunResult withPersistentErrors(Map<String, String> errorsByOperation) {
     return new RunResult(
         operations,
         faultPlan,
         faults,
         servers,
         phases,
-        recovery.withPersistentErrors(unanswered),
+        recovery.withPersistentErrors(errorsByOperation),
         stopped);
   }
 

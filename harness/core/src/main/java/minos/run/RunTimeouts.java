@@ -19,7 +19,11 @@ public record RunTimeouts(
   private static final int FAILOVER_MULTIPLE = 3;
 
   public static final RunTimeouts DEFAULT =
-      new RunTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(30), false);
+      new RunTimeouts(
+          Duration.ofSeconds(5),
+          Duration.ofSeconds(60),
+          Duration.ofSeconds(30),
+          /* requiresRecovery= */ false);
 
   /**
    * Raises the operation limit to twice the client timeout, since a client may have to connect
@@ -35,7 +39,7 @@ public record RunTimeouts(
 
   /** A copy in which the store must recover within this time. */
   public RunTimeouts withRequiredRecovery(Duration limit) {
-    return new RunTimeouts(opTimeout, faultTimeout, limit, true);
+    return new RunTimeouts(opTimeout, faultTimeout, limit, /* requiresRecovery= */ true);
   }
 
   /**

@@ -18,8 +18,8 @@ import minos.time.VirtualTime;
 
 /** A test with its resolved workload and system; the input of every run. */
 public record RunnableTest(Test test, Workload workload, SystemUnderTest system) {
-  public RunnableTest with(Test other) {
-    return new RunnableTest(other, workload, system);
+  public RunnableTest withTest(Test newTest) {
+    return new RunnableTest(newTest, workload, system);
   }
 
   /** Creates the clock and the event loop of a run. */
@@ -30,22 +30,22 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
   /**
    * What the system needs to start the cluster.
    *
-   * @param run name of the run
+   * @param runName name of the run
    * @param keep whether to keep the cluster when it is closed
    * @param checksInvariants whether the cluster checks its own invariants, if it can
    */
-  public SystemUnderTest.Setup setup(String run, boolean keep, boolean checksInvariants) {
-    Set<Capability> needs =
-        test.faults().scheduled(faultSupport(/* missingCapabilities= */ Map.of())).stream()
+  public SystemUnderTest.Setup setup(String runName, boolean keep, boolean checksInvariants) {
+    Set<Capability> requiredCapabilities =
+        test.faults().scheduledKinds(faultSupport(/* missingCapabilities= */ Map.of())).stream()
             .flatMap(kind -> kind.faults().stream())
             .map(Fault::requiredCapability)
             .collect(Collectors.toCollection(TreeSet::new));
     return new SystemUnderTest.Setup(
-        run,
+        runName,
         test.deployment(),
         test.seed(PartSeeds.Part.NETWORK),
         test.clients().workload(),
-        needs,
+        requiredCapabilities,
         checksInvariants,
         keep,
         /* logs= */ Optional.empty(),

@@ -51,8 +51,8 @@ final class SuspectFaults {
 
   /** The dense schedule is built from partitions, kills and pauses, so those are never skipped. */
   private static boolean isSkippable(FaultType type) {
-    return type.denseRole() == DenseUse.ALONE
-        || type.denseRole() == DenseUse.DAMAGE
+    return type.denseUse() == DenseUse.ALONE
+        || type.denseUse() == DenseUse.DAMAGE
         || type == BuiltInFaultType.ERROR_AT_CALL
         || type == BuiltInFaultType.STALL_AT_CALL
         || discardsUnsyncedData(type);

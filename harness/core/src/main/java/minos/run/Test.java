@@ -43,7 +43,7 @@ public record Test(
     return new Test(
         new Deployment(
             options.get(RunOptions.SYSTEM),
-            options.get(RunOptions.IN),
+            options.get(RunOptions.WORLD),
             options.get(RunOptions.NODES).getOrDefault(OptionType.NO_ROLE, 0),
             options.get(RunOptions.FLAW).stream().distinct().toList(),
             options.get(RunOptions.IMAGE),

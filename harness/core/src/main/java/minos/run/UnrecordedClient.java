@@ -68,17 +68,18 @@ public final class UnrecordedClient implements AutoCloseable {
   /**
    * Sends an operation to a node.
    *
-   * @param done called once, in a separate task, unless the client is closed first
+   * @param onCompletion called once, in a separate task, unless the client is closed first
    */
-  public void send(Invocation request, String node, Consumer<Completion> done) {
-    Call call = new Call(done);
+  public void send(Invocation request, String node, Consumer<Completion> onCompletion) {
+    Call call = new Call(onCompletion);
     try {
       if (client == null) {
         process = factory.nextProcess++;
         client = factory.cluster.open(process);
       }
       client.invoke(
-          NodeSwitchingGenerator.routeTo(node, request).op(factory.nextIndex++, /* nanos= */ 0, process),
+          NodeSwitchingGenerator.routeTo(node, request)
+              .op(factory.nextIndex++, /* nanos= */ 0, process),
           completion -> factory.time.after(0, () -> call.end(completion)));
     } catch (ClientContractViolationException e) {
       factory.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));
@@ -99,12 +100,12 @@ public final class UnrecordedClient implements AutoCloseable {
   }
 
   private final class Call {
-    private final Consumer<Completion> done;
+    private final Consumer<Completion> onCompletion;
     private final Time.Timer timeout;
     private boolean isOver;
 
-    Call(Consumer<Completion> done) {
-      this.done = done;
+    Call(Consumer<Completion> onCompletion) {
+      this.onCompletion = onCompletion;
       this.timeout = factory.time.after(factory.timeout.toNanos(), () -> giveUp("no answer"));
     }
 
@@ -121,7 +122,7 @@ public final class UnrecordedClient implements AutoCloseable {
       if (completion.type() == Op.Type.INFO) {
         disconnect(); // the answer may still come on that connection
       }
-      done.accept(completion);
+      onCompletion.accept(completion);
     }
   }
 

@@ -13,12 +13,12 @@ public final class UnreadableJsonException extends IllegalArgumentException {
     return new UnreadableJsonException(
         "%s: schemaVersion is %s, but this Minos knows only %d; use a newer Minos"
             .formatted(source, found, known),
-        true);
+        /* versionUnknown= */ true);
   }
 
   static UnreadableJsonException damaged(String source, String what) {
     return new UnreadableJsonException(
-        "%s %s; restore it from a copy".formatted(source, what), false);
+        "%s %s; restore it from a copy".formatted(source, what), /* versionUnknown= */ false);
   }
 
   /** Whether the file is intact, but needs another version of Minos. */

@@ -22,7 +22,8 @@ final class CandidateBatches<R> {
   private static final double CPU_LOAD_MAX = 0.7;
 
   /**
-   * How long to wait past the deadline for cancelled runs to remove their clusters. The removal then continues in the background.
+   * How long to wait past the deadline for cancelled runs to remove their clusters. The removal
+   * then continues in the background.
    */
   private static final long CLEANUP_WAIT_NANOS = 2_000_000_000;
 
@@ -141,7 +142,7 @@ final class CandidateBatches<R> {
   private void onRunEnded(ActiveRun<R> run, Attempt<Ending<R>> result, List<Failed<R>> failed) {
     Ending<R> ending =
         result instanceof Attempt.Failed<Ending<R>>(Exception cause)
-            ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), false)
+            ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), /* wasCancelled= */ false)
             : result.orThrow(RuntimeException.class);
     if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
       failed.add(new Failed<>(run.candidate.schedule(), failure));

@@ -42,7 +42,7 @@ final class ExecutedOperations {
      * succeeds.
      */
     Executed asFinalRead() {
-      return new Executed(operation, client, node, true, inContradiction);
+      return new Executed(operation, client, node, /* isFinal= */ true, inContradiction);
     }
   }
 
@@ -124,13 +124,13 @@ final class ExecutedOperations {
    * n. With three nodes, the clients of n2 become 1, 4, 7 and so on.
    */
   private ToIntFunction<Executed> renumberByNode() {
-    Map<List<Integer>, Integer> numbers = new HashMap<>();
-    Map<Integer, Integer> clientsOfNode = new HashMap<>();
+    Map<List<Integer>, Integer> numberByClientAndNode = new HashMap<>();
+    Map<Integer, Integer> clientCountByNode = new HashMap<>();
     return executed ->
-        numbers.computeIfAbsent(
+        numberByClientAndNode.computeIfAbsent(
             List.of(executed.client(), executed.node()),
             any -> {
-              int earlierClients = clientsOfNode.merge(executed.node(), 1, Integer::sum) - 1;
+              int earlierClients = clientCountByNode.merge(executed.node(), 1, Integer::sum) - 1;
               return executed.node() + earlierClients * schedule.nodeCount();
             });
   }

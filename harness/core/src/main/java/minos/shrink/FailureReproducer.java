@@ -64,7 +64,8 @@ public record FailureReproducer(
       Workload workload,
       SystemUnderTest system,
       BooleanSupplier shouldAbort) {
-    RunSchedule withRetries = RecordedSchedules.of(test, history, faults, true);
+    RunSchedule withRetries =
+        RecordedSchedules.extract(test, history, faults, /* retriesFinalReads= */ true);
     // Check liveness last: it kills nodes, which could affect the other detectors.
     Set<BugDetector> safetyDetectors = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
     Map<BugDetector, Trial.Detection> safetyDetections =
@@ -86,10 +87,11 @@ public record FailureReproducer(
                   workload,
                   system,
                   detector,
-                  findings(detection, withRetries).findFirst(),
+                  distinguishableFindings(detection, withRetries).findFirst(),
                   /* otherFailures= */ new ConcurrentSkipListMap<>(),
                   shouldAbort);
-          RunSchedule withoutRetries = RecordedSchedules.of(test, history, faults, false);
+          RunSchedule withoutRetries =
+              RecordedSchedules.extract(test, history, faults, /* retriesFinalReads= */ false);
           return new Reproduction(
               reproducer.test(withoutRetries) ? withoutRetries : withRetries,
               reproducer,
@@ -122,23 +124,27 @@ public record FailureReproducer(
     Map<BugDetector, Trial.Detection> detected =
         runDetectors(schedule, baseTest, workload, system, detectors, shouldAbort);
     Trial.Detection sameDetection = detected.get(detector);
-    if (sameDetection != null && hasTargetFinding(findings(sameDetection, schedule).toList())) {
+    if (sameDetection != null
+        && hasTargetFinding(distinguishableFindings(sameDetection, schedule).toList())) {
       return true;
     }
     detected.forEach((otherDetector, detection) ->
-        findings(detection, schedule)
+        distinguishableFindings(detection, schedule)
             .findFirst()
             .ifPresent(other -> keepIfSmaller(other, new OtherFailure(schedule, otherDetector))));
     return false;
   }
 
-  private static Stream<Finding> findings(Trial.Detection detection, RunSchedule schedule) {
+  private static Stream<Finding> distinguishableFindings(
+      Trial.Detection detection, RunSchedule schedule) {
     return detection.findings().stream().filter(schedule::canDistinguish);
   }
 
   /** Without a target finding, only a failure without any finding counts as the same failure. */
-  private boolean hasTargetFinding(List<Finding> found) {
-    return targetFinding.map(it -> found.stream().anyMatch(it::matches)).orElse(found.isEmpty());
+  private boolean hasTargetFinding(List<Finding> findings) {
+    return targetFinding
+        .map(it -> findings.stream().anyMatch(it::isSameBugAs))
+        .orElse(findings.isEmpty());
   }
 
   private void keepIfSmaller(Finding other, OtherFailure failure) {

@@ -28,15 +28,15 @@ final class NearestFaults {
    * Returns the schedules, smallest first. Each lists the nearest faults first, so shrinking
    * removes them last.
    */
-  static List<Reduction> of(FailedRun<?> run, Duration loadDuration) {
-    long end = run.failedAtNanos();
+  static List<Reduction> candidates(FailedRun<?> run, Duration loadDuration) {
+    long failedAtNanos = run.failedAtNanos();
     List<FaultScript.Entry> ranked =
         run.schedule().faults().stream()
-            .filter(fault -> fault.startNanos() <= end)
+            .filter(fault -> fault.startNanos() <= failedAtNanos)
             .sorted(
                 Comparator.comparingLong(
-                    fault -> distance(fault, run, end) + distancePenalty(fault)))
-            .map(fault -> healedNoLaterThan(end + MARGIN_NANOS, fault))
+                    fault -> distance(fault, run, failedAtNanos) + distancePenalty(fault)))
+            .map(fault -> healedNoLaterThan(failedAtNanos + MARGIN_NANOS, fault))
             .toList();
     return FAULT_COUNTS.stream()
         .map(count -> Math.min(count, ranked.size()))
@@ -62,18 +62,14 @@ final class NearestFaults {
    * failures.
    */
   private static long distancePenalty(FaultScript.Entry fault) {
-    return fault.fault().type().denseRole() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
+    return fault.fault().type().denseUse() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
   }
 
   /** The time between a fault and the nearest moment of the failure; 0 if it was active then. */
-  private static long distance(FaultScript.Entry fault, FailedRun<?> run, long end) {
+  private static long distance(FaultScript.Entry fault, FailedRun<?> run, long failedAtNanos) {
     long faultEnd = fault.endNanos().orElse(Long.MAX_VALUE);
-    return LongStream.concat(LongStream.of(end), run.contradictionNanos())
-        .map(moment ->
-            Math.max(
-                0,
-                Math.max(
-                    fault.startNanos() - moment, moment - faultEnd)))
+    return LongStream.concat(LongStream.of(failedAtNanos), run.contradictionNanos())
+        .map(moment -> Math.max(0, Math.max(fault.startNanos() - moment, moment - faultEnd)))
         .min()
         .orElseThrow();
   }

@@ -69,7 +69,10 @@ final class NodeRemoval {
         .toList();
   }
 
-  /** The new name of a node; empty if it is removed. For example, without n2, n3 becomes n2. Clients keep their names. */
+  /**
+   * The new name of a node; empty if it is removed. For example, without n2, n3 becomes n2. Clients
+   * keep their names.
+   */
   private Optional<String> newName(String name) {
     int index = remainingNodes.indexOf(name);
     if (index >= 0) {

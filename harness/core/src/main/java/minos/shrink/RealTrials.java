@@ -100,10 +100,10 @@ public final class RealTrials<R> implements Trials {
     if (generatesOperations) {
       return hasReproduced()
           ? List.of()
-          : NearestFaults.of(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX));
+          : NearestFaults.candidates(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX));
     }
     List<Reduction> causes =
-        new ArrayList<>(ReductionsToContradiction.of(smallest.withRecordedOperations()));
+        new ArrayList<>(ReductionsToContradiction.candidates(smallest.withRecordedOperations()));
     if (!hasReproduced()) {
       causes.add(new Reduction("the whole run", current));
       return causes;
@@ -135,8 +135,7 @@ public final class RealTrials<R> implements Trials {
         Stream.concat(
                 untried.stream(),
                 untried.stream()
-                    .filter(
-                        it -> it.schedule().generatedLoad().isEmpty() || !hasReproduced())
+                    .filter(it -> it.schedule().generatedLoad().isEmpty() || !hasReproduced())
                     .map(it -> reseed(it.description(), it.schedule(), /* seedOffset= */ 1)))
             .iterator();
     while (attempts.hasNext() && !isTimeUp()) {
@@ -231,17 +230,17 @@ public final class RealTrials<R> implements Trials {
   }
 
   /**
-   * Tries the smallest scenario with other kinds of faults, such as a pause instead of a partition. Returns the kinds that also trigger
-   * the failure.
+   * Tries the smallest scenario with other kinds of faults, such as a pause instead of a partition.
+   * Returns the kinds that also trigger the failure.
    */
   public List<String> findOtherTriggers() {
     if (!hasReproduced()) {
       return List.of();
     }
     return WeakerFaults.lagVariants(smallest.schedule()).stream()
-            .filter(variant -> !tryTwice(withTrialTiming(variant).schedule()).failed().isEmpty())
-            .map(Reduction::description)
-            .toList();
+        .filter(variant -> !tryTwice(withTrialTiming(variant).schedule()).failed().isEmpty())
+        .map(Reduction::description)
+        .toList();
   }
 
   /** Measures how often the smallest run fails, in the time that is left. */
@@ -259,7 +258,8 @@ public final class RealTrials<R> implements Trials {
                     .plusNanos(smallestSchedule.endNanos())
                     .plus(LOAD_MIN)
                     .truncatedTo(ChronoUnit.SECONDS));
-    CandidateBatches.Batch<R> batch = repeat(finalSchedule, REPEATS, /* failuresMax= */ Integer.MAX_VALUE, /* reserveNanos= */ 0);
+    CandidateBatches.Batch<R> batch =
+        repeat(finalSchedule, REPEATS, /* failuresMax= */ Integer.MAX_VALUE, /* reserveNanos= */ 0);
     FailedRun<R> reportedRun =
         smallestSchedule.generatedLoad().isEmpty()
             ? smallest

@@ -22,7 +22,7 @@ public final class RecordedSchedules {
    * @param retriesFinalReads whether to retry final reads until they succeed; if false, each
    *     recorded attempt becomes an ordinary operation
    */
-  public static RunSchedule of(
+  public static RunSchedule extract(
       Test test, History history, List<FaultScript.Entry> faults, boolean retriesFinalReads) {
     OpScript script =
         test.clients().ops().orElseGet(() -> scriptOf(test, history, retriesFinalReads));
@@ -96,8 +96,8 @@ public final class RecordedSchedules {
   }
 
   /**
-   * A fault has no recorded end if its node failed to restart. The failed healing then counts as its end: that restart may be the bug, so a
-   * scenario must repeat it.
+   * A fault has no recorded end if its node failed to restart. The failed healing then counts as
+   * its end: that restart may be the bug, so a scenario must repeat it.
    */
   private static boolean isEndOf(FaultScript.Entry fault, Op healResult) {
     return fault.endNanos().isPresent()

@@ -67,7 +67,7 @@ final class ReductionsToContradiction {
    * Returns reductions of the run's schedule, the smallest first; none if the run has no
    * contradiction.
    */
-  static List<Reduction> of(FailedRun<?> run) {
+  static List<Reduction> candidates(FailedRun<?> run) {
     if (run.contradiction().isEmpty()) {
       return List.of();
     }

@@ -189,8 +189,8 @@ public record RunSchedule(
   }
 
   /**
-   * Whether a run of this schedule can tell the finding from others. Without a final read of the key, a stale read
-   * looks like a lost write.
+   * Whether a run of this schedule can tell the finding from others. Without a final read of the
+   * key, a stale read looks like a lost write.
    */
   public boolean canDistinguish(Finding finding) {
     return generatedLoad.isPresent()
@@ -313,12 +313,12 @@ public record RunSchedule(
 
   /** Drops the operations and faults that had not begun when a run was stopped at a violation. */
   public RunSchedule executedPrefix(History history) {
-    long last =
+    long lastStartNanos =
         RecordedSchedules.invocations(history, clientCount).stream()
             .mapToLong(Op::time)
             .max()
             .orElse(0);
-    return finalReads.isEmpty() && generatedLoad.isEmpty() ? truncatedAt(last) : this;
+    return finalReads.isEmpty() && generatedLoad.isEmpty() ? truncatedAt(lastStartNanos) : this;
   }
 
   /** A copy with all events after the given time shifted earlier. */
@@ -348,22 +348,22 @@ public record RunSchedule(
   }
 
   /** A copy in which one client also performs the operations of another; removes idle clients. */
-  RunSchedule mergingClients(int client, int other) {
-    return renumbered(
+  RunSchedule mergingClients(int client, int mergedClient) {
+    return withConsecutiveClients(
         ops.stream()
-            .map(op -> op.process() == other ? reschedule(op, op.time(), client) : op)
+            .map(op -> op.process() == mergedClient ? reschedule(op, op.time(), client) : op)
             .toList());
   }
 
   /** A copy without clients that have no operations. */
   RunSchedule withoutIdleClients() {
-    return renumbered(ops);
+    return withConsecutiveClients(ops);
   }
 
-  private RunSchedule renumbered(List<Op> moved) {
-    List<Integer> active = activeClients(moved);
+  private RunSchedule withConsecutiveClients(List<Op> newOps) {
+    List<Integer> active = activeClients(newOps);
     return withOps(
-            moved.stream()
+            newOps.stream()
                 .map(op -> reschedule(op, op.time(), active.indexOf(op.process())))
                 .toList())
         .withClients(Math.max(1, active.size()));

@@ -1,6 +1,5 @@
 package minos.shrink;
 
-import java.util.function.ToLongFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.fault.Fault;
@@ -41,11 +41,11 @@ public final class Shrinker {
 
   private final Trials trials;
   private final boolean reportsLeader;
-  private final boolean fixedNodes;
+  private final boolean isNodeCountFixed;
   private final Listener progress;
   private RunSchedule current;
   private int seedCount = 1;
-  private boolean triesPauses = true;
+  private boolean mayReplaceKillsWithPauses = true;
   private boolean hasMinimalGroups;
 
   /** Called after each successful reduction. */
@@ -64,18 +64,18 @@ public final class Shrinker {
    *
    * @param failing the schedule to shrink
    * @param reportsLeader whether the system reports its leader, so that faults can target it
-   * @param fixedNodes whether the number of nodes cannot change
+   * @param isNodeCountFixed whether the number of nodes cannot change
    */
   public Shrinker(
       RunSchedule failing,
       Trials trials,
       boolean reportsLeader,
-      boolean fixedNodes,
+      boolean isNodeCountFixed,
       Listener progress) {
     this.current = failing;
     this.trials = trials;
     this.reportsLeader = reportsLeader;
-    this.fixedNodes = fixedNodes;
+    this.isNodeCountFixed = isNodeCountFixed;
     this.progress = progress;
   }
 
@@ -84,7 +84,7 @@ public final class Shrinker {
    * new bug.
    */
   public Shrinker withoutNewPauses() {
-    triesPauses = false;
+    mayReplaceKillsWithPauses = false;
     return this;
   }
 
@@ -110,8 +110,8 @@ public final class Shrinker {
   }
 
   /**
-   * Minimizes the fault groups (such as partitions or kills) that the schedule uses. This comes first if runs are costly, since the groups identify the
-   * kind of bug.
+   * Minimizes the fault groups (such as partitions or kills) that the schedule uses. This comes
+   * first if runs are costly, since the groups identify the kind of bug.
    */
   public void reduceFaultGroups() {
     // Start with the likely causes: a full real run is too slow to repeat for each change.
@@ -142,7 +142,7 @@ public final class Shrinker {
     } else {
       reduceScenarioFaults();
     }
-    tryReductions(WeakerFaults.of(current, triesPauses), seedCount);
+    tryReductions(WeakerFaults.replacements(current, mayReplaceKillsWithPauses), seedCount);
     tryReductions(trials.likelyCauses(), seedCount);
     if (reportsLeader) {
       retargetAtLeader();
@@ -165,13 +165,18 @@ public final class Shrinker {
       String description, List<T> all, BiFunction<RunSchedule, List<T>, RunSchedule> replaceList) {
     DeltaDebugging.reduce(
         all,
-        parts ->
+        candidates ->
             trySchedules(
                 description,
-                parts.stream().map(part -> replaceList.apply(current, part)).toList()));
+                candidates.stream()
+                    .map(candidate -> replaceList.apply(current, candidate))
+                    .toList()));
   }
 
-  /** Removes faults from a schedule with a generated load. Tries small and large removals concurrently, since a failing run finishes much sooner. */
+  /**
+   * Removes faults from a schedule with a generated load. Tries small and large removals
+   * concurrently, since a failing run finishes much sooner.
+   */
   private void reduceScenarioFaults() {
     boolean madeProgress = true;
     while (madeProgress && !current.faults().isEmpty()) {
@@ -220,7 +225,7 @@ public final class Shrinker {
           && entry.leader().isEmpty()
           && leaderVariant.isPresent()) {
         List<FaultScript.Entry> changed = new ArrayList<>(current.faults());
-        changed.set(index, entry.with(leaderVariant.get()));
+        changed.set(index, entry.withFault(leaderVariant.get()));
         trySchedules("leader targets", List.of(current.withFaults(changed)));
       }
     }
@@ -229,24 +234,24 @@ public final class Shrinker {
   private void reduceOperations() {
     DeltaDebugging.reduce(
         current.ops(),
-        parts -> {
+        candidates -> {
           // Large means that it removes at least a quarter of the operations.
-          boolean isLargeReduction = 4 * parts.getFirst().size() <= 3 * current.ops().size();
+          boolean isLargeReduction = 4 * candidates.getFirst().size() <= 3 * current.ops().size();
           return trySchedules(
               "operations",
-              parts.stream().map(current::withOps).toList(),
+              candidates.stream().map(current::withOps).toList(),
               isLargeReduction ? Math.max(seedCount, LARGE_REDUCTION_SEEDS) : seedCount);
         });
   }
 
   /** Finds the earliest end that still fails, by binary search. */
   private void truncateEnd() {
-    List<Long> moments = current.sortedEventTimes();
-    int failingIndex = moments.size() - 1;
+    List<Long> eventTimes = current.sortedEventTimes();
+    int failingIndex = eventTimes.size() - 1;
     int passingIndex = -1;
     while (failingIndex - passingIndex > 1) {
       int middle = (failingIndex + passingIndex) >>> 1;
-      if (trySchedules("time", List.of(current.truncatedAt(moments.get(middle)))).isPresent()) {
+      if (trySchedules("time", List.of(current.truncatedAt(eventTimes.get(middle)))).isPresent()) {
         failingIndex = middle;
       } else {
         passingIndex = middle;
@@ -256,7 +261,7 @@ public final class Shrinker {
 
   private Stream<RunSchedule> withFewerNodes(RunSchedule schedule) {
     List<String> names =
-        fixedNodes || schedule.nodeCount() <= NODES_MIN ? List.of() : schedule.nodeNames();
+        isNodeCountFixed || schedule.nodeCount() <= NODES_MIN ? List.of() : schedule.nodeNames();
     List<List<String>> removals = new ArrayList<>();
     boolean canRemovePair = names.size() - 2 >= NODES_MIN;
     if (canRemovePair) {
@@ -271,7 +276,10 @@ public final class Shrinker {
         .stream().map(removed -> new NodeRemoval(names, removed).applyTo(schedule));
   }
 
-  /** For real clusters, keeps the number of nodes odd, and keeps the nodes that were leaders. A schedule with a generated load also keeps more than one node. */
+  /**
+   * For real clusters, keeps the number of nodes odd, and keeps the nodes that were leaders. A
+   * schedule with a generated load also keeps more than one node.
+   */
   private List<List<String>> likelyRemovals(List<List<String>> all) {
     List<String> leaders =
         current.faults().stream().flatMap(fault -> fault.leader().stream()).toList();
@@ -295,15 +303,15 @@ public final class Shrinker {
 
   /** Shortens the gaps between events, longest first. Tries a tenth of each gap, then half. */
   private Stream<RunSchedule> withShorterGaps(RunSchedule schedule) {
-    List<Long> moments = new ArrayList<>(schedule.sortedEventTimes());
-    moments.addFirst(0L);
+    List<Long> eventTimes = new ArrayList<>(schedule.sortedEventTimes());
+    eventTimes.addFirst(0L);
     long gapMin = trials.areRunsCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS;
-    ToLongFunction<Integer> gapAfter = i -> moments.get(i + 1) - moments.get(i);
-    return IntStream.range(0, moments.size() - 1)
+    ToLongFunction<Integer> gapAfter = i -> eventTimes.get(i + 1) - eventTimes.get(i);
+    return IntStream.range(0, eventTimes.size() - 1)
         .boxed()
         .filter(i -> gapAfter.applyAsLong(i) > gapMin)
         .sorted(Comparator.comparingLong(gapAfter).reversed())
-        .flatMap(i -> shortenGap(schedule, moments.get(i), moments.get(i + 1)));
+        .flatMap(i -> shortenGap(schedule, eventTimes.get(i), eventTimes.get(i + 1)));
   }
 
   private static Stream<RunSchedule> shortenGap(RunSchedule schedule, long start, long end) {
@@ -331,7 +339,7 @@ public final class Shrinker {
     RunSchedule before = current;
     current = failure.executed();
     progress.onReduction(
-        candidates.get(failure.candidate()).description(), before, current, trials.runCount());
-    return OptionalInt.of(failure.candidate());
+        candidates.get(failure.candidateIndex()).description(), before, current, trials.runCount());
+    return OptionalInt.of(failure.candidateIndex());
   }
 }

@@ -1,11 +1,11 @@
 package minos.shrink;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Trials in the simulation, where a schedule that fails with a seed always fails with that seed.
@@ -14,7 +14,7 @@ public final class SimulatedTrials implements Trials {
   private final Predicate<RunSchedule> fails;
   private final BooleanSupplier isTimeUp;
   private final int threads;
-  private long count;
+  private long runCount;
 
   /**
    * Creates the trials.
@@ -39,7 +39,7 @@ public final class SimulatedTrials implements Trials {
     }
     for (int from = 0; from < tries.size() && !isTimeUp(); from += threads) {
       List<RunSchedule> batch = tries.subList(from, Math.min(tries.size(), from + threads));
-      count += batch.size();
+      runCount += batch.size();
       Stream<RunSchedule> schedules = threads > 1 ? batch.parallelStream() : batch.stream();
       int firstFailing = schedules.map(fails::test).toList().indexOf(true);
       if (firstFailing >= 0) {
@@ -67,6 +67,6 @@ public final class SimulatedTrials implements Trials {
 
   @Override
   public long runCount() {
-    return count;
+    return runCount;
   }
 }

@@ -10,10 +10,10 @@ public interface Trials {
   /**
    * A candidate that failed.
    *
-   * @param candidate the candidate's index
+   * @param candidateIndex the candidate's index
    * @param executed the schedule as executed up to the failure
    */
-  record Failure(int candidate, RunSchedule executed) {}
+  record Failure(int candidateIndex, RunSchedule executed) {}
 
   /**
    * Returns a failing candidate, preferring earlier ones; empty if none fails.

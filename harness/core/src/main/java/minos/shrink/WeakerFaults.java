@@ -57,8 +57,10 @@ public final class WeakerFaults {
       List<String> nodes = value.nodes().stream().sorted().toList();
       Fault weakFault = Fault.onNodes(weak, nodes);
       FaultValue weakValue =
-          weak == BuiltInFaultType.CRASH_AT_CALL ? asKillsAtCall(value) : new FaultValue.Nodes(nodes);
-      return entry.with(new Fault.Resolved(weakFault, weakValue));
+          weak == BuiltInFaultType.CRASH_AT_CALL
+              ? asKillsAtCall(value)
+              : new FaultValue.Nodes(nodes);
+      return entry.withFault(new Fault.Resolved(weakFault, weakValue));
     }
   }
 
@@ -100,15 +102,17 @@ public final class WeakerFaults {
    */
   static List<Reduction> groupReductions(RunSchedule schedule) {
     List<FaultScript.Entry> all = schedule.faults();
-    List<String> groups = groups(all);
-    Map<List<FaultScript.Entry>, String> smaller = new LinkedHashMap<>();
-    groups.forEach(group -> smaller.put(select(all, group::equals), "only " + group));
-    groups.forEach(
-        group -> smaller.putIfAbsent(select(all, other -> !other.equals(group)), "no " + group));
-    smaller.putIfAbsent(withKills(all), "plain kills");
+    List<String> originalGroups = groupsOf(all);
+    Map<List<FaultScript.Entry>, String> descriptionByFaults = new LinkedHashMap<>();
+    originalGroups.forEach(
+        group -> descriptionByFaults.put(faultsInGroups(all, group::equals), "only " + group));
+    originalGroups.forEach(group ->
+        descriptionByFaults.putIfAbsent(
+            faultsInGroups(all, other -> !other.equals(group)), "no " + group));
+    descriptionByFaults.putIfAbsent(withKills(all), "plain kills");
     List<Reduction> reductions = new ArrayList<>();
-    smaller.forEach((faults, description) -> {
-      if (!groups(faults).equals(groups)) {
+    descriptionByFaults.forEach((faults, description) -> {
+      if (!groupsOf(faults).equals(originalGroups)) {
         reductions.add(new Reduction(description, schedule.withFaults(faults)));
       }
     });
@@ -116,11 +120,12 @@ public final class WeakerFaults {
   }
 
   /**
-   * If the schedule has only network faults, only pauses or only kills, returns variants with just its
-   * longest fault, changed to each of the other two groups unless that group is stronger. Each variant is labeled with its group.
+   * If the schedule has only network faults, only pauses or only kills, returns variants with just
+   * its longest fault, changed to each of the other two groups unless that group is stronger. Each
+   * variant is labeled with its group.
    */
   static List<Reduction> lagVariants(RunSchedule schedule) {
-    List<String> originalGroups = groups(schedule.faults());
+    List<String> originalGroups = groupsOf(schedule.faults());
     boolean hasOnlyOneLagGroup =
         LAG_FAULT_TYPES.stream()
             .anyMatch(type -> originalGroups.equals(List.of(FaultGroups.of(type))));
@@ -137,18 +142,18 @@ public final class WeakerFaults {
       boolean subsumesOriginal = FaultGroups.selfAndWeaker(group).containsAll(originalGroups);
       if (!subsumesOriginal) {
         Fault onOneNode = type.findVariant(ONE_NODE_TARGET).orElseThrow();
-        FaultScript.Entry swapped = longest.with(onOneNode).withLeader(Optional.empty());
+        FaultScript.Entry swapped = longest.withFault(onOneNode).withLeader(Optional.empty());
         variants.add(new Reduction(group, schedule.withFaults(List.of(swapped))));
       }
     }
     return List.copyOf(variants);
   }
 
-  private static List<String> groups(List<FaultScript.Entry> faults) {
+  private static List<String> groupsOf(List<FaultScript.Entry> faults) {
     return FaultGroups.of(faults.stream().map(FaultScript.Entry::fault));
   }
 
-  private static List<FaultScript.Entry> select(
+  private static List<FaultScript.Entry> faultsInGroups(
       List<FaultScript.Entry> faults, Predicate<String> groupFilter) {
     return faults.stream()
         .filter(it -> groupFilter.test(FaultGroups.of(it.fault().type())))
@@ -156,12 +161,12 @@ public final class WeakerFaults {
   }
 
   /** Returns a variant of the schedule for each replacement that changes it. */
-  static List<Reduction> of(RunSchedule schedule, boolean triesPauses) {
+  static List<Reduction> replacements(RunSchedule schedule, boolean mayReplaceKillsWithPauses) {
     List<Reduction> weaker = new ArrayList<>();
     for (Replacement replacement : REPLACEMENTS) {
       List<FaultScript.Entry> faults =
           schedule.faults().stream().map(replacement::applyTo).toList();
-      boolean isAllowed = triesPauses || replacement.weak() != BuiltInFaultType.PAUSE;
+      boolean isAllowed = mayReplaceKillsWithPauses || replacement.weak() != BuiltInFaultType.PAUSE;
       if (isAllowed && !faults.equals(schedule.faults())) {
         weaker.add(
             new Reduction(

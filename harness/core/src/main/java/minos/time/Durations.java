@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 public final class Durations {
   /** An amount (group 1) and a unit (group 2), as in {@code 1.5s}. */
   private static final Pattern PATTERN = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)(ms|s|m|h|d)");
+
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /** Low enough that sums of durations fit into a long, in nanoseconds. */
@@ -53,7 +54,8 @@ public final class Durations {
     long millis = duration.toMillis();
     if (duration.toNanos() % NANOS_PER_MILLI != 0) {
       long micros = duration.toNanos() / 1_000;
-      return BigDecimal.valueOf(micros).movePointLeft(3).stripTrailingZeros().toPlainString() + "ms";
+      return BigDecimal.valueOf(micros).movePointLeft(3).stripTrailingZeros().toPlainString()
+          + "ms";
     }
     if (millis % 1_000 != 0) {
       return millis + "ms";

@@ -21,17 +21,17 @@ public final class NotTestedText {
    */
   public static List<String> briefLines(List<NotTested> entries, String file) {
     List<String> lines = new ArrayList<>();
-    List<NotTested> others = new ArrayList<>(entries);
+    List<NotTested> unexplained = new ArrayList<>(entries);
     List<NotTested> important =
         entries.stream().filter(entry -> entry.importance() != NotTested.Importance.LOW).toList();
-    byCause(important).stream()
+    groupByCause(important).stream()
         .limit(LINES_MAX)
         .forEach(group -> {
           lines.add(line(group));
-          others.removeAll(group);
+          unexplained.removeAll(group);
         });
-    if (!others.isEmpty()) {
-      lines.add("%s%s: see %s".formatted(lines.isEmpty() ? "" : "also ", names(others), file));
+    if (!unexplained.isEmpty()) {
+      lines.add("%s%s: see %s".formatted(lines.isEmpty() ? "" : "also ", names(unexplained), file));
     }
     return lines;
   }
@@ -43,7 +43,7 @@ public final class NotTestedText {
    * @param file the file that lists the rest
    */
   public static List<String> topCauses(List<NotTested> entries, String file) {
-    List<List<NotTested>> shown = byCause(entries).stream().limit(TOP_CAUSES).toList();
+    List<List<NotTested>> shown = groupByCause(entries).stream().limit(TOP_CAUSES).toList();
     List<String> lines = new ArrayList<>(shown.stream().map(NotTestedText::line).toList());
     int omittedCount = entries.size() - shown.stream().mapToInt(List::size).sum();
     if (omittedCount > 0) {
@@ -54,10 +54,10 @@ public final class NotTestedText {
 
   /** A sentence for each cause: {@code Not tested: partitions: REASON; REMEDY.} */
   public static List<String> sentences(List<NotTested> entries) {
-    return byCause(entries).stream().map(group -> "Not tested: " + line(group) + ".").toList();
+    return groupByCause(entries).stream().map(group -> "Not tested: " + line(group) + ".").toList();
   }
 
-  private static Collection<List<NotTested>> byCause(List<NotTested> entries) {
+  private static Collection<List<NotTested>> groupByCause(List<NotTested> entries) {
     return entries.stream()
         .collect(
             Collectors.groupingBy(

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LogReportsTest {
   @Test
   void give_one_finding_for_a_race_that_repeats_or_is_cut_short() {
-    String race = BundledText.of(Signature.class, "go-race.txt");
+    String race = BundledText.read(Signature.class, "go-race.txt");
     SanitizerReports reports = new SanitizerReports();
     (race.substring(0, 120) + "\n" + race + "serving\n" + race)
         .lines()

@@ -40,7 +40,7 @@ class PostMortemTest {
 
   @Test
   void differs_from_that_of_a_hung_cluster() {
-    assertFalse(REPLICA.matches(CLUSTER));
+    assertFalse(REPLICA.isSameBugAs(CLUSTER));
     assertNotEquals(
         withStacks(CLUSTER, IDLE, IDLE).fingerprint(),
         withStacks(REPLICA, IDLE, IDLE).fingerprint());

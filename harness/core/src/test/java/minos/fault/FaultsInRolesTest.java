@@ -75,14 +75,15 @@ class FaultsInRolesTest {
 
   @Test
   void count_majorities_within_each_role() {
-    Fault kill = NamedFaults.of(List.of("kill-all"), SUPPORT).getFirst().faults().getFirst();
+    Fault kill =
+        NamedFaults.resolveNames(List.of("kill-all"), SUPPORT).getFirst().faults().getFirst();
 
     assertTrue(kill.leavesMajority(new FaultValue.Nodes(List.of("n1", "n4")), ROLES));
     assertFalse(kill.leavesMajority(new FaultValue.Nodes(List.of("n1", "n2")), ROLES));
   }
 
   private static List<String> labels(String fault) {
-    return NamedFaults.of(List.of(fault), SUPPORT).stream()
+    return NamedFaults.resolveNames(List.of(fault), SUPPORT).stream()
         .flatMap(kind -> kind.faults().stream())
         .map(Fault::label)
         .toList();

@@ -239,7 +239,7 @@ class NamedFaultsTest {
     "MINORITY, 1, 0"
   })
   void hit_as_many_nodes_as_they_say(AutomaticTargetNodes target, int nodes, int size) {
-    assertEquals(size, target.size(nodes));
+    assertEquals(size, target.targetCount(nodes));
   }
 
   @Test

@@ -29,7 +29,8 @@ class RecordedRunTest {
   private static final Test WITH_BALLAST =
       new Test(
           new Deployment("raft-kv", World.DOCKER, 3, List.of(), "store:1"),
-          new ClientPlan("register", 7, 0.5, 2).with(new WorkloadSettings(Map.of(WorkloadSettings.BALLAST, "8k"))),
+          new ClientPlan("register", 7, 0.5, 2)
+              .with(new WorkloadSettings(Map.of(WorkloadSettings.BALLAST, "8k"))),
           new FaultSelection(List.of("kill"), Optional.empty(), FaultTiming.DEFAULT),
           Duration.ofSeconds(60),
           1);

@@ -49,8 +49,9 @@ class FaultSelectionTest {
     FaultSelection named =
         new FaultSelection(List.of("partition", "kill", "disk-full"), Optional.empty(), timing);
 
-    assertEquals(NamedFaults.parse("disk-full", WITHOUT_CLOCKS), named.unscheduled(WITHOUT_CLOCKS));
-    assertEquals(List.of(), named.withNames(List.of("all")).unscheduled(WITHOUT_CLOCKS));
+    assertEquals(
+        NamedFaults.parse("disk-full", WITHOUT_CLOCKS), named.unscheduledKinds(WITHOUT_CLOCKS));
+    assertEquals(List.of(), named.withNames(List.of("all")).unscheduledKinds(WITHOUT_CLOCKS));
   }
 
   @Test

@@ -136,7 +136,7 @@ class RealTrialsTest {
     Fault loss =
         new Fault.Resolved(
             Fault.byLabel("power-loss-one").orElseThrow(), new FaultValue.Nodes(List.of("n1")));
-    RunSchedule dense = WHOLE.withFaults(List.of(kill("n1", 4).with(loss)));
+    RunSchedule dense = WHOLE.withFaults(List.of(kill("n1", 4).withFault(loss)));
 
     RunSchedule least =
         shrinkWith(LONG, dense, false, schedule -> new Immediate(schedule, it -> kills(it, "n1")))
@@ -196,7 +196,7 @@ class RealTrialsTest {
             List.of(),
             "");
 
-    RunSchedule first = NearestFaults.of(run, Duration.ZERO).getFirst().schedule();
+    RunSchedule first = NearestFaults.candidates(run, Duration.ZERO).getFirst().schedule();
 
     assertTrue(kills(first, "n1") && kills(first, "n3") && !kills(first, "n2"), first::toString);
   }

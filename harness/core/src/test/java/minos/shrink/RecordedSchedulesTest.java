@@ -49,10 +49,10 @@ class RecordedSchedulesTest {
   private OptionalLong endOfKillAt(long nanos) {
     Fault kill = Fault.onNodes(BuiltInFaultType.KILL, List.of("n1"));
     RunDescription options =
-        RunDescription.EMPTY.with(RunOptions.IN, World.PROCESS).with(RunOptions.SEED, 1L);
+        RunDescription.EMPTY.with(RunOptions.WORLD, World.PROCESS).with(RunOptions.SEED, 1L);
     List<FaultScript.Entry> faults =
         List.of(new FaultScript.Entry(kill, nanos, OptionalLong.empty()));
-    return RecordedSchedules.of(minos.run.Test.of(options), new History(ops), faults, true)
+    return RecordedSchedules.extract(minos.run.Test.of(options), new History(ops), faults, true)
         .faults()
         .getFirst()
         .endNanos();

@@ -106,7 +106,7 @@ class ShrinkerTest {
             Duration.ofSeconds(1),
             1);
     RunSchedule whole =
-        RecordedSchedules.of(
+        RecordedSchedules.extract(
             recorded, new History(List.of()), List.of(fault("kill-one", List.of("n4"), 2)), true);
 
     RunSchedule least =

@@ -120,10 +120,11 @@ public final class CheckCommand implements Callable<Integer> {
     CheckCommand command = new CheckCommand(console, extensions);
     command.arguments = args;
     int optionIndex = args.size() - 2;
-    boolean endsWithModelProgram = optionIndex > 0
-        && args.get(optionIndex).equals(CheckOptions.MODEL_PROGRAM)
-        && !needsParser(args.getLast());
-if (endsWithModelProgram) {
+    boolean endsWithModelProgram =
+        optionIndex > 0
+            && args.get(optionIndex).equals(CheckOptions.MODEL_PROGRAM)
+            && !needsParser(args.getLast());
+    if (endsWithModelProgram) {
       command.arguments = args.subList(0, optionIndex);
       command.options.useModelProgram(args.getLast());
     }
@@ -141,7 +142,7 @@ if (endsWithModelProgram) {
   public Integer call() throws BadArguments, FileAccessException {
     options.validate();
     boolean usesDefaultFields = fields.names().customNames().isEmpty();
-    List<CheckInput> inputs = inputs();
+    List<CheckInput> inputs = resolveInputs();
     if (followOption.isSet()) {
       if (!usesDefaultFields) {
         throw new BadArguments("--follow reads the usual fields only; drop --fields");
@@ -168,8 +169,8 @@ if (endsWithModelProgram) {
 
   private int checkStream(List<CheckInput> inputs) throws BadArguments, FileAccessException {
     boolean isOnlyStandardInput = inputs.equals(List.of(new CheckInput.StandardInput()));
-boolean hasUnsupportedOption = lenient || explain || witness.isSet() || htmlFile != null;
-if (!isOnlyStandardInput || hasUnsupportedOption) {
+    boolean hasUnsupportedOption = lenient || explain || witness.isSet() || htmlFile != null;
+    if (!isOnlyStandardInput || hasUnsupportedOption) {
       throw new BadArguments(
           "--follow reads standard input only: name - as the only FILE, and drop --lenient,"
               + " --explain, --witness and --html");
@@ -183,7 +184,8 @@ if (!isOnlyStandardInput || hasUnsupportedOption) {
       return printer.print(
           CheckInput.STDIN_NAME,
           streamModel.choice(),
-          outcome.counts(), /* columns= */ Optional.empty(),
+          outcome.countsByFunction(),
+          /* columns= */ Optional.empty(),
           MissingEventCounts.NONE,
           outcome.checkResult());
     } catch (MalformedHistoryException e) {
@@ -227,25 +229,25 @@ if (!isOnlyStandardInput || hasUnsupportedOption) {
               .formatted(codes.size(), valid, violated, unknown, notChecked));
     }
     // For folders, a violation decides the exit code even if another run in them is damaged.
-    boolean areFolders = arguments.stream().map(Path::of).allMatch(Files::isDirectory);
-    if (areFolders && !checkersDisagree && codes.contains(ExitCode.INVALID)) {
-  return ExitCode.INVALID;
-}
-return Collections.max(codes, Comparator.comparingInt(CODES_BY_SEVERITY::indexOf));
+    boolean allArgumentsAreFolders = arguments.stream().map(Path::of).allMatch(Files::isDirectory);
+    if (allArgumentsAreFolders && !checkersDisagree && codes.contains(ExitCode.INVALID)) {
+      return ExitCode.INVALID;
+    }
+    return Collections.max(codes, Comparator.comparingInt(CODES_BY_SEVERITY::indexOf));
   }
 
-  private List<CheckInput> inputs() throws BadArguments, FileAccessException {
+  private List<CheckInput> resolveInputs() throws BadArguments, FileAccessException {
     List<CheckInput> inputs = new ArrayList<>();
     List<String> skipWarnings = new ArrayList<>();
     for (String argument : arguments) {
-      List<CheckInput> found = CheckInput.resolve(argument, skipWarnings);
-      if (found.isEmpty()) {
+      List<CheckInput> resolved = CheckInput.resolve(argument, skipWarnings);
+      if (resolved.isEmpty()) {
         throw new BadArguments(
             argument
                 + " contains no run and no history; files in a folder must end in .jsonl, .edn,"
                 + " .log, .txt or .csv, optionally followed by .gz");
       }
-      inputs.addAll(found);
+      inputs.addAll(resolved);
     }
     printer(true).warn(skipWarnings);
     return inputs;

@@ -27,20 +27,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prints the result for each history, and returns its exit code.
  *
- * @param json whether to print JSON instead of text
+ * @param resultLine whether to print JSON instead of text
  * @param explain whether to explain violations step by step
  * @param htmlFile where to write the HTML report; null for none
  * @param isSingleHistory whether there is only one history; only then are details printed
  */
 record CheckResultPrinter(
     Console console,
-    boolean json,
+    boolean resultLine,
     boolean explain,
     @Nullable Path htmlFile,
     boolean isSingleHistory) {
   private static final String HINT_INDENT = "  ";
-
-
 
   /**
    * Prints the result for one history, and returns its exit code.
@@ -52,7 +50,7 @@ record CheckResultPrinter(
       ChosenChecker choice,
       OperationCounts counts,
       Optional<Columns> columns,
-      MissingEventCounts omissions,
+      MissingEventCounts missingEvents,
       CheckResult checkResult)
       throws FileAccessException {
     Verdict verdict = checkResult.verdict();
@@ -63,17 +61,17 @@ record CheckResultPrinter(
             isRunVerdict ? Headline.checkedProperty(RunCheck.RUN.label()) : choice.property(),
             choice.model().label() + checkResult.notes(),
             counts,
-            omissions,
+            missingEvents,
             checkResult.verdictWithHints(),
             checkResult.nanos());
-    if (json) {
-      console.print(json(summary, choice.model(), checkResult));
+    if (resultLine) {
+      console.print(resultLine(summary, choice.model(), checkResult));
     } else {
       Paint paint = console.paint();
-      console.print(CheckReportText.line(summary, paint));
+      console.print(CheckReportText.verdictLine(summary, paint));
       int hintWidth = console.columns() - HINT_INDENT.length();
-checkResult.hints().stream()
-          .flatMap(hint -> WordWrap.of(Paint.harmless(hint), hintWidth).stream())
+      checkResult.hints().stream()
+          .flatMap(hint -> WordWrap.wrap(Paint.harmless(hint), hintWidth).stream())
           .forEach(line -> console.print(HINT_INDENT + line + "\n"));
       console.print(
           isSingleHistory
@@ -88,9 +86,9 @@ checkResult.hints().stream()
     return ExitCode.of(verdict.validity());
   }
 
-  private static String json(
+  private static String resultLine(
       CheckReportText.Summary summary, AssumedModel model, CheckResult checkResult) {
-    VerdictJson.CheckedFile subject =
+    VerdictJson.CheckedFile checkedFile =
         new VerdictJson.CheckedFile(
             summary.name(),
             model.name(),
@@ -99,14 +97,14 @@ checkResult.hints().stream()
             summary.counts().keys(),
             summary.omissions(),
             checkResult.jepsen());
-    return VerdictJson.resultLine(subject, checkResult.verdictWithHints(), checkResult.nanos());
+    return VerdictJson.resultLine(checkedFile, checkResult.verdictWithHints(), checkResult.nanos());
   }
 
   /** Prints why a history could not be checked. */
   int printFailure(String name, Exception failure, int code) {
     String why = String.valueOf(failure.getMessage());
     console.complain(why);
-    if (json) {
+    if (resultLine) {
       console.print(VerdictJson.unreadableLine(name, why));
     }
     return code;
@@ -114,7 +112,7 @@ checkResult.hints().stream()
 
   int printDisagreement(String name, HistoryChecker.CheckersDisagree failure) {
     console.complain(String.valueOf(failure.getMessage()));
-    if (json) {
+    if (resultLine) {
       console.print(VerdictJson.disagreementLine(name, failure.opinion()));
     }
     return ExitCode.FAILED;
@@ -122,7 +120,7 @@ checkResult.hints().stream()
 
   /** Whether more than the verdict line is printed. If not, explanations need not be computed. */
   boolean showsDetails() {
-    return isSingleHistory || json;
+    return isSingleHistory || resultLine;
   }
 
   void warn(List<String> warnings) {

@@ -34,7 +34,8 @@ final class FollowOption {
   private boolean isSet;
 
   /** The verdict, and the counts of the operations that it covers. */
-  record Outcome(OperationCounts counts, CheckResult checkResult, List<String> warnings) {}
+  record Outcome(
+      OperationCounts countsByFunction, CheckResult checkResult, List<String> warnings) {}
 
   boolean isSet() {
     return isSet;
@@ -63,12 +64,14 @@ final class FollowOption {
         firstViolation
             .map(violation -> Verdicts.invalid("linearizable", violation.reason()))
             .orElseGet(checker::finish);
-    SuccessRate successes = new SuccessRate(counts(typeCounts), firstErrors);
+    SuccessRate successes = new SuccessRate(countsByFunction(typeCounts), firstErrors);
     Counts total = successes.total();
     return new Outcome(
         new OperationCounts(total.ok(), total.fail(), total.info(), checker.objectCount()),
         new CheckResult(
-            HistoryTrustCheck.checkSuccessRate(verdict, successes), clock.nanos() - startNanos, /* checkerNote= */ ""),
+            HistoryTrustCheck.checkSuccessRate(verdict, successes),
+            clock.nanos() - startNanos,
+            /* checkerNote= */ ""),
         ops.warnings());
   }
 
@@ -83,7 +86,7 @@ final class FollowOption {
   }
 
   /** Counts outcomes per operation name. Anything but ok or fail counts as indeterminate. */
-  private static Map<String, Counts> counts(Map<String, Map<Op.Type, Long>> typeCounts) {
+  private static Map<String, Counts> countsByFunction(Map<String, Map<Op.Type, Long>> typeCounts) {
     Map<String, Counts> counts = new TreeMap<>();
     typeCounts.forEach((f, types) -> {
       long invoked = types.getOrDefault(Op.Type.INVOKE, 0L);

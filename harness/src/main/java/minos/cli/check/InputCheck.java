@@ -46,21 +46,22 @@ record InputCheck(
     CheckResultPrinter printer) {
 
   /** Returns the exit code for this input. */
-  int check(CheckInput source) throws BadArguments, FileAccessException {
-    return switch (source) {
+  int check(CheckInput checkInput) throws BadArguments, FileAccessException {
+    return switch (checkInput) {
       case CheckInput.RecordedRun run -> checkRun(RunFolder.open(results.folder(), run.name()));
-      case CheckInput.HistoryFile recorded -> {
-        if (!Files.exists(recorded.file())) {
-          throw new BadArguments("cannot read " + recorded.file() + ": no such file");
+      case CheckInput.HistoryFile historyFile -> {
+        if (!Files.exists(historyFile.file())) {
+          throw new BadArguments("cannot read " + historyFile.file() + ": no such file");
         }
         Optional<String> incompleteReason =
-            FileAccessException.readOrThrow(recorded.file(), FilePerClientFolder::partialFileError);
+            FileAccessException.readOrThrow(
+                historyFile.file(), FilePerClientFolder::partialFileError);
         if (incompleteReason.isPresent()) {
           throw new BadArguments(incompleteReason.get());
         }
-        yield checkLoaded(source, loader.load(recorded.file()));
+        yield checkLoaded(checkInput, loader.load(historyFile.file()));
       }
-      case CheckInput.ClientFiles clients -> checkLoaded(source, clients.load(loader));
+      case CheckInput.ClientFiles clients -> checkLoaded(checkInput, clients.load(loader));
       case CheckInput.StandardInput input -> checkLoaded(input, loader.loadStandardInput());
     };
   }
@@ -75,8 +76,8 @@ record InputCheck(
     UnusedInput.unusedFieldsWarning(columns, loader.fieldNames())
         .ifPresent(warning -> warn(name, Stream.of(warning)));
     JepsenTest jepsenTest =
-        input instanceof CheckInput.HistoryFile recorded
-            ? JepsenTest.readNextTo(recorded.file())
+        input instanceof CheckInput.HistoryFile historyFile
+            ? JepsenTest.readNextTo(historyFile.file())
             : JepsenTest.NONE;
     List<ChosenChecker> choices =
         historyChecker.options().checkersForHistory(name, columns, jepsenTest);
@@ -87,7 +88,7 @@ record InputCheck(
     AmbiguousModelCheck.Result decision =
         history.check(choices, historyChecker.options().needsCompletions(), checks);
     if (decision.isDecided()) {
-      writeWitness(columns, decision.choice().checker(), checks.firstVerdict());
+      writeWitness(columns, decision.choice().checker(), checks.mostLikelyModelVerdict());
     } else if (witness.isSet()) {
       printer.console().complain("--witness needs --model, since several models fit");
     }
@@ -170,7 +171,8 @@ record InputCheck(
             .mapVerdict(verdict ->
                 HistoryTrustCheck.checkSkippedLines(
                     loaded.missingEvents(), verdict, historyChecker.options().needsCompletions()))
-            .mapVerdict(verdict -> runOutcome.withHistoryVerdict(verdict, /* operations= */ List.of()).verdict());
+            .mapVerdict(verdict ->
+                runOutcome.withHistoryVerdict(verdict, /* operations= */ List.of()).verdict());
     return printer.print(
         name,
         choice,

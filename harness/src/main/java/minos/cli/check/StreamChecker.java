@@ -36,16 +36,16 @@ final class StreamChecker {
     var unused = mainMonitor.accept(op);
     if (emptyStringMonitor.isPresent()) {
       unused = emptyStringMonitor.get().accept(op);
-      watchForEmptyString(op);
+      updateInitialValueAssumption(op);
     }
     Optional<LinearizabilityViolation> violation = mainMonitor.violation();
     // While both assumptions are possible, a violation must occur under both.
-boolean needsConfirmation = violation.isPresent() && emptyStringMonitor.isPresent();
+    boolean needsConfirmation = violation.isPresent() && emptyStringMonitor.isPresent();
     return needsConfirmation ? emptyStringMonitor.get().violation() : violation;
   }
 
   /** Drops the assumption that keys start as the empty string once an operation rules it out. */
-private void watchForEmptyString(Op op) {
+  private void updateInitialValueAssumption(Op op) {
     boolean isRead = READS.contains(op.f());
     boolean isOk = op.type() == Op.Type.OK;
     boolean readsNil = isRead && isOk && op.value() == null;

@@ -49,7 +49,7 @@ final class WitnessOption {
     }
     List<String> messages = new ArrayList<>();
     long operationCount = 0;
-    int objectCount = 0;
+    int writtenObjectCount = 0;
     try (WitnessWriter out = new WitnessWriter(Objects.requireNonNull(file), columns)) {
       for (int object = 0; object < columns.keys(); object++) {
         Validity validity = verdict.parts().get(object).validity();
@@ -60,19 +60,19 @@ final class WitnessOption {
         if (witness.isPresent()) {
           out.add(witness.get());
           operationCount += witness.get().order().length;
-          objectCount++;
+          writtenObjectCount++;
         } else {
           Object key = columns.keyAt(object);
           messages.add((key == null ? "" : "key " + key + ": ") + whyNoOrder(validity));
         }
       }
     }
-    if (objectCount == 0 && columns.keys() > 0) {
+    if (writtenObjectCount == 0 && columns.keys() > 0) {
       return messages;
     }
     messages.addFirst(
         "%s: order of %,d operations on %,d of %,d objects, verified by replay"
-            .formatted(file, operationCount, objectCount, columns.keys()));
+            .formatted(file, operationCount, writtenObjectCount, columns.keys()));
     return messages;
   }
 

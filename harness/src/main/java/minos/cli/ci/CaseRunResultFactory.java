@@ -1,9 +1,8 @@
 package minos.cli.ci;
 
-import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import minos.check.Validity;
 import minos.check.aggregate.CheckFindings;
 import minos.check.knossos.SecondOpinion;
@@ -50,8 +50,9 @@ public final class CaseRunResultFactory {
       FinishedRun finished, String store, RunReport report, Path resultsFolder, long wallNanos) {
     Validity validity = finished.outcome().validity();
     Optional<StoreFailure> failure = finished.outcome().storeFailure();
-boolean hasFinding = validity == Validity.INVALID
-                || failure.filter(it -> isStoreToBlame(it, finished)).isPresent();
+    boolean hasFinding =
+        validity == Validity.INVALID
+            || failure.filter(it -> isStoreToBlame(it, finished)).isPresent();
     return new CaseRunResult(
         switch (validity) {
           case VALID -> CaseRunResult.Ending.VALID;
@@ -61,8 +62,7 @@ boolean hasFinding = validity == Validity.INVALID
         reasons(report, failure),
         Optional.of(finished.info().repeatCommand(report.folder())),
         Optional.of(relativePath(resultsFolder, finished.folder().path())),
-        hasFinding ? Optional.of(finding(finished, store, report, failure))
-            : Optional.empty(),
+        hasFinding ? Optional.of(finding(finished, store, report, failure)) : Optional.empty(),
         SecondOpinion.findIn(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
             WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(finished.checkNanos())),
@@ -82,9 +82,9 @@ boolean hasFinding = validity == Validity.INVALID
   }
 
   /**
- * Whether the store is certainly to blame. It always is for a failed server, but an overloaded
- * machine may explain other failures, such as a late recovery.
- */
+   * Whether the store is certainly to blame. It always is for a failed server, but an overloaded
+   * machine may explain other failures, such as a late recovery.
+   */
   private static boolean isStoreToBlame(StoreFailure failure, FinishedRun finished) {
     return failure == StoreFailure.SERVER_FAILED
         || !finished.outcome().hasDoubtFrom(RunCheck.OVERLOAD);
@@ -113,27 +113,28 @@ boolean hasFinding = validity == Validity.INVALID
 
   private static CaseRunResult.Finding finding(
       FinishedRun finished, String store, RunReport report, Optional<StoreFailure> failure) {
-    Finding first = finished.outcome().distinctFindings().getFirst();
+    Finding firstFinding = finished.outcome().distinctFindings().getFirst();
     List<Occurrence> occurrences = occurrences(finished, store);
-    String fingerprint = Symptom.of(first, store, workload(finished)).signature().fingerprint();
+    String fingerprint =
+        Symptom.of(firstFinding, store, workload(finished)).signature().fingerprint();
     Optional<String> knownBug = finished.info().knownBug().map(KnownBug::toString);
     String anomaly =
         failure
             .map(StoreFailure::displayName)
             .or(() -> report.contradiction().map(Contradiction::anomaly))
             .orElse(
-                first.check() == RunCheck.HISTORY
+                firstFinding.check() == RunCheck.HISTORY
                     ? "not linearizable"
-                    : "failed check of " + first.check().label());
+                    : "failed check of " + firstFinding.check().label());
     Optional<Instant> firstSeen = Optional.empty();
-if (first.kind() != Finding.Kind.CONTRADICTION && first.hasSpecificSignature()) {
-      if (first.check() == RunCheck.LOG_REPORTS) {
-        anomaly = first.kind().displayName();
+    if (firstFinding.kind() != Finding.Kind.CONTRADICTION && firstFinding.hasSpecificSignature()) {
+      if (firstFinding.check() == RunCheck.LOG_REPORTS) {
+        anomaly = firstFinding.kind().displayName();
       }
       String detail =
-          first.kind() == Finding.Kind.HANG
-              ? "in " + String.join(", ", first.signature().frames())
-              : "with " + first.signature().describe();
+          firstFinding.kind() == Finding.Kind.HANG
+              ? "in " + String.join(", ", firstFinding.signature().frames())
+              : "with " + firstFinding.signature().describe();
 
       return new CaseRunResult.Finding(
           anomaly, Paint.harmless(detail), fingerprint, firstSeen, knownBug, occurrences);
@@ -145,7 +146,7 @@ if (first.kind() != Finding.Kind.CONTRADICTION && first.hasSpecificSignature()) 
         report
             .contradiction()
             .map(contradiction ->
-                ViolationCircumstances.of(
+                ViolationCircumstances.describe(
                     contradiction, report.faultPeriods(), report.context().nodeActivity().nodes()))
             .orElse("");
     return new CaseRunResult.Finding(
@@ -159,11 +160,12 @@ if (first.kind() != Finding.Kind.CONTRADICTION && first.hasSpecificSignature()) 
   private static List<Occurrence> occurrences(FinishedRun finished, String store) {
     Map<Symptom, Occurrence> occurrences = new LinkedHashMap<>();
     for (Finding finding : finished.outcome().distinctFindings()) {
-      boolean countsAgainstStore = finding.isViolation()
-          || StoreFailure.forCheck(finding.check())
-              .map(failure -> isStoreToBlame(failure, finished))
-              .orElse(true);
-if (countsAgainstStore) {
+      boolean countsAgainstStore =
+          finding.isViolation()
+              || StoreFailure.forCheck(finding.check())
+                  .map(failure -> isStoreToBlame(failure, finished))
+                  .orElse(true);
+      if (countsAgainstStore) {
         Symptom symptom = Symptom.of(finding, store, workload(finished));
         occurrences.putIfAbsent(
             symptom,
@@ -175,9 +177,9 @@ if (countsAgainstStore) {
   }
 
   /**
- * When the finding appeared, or {@code Long.MAX_VALUE} if that is unknown. Later faults cannot have
- * caused it.
- */
+   * When the finding appeared, or {@code Long.MAX_VALUE} if that is unknown. Later faults cannot
+   * have caused it.
+   */
   private static long seenAtNanos(Finding finding) {
     if (finding.check() != RunCheck.HISTORY) {
       return Long.MAX_VALUE;
@@ -193,7 +195,7 @@ if (countsAgainstStore) {
     return FaultGroups.of(
         faults.stream()
             .filter(fault -> fault.injectedNanos() != null && !fault.hitNoNode())
-.filter(fault -> fault.requestedNanos() <= untilNanos)
+            .filter(fault -> fault.requestedNanos() <= untilNanos)
             .map(FaultRecord::fault));
   }
 
@@ -212,7 +214,9 @@ if (countsAgainstStore) {
           .availability()
           .impactOf(period)
           .nanosToFirstOk()
-          .ifPresent(nanos -> recoveryMillis.merge(period.family(), TimeUnit.NANOSECONDS.toMillis(nanos), Math::max));
+          .ifPresent(nanos ->
+              recoveryMillis.merge(
+                  period.family(), TimeUnit.NANOSECONDS.toMillis(nanos), Math::max));
     }
     Map<String, Integer> situations = new TreeMap<>();
     report
@@ -222,8 +226,9 @@ if (countsAgainstStore) {
         .situations()
         .forEach((situation, count) -> situations.put(situation.label(), count));
     Percentiles latencies = report.statistics().overallLatency();
-    OptionalLong p99Micros = latencies.count() == 0 ? OptionalLong.empty() : OptionalLong.of(latencies.p99() / 1_000);
-return new CaseRunResult.Metrics(
+    OptionalLong p99Micros =
+        latencies.count() == 0 ? OptionalLong.empty() : OptionalLong.of(latencies.p99() / 1_000);
+    return new CaseRunResult.Metrics(
         report.statistics().ok(),
         report.statistics().fail(),
         report.statistics().info(),

@@ -34,10 +34,10 @@ public record CiErrorReport(Optional<Path> junitXml, Optional<Path> reportFolder
     if (reportFolder.isPresent()) {
       new CiReportFolder(reportFolder.get()).clear();
       CiReportOptions.write(
-          reportFolder.get().resolve(CiReportFolder.JUNIT_XML), JUnitXml.error(message));
+          reportFolder.get().resolve(CiReportFolder.JUNIT_XML), JUnitXml.errorDocument(message));
     }
     if (junitXml.isPresent()) {
-      CiReportOptions.write(junitXml.get(), JUnitXml.error(message));
+      CiReportOptions.write(junitXml.get(), JUnitXml.errorDocument(message));
     }
   }
 

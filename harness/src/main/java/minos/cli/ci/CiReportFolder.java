@@ -28,7 +28,7 @@ public record CiReportFolder(Path path) {
   private static final String INDEX = "index.html";
   private static final String SUMMARY = "summary.md";
   private static final String FAILED_RUNS = "failed-runs";
-  private static final int RUNS_MAX = 100;
+  private static final int COPIED_RUNS_MAX = 100;
 
   /** Whether the folder contains a report. */
   public boolean exists() {
@@ -68,7 +68,7 @@ public record CiReportFolder(Path path) {
         report.casesFailingSuite().stream()
             .sorted(Comparator.comparing(CaseReport::status))
             .flatMap(each -> each.folder().stream())
-            .limit(RUNS_MAX)
+            .limit(COPIED_RUNS_MAX)
             .toList();
     for (String run : failed) {
       copy(results.resolve(run), failedRuns().resolve(run));
@@ -78,13 +78,13 @@ public record CiReportFolder(Path path) {
   /**
    * Writes the JSON, JUnit, HTML and Markdown reports.
    *
-   * @param runsPrefix see {@link HtmlSummary#of}
+   * @param runsPrefix see {@link HtmlSummary#render}
    */
   public static void writeReports(RunFolder folder, SuiteReport report, String runsPrefix)
       throws FileAccessException {
-    folder.write(SUITE_JSON, SuiteJson.of(report));
+    folder.write(SUITE_JSON, SuiteJson.format(report));
     folder.write(JUNIT_XML, JUnitXml.of(report));
-    folder.write(INDEX, HtmlSummary.of(report, runsPrefix));
+    folder.write(INDEX, HtmlSummary.render(report, runsPrefix));
     folder.write(SUMMARY, MarkdownSummary.of(report));
   }
 

@@ -79,13 +79,13 @@ public final class CiReportOptions {
     }
     write(junitXml, JUnitXml.of(report));
     write(markdown, MarkdownSummary.of(report));
-    write(json, SuiteJson.of(report));
+    write(json, SuiteJson.format(report));
     if (isGitHub()) {
       GitHubAnnotations.of(report).forEach(console::annotate);
-      String summary = System.getenv().getOrDefault("GITHUB_STEP_SUMMARY", "");
-      if (!summary.isEmpty()) {
+      String stepSummaryFile = System.getenv().getOrDefault("GITHUB_STEP_SUMMARY", "");
+      if (!stepSummaryFile.isEmpty()) {
         write(
-            Path.of(summary),
+            Path.of(stepSummaryFile),
             MarkdownSummary.of(report),
             StandardOpenOption.CREATE,
             StandardOpenOption.APPEND);

@@ -49,7 +49,9 @@ public final class RunSuiteReportWriter {
   public void add(Test test, boolean failFast, Limits limits, CaseRunResult result) {
     SuiteCase suiteCase = asCase(RepeatCommandBuilder.options(test, failFast, limits));
     LocalDate today = LocalDate.ofInstant(started, ZoneOffset.UTC);
-    cases.add(CaseReport.of(suiteCase.withStoreName(store), List.of(result), /* quarantine= */ List.of(), today));
+    cases.add(
+        CaseReport.of(
+            suiteCase.withStoreName(store), List.of(result), /* quarantine= */ List.of(), today));
   }
 
   /**
@@ -64,10 +66,15 @@ public final class RunSuiteReportWriter {
             : List.of("Stopped after " + cases.size() + " of " + requestedRuns + " runs.");
     return new SuiteReport(
         new SuiteReport.Request(
-            SUITE_NAME, /* file= */ "", /* digest= */ "", /* shard= */ Optional.empty(), /* budget= */ Optional.empty(), /* mustRun= */ Optional.empty()),
+            SUITE_NAME,
+            /* file= */ "",
+            /* digest= */ "",
+            /* shard= */ Optional.empty(),
+            /* budget= */ Optional.empty(),
+            /* mustRun= */ Optional.empty()),
         started,
         wallTime,
-        true,
+        /* complete= */ true,
         versions(),
         problems,
         List.copyOf(cases),
@@ -84,7 +91,7 @@ public final class RunSuiteReportWriter {
         SuitePlan.caseName(options),
         options,
         SuiteCase.Expectation.VALID,
-        false,
+        /* isOptional= */ false,
         /* location= */ "the command line");
   }
 }

@@ -78,7 +78,8 @@ public final class CleanCommand implements Callable<Integer> {
     List<RunSummary> all = new RunIndex(results.folder()).runs();
     RunPruner pruner = new RunPruner(results.folder(), now);
     List<Removal> removals =
-        pruner.chooseRemovals(all, ResultsCommand.query(searchTerms, /* sort= */ "").select(all), limits);
+        pruner.chooseRemovals(
+            all, ResultsCommand.query(searchTerms, /* sort= */ "").select(all), limits);
     if (dryRun) {
       removals.forEach(
           each -> console.say(each.run().path() + "  " + each.run().outcome().verdict()));
@@ -103,7 +104,8 @@ public final class CleanCommand implements Callable<Integer> {
     BadArguments.unless(
         maxRuns == null || maxRuns >= 0, "--keep " + maxRuns + ": must be at least 0");
     String keepSince = maxAge == null ? "" : now.minus(maxAge).toString();
-return new Limits(keepSince,
+    return new Limits(
+        keepSince,
         maxRuns == null ? Long.MAX_VALUE : maxRuns,
         maxSize == null ? Long.MAX_VALUE : maxSize.bytes());
   }

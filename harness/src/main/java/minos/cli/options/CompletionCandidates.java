@@ -29,7 +29,7 @@ public interface CompletionCandidates extends Iterable<String> {
   /** The candidates for a run option; null if it has none. */
   static @Nullable CompletionCandidates of(RunOption<?> option) {
     return Map.<String, CompletionCandidates>of(
-            RunOptions.IN.name(), () -> Stream.of(World.values()).map(World::label),
+            RunOptions.WORLD.name(), () -> Stream.of(World.values()).map(World::label),
             RunOptions.SYSTEM.name(),
                 () -> systems().map(SystemUnderTest::name).distinct().sorted(),
             RunOptions.WORKLOAD.name(), new Workloads(),

@@ -51,8 +51,8 @@ record DefaultResultsFolder(Path standard, Path temporary) {
   }
 
   /**
-   * Whether the folder belongs to this user. Another user could have created it, since its parent is
-   * the shared temporary folder.
+   * Whether the folder belongs to this user. Another user could have created it, since its parent
+   * is the shared temporary folder.
    */
   private static boolean isOwnedByUser(Path folder) throws IOException {
     if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) || !Files.isWritable(folder)) {

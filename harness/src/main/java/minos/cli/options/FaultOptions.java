@@ -41,20 +41,21 @@ public final class FaultOptions {
       throws BadArguments {
     FaultTiming timing = options.faultTiming();
     if (options.has(FAULT_SCRIPT)) {
-BadArguments.unless(
-        !options.has(FAULTS),
-        "--fault-script already contains the faults; drop --faults");
-    BadArguments.unless(
-        timing.equals(FaultTiming.DEFAULT),
-        "--fault-script already contains the time of each fault; drop --fault-schedule and "
-            + "--fault-interval");
-}
+      BadArguments.unless(
+          !options.has(FAULTS), "--fault-script already contains the faults; drop --faults");
+      BadArguments.unless(
+          timing.equals(FaultTiming.DEFAULT),
+          "--fault-script already contains the time of each fault; drop --fault-schedule and "
+              + "--fault-interval");
+    }
     String requestedFaults = options.find(FAULTS).or(system::faults).orElse(options.get(FAULTS));
     List<String> scheduleFaults = faultsOfSchedule(timing, options.has(FAULTS));
     FaultSelection selection =
         FaultSelection.from(options)
             .withNames(
-                scheduleFaults.isEmpty() ? NamedFaults.names(requestedFaults) : scheduleFaults);
+                scheduleFaults.isEmpty()
+                    ? NamedFaults.splitNames(requestedFaults)
+                    : scheduleFaults);
     if (options.has(FAULT_SCRIPT)) {
       selection =
           selection.withScript(Optional.of(readScript(options.get(FAULT_SCRIPT), system, nodes)));
@@ -87,10 +88,10 @@ BadArguments.unless(
       throws BadArguments {
     List<String> scheduleFaults = timing.pattern().fixedFaults();
     if (userChoseFaults && !scheduleFaults.isEmpty()) {
-throw new BadArguments(
-        "--fault-schedule %s picks its own faults (%s); drop --faults"
-            .formatted(timing.pattern().label(), String.join(", ", scheduleFaults)));
-}
+      throw new BadArguments(
+          "--fault-schedule %s picks its own faults (%s); drop --faults"
+              .formatted(timing.pattern().label(), String.join(", ", scheduleFaults)));
+    }
     return scheduleFaults;
   }
 
@@ -109,9 +110,9 @@ throw new BadArguments(
   }
 
   /**
- * The scenario (a fault script with run options) in {@code --fault-script}. Empty if that option is
- * unset, names a plain script, or is combined with {@code --faults}.
- */
+   * The scenario (a fault script with run options) in {@code --fault-script}. Empty if that option
+   * is unset, names a plain script, or is combined with {@code --faults}.
+   */
   static Optional<Scenario> scenario(RunDescription options) throws BadArguments {
     try {
       return options.has(FAULT_SCRIPT) && !options.has(FAULTS)
@@ -126,7 +127,7 @@ throw new BadArguments(
       throws BadArguments {
     int firstNode = system.firstNode();
     // Accept names from both numberings: n0 to n3 for three nodes. FirstNodeNumber picks one later.
-List<String> names = Deployment.nodeNames(firstNode, nodes + 1 - firstNode);
+    List<String> names = Deployment.nodeNames(firstNode, nodes + 1 - firstNode);
     try {
       return FaultsJson.read(file, names);
     } catch (FileAccessException e) {

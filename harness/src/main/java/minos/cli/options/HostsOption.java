@@ -45,7 +45,8 @@ public final class HostsOption {
     }
     BadArguments.unless(count > 0, "--in ssh needs machines; add --hosts n1,n2,n3");
     BadArguments.unless(
-        nodes <= count, "--hosts: %d nodes need %d machines, not %d".formatted(nodes, nodes, count));
+        nodes <= count,
+        "--hosts: %d nodes need %d machines, not %d".formatted(nodes, nodes, count));
     return List.copyOf(validated(options).subList(0, nodes));
   }
 }

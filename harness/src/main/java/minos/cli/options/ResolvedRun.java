@@ -3,7 +3,6 @@ package minos.cli.options;
 import static minos.run.RunOptions.FAIL_FAST;
 import static minos.run.RunOptions.FLAW;
 import static minos.run.RunOptions.IMAGE;
-import static minos.run.RunOptions.IN;
 import static minos.run.RunOptions.KEEP;
 import static minos.run.RunOptions.LATENCY;
 import static minos.run.RunOptions.NODES;
@@ -14,6 +13,7 @@ import static minos.run.RunOptions.SWARM;
 import static minos.run.RunOptions.SYSTEM;
 import static minos.run.RunOptions.TIME;
 import static minos.run.RunOptions.WORKLOAD;
+import static minos.run.RunOptions.WORLD;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -94,11 +94,12 @@ public record ResolvedRun(
     run.validateNodeCount();
     run.validateOptions();
     // Building the selection validates the fault options.
-FaultSelection unused = FaultOptions.selection(options, system, run.nodes(), /* missingCapabilities= */ Map.of());
+    FaultSelection unused =
+        FaultOptions.selection(options, system, run.nodes(), /* missingCapabilities= */ Map.of());
     InstalledExtensions.requireFlaws(options.get(FLAW), system);
     // The world and the seed are not chosen yet, but a Test needs both.
-Test placeholderTest = Test.of(run.options().with(IN, World.SIM).with(SEED, 0L));
-SettingsValidator.validate(placeholderTest.clients(), workload);
+    Test placeholderTest = Test.of(run.options().with(WORLD, World.SIM).with(SEED, 0L));
+    SettingsValidator.validate(placeholderTest.clients(), workload);
     return run;
   }
 
@@ -128,19 +129,20 @@ SettingsValidator.validate(placeholderTest.clients(), workload);
   private void validateOptions() throws BadArguments {
     boolean isSimulated = options.world().filter(World::hasVirtualTime).isPresent();
     if (isSimulated) {
-BadArguments.unless(
-        options.get(IMAGE).isEmpty(),
-        "--image cannot be used with --in sim, which has no containers; drop one of them");
-    BadArguments.unless(
-        !options.get(KEEP),
-        "--keep cannot be used with --in sim: a simulated cluster ends with its run; drop --keep");
-}
-boolean isRemote = options.world().filter(World::isRemote).isPresent();
-if (isRemote && options.get(KEEP)) {
-  throw new BadArguments("--keep works only with --in docker; drop it");
-}
+      BadArguments.unless(
+          options.get(IMAGE).isEmpty(),
+          "--image cannot be used with --in sim, which has no containers; drop one of them");
+      BadArguments.unless(
+          !options.get(KEEP),
+          "--keep cannot be used with --in sim: a simulated cluster ends with its run; drop"
+              + " --keep");
+    }
+    boolean isRemote = options.world().filter(World::isRemote).isPresent();
+    if (isRemote && options.get(KEEP)) {
+      throw new BadArguments("--keep works only with --in docker; drop it");
+    }
     // Empty unless the system refuses the workload.
-Optional<String> supportedWorkloads = system.refuses(workload.name());
+    Optional<String> supportedWorkloads = system.refuses(workload.name());
     BadArguments.unless(
         supportedWorkloads.isEmpty(),
         "--workload %s: %s supports only %s"
@@ -180,7 +182,7 @@ Optional<String> supportedWorkloads = system.refuses(workload.name());
         "--latency works only between processes on this machine; add --in process");
     FaultSelection selection = FaultOptions.selection(options, system, nodes, system.lacks(world));
     Map<String, Integer> nodesByRole = Map.of(SystemDefaults.NO_ROLE, nodes);
-Test test = Test.of(options.with(IN, world).with(SEED, seed).with(NODES, nodesByRole));
+    Test test = Test.of(options.with(WORLD, world).with(SEED, seed).with(NODES, nodesByRole));
     Deployment deployment =
         test.deployment()
             .running(splitCommand(options.get(PROGRAM)))

@@ -48,8 +48,9 @@ public final class RunOptionsMixin {
     RunDescription values = RunDescription.EMPTY;
     for (RunOption<?> option : options) {
       Object rawValue = Objects.requireNonNull(specs.get(option.name())).getValue();
-      List<?> texts = rawValue instanceof List<?> list ? list : Stream.ofNullable(rawValue).toList();
-for (Object text : texts) {
+      List<?> texts =
+          rawValue instanceof List<?> list ? list : Stream.ofNullable(rawValue).toList();
+      for (Object text : texts) {
         values = values.withParsed(option, text.toString());
       }
     }

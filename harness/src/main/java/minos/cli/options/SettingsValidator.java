@@ -37,7 +37,7 @@ public final class SettingsValidator {
     }
     Workload.Options options = clients.workloadOptions(/* seed= */ 1);
     try {
-    // Each call throws if its setting is malformed; the results are not needed.
+      // Each call throws if its setting is malformed; the results are not needed.
       Optional<Double> unusedShare = options.settings().availability();
       int unusedClients = options.settings().pipeline();
       int unusedFactor = options.settings().surge();

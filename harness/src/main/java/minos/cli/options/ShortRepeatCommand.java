@@ -36,7 +36,7 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
           List.of(RunOptions.TIME),
           List.of(RunOptions.LATENCY));
 
-  public String of(FinishedRun run) {
+  public String forRun(FinishedRun run) {
     RunInfo info = run.info();
     String fullCommand = info.repeatCommand(run.folder().path().toString());
     if (RepeatCommandBuilder.needsReplay(info.test())
@@ -63,12 +63,11 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
       }
     }
     if (isAlwaysDefault(system, test.deployment().world())) {
-      options = without(options, List.of(RunOptions.IN));
+      options = without(options, List.of(RunOptions.WORLD));
     }
     Map<String, String> withoutSystem = without(options, List.of(RunOptions.SYSTEM));
     String defaultSystem = ResolvedRun.parse(withoutSystem).get(RunOptions.SYSTEM);
-return defaultSystem.equals(test.deployment().system()) ? withoutSystem
-        : options;
+    return defaultSystem.equals(test.deployment().system()) ? withoutSystem : options;
   }
 
   private boolean resolvesTo(Test test, Map<String, String> options, SystemUnderTest system) {
@@ -85,11 +84,11 @@ return defaultSystem.equals(test.deployment().system()) ? withoutSystem
    * Whether a system runs in this world by default on every machine, with or without containers.
    */
   private static boolean isAlwaysDefault(SystemUnderTest system, World world) {
-    if (world.label().equals(system.defaultOptions().get(RunOptions.IN.name()))) {
-  return true;
-}
-List<World> localWorlds = system.worlds().stream().filter(it -> !it.isRemote()).toList();
-return localWorlds.equals(List.of(world));
+    if (world.label().equals(system.defaultOptions().get(RunOptions.WORLD.name()))) {
+      return true;
+    }
+    List<World> localWorlds = system.worlds().stream().filter(it -> !it.isRemote()).toList();
+    return localWorlds.equals(List.of(world));
   }
 
   private static Map<String, String> without(

@@ -6,7 +6,6 @@ import static minos.run.RunOptions.FAULT_INTERVAL;
 import static minos.run.RunOptions.FAULT_SCHEDULE;
 import static minos.run.RunOptions.FAULT_SCRIPT;
 import static minos.run.RunOptions.HOSTS;
-import static minos.run.RunOptions.IN;
 import static minos.run.RunOptions.KEYS;
 import static minos.run.RunOptions.LATENCY;
 import static minos.run.RunOptions.NODES;
@@ -14,6 +13,7 @@ import static minos.run.RunOptions.RATE;
 import static minos.run.RunOptions.SET;
 import static minos.run.RunOptions.VAR;
 import static minos.run.RunOptions.WORKLOAD;
+import static minos.run.RunOptions.WORLD;
 
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +31,9 @@ import minos.run.WorkloadSettings;
 
 /** Fills in the defaults of the system under test for options that the user omitted. */
 final class SystemDefaults {
-/** The key of the node count in {@code --nodes} if the nodes have no roles. */
-static final String NO_ROLE = "";
+  /** The key of the node count in {@code --nodes} if the nodes have no roles. */
+  static final String NO_ROLE = "";
+
   /** High, because the dense fault schedule leaves most clients blocked on isolated nodes. */
   private static final int DENSE_CONCURRENCY = 30;
 
@@ -69,10 +70,11 @@ static final String NO_ROLE = "";
       defaults = defaults.without(SET);
     }
     if (userOptions.has(HOSTS)) {
-      defaults = defaults.without(IN);
+      defaults = defaults.without(WORLD);
     }
-    boolean worldSupportsLatency = userOptions.withDefaults(defaults).world().filter(World::relaysMessages).isPresent();
-if (!worldSupportsLatency) {
+    boolean worldSupportsLatency =
+        userOptions.withDefaults(defaults).world().filter(World::relaysMessages).isPresent();
+    if (!worldSupportsLatency) {
       defaults = defaults.without(LATENCY);
     }
     return userOptions
@@ -91,7 +93,7 @@ if (!worldSupportsLatency) {
       return count;
     }
     int defaultCount = system.hasPeers() ? options.find(HOSTS).map(List::size).orElse(count) : 1;
-return system.definedNodes().orElse(defaultCount);
+    return system.definedNodes().orElse(defaultCount);
   }
 
   /** Adds checks for the system's guarantees, and the load defaults of the dense schedule. */

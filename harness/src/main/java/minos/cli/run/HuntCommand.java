@@ -161,8 +161,9 @@ public final class HuntCommand implements Callable<Integer> {
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
 
     search.validate(console);
-    boolean isSwarmOnly = conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM));
-if (isSwarmOnly && (options.has(RunOptions.NODES) || options.has(RunOptions.RATE))) {
+    boolean isSwarmOnly =
+        conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM));
+    if (isSwarmOnly && (options.has(RunOptions.NODES) || options.has(RunOptions.RATE))) {
       console.complain("warning: each run draws its own --nodes and --rate; add --faults LIST");
     }
     Map<String, HuntResultJson.PreviousResult> baseline = readBaseline();
@@ -196,8 +197,7 @@ if (isSwarmOnly && (options.has(RunOptions.NODES) || options.has(RunOptions.RATE
 
   private static Test baseTest(RunDescription options) throws BadArguments {
     boolean hasCountWithoutRole = options.get(RunOptions.NODES).containsKey("");
-BadArguments.unless(hasCountWithoutRole,
-        "--nodes: a hunt takes one number, without roles");
+    BadArguments.unless(hasCountWithoutRole, "--nodes: a hunt takes one number, without roles");
     BadArguments.unless(
         options.get(RunOptions.RATE) > 0,
         "--rate 0: must be a positive number of operations per second");
@@ -207,7 +207,7 @@ BadArguments.unless(hasCountWithoutRole,
             + " drop this setting");
     return Test.of(
         options
-            .with(RunOptions.IN, World.SIM)
+            .with(RunOptions.WORLD, World.SIM)
             .with(RunOptions.FAULTS, "none")
             .withDefault(RunOptions.SEED, 1L));
   }
@@ -238,8 +238,8 @@ BadArguments.unless(hasCountWithoutRole,
     boolean hasMissedFlaw = rows.stream().anyMatch(row -> !row.isControl() && row.caught() == 0);
     boolean hasUntested = rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
     if (hasFalseAlarm) {
-  return ExitCode.INVALID;
-}
-return hasMissedFlaw || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
+      return ExitCode.INVALID;
+    }
+    return hasMissedFlaw || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
   }
 }

@@ -90,7 +90,8 @@ final class HuntOptions {
   }
 
   /**
-   * Returns the chosen flaws. Defaults to all detectable flaws, plus a control without a flaw, which reveals false alarms.
+   * Returns the chosen flaws. Defaults to all detectable flaws, plus a control without a flaw,
+   * which reveals false alarms.
    */
   List<String> flaws(SystemUnderTest system) throws BadArguments {
     boolean clientsOnly = detectors().equals(EnumSet.of(BugDetector.HISTORY));
@@ -110,11 +111,9 @@ final class HuntOptions {
   /** The flaws that a default hunt skips; empty if the user chose the flaws. */
   List<String> skippedFlaws(PlantableFlaws system) {
     if (!flaws.isEmpty()) {
-  return List.of();
-}
-return system.flaws().keySet().stream()
-        .filter(flaw -> isUnitTestOnly(system, flaw))
-        .toList();
+      return List.of();
+    }
+    return system.flaws().keySet().stream().filter(flaw -> isUnitTestOnly(system, flaw)).toList();
   }
 
   /** Whether only a unit test can expose the flaw. Such flaws are hunted only on request. */
@@ -137,10 +136,12 @@ return system.flaws().keySet().stream()
       if (!faultList.equals(TrialConditions.SWARM)) {
         FaultSelection selection =
             new FaultSelection(
-                NamedFaults.names(faultList), /* script= */ Optional.empty(), options.faultTiming());
+                NamedFaults.splitNames(faultList),
+                /* script= */ Optional.empty(),
+                options.faultTiming());
         FaultOptions.requireSupported(selection, support, "--faults " + faultList);
         // Throws if a fault names a node that does not exist.
-int unused = FirstNodeNumber.choose(system, support.nodeCount(), selection);
+        int unused = FirstNodeNumber.choose(system, support.nodeCount(), selection);
       }
       workloadsByName
           .keySet()
@@ -156,11 +157,12 @@ int unused = FirstNodeNumber.choose(system, support.nodeCount(), selection);
     boolean hasTimingOption =
         options.has(RunOptions.FAULT_SCHEDULE) || options.has(RunOptions.FAULT_INTERVAL);
     if (hasTimingOption && faults.contains(TrialConditions.SWARM)) {
-throw new BadArguments(
-        "--faults swarm draws its own schedule; drop --fault-schedule and --fault-interval");
-}
+      throw new BadArguments(
+          "--faults swarm draws its own schedule; drop --fault-schedule and --fault-interval");
+    }
     List<String> scheduleFaults =
-        FaultOptions.faultsOfSchedule(options.faultTiming(), /* userChoseFaults= */ !faults.isEmpty());
+        FaultOptions.faultsOfSchedule(
+            options.faultTiming(), /* userChoseFaults= */ !faults.isEmpty());
     if (!faults.isEmpty()) {
       return faults;
     }

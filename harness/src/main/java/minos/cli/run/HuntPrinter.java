@@ -89,7 +89,6 @@ final class HuntPrinter {
     }
   }
 
-  
   private boolean lacksPlantableFlaws() {
     return system.flaws().isEmpty();
   }
@@ -109,9 +108,11 @@ final class HuntPrinter {
         row.flaw(),
         row.caught() + "/" + row.trials(),
         formatCatchRate(row.caught(), row.trials()),
-        row.reached().isPresent() ? row.reached().getAsLong() + "/" + row.trials() : "",
+        row.trialsWithFlawTriggered().isPresent()
+            ? row.trialsWithFlawTriggered().getAsLong() + "/" + row.trials()
+            : "",
         detectorLabels(row),
-        row.median()
+        row.medianCost()
             .map(median ->
                 formatRuns(median.trials())
                     + ", "
@@ -127,10 +128,10 @@ final class HuntPrinter {
    * first.
    */
   private static String detectorLabels(FlawResult row) {
-    return row.byDetector().keySet().stream()
+    return row.catchesByDetector().keySet().stream()
         .sorted(
             Comparator.comparingLong(
-                (BugDetector detector) -> -row.firstBy().getOrDefault(detector, 0L)))
+                (BugDetector detector) -> -row.firstCatchesByDetector().getOrDefault(detector, 0L)))
         .map(BugDetector::label)
         .collect(Collectors.joining(","));
   }
@@ -164,10 +165,9 @@ final class HuntPrinter {
       return "";
     }
     boolean schedulePicksFaults = !timing.pattern().fixedFaults().isEmpty();
-boolean isDefaultSchedule = timing.pattern() == FaultTiming.DEFAULT.pattern();
-return (schedulePicksFaults ? "" : " --faults " + faults)
-        + (isDefaultSchedule ? ""
-            : " --fault-schedule " + timing.pattern().label())
+    boolean isDefaultSchedule = timing.pattern() == FaultTiming.DEFAULT.pattern();
+    return (schedulePicksFaults ? "" : " --faults " + faults)
+        + (isDefaultSchedule ? "" : " --fault-schedule " + timing.pattern().label())
         + timing.interval().map(each -> " --fault-interval " + Durations.label(each)).orElse("");
   }
 
@@ -218,7 +218,7 @@ return (schedulePicksFaults ? "" : " --faults " + faults)
   }
 
   /** Prints the result of the runs without a planted flaw. */
-private void printControl(FlawResult controlResult) {
+  private void printControl(FlawResult controlResult) {
     console.say(
         "%s: %d %s%s in %s, %d unknown"
             .formatted(
@@ -228,10 +228,12 @@ private void printControl(FlawResult controlResult) {
                 controlResult.caught() == 1 ? "" : "s",
                 formatRuns(controlResult.trials()),
                 controlResult.unknownTrials()));
-    for (FlawResult.Doubt doubt : controlResult.doubts().stream().limit(UNKNOWN_REASONS_SHOWN).toList()) {
+    for (FlawResult.Doubt doubt :
+        controlResult.doubts().stream().limit(UNKNOWN_REASONS_SHOWN).toList()) {
       console.say(
           "  %s unknown, such as: %s".formatted(formatRuns(doubt.trials()), doubt.reason()));
-      console.say("    " + RepeatCommandBuilder.of(doubt.first(), false, Limits.DEFAULT));
+      console.say(
+          "    " + RepeatCommandBuilder.of(doubt.first(), /* failFast= */ false, Limits.DEFAULT));
     }
   }
 
@@ -241,10 +243,10 @@ private void printControl(FlawResult controlResult) {
    */
   private static String describeMissed(FlawResult row, String title) {
     String flaw = row.flaw() + " " + title;
-    if (row.reached().isEmpty()) {
+    if (row.trialsWithFlawTriggered().isEmpty()) {
       return "not caught: " + flaw;
     }
-    long reached = row.reached().getAsLong();
+    long reached = row.trialsWithFlawTriggered().getAsLong();
     return reached == 0
         ? "never reached in %s: %s".formatted(formatRuns(row.trials()), flaw)
         : "not caught, but reached in %,d of %s: %s"
@@ -263,33 +265,40 @@ private void printControl(FlawResult controlResult) {
         groups.computeIfAbsent(visibility, unused -> new ArrayList<>()).add(row);
       }
     }
-    groups.forEach((visibility, rows) -> console.say(summary(visibility, rows)));
+    groups.forEach((visibility, rows) -> console.say(visibilitySummary(visibility, rows)));
   }
 
   /** Summarizes the flaws visible to one kind of observer, such as clients. Groups may overlap. */
-  private static String summary(String visibility, List<FlawResult> rows) {
-    List<FlawResult.Cost> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
+  private static String visibilitySummary(String visibility, List<FlawResult> rows) {
+    List<FlawResult.Cost> caughtFlawCosts =
+        rows.stream().flatMap(row -> row.medianCost().stream()).toList();
     // Uncaught flaws rank last, so the median cost exists only if most flaws were caught.
-int middle = rows.size() / 2;
+    int middle = rows.size() / 2;
     long byHistory =
-        rows.stream().filter(row -> row.byDetector().containsKey(BugDetector.HISTORY)).count();
+        rows.stream()
+            .filter(row -> row.catchesByDetector().containsKey(BugDetector.HISTORY))
+            .count();
     String counts =
         "flaws visible in %s: %d of %d caught, %d by the history alone"
-            .formatted(visibility, medians.size(), rows.size(), byHistory);
-    return middle >= medians.size()
+            .formatted(visibility, caughtFlawCosts.size(), rows.size(), byHistory);
+    return middle >= caughtFlawCosts.size()
         ? counts
         : "%s; median effort for a catch: %s, %s sim, %s"
             .formatted(
                 counts,
-                formatRuns(valueAtRank(middle, medians, FlawResult.Cost::trials)),
-                Durations.readable(valueAtRank(middle, medians, FlawResult.Cost::virtualNanos)),
-                Durations.readable(valueAtRank(middle, medians, FlawResult.Cost::processorNanos)));
+                formatRuns(valueAtRank(middle, caughtFlawCosts, FlawResult.Cost::trials)),
+                Durations.readable(
+                    valueAtRank(middle, caughtFlawCosts, FlawResult.Cost::virtualNanos)),
+                Durations.readable(
+                    valueAtRank(middle, caughtFlawCosts, FlawResult.Cost::processorNanos)));
   }
 
   /** Returns the cost at this position in ascending order. */
   private static long valueAtRank(
-      int position, List<FlawResult.Cost> medians, ToLongFunction<FlawResult.Cost> measure) {
-    return medians.stream().mapToLong(measure).sorted().toArray()[position];
+      int position,
+      List<FlawResult.Cost> caughtFlawCosts,
+      ToLongFunction<FlawResult.Cost> measure) {
+    return caughtFlawCosts.stream().mapToLong(measure).sorted().toArray()[position];
   }
 
   /**
@@ -299,17 +308,19 @@ int middle = rows.size() / 2;
   private void printExample(String flaw, FlawResult.Example example) {
     String subject = flaw.equals(Hunt.NO_FLAW) ? "a violation was" : flaw + " was first";
     console.say(
-        "%s caught by %s: %s".formatted(subject, example.firstDetector().label(), example.what()));
+        "%s caught by %s: %s"
+            .formatted(subject, example.firstDetector().label(), example.report()));
     if (flaw.equals(Hunt.NO_FLAW) && !example.detectors().contains(BugDetector.HISTORY)) {
       // Turn on the node checks, except with --swarm, which implies them.
       Test test = example.test().withNodeChecks(!example.test().deployment().swarm());
       console.say(
-          "its faults and history: " + RepeatCommandBuilder.of(test, false, Limits.DEFAULT));
+          "its faults and history: "
+              + RepeatCommandBuilder.of(test, /* failFast= */ false, Limits.DEFAULT));
     }
     console.say(
         "reproduce it with: "
             + (example.detectors().contains(BugDetector.HISTORY)
-                ? RepeatCommandBuilder.of(example.test(), false, Limits.DEFAULT)
+                ? RepeatCommandBuilder.of(example.test(), /* failFast= */ false, Limits.DEFAULT)
                 : "%s --flaw %s %s".formatted(REPRODUCE_COMMAND, flaw, reproOptions(example))));
   }
 

@@ -91,12 +91,8 @@ public final class RepeatedRuns {
   private Result runOne(Test test) throws FileAccessException, ClusterFailed {
     long startNanos = clock.nanos();
     boolean isLaterRun = test.seed() != firstRequest.test().seed();
-FinishedRun finished =
-        runs.execute(
-            firstRequest
-                .with(test)
-                .with(RunRequest.Mode.ONLY_ONCE, isLaterRun),
-            listener);
+    FinishedRun finished =
+        runs.execute(firstRequest.with(test).with(RunRequest.Mode.ONLY_ONCE, isLaterRun), listener);
     Validity validity = finished.outcome().validity();
     RunReport report = CaseRunResultFactory.writeReport(finished);
     long nanos = clock.nanos() - startNanos;

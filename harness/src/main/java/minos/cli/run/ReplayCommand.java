@@ -97,7 +97,7 @@ public final class ReplayCommand implements Callable<Integer> {
   @Mixin
   private RunOptionsMixin worldOptions =
       new RunOptionsMixin(
-          RunOptions.IN.help("Where to run it (default: as recorded, or sim for a seed)."),
+          RunOptions.WORLD.help("Where to run it (default: as recorded, or sim for a seed)."),
           RunOptions.HOSTS);
 
   @Option(
@@ -137,9 +137,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Optional<RunFolder> recordedFolder =
         isSeed ? Optional.empty() : Optional.of(RunFolder.open(results.folder(), runOrSeed));
     Test test =
-        recordedFolder.isPresent()
-            ? testFor(recordedFolder.get())
-            : testFor(parseSeed(runOrSeed));
+        recordedFolder.isPresent() ? testFor(recordedFolder.get()) : testFor(parseSeed(runOrSeed));
     if (recordedFolder.isPresent()) {
       warnIfOtherVersion(RunInfo.read(recordedFolder.get()).versions().minos());
     }
@@ -157,14 +155,16 @@ public final class ReplayCommand implements Callable<Integer> {
     for (int run = 0; run < times; run++) {
       FinishedRun finished =
           new ConsoleTestRun(
-                  console, it -> Optional.of(new ShortRepeatCommand(extensions).of(it)), false)
+                  console,
+                  it -> Optional.of(new ShortRepeatCommand(extensions).forRun(it)),
+                  /* isVerbose= */ false)
               .execute(request(test.withNodeChecks(checksNodes)).with(limits));
       Validity validity = finished.outcome().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;
-if (recordedFolder.isPresent()) {
-      historiesMatch &= compareHistories(recordedFolder.get(), finished.folder(), test);
-}
+      if (recordedFolder.isPresent()) {
+        historiesMatch &= compareHistories(recordedFolder.get(), finished.folder(), test);
+      }
     }
     if (times > 1) {
       printFailureRate(failed, times);
@@ -176,7 +176,8 @@ if (recordedFolder.isPresent()) {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException e) {
-      throw new BadArguments("seed " + digits + " does not fit in 64 bits; copy it from the report of the run");
+      throw new BadArguments(
+          "seed " + digits + " does not fit in 64 bits; copy it from the report of the run");
     }
   }
 
@@ -191,7 +192,7 @@ if (recordedFolder.isPresent()) {
     BadArguments.unless(slowdownFactor == 1, "--slower does not apply to a scenario; drop it");
     ResolvedRun run =
         ResolvedRun.of(worldOptions.values().with(RunOptions.FAULT_SCRIPT, file), extensions);
-    World world = requireAvailable(run.system(), run.options().get(RunOptions.IN));
+    World world = requireAvailable(run.system(), run.options().get(RunOptions.WORLD));
     results.prepare(console);
     return new ScenarioReplay(console, scenario)
         .run(
@@ -254,10 +255,11 @@ if (recordedFolder.isPresent()) {
         test.clients().ops().isPresent()
             || test.faults().script().filter(FaultScript::isScenario).isPresent();
     if (test.isSimulated() || isScripted) {
-  return test;
-}
-boolean hasRecordingToReplay = targetWorld.relaysMessages() || Files.exists(folder.faultsFile());
-return hasRecordingToReplay ? withRecordedFaults(RecordedRun.read(folder)) : test;
+      return test;
+    }
+    boolean hasRecordingToReplay =
+        targetWorld.relaysMessages() || Files.exists(folder.faultsFile());
+    return hasRecordingToReplay ? withRecordedFaults(RecordedRun.read(folder)) : test;
   }
 
   /**
@@ -269,18 +271,17 @@ return hasRecordingToReplay ? withRecordedFaults(RecordedRun.read(folder)) : tes
     Test test = run.testWithoutUnusedBallast();
     SystemUnderTest system = extensions.system(test.deployment());
     RunSchedule schedule = RecordedFailure.schedule(run, system);
-    Optional<FaultScript> scenario = schedule.script(false).filter(FaultScript::isScenario);
-    if (scenario.isEmpty() || !system.clientsSwitchNodes()) {
+    Optional<FaultScript> scenarioScript = schedule.script(false).filter(FaultScript::isScenario);
+    if (scenarioScript.isEmpty() || !system.clientsSwitchNodes()) {
       return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();
     }
     // A run that stopped early at a violation has no later faults, so the replay can end there.
     Duration shortenedTime =
         Duration.ofNanos(schedule.endNanos()).plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
     boolean hasBallast = test.clients().settings().ballastBytes().isPresent();
-boolean keepsFullTime = hasBallast || shortenedTime.compareTo(test.time()) > 0;
-    return test.with(test.faults().withScript(scenario))
-        .withTime(
-            keepsFullTime ? test.time() : shortenedTime);
+    boolean keepsFullTime = hasBallast || shortenedTime.compareTo(test.time()) > 0;
+    return test.with(test.faults().withScript(scenarioScript))
+        .withTime(keepsFullTime ? test.time() : shortenedTime);
   }
 
   private World requireAvailable(SystemUnderTest system, World requested) throws BadArguments {
@@ -314,7 +315,7 @@ boolean keepsFullTime = hasBallast || shortenedTime.compareTo(test.time()) > 0;
     FaultSelection selection = test.faults().withScript(script);
     FaultSupport support = FaultSupport.of(extensions.system(targetDeployment), targetDeployment);
     // Throws if the target world does not support one of the faults.
-ArgumentChecks.parseOrReject(
+    ArgumentChecks.parseOrReject(
         "in " + targetWorld.label() + ": ", () -> selection.resolve(support));
     Duration time = test.time().multipliedBy(slowdownFactor);
     return test.with(targetDeployment)
@@ -327,23 +328,26 @@ ArgumentChecks.parseOrReject(
    * Compares the histories of two simulated runs. Returns false if they differ under the same Minos
    * version.
    */
-  private boolean compareHistories(RunFolder before, RunFolder after, Test test)
+  private boolean compareHistories(RunFolder recorded, RunFolder replayed, Test test)
       throws FileAccessException {
-    RunInfo recordedInfo = RunInfo.read(before);
+    RunInfo recordedInfo = RunInfo.read(recorded);
     if (!test.isSimulated() || !recordedInfo.test().isSimulated()) {
       return true;
     }
-    if (!Files.exists(before.historyFile())) {
-      console.say(before.path() + " has no history, so the new one was not compared");
+    if (!Files.exists(recorded.historyFile())) {
+      console.say(recorded.path() + " has no history, so the new one was not compared");
       return true;
     }
-    Optional<String> difference = firstDifference(before.historyFile(), after.historyFile());
+    Optional<String> difference = firstDifference(recorded.historyFile(), replayed.historyFile());
     boolean sameMinos = recordedInfo.versions().minos().equals(SoftwareVersions.current().minos());
     String message = difference.orElse("history.jsonl is byte-identical");
-if (difference.isPresent() && !sameMinos) {
-  message += "; Minos " + recordedInfo.versions().minos() + " recorded the old one, so this is not a failure";
-}
-console.say(message);
+    if (difference.isPresent() && !sameMinos) {
+      message +=
+          "; Minos "
+              + recordedInfo.versions().minos()
+              + " recorded the old one, so this is not a failure";
+    }
+    console.say(message);
     return difference.isEmpty() || !sameMinos;
   }
 

@@ -112,7 +112,12 @@ public final class RunCommand implements Callable<Integer> {
   private boolean hasCompletedRun;
 
   public RunCommand(Console console, InstalledExtensions extensions) {
-    this(console, extensions, RunDescription.EMPTY, true, /* onReport= */ folder -> {});
+    this(
+        console,
+        extensions,
+        RunDescription.EMPTY,
+        /* isRepeatable= */ true,
+        /* onReport= */ folder -> {});
   }
 
   /**
@@ -171,7 +176,7 @@ public final class RunCommand implements Callable<Integer> {
               ? commandDefaults.get(option.longestName().substring("--".length()))
               : null);
       // Parse the command line again, so that picocli applies the new defaults.
-line.parseArgs(line.getParseResult().originalArgs().toArray(String[]::new));
+      line.parseArgs(line.getParseResult().originalArgs().toArray(String[]::new));
     }
   }
 
@@ -183,8 +188,9 @@ line.parseArgs(line.getParseResult().originalArgs().toArray(String[]::new));
       return execute(
           run.toRequest(choice.world(), seed, results.folder()).withKnossos(knossos), choice);
     } catch (ClusterFailed e) {
-      boolean canFallBack = !hasCompletedRun && !needsContainers(run.options()) && choice.mayFallBack(run.system());
-if (!canFallBack) {
+      boolean canFallBack =
+          !hasCompletedRun && !needsContainers(run.options()) && choice.mayFallBack(run.system());
+      if (!canFallBack) {
         throw e;
       }
       WorldChoice simulation = WorldChoice.fallBackToSim(String.valueOf(e.getMessage()));
@@ -233,7 +239,9 @@ if (!canFallBack) {
             request.limits(),
             CaseRunResultFactory.of(e, wallNanos));
         reports.write(
-            reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)), results.folder(), console);
+            reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)),
+            results.folder(),
+            console);
       }
       throw e;
     }
@@ -248,14 +256,17 @@ if (!canFallBack) {
               RunReport.of(finished),
               results.folder(),
               wallNanos));
-      reports.write(reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)), results.folder(), console);
+      reports.write(
+          reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)),
+          results.folder(),
+          console);
     }
     return ExitCode.of(finished.outcome().validity());
   }
 
   private Optional<String> repeatCommand(FinishedRun run) {
     return isRepeatable
-        ? Optional.of(new ShortRepeatCommand(extensions).of(run))
+        ? Optional.of(new ShortRepeatCommand(extensions).forRun(run))
         : Optional.empty();
   }
 
@@ -285,15 +296,16 @@ if (!canFallBack) {
                 describeFaults(test.faults()),
                 Durations.label(test.time()),
                 test.seed() + (runCount == 1 ? "" : " to " + (test.seed() + runCount - 1))));
-    Optional<String> scriptedLeader = test.faults().script().stream()
-        .flatMap(script -> script.inOrder().stream())
-        .flatMap(entry -> entry.leader().stream())
-        .findFirst();
-if (scriptedLeader.isPresent() && test.deployment().nodes() > 1) {
-            console.say(
-                "the script calls the leader %s; if another node leads, their faults are swapped"
-                    .formatted(scriptedLeader.get()));
-}
+    Optional<String> scriptedLeader =
+        test.faults().script().stream()
+            .flatMap(script -> script.entriesByStartTime().stream())
+            .flatMap(entry -> entry.leader().stream())
+            .findFirst();
+    if (scriptedLeader.isPresent() && test.deployment().nodes() > 1) {
+      console.say(
+          "the script calls the leader %s; if another node leads, their faults are swapped"
+              .formatted(scriptedLeader.get()));
+    }
   }
 
   private static String describeFaults(FaultSelection faults) {

@@ -37,66 +37,77 @@ record ScenarioReplay(Console console, Scenario scenario) {
   private static final int RUNS_MAX = 100;
 
   /** Repeats the scenario, prints the result, and returns the exit code. */
-  int run(RunRequest firstRequest, Optional<Integer> times)
+  int run(RunRequest firstRequest, Optional<Integer> requestedRuns)
       throws FileAccessException, ClusterFailed {
-    int count = times.orElseGet(this::requiredRuns);
+    int plannedRuns = requestedRuns.orElseGet(this::requiredRuns);
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
     // Spare runs make up for unknown verdicts, which would make git bisect skip the commit.
-    int spareRuns = times.isEmpty() ? count / 4 : 0;
-    RepeatedRuns runs = new RepeatedRuns(firstRequest, count + spareRuns, /* threads= */ 1, RunListener.NONE);
+    int spareRuns = requestedRuns.isEmpty() ? plannedRuns / 4 : 0;
+    RepeatedRuns runs =
+        new RepeatedRuns(firstRequest, plannedRuns + spareRuns, /* threads= */ 1, RunListener.NONE);
     ConsoleTestRun.handleCtrlC(
         new StatusLine(console, new RealTime()::nanos),
         "no further run begins",
         runs::stop,
         runs::abort);
     List<Validity> verdicts = new ArrayList<>();
-    List<List<Finding>> failures = new ArrayList<>();
+    List<List<Finding>> findingsByFailedRun = new ArrayList<>();
     List<List<NotTested>> notTested = new ArrayList<>();
     runs.run(result -> {
       console.say(
           "%3d of %d  %-16s %s"
               .formatted(
                   verdicts.size() + 1,
-                  Math.max(count, verdicts.size() + 1),
+                  Math.max(plannedRuns, verdicts.size() + 1),
                   result.report().map(VerdictLine::verdict).orElse("valid"),
                   Durations.readable(result.nanos())));
       // Print one report per kind of verdict.
       if (!verdicts.contains(result.validity())) {
         result
             .report()
-            .ifPresent(
-                report -> console.print(TerminalReport.brief(report, console.columns(), true)));
+            .ifPresent(report ->
+                console.print(
+                    TerminalReport.brief(report, console.columns(), /* isRepeatable= */ true)));
       }
       verdicts.add(result.validity());
       result
           .report()
           .map(report -> report.outcome().distinctFindings())
           .filter(findings -> !findings.isEmpty())
-          .ifPresent(failures::add);
+          .ifPresent(findingsByFailedRun::add);
       notTested.add(result.caseResult().notTested());
       // Stop once the finding has reproduced: further runs serve only to confirm a fix.
       boolean hasReproduced =
-          times.isEmpty()
+          requestedRuns.isEmpty()
               && verdicts.size() >= RUNS_MIN
-              && failures.stream().flatMap(List::stream).anyMatch(this::isRecordedFinding);
-      int conclusiveRuns = Collections.frequency(verdicts, Validity.VALID) + failures.size();
-if (hasReproduced || conclusiveRuns == count) {
+              && findingsByFailedRun.stream()
+                  .flatMap(List::stream)
+                  .anyMatch(this::isRecordedFinding);
+      int conclusiveRuns =
+          Collections.frequency(verdicts, Validity.VALID) + findingsByFailedRun.size();
+      if (hasReproduced || conclusiveRuns == plannedRuns) {
         runs.stop();
       }
     });
-    printResult(verdicts, failures, notTested);
-    return ExitCode.of(validity(verdicts, failures.isEmpty() ? count : verdicts.size()));
+    printResult(verdicts, findingsByFailedRun, notTested);
+    return ExitCode.of(
+        validity(verdicts, findingsByFailedRun.isEmpty() ? plannedRuns : verdicts.size()));
   }
 
   private void printResult(
-      List<Validity> verdicts, List<List<Finding>> failures, List<List<NotTested>> notTested) {
-    if (failures.isEmpty()) {
+      List<Validity> verdicts,
+      List<List<Finding>> findingsByFailedRun,
+      List<List<NotTested>> notTested) {
+    if (findingsByFailedRun.isEmpty()) {
       NotTestedText.briefLines(NotTested.commonTo(notTested), "the report of a run")
           .forEach(line -> console.say("  not tested  " + Paint.harmless(line)));
     }
     console.say(
-        summary(failures.size(), Collections.frequency(verdicts, Validity.VALID), verdicts.size()));
-    List<Finding> findings = failures.stream().flatMap(List::stream).toList();
+        summary(
+            findingsByFailedRun.size(),
+            Collections.frequency(verdicts, Validity.VALID),
+            verdicts.size()));
+    List<Finding> findings = findingsByFailedRun.stream().flatMap(List::stream).toList();
     if (findings.stream().noneMatch(this::isRecordedFinding)) {
       findings.stream()
           .map(Finding::title)
@@ -107,11 +118,12 @@ if (hasReproduced || conclusiveRuns == count) {
   }
 
   /** If the scenario names no finding, every finding matches. */
-private boolean isRecordedFinding(Finding finding) {
+  private boolean isRecordedFinding(Finding finding) {
     return scenario
         .finding()
         .map(recorded ->
-            recorded.equals(finding.fingerprint()) || recorded.equals(finding.symptomClass().fingerprint()))
+            recorded.equals(finding.fingerprint())
+                || recorded.equals(finding.symptomClass().fingerprint()))
         .orElse(true);
   }
 
@@ -134,7 +146,7 @@ private boolean isRecordedFinding(Finding finding) {
   }
 
   /** How many runs must pass to confirm a fix, given the recorded failure rate. */
-int requiredRuns() {
+  int requiredRuns() {
     return minFailureRate() == 0
         ? RUNS_MIN
         : Math.clamp(
@@ -154,18 +166,19 @@ int requiredRuns() {
     String unknownNote =
         valid == runs ? "" : "; %d ended as unknown, and prove nothing".formatted(runs - valid);
     if (scenario.failedRuns() == 0 || valid == 0) {
-  return counts + ": that says nothing about a fix" + unknownNote;
-}
-double chanceAllPass = Math.pow(1 - minFailureRate(), valid);
-BigDecimal percentRoundedUp = new BigDecimal(100 * chanceAllPass)
-                .round(new MathContext(1, RoundingMode.UP))
-                .max(new BigDecimal("0.01"));
-return String.format(
-            Locale.ROOT,
-            "%s: if the bug were still there, %d runs would pass with a chance of at most %s %%%s",
-            counts,
-            valid,
-            percentRoundedUp.toPlainString(),
-            unknownNote);
+      return counts + ": that says nothing about a fix" + unknownNote;
+    }
+    double chanceAllPass = Math.pow(1 - minFailureRate(), valid);
+    BigDecimal percentRoundedUp =
+        new BigDecimal(100 * chanceAllPass)
+            .round(new MathContext(1, RoundingMode.UP))
+            .max(new BigDecimal("0.01"));
+    return String.format(
+        Locale.ROOT,
+        "%s: if the bug were still there, %d runs would pass with a chance of at most %s %%%s",
+        counts,
+        valid,
+        percentRoundedUp.toPlainString(),
+        unknownNote);
   }
 }

@@ -75,7 +75,7 @@ public final class TraceCommand implements Callable<Integer> {
     BadArguments.unless(
         chosenEnd.orElse(Long.MAX_VALUE) > startNanos, "--to must be later than --from");
     RecordedRun recorded = RecordedRun.read(RunFolder.open(results.folder(), run));
-    TraceWindow window = TraceWriter.window(recorded, startNanos, chosenEnd);
+    TraceWindow window = TraceWriter.selectWindow(recorded, startNanos, chosenEnd);
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunTrace trace = buildTrace(recorded, window, status);
     long end = chosenEnd.orElse(trace.end());

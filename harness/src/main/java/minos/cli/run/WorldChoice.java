@@ -42,21 +42,26 @@ record WorldChoice(World world, String reason, boolean isUserChoice) {
       // The requested world may be the system's default: versioned stores default to processes.
       boolean isSystemDefault = requested.label().equals(system.defaultOptions().get("in"));
       return new WorldChoice(
-          requested, isSystemDefault ? requested.summary() : "as requested", true);
+          requested,
+          isSystemDefault ? requested.summary() : "as requested",
+          /* isUserChoice= */ true);
     }
     if (system.worlds().size() == 1 && system.worlds().stream().allMatch(World::isRemote)) {
       return of(system, system.worlds().iterator().next());
     }
-List<World> localWorldsByPreference = system.worlds().stream().filter(it -> !it.isRemote()).sorted().toList();
-Optional<String> obstacle = Optional.empty();
+    List<World> localWorldsByPreference =
+        system.worlds().stream().filter(it -> !it.isRemote()).sorted().toList();
+    Optional<String> obstacle = Optional.empty();
     for (World world : localWorldsByPreference) {
       if (!world.runsImages()) {
         return new WorldChoice(
-            world, obstacle.map("no containers: "::concat).orElse(world.summary()), false);
+            world,
+            obstacle.map("no containers: "::concat).orElse(world.summary()),
+            /* isUserChoice= */ false);
       }
       obstacle = whyUnavailable(system, world);
       if (obstacle.isEmpty()) {
-        return new WorldChoice(world, world.summary(), false);
+        return new WorldChoice(world, world.summary(), /* isUserChoice= */ false);
       }
     }
     throw new ClusterFailed(
@@ -65,7 +70,7 @@ Optional<String> obstacle = Optional.empty();
 
   /** Chooses the simulation because containers are not available. */
   static WorldChoice fallBackToSim(String obstacle) {
-    return new WorldChoice(World.SIM, "no containers: " + obstacle, false);
+    return new WorldChoice(World.SIM, "no containers: " + obstacle, /* isUserChoice= */ false);
   }
 
   /** Whether the run may fall back to the simulation if its containers fail to start. */

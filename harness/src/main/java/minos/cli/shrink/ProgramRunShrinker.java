@@ -32,7 +32,7 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
   /** Shrinks the run's first finding, and returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException {
-    List<Finding> findings = RecordedFailure.findings(recorded, workload, deadline);
+    List<Finding> findings = RecordedFailure.recheckFindings(recorded, workload, deadline);
     if (findings.isEmpty()) {
       console.complain(
           recorded.folder().path() + " has no violation, so there is nothing to shrink");
@@ -51,8 +51,10 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       ConsoleTestRun.handleCtrlC(
           progress.status(),
           "the smallest run that has failed is kept",
-          deadline::expireNow, /* abort= */ () -> {});
-      RecordedFailure.ShrinkOutcome shrunk = failure.shrink(false, tempFolder, deadline, progress);
+          deadline::expireNow,
+          /* abort= */ () -> {});
+      RecordedFailure.ShrinkOutcome shrunk =
+          failure.shrink(/* isForSuite= */ false, tempFolder, deadline, progress);
       RealTrials.Result<Optional<FinishedRun>> result = shrunk.result();
       progress.printSummary(result.smallest().schedule(), shrunk.runCount(), shrunk.isComplete());
       if (result.repeats() > 0) {
@@ -79,15 +81,17 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
 
   /** Saves and reports a run for each other finding that appeared during shrinking. */
   private void reportOtherFindings(
-      Map<String, FinishedRun> others, TemporaryResultsFolder tempFolder, Path original)
+      Map<String, FinishedRun> runsByFindingTitle, TemporaryResultsFolder tempFolder, Path original)
       throws FileAccessException {
-    for (Map.Entry<String, FinishedRun> other : others.entrySet()) {
+    for (Map.Entry<String, FinishedRun> other : runsByFindingTitle.entrySet()) {
       results.prepare(console);
       FinishedRun savedRun =
           tempFolder.moveToResults(
               other.getValue(), "Found while shrinking " + original + ".", results.folder());
       console.say("Another finding, the " + Paint.harmless(other.getKey()));
-      console.print(TerminalReport.brief(RunReportWriter.write(savedRun), console.columns(), true));
+      console.print(
+          TerminalReport.brief(
+              RunReportWriter.write(savedRun), console.columns(), /* isRepeatable= */ true));
       console.say("");
     }
   }
@@ -96,8 +100,11 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       FinishedRun savedRun, Finding targetFinding, RecordedFailure.ShrinkOutcome shrunk)
       throws FileAccessException {
     RealTrials.Result<?> result = shrunk.result();
-    Optional<String> fingerprint = targetFinding.hasSpecificSignature() ? Optional.of(targetFinding.fingerprint()) : Optional.empty();
-Scenario scenario = shrunk.scenario(fingerprint).orElseThrow();
+    Optional<String> fingerprint =
+        targetFinding.hasSpecificSignature()
+            ? Optional.of(targetFinding.fingerprint())
+            : Optional.empty();
+    Scenario scenario = shrunk.scenario(fingerprint).orElseThrow();
     savedRun.folder().write(Scenario.FILE, scenario.toJson());
     console.say("");
     console.say(
@@ -108,8 +115,9 @@ Scenario scenario = shrunk.scenario(fingerprint).orElseThrow();
                     : ", which failed in %d of %d runs"
                         .formatted(result.failedRepeats(), result.repeats())));
     scenario.description().forEach(line -> console.say("  " + line));
-    boolean followsLeader = result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent());
-if (followsLeader) {
+    boolean followsLeader =
+        result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent());
+    if (followsLeader) {
       console.say("Node names denote roles; another run may assign them to different nodes.");
     }
     if (result.failedRepeats() == 0) {

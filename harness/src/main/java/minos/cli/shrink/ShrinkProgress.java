@@ -75,15 +75,15 @@ final class ShrinkProgress implements RealTrials.Listener {
 
   @Override
   public void onWaiting(int activeRuns) {
-    String runs =
+    String waitingText =
         "%s under way, %s left"
             .formatted(
                 ScheduleSizeText.pluralize(activeRuns, "run"),
                 Durations.readable(Math.max(0, deadline.remainingNanos())));
     if (console.live()) {
-      status.at(runs, /* progress= */ "");
+      status.at(waitingText, /* progress= */ "");
     } else if (nanosSinceLastLine() >= SILENCE_MAX_NANOS) {
-      printLine("%8s  %s".formatted(elapsed(), runs));
+      printLine("%8s  %s".formatted(elapsed(), waitingText));
     }
   }
 
@@ -110,10 +110,10 @@ final class ShrinkProgress implements RealTrials.Listener {
   }
 
   private long nanosSinceLastLine() {
-  return nanosLeftAtLastLine - deadline.remainingNanos();
-}
+    return nanosLeftAtLastLine - deadline.remainingNanos();
+  }
 
-String elapsed() {
+  String elapsed() {
     return Durations.readable(deadline.budgetNanos() - deadline.remainingNanos());
   }
 }

@@ -62,15 +62,20 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
     RunnableTest baseTest = new RunnableTest(recorded.info().test(), workload, system);
     results.prepare(console);
     // Save the other findings first, so that "latest" points to the smallest run.
-    for (var other : reproducer.otherFailures().entrySet()) {
+    for (var otherFailure : reproducer.otherFailures().entrySet()) {
       FinishedRun savedRun =
           new RunExecution(
-                  request(baseTest, other.getValue().schedule(), other.getValue().detector()),
+                  request(
+                      baseTest,
+                      otherFailure.getValue().schedule(),
+                      otherFailure.getValue().detector()),
                   RunListener.NONE)
               .execute()
               .markAsShrunk("Found while shrinking " + original + ".");
-      console.say("Another finding, the " + Paint.harmless(other.getKey()));
-      console.print(TerminalReport.brief(RunReportWriter.write(savedRun), console.columns(), true));
+      console.say("Another finding, the " + Paint.harmless(otherFailure.getKey()));
+      console.print(
+          TerminalReport.brief(
+              RunReportWriter.write(savedRun), console.columns(), /* isRepeatable= */ true));
       console.say("");
     }
     ConsoleTestRun consoleRun = new ConsoleTestRun(console);
@@ -84,14 +89,15 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
 
   /**
    * Reproduces the recorded failure. The faults of the dense schedule replay only approximately, so
-   * if such a run has a counterexample, further seeds are tried until one shows a violation in the history.
+   * if such a run has a counterexample, further seeds are tried until one shows a violation in the
+   * history.
    */
   private Optional<FailureReproducer.Reproduction> reproduce(
       RecordedRun recorded, Workload workload, SystemUnderTest system) throws FileAccessException {
     Test test = recorded.info().testWithActualTime();
     History history = recorded.history();
     List<FaultScript.Entry> faults = recorded.faults();
-    LongFunction<Optional<FailureReproducer.Reproduction>> withSeed =
+    LongFunction<Optional<FailureReproducer.Reproduction>> reproduceAtSeedOffset =
         offset ->
             FailureReproducer.reproduce(
                 test.withSeed(test.seed() + offset),
@@ -100,23 +106,25 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
                 workload,
                 system,
                 deadline::hasExpired);
-    Optional<FailureReproducer.Reproduction> first = withSeed.apply(0);
-    boolean triesExtraSeeds = test.faults().timing().isDense()
-        && Files.exists(recorded.folder().path().resolve(RunReport.COUNTEREXAMPLE_FILE));
-if (!triesExtraSeeds) {
-      return first;
+    Optional<FailureReproducer.Reproduction> withRecordedSeed = reproduceAtSeedOffset.apply(0);
+    boolean triesExtraSeeds =
+        test.faults().timing().isDense()
+            && Files.exists(recorded.folder().path().resolve(RunReport.COUNTEREXAMPLE_FILE));
+    if (!triesExtraSeeds) {
+      return withRecordedSeed;
     }
     return Stream.concat(
-            Stream.of(first), LongStream.rangeClosed(1, EXTRA_SEED_COUNT).mapToObj(withSeed))
+            Stream.of(withRecordedSeed),
+            LongStream.rangeClosed(1, EXTRA_SEED_COUNT).mapToObj(reproduceAtSeedOffset))
         .flatMap(Optional::stream)
         .filter(it -> it.reproducer().detector() == BugDetector.HISTORY)
         .findFirst()
-        .or(() -> first);
+        .or(() -> withRecordedSeed);
   }
 
   private RunRequest request(RunnableTest baseTest, RunSchedule schedule, BugDetector detector) {
     boolean needsNodeChecks = detector != BugDetector.HISTORY;
-Test test = schedule.toTest(baseTest.test()).withNodeChecks(needsNodeChecks);
+    Test test = schedule.toTest(baseTest.test()).withNodeChecks(needsNodeChecks);
     return RunRequest.of(test, baseTest.workload(), baseTest.system(), results.folder());
   }
 
@@ -135,7 +143,7 @@ Test test = schedule.toTest(baseTest.test()).withNodeChecks(needsNodeChecks);
             new SimulatedTrials(
                 reproducer, deadline::hasExpired, Runtime.getRuntime().availableProcessors()),
             reproducer.system().tellsWhoLeads(),
-            false,
+            /* isNodeCountFixed= */ false,
             (reduction, before, after, trials) ->
                 console.say(
                     "%8s  %-13s  %s"

@@ -35,9 +35,9 @@ final class CaseAttempts {
   }
 
   /**
-   * Whether to run a case again. A run outside the simulation is retried after an error or an unknown verdict, up to
-   * the retry limit. A case that missed its expected bug is also retried, since the bug may be
-   * flaky.
+   * Whether to run a case again. A run outside the simulation is retried after an error or an
+   * unknown verdict, up to the retry limit. A case that missed its expected bug is also retried,
+   * since the bug may be flaky.
    *
    * <p>A crash or similar store failure is not retried, since a passing retry would hide it.
    */
@@ -65,27 +65,31 @@ final class CaseAttempts {
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = config.matcher();
     if (matcher.reproducesFinding(testCase, runs.getLast())) {
-  return false;
-}
-boolean failsSuite = runs.getLast().occurrences().stream()
+      return false;
+    }
+    boolean failsSuite =
+        runs.getLast().occurrences().stream()
             .anyMatch(it -> matcher.quarantineOf(testCase, it).isEmpty());
-int passed = CaseReport.countValid(runs);
-int notPassed = runs.size() - passed;
-return !failsSuite && passed < testCase.attemptLimit() && notPassed <= passed + config.suite().retries();
+    int passed = CaseReport.countValid(runs);
+    int notPassed = runs.size() - passed;
+    return !failsSuite
+        && passed < testCase.attemptLimit()
+        && notPassed <= passed + config.suite().retries();
   }
 
   /** The case with the seed of its next attempt. */
   SuiteCase nextAttempt(int index) {
     SuiteCase testCase = config.cases().get(index);
     // A retry after an error or an unknown verdict keeps its seed, unless the case is a replay.
-int usedSeeds = testCase.replay().isPresent()
+    int usedSeeds =
+        testCase.replay().isPresent()
             ? attempts(index).size()
             : CaseReport.countValid(attempts(index));
-return testCase.forNextAttempt(usedSeeds);
+    return testCase.forNextAttempt(usedSeeds);
   }
 
   /** The report of a case after its last attempt. */
   CaseReport report(int index) {
-    return config.matcher().report(config.cases().get(index), attempts(index));
+    return config.matcher().caseReport(config.cases().get(index), attempts(index));
   }
 }

@@ -109,7 +109,7 @@ public final class CaseParser {
 
   private static void requireRunnable(ResolvedRun run) throws BadArguments {
     SystemUnderTest system = run.system();
-    World world = run.options().get(RunOptions.IN);
+    World world = run.options().get(RunOptions.WORLD);
     BadArguments.unless(
         system.worlds().contains(world),
         system.name() + " does not run in " + world.label() + "; change 'in'");
@@ -119,7 +119,7 @@ public final class CaseParser {
             .formatted(system.name()));
     if (world.hasVirtualTime()) {
       // Throws if the simulation does not support an option or a fault.
-Test unused = run.toTest(world, /* seed= */ 0);
+      Test unused = run.toTest(world, /* seed= */ 0);
     }
   }
 }

@@ -24,15 +24,19 @@ final class CasePrerequisiteCheck {
 
   /** Returns, in one line, why the case cannot run; empty if it can. */
   Optional<String> whyUnavailable(SuiteCase testCase) {
-    String cacheKey = String.join(
-            " ", testCase.classname(), testCase.groupName(), testCase.option(SuiteCase.FAULTS));
-return obstaclesByTest.computeIfAbsent(cacheKey, key -> findObstacle(testCase));
+    String cacheKey =
+        String.join(
+            " ",
+            testCase.systemAndWorkloadId(),
+            testCase.groupName(),
+            testCase.option(SuiteCase.FAULTS));
+    return obstaclesByTest.computeIfAbsent(cacheKey, key -> findObstacle(testCase));
   }
 
   private Optional<String> findObstacle(SuiteCase testCase) {
     try {
       ResolvedRun resolved = parser.resolve(testCase);
-      World world = resolved.options().get(RunOptions.IN);
+      World world = resolved.options().get(RunOptions.WORLD);
       Optional<String> worldObstacle =
           obstaclesByWorld.computeIfAbsent(
               testCase.option(SuiteCase.SYSTEM) + " " + testCase.option(SuiteCase.WORLD),
@@ -48,8 +52,11 @@ return obstaclesByTest.computeIfAbsent(cacheKey, key -> findObstacle(testCase));
     }
   }
 
-  /** Why the store guarantees nothing under one of the test's faults; empty if there is no such fault. */
-private static Optional<String> noGuaranteeReason(Test test, SystemUnderTest system) {
+  /**
+   * Why the store guarantees nothing under one of the test's faults; empty if there is no such
+   * fault.
+   */
+  private static Optional<String> noGuaranteeReason(Test test, SystemUnderTest system) {
     return test.faults().resolve(FaultSupport.of(system, test.deployment())).stream()
         .flatMap(fault -> system.promisesNothingUnder(fault.family().label()).stream())
         .findFirst();

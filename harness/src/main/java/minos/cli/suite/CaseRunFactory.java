@@ -37,7 +37,7 @@ final class CaseRunFactory {
   private final Path results;
   private final SuiteFolder folder;
   private final boolean hasNamedEngines;
-  private final Map<String, StoreMemory> memories = new HashMap<>();
+  private final Map<String, StoreMemory> memoriesByStore = new HashMap<>();
   private final Deque<String> freeEngines;
   private final Map<Integer, String> enginesInUse = new HashMap<>();
   private final CasePrerequisiteCheck prerequisites;
@@ -78,13 +78,13 @@ final class CaseRunFactory {
   /** Whether another cluster of the case's store can run on this machine at the same time. */
   boolean canRunInParallel(SuiteCase testCase) throws BadArguments {
     ResolvedRun resolved = parser.parse(testCase);
-    return resolved.system().runsSideBySide(resolved.options().get(RunOptions.IN));
+    return resolved.system().runsSideBySide(resolved.options().get(RunOptions.WORLD));
   }
 
   CaseRun create(int index, SuiteCase testCase, List<CaseRunResult> earlierAttempts)
       throws FileAccessException, BadArguments {
     boolean runsInThisProcess = testCase.isSimulated() || !hasNamedEngines;
-if (runsInThisProcess) {
+    if (runsInThisProcess) {
       return new LocalCaseRun(
           request(testCase, earlierAttempts),
           memoryOf(testCase.store()),
@@ -106,7 +106,7 @@ if (runsInThisProcess) {
     long seed = Long.parseLong(testCase.option(SuiteCase.SEED));
     RunRequest request =
         resolved
-            .toRequest(resolved.options().get(RunOptions.IN), seed, results)
+            .toRequest(resolved.options().get(RunOptions.WORLD), seed, results)
             .withKnossos(knossos);
     // A retry may omit faults that damage files, unless they could trigger the bug it looks for.
     boolean mustKeepFaults =
@@ -134,7 +134,7 @@ if (runsInThisProcess) {
   }
 
   private StoreMemory memoryOf(String store) {
-    return memories.computeIfAbsent(store, any -> new StoreMemory());
+    return memoriesByStore.computeIfAbsent(store, any -> new StoreMemory());
   }
 
   /** Makes the Docker engine of a finished run available for the next. */
@@ -146,8 +146,9 @@ if (runsInThisProcess) {
   }
 
   /**
-   * Avoids known bugs: for each bug, removes from the case one of the fault groups that together trigger it, as long as some faults
-   * remain. The seed picks the group, so other seeds still test it.
+   * Avoids known bugs: for each bug, removes from the case one of the fault groups that together
+   * trigger it, as long as some faults remain. The seed picks the group, so other seeds still test
+   * it.
    */
   SuiteCase withoutTriggers(List<List<String>> triggers, SuiteCase testCase) {
     if (testCase.option(SuiteCase.FAULTS).isEmpty()
@@ -162,9 +163,9 @@ if (runsInThisProcess) {
               SuiteCase.FAULTS,
               ExcludedFaults.appendExclusion(reduced.option(SuiteCase.FAULTS), group));
       boolean canStillRun = prerequisites.whyUnavailable(candidate).isEmpty();
-if (canStillRun) {
-  reduced = candidate;
-}
+      if (canStillRun) {
+        reduced = candidate;
+      }
     }
     return reduced;
   }

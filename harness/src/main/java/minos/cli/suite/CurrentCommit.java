@@ -53,7 +53,7 @@ record CurrentCommit(String hash) {
 
   private static Optional<CurrentCommit> parse(String text) {
     boolean isCommitHash = text.matches("\\p{XDigit}{40,64}");
-return isCommitHash ? Optional.of(new CurrentCommit(text)) : Optional.empty();
+    return isCommitHash ? Optional.of(new CurrentCommit(text)) : Optional.empty();
   }
 
   /**

@@ -32,20 +32,23 @@ import minos.suite.triage.Triage;
  */
 record FindingsFolder(Path path, boolean isExplicit) {
   private static final String README = "README.md";
+
   /** Matches {@code /home/ci/src/} in {@code /home/ci/src/log.c:7}; group 1 is {@code /home}. */
-private static final Pattern ABSOLUTE_FOLDER =
+  private static final Pattern ABSOLUTE_FOLDER =
       Pattern.compile("(?<![\\w.:/])(/[\\w.@+-]+)/(?:[\\w.@+/-]*/)?");
 
   /** Reads the findings. Rejects a damaged file, since overwriting it would lose its history. */
   FindingMemory read() throws BadArguments {
-    Path existing = path.toAbsolutePath();
-    while (!Files.exists(existing)) {
-      existing = Objects.requireNonNull(existing.getParent());
+    Path nearestExisting = path.toAbsolutePath();
+    while (!Files.exists(nearestExisting)) {
+      nearestExisting = Objects.requireNonNull(nearestExisting.getParent());
     }
     if (isExplicit) {
-BadArguments.unless(Files.isDirectory(existing) && Files.isWritable(existing),
-        "--findings %s: %s is not a writable folder; name another".formatted(path, existing));
-}
+      BadArguments.unless(
+          Files.isDirectory(nearestExisting) && Files.isWritable(nearestExisting),
+          "--findings %s: %s is not a writable folder; name another"
+              .formatted(path, nearestExisting));
+    }
 
     try {
       List<TrackedFinding> findings = new ArrayList<>();
@@ -65,7 +68,7 @@ BadArguments.unless(Files.isDirectory(existing) && Files.isWritable(existing),
   private static Optional<TrackedFinding> read(Path folder) throws FileAccessException {
     String name = folder.getFileName().toString();
     boolean isFingerprint = name.matches("[0-9a-f]{8}");
-if (!isFingerprint) {
+    if (!isFingerprint) {
       return Optional.empty();
     }
     Optional<TrackedFinding> finding =
@@ -78,7 +81,7 @@ if (!isFingerprint) {
     }
     Path file = folder.resolve(Scenario.FILE);
     Optional<Scenario> scenario = Files.exists(file) ? Scenario.readFile(file) : Optional.empty();
-    return finding.map(it -> it.with(it.example().with(scenario)));
+    return finding.map(it -> it.with(it.example().withScenario(scenario)));
   }
 
   /**
@@ -87,7 +90,8 @@ if (!isFingerprint) {
   SuiteReport recordNight(SuiteReport report) throws BadArguments, FileAccessException {
     FindingMemory before = read();
     Triage.Result result =
-        Triage.of(before, report, isExplicit ? Optional.of(path.toString()) : Optional.empty());
+        Triage.classify(
+            before, report, isExplicit ? Optional.of(path.toString()) : Optional.empty());
     if (report.request().shard().isPresent()) {
       return result.report();
     }
@@ -101,7 +105,8 @@ if (!isFingerprint) {
       }
     }
     new RunFolder(path)
-        .write(StoredJsonFormat.NIGHTS.fileName(), FindingJson.of(result.memory().passedRuns()));
+        .write(
+            StoredJsonFormat.NIGHTS.fileName(), FindingJson.format(result.memory().passedRuns()));
     return result.report();
   }
 
@@ -114,7 +119,7 @@ if (!isFingerprint) {
       folder.write(Scenario.FILE, example.scenario().get().toJson());
     }
     folder.write(README, IssueText.of(finding, relativize(path.toString())));
-    folder.write(StoredJsonFormat.FINDING.fileName(), FindingJson.of(finding));
+    folder.write(StoredJsonFormat.FINDING.fileName(), FindingJson.format(finding));
   }
 
   /**

@@ -84,13 +84,13 @@ final class KubernetesJobOptions {
   List<Path> submit(
       String suiteFile, SuitePlan plan, ParseResult commandLine, Path localFolder, Console console)
       throws BadArguments, ClusterFailed, IOException {
-    boolean hasKubernetesCases = plan.cases().stream()
-                .anyMatch(
-                    testCase -> testCase.option(SuiteCase.WORLD).equals(World.KUBERNETES.label()));
-SubmittedJob.Request request =
+    boolean hasKubernetesCases =
+        plan.cases().stream()
+            .anyMatch(
+                testCase -> testCase.option(SuiteCase.WORLD).equals(World.KUBERNETES.label()));
+    SubmittedJob.Request request =
         new SubmittedJob.Request(
-            jobYaml(suiteFile, plan, commandLine),
-            inputFiles(suiteFile, plan), hasKubernetesCases);
+            jobYaml(suiteFile, plan, commandLine), inputFiles(suiteFile, plan), hasKubernetesCases);
     Optional<String> obstacle = Kubectl.unavailableReason();
     if (obstacle.isPresent()) {
       throw new ClusterFailed("cannot submit the job: " + obstacle.get());
@@ -146,9 +146,9 @@ SubmittedJob.Request request =
         plan.cases().stream()
             .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label()))
             .count();
-    List<Integer> exitCodesWithoutRetry = List.of(ExitCode.INVALID, ExitCode.UNKNOWN, ExitCode.BAD_ARGUMENTS);
-return new KubernetesJob(plan.suite(), pods, arguments, exitCodesWithoutRetry,
-            dockerCases)
+    List<Integer> exitCodesWithoutRetry =
+        List.of(ExitCode.INVALID, ExitCode.UNKNOWN, ExitCode.BAD_ARGUMENTS);
+    return new KubernetesJob(plan.suite(), pods, arguments, exitCodesWithoutRetry, dockerCases)
         .yaml();
   }
 
@@ -168,7 +168,7 @@ return new KubernetesJob(plan.suite(), pods, arguments, exitCodesWithoutRetry,
       return List.of();
     }
     boolean isFlag = option.arity().max() == 0;
-if (isFlag) {
+    if (isFlag) {
       return List.of(name);
     }
     List<String> arguments = new ArrayList<>();

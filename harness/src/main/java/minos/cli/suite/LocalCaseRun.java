@@ -59,7 +59,7 @@ final class LocalCaseRun implements CaseRun {
       // Shorten the repeat command only for failed cases; the others never print it.
       return result.ending() == CaseRunResult.Ending.VALID
           ? result
-          : result.withCommand(repeatCommands.of(finished));
+          : result.withCommand(repeatCommands.forRun(finished));
     } catch (ClusterFailed | RuntimeException e) {
       return CaseRunResultFactory.of(e, clock.nanos() - startNanos);
     }

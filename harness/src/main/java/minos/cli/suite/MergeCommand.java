@@ -83,10 +83,12 @@ public final class MergeCommand implements Callable<Integer> {
     List<SuiteReport> shardReports = new ArrayList<>();
     for (Path shard : shardFolders) {
       CiReportFolder report = new CiReportFolder(shard);
-      SuiteFolder suite = report.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard);
-shardReports.add(suite.read());
+      SuiteFolder suite =
+          report.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard);
+      shardReports.add(suite.read());
     }
-    SuiteReport merged = ArgumentChecks.parseOrReject(/* prefix= */ "", () -> ShardMerger.merge(shardReports));
+    SuiteReport merged =
+        ArgumentChecks.parseOrReject(/* prefix= */ "", () -> ShardMerger.merge(shardReports));
     results.prepare(console);
     SuiteReport withFindings =
         findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
@@ -116,7 +118,7 @@ shardReports.add(suite.read());
         if (attempt.folder().isPresent()) {
           Path run = from.resolve(attempt.folder().get()).normalize();
           boolean isInsideShard = run.startsWith(from.normalize());
-if (isInsideShard && Files.isDirectory(run)) {
+          if (isInsideShard && Files.isDirectory(run)) {
             CiReportFolder.copy(run, results.folder().resolve(attempt.folder().get()));
           }
         }

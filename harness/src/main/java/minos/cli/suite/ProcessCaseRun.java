@@ -19,7 +19,7 @@ import minos.time.WallClock;
 
 /** Runs a case in a process of its own, so that it can have its own Docker engine. */
 final class ProcessCaseRun implements CaseRun {
-private static final String ERROR_PREFIX = "minos: ";
+  private static final String ERROR_PREFIX = "minos: ";
   private final SuiteCase testCase;
   private final List<String> moreArguments;
   private final Path results;
@@ -56,7 +56,7 @@ private static final String ERROR_PREFIX = "minos: ";
       Process process = start(resultFile);
       child = Optional.of(process);
       // stop() may have been called while the process was starting.
-if (stopped) {
+      if (stopped) {
         process.destroy();
       }
       int exitCode = process.waitFor();
@@ -127,9 +127,11 @@ if (stopped) {
 
   private String lastError(int exitCode) throws IOException {
     try (Stream<String> lines = Files.lines(log)) {
-      String last = lines.filter(line -> line.startsWith(ERROR_PREFIX)).reduce("", (earlier, later) -> later);
+      String last =
+          lines.filter(line -> line.startsWith(ERROR_PREFIX)).reduce("", (earlier, later) -> later);
       return "No verdict, exit code %d: %s"
-          .formatted(exitCode, last.isEmpty() ? "see " + log : last.substring(ERROR_PREFIX.length()));
+          .formatted(
+              exitCode, last.isEmpty() ? "see " + log : last.substring(ERROR_PREFIX.length()));
     }
   }
 

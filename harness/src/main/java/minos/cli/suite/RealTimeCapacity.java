@@ -8,7 +8,9 @@ import java.util.function.LongSupplier;
 import minos.time.RealTime;
 
 /**
- * Decides whether another real-time (not simulated) case can start beside the running ones. Clusters are mostly idle, so several can share a processor. But a cluster that is starved of CPU holds elections that no fault has caused.
+ * Decides whether another real-time (not simulated) case can start beside the running ones.
+ * Clusters are mostly idle, so several can share a processor. But a cluster that is starved of CPU
+ * holds elections that no fault has caused.
  */
 final class RealTimeCapacity {
   private static final int RUNS_PER_PROCESSOR = 2;
@@ -20,7 +22,8 @@ final class RealTimeCapacity {
 
   /**
    * A store that needs this many CPU samples to start is slow, and gets only one run per processor.
-   * Such a store, often a JVM, also burns CPU on each restart, and samples between faults miss that.
+   * Such a store, often a JVM, also burns CPU on each restart, and samples between faults miss
+   * that.
    */
   private static final int SLOW_START_SAMPLES = 5;
 
@@ -62,9 +65,9 @@ final class RealTimeCapacity {
     if (fixedLimit.isPresent()) {
       return running < fixedLimit.getAsInt();
     }
-if (running == 0) {
-  return true;
-}
+    if (running == 0) {
+      return true;
+    }
 
     if (clock.getAsLong() - sampledAt < SAMPLE_INTERVAL_NANOS) {
       return false;
@@ -73,7 +76,7 @@ if (running == 0) {
     trackStartupTime(isSteady);
     // A sample is meaningless if a cluster was starting during it.
     boolean isSampleUsable = isSteady && wasSteady && load >= 0;
-boolean hasCapacity = canShare && isSampleUsable && load < CPU_LOAD_MAX && running < runsMax();
+    boolean hasCapacity = canShare && isSampleUsable && load < CPU_LOAD_MAX && running < runsMax();
     sampledAt = clock.getAsLong();
     wasSteady = isSteady && !hasCapacity; // an admitted case starts during the next sample
     if (hasCapacity) {

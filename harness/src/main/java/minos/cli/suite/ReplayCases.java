@@ -44,13 +44,17 @@ record ReplayCases(
 
   private static final List<RunOption<?>> INHERITED_OPTIONS =
       List.of(
-          RunOptions.SYSTEM, RunOptions.PROGRAM, RunOptions.IN, RunOptions.IMAGE, RunOptions.HOSTS);
+          RunOptions.SYSTEM,
+          RunOptions.PROGRAM,
+          RunOptions.WORLD,
+          RunOptions.IMAGE,
+          RunOptions.HOSTS);
 
   /**
    * Returns the replay cases, open findings first. Ties go to the finding with the fewest replays
    * in its latest nightly run.
    */
-  List<SuiteCase> of(FindingMemory memory, Optional<SuiteShard> shard)
+  List<SuiteCase> create(FindingMemory memory, Optional<SuiteShard> shard)
       throws BadArguments, FileAccessException {
     List<TrackedFinding> findings =
         memory.findings().stream()
@@ -61,18 +65,18 @@ record ReplayCases(
             .toList();
     List<SuiteCase> cases = new ArrayList<>();
     for (TrackedFinding finding : findings) {
-      cases.addAll(of(finding));
+      cases.addAll(create(finding));
     }
     SuitePlan all = new SuitePlan(plan.suite(), cases);
     return shard.map(all::of).orElse(all).cases();
   }
 
-  private List<SuiteCase> of(TrackedFinding finding) throws BadArguments, FileAccessException {
+  private List<SuiteCase> create(TrackedFinding finding) throws BadArguments, FileAccessException {
     Scenario scenario = finding.example().scenario().orElseThrow();
     Deployment recorded = scenario.test().deployment();
     // The replay inherits options from a case in the same world, preferably with the same flaws.
-SuiteCase templateCase =
-        casesOf(finding)
+    SuiteCase templateCase =
+        regularCasesOfStore(finding)
             .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(recorded.world().label()))
             .max(Comparator.comparing(testCase -> flaws(testCase).equals(recorded.flaws())))
             .orElse(null);
@@ -81,13 +85,16 @@ SuiteCase templateCase =
     }
     List<SuiteCase> cases = new ArrayList<>();
     cases.add(
-        asCase(finding, scenario, templateCase, false).withAttemptLimit(replayCount(finding)));
+        asCase(finding, scenario, templateCase, /* isWeakened= */ false)
+            .withAttemptLimit(replayCount(finding)));
     // Also replay with plain kills. That distinguishes a missing fsync from a store that loses all
-// its data on restart.
+    // its data on restart.
     Scenario weaker = withPlainKills(scenario);
     boolean hasKnownTrigger = finding.key().trigger().isPresent();
-if (finding.isOpen() && hasKnownTrigger && !weaker.faultGroups().equals(scenario.faultGroups())) {
-      cases.add(asCase(finding, weaker, templateCase, true));
+    if (finding.isOpen()
+        && hasKnownTrigger
+        && !weaker.faultGroups().equals(scenario.faultGroups())) {
+      cases.add(asCase(finding, weaker, templateCase, /* isWeakened= */ true));
     }
     return cases;
   }
@@ -106,7 +113,7 @@ if (finding.isOpen() && hasKnownTrigger && !weaker.faultGroups().equals(scenario
     Optional<FaultScript> weaker =
         script.map(
             it -> new FaultScript(it.source(), WeakerFaults.withKills(it.entries()), it.repeats()));
-    return scenario.with(scenario.test().with(faults.withScript(weaker)));
+    return scenario.withTest(scenario.test().with(faults.withScript(weaker)));
   }
 
   private static int replayCount(TrackedFinding finding) {
@@ -125,14 +132,18 @@ if (finding.isOpen() && hasKnownTrigger && !weaker.faultGroups().equals(scenario
     Deployment recorded = test.deployment();
     Deployment stripped =
         new Deployment(
-                recorded.system(), recorded.world(), recorded.nodes(), flaws(templateCase), /* image= */ "")
+                recorded.system(),
+                recorded.world(),
+                recorded.nodes(),
+                flaws(templateCase),
+                /* image= */ "")
             .apart(recorded.latency())
             .inSwarm(recorded.swarm())
             .numberedFrom(recorded.firstNode())
             .with(recorded.roles(), /* values= */ Map.of());
     String name = "scenario of " + finding.fingerprint() + (isWeakened ? " with plain kills" : "");
     String file = name.replace(' ', '-') + ".json";
-    folder.folder().write(file, scenario.with(test.with(stripped)).toJson());
+    folder.folder().write(file, scenario.withTest(test.with(stripped)).toJson());
     RunDescription run =
         RunDescription.EMPTY
             .with(RunOptions.FAULT_SCRIPT, folder.path().resolve(file))
@@ -153,7 +164,8 @@ if (finding.isOpen() && hasKnownTrigger && !weaker.faultGroups().equals(scenario
             name + " [seed " + test.seed() + "]",
             optionValues,
             SuiteCase.Expectation.VALID,
-            true, /* location= */ finding.fingerprint() + "/" + Scenario.FILE)
+            /* isOptional= */ true,
+            /* location= */ finding.fingerprint() + "/" + Scenario.FILE)
         .withStoreName(finding.store())
         .withReplay(Optional.of(new SuiteCase.Replay(finding.fingerprint(), isWeakened)))
         .withVariables(variables(finding, recorded, templateCase))
@@ -166,22 +178,23 @@ if (finding.isOpen() && hasKnownTrigger && !weaker.faultGroups().equals(scenario
    */
   private Map<String, String> variables(
       TrackedFinding finding, Deployment recorded, SuiteCase templateCase) throws BadArguments {
-    Map<String, String> common = new HashMap<>(templateCase.variables());
+    Map<String, String> sharedByAllCases = new HashMap<>(templateCase.variables());
     Map<String, List<String>> varied = parser.suiteSettings(templateCase).variedVariables();
-    common.keySet().removeAll(varied.keySet());
-    casesOf(finding)
-        .forEach(testCase -> common.entrySet().retainAll(testCase.variables().entrySet()));
+    sharedByAllCases.keySet().removeAll(varied.keySet());
+    regularCasesOfStore(finding)
+        .forEach(
+            testCase -> sharedByAllCases.entrySet().retainAll(testCase.variables().entrySet()));
     Map<String, String> values = new TreeMap<>(recorded.variables());
     values.keySet().retainAll(parser.system(templateCase).variables().keySet());
     // Replace values that the store no longer offers, so that removing a buggy one counts as a fix.
     varied.forEach((name, offered) ->
         values.computeIfPresent(
             name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));
-    values.putAll(common);
+    values.putAll(sharedByAllCases);
     return values;
   }
 
-  private Stream<SuiteCase> casesOf(TrackedFinding finding) {
+  private Stream<SuiteCase> regularCasesOfStore(TrackedFinding finding) {
     return plan.cases().stream()
         .filter(testCase ->
             testCase.store().equals(finding.store())

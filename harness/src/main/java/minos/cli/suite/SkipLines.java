@@ -26,7 +26,10 @@ final class SkipLines {
     for (String reason : reasons.stream().sorted().toList()) {
       Matcher parts = REFUSED_OPTION.matcher(reason);
       boolean hasValue = parts.matches();
-      Cause cause = hasValue ? new Cause(parts.group("prefix"), parts.group("suffix")) : new Cause(reason, "");
+      Cause cause =
+          hasValue
+              ? new Cause(parts.group("prefix"), parts.group("suffix"))
+              : new Cause(reason, "");
       valuesByCause
           .computeIfAbsent(cause, any -> new ArrayList<>())
           .add(hasValue ? parts.group("value") : "");

@@ -35,7 +35,7 @@ final class StoreOverrideOptions {
                   + " exec."),
           RunOptions.IMAGE,
           RunOptions.WORKLOAD.help("Run all cases with this workload instead of the file's."),
-          RunOptions.IN.help(
+          RunOptions.WORLD.help(
               "Where to run all cases (default: as in the file, if the system runs there)."),
           RunOptions.HOSTS,
           RunOptions.NODES.help("Run all cases with this number of nodes instead of the file's."),
@@ -53,20 +53,21 @@ final class StoreOverrideOptions {
       return StoreOverride.NONE;
     }
     RunDescription userOptions = runOptions.values();
-    boolean isOtherSystem = userOptions.has(RunOptions.SYSTEM);
+    boolean overridesSystem = userOptions.has(RunOptions.SYSTEM);
     BadArguments.unless(
-        isOtherSystem || !userOptions.has(RunOptions.PROGRAM),
+        overridesSystem || !userOptions.has(RunOptions.PROGRAM),
         "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
     HostsOption.validated(userOptions);
     // Make --in explicit if --hosts implies it.
-userOptions =
+    userOptions =
         userOptions.world().isPresent()
-            ? userOptions.with(RunOptions.IN, userOptions.world().get())
+            ? userOptions.with(RunOptions.WORLD, userOptions.world().get())
             : userOptions;
-    if (!isOtherSystem) {
+    if (!overridesSystem) {
       return new StoreOverride(
           toOrderedMap(userOptions),
-          Stream.of(World.values()).map(World::label).toList(), /* fixedNodeCount= */ Optional.empty());
+          Stream.of(World.values()).map(World::label).toList(),
+          /* fixedNodeCount= */ Optional.empty());
     }
     SystemUnderTest system =
         parser.system(userOptions.get(RunOptions.SYSTEM), userOptions.get(RunOptions.PROGRAM));

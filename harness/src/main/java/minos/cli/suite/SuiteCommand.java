@@ -279,16 +279,16 @@ public final class SuiteCommand implements Callable<Integer> {
     } else if (findingsFolder.isExplicit()) {
       cases.addAll(
           new ReplayCases(loaded.plan(), loaded.quarantine(), parser, folder)
-              .of(pastFindings, request.shard()));
+              .create(pastFindings, request.shard()));
     }
-    SuiteReport baseReport = resumedFolder.isPresent()
-                ? folder.read().withBudget(Optional.ofNullable(budget))
-                : emptyReport(request, now);
-SuiteReport initialReport = baseReport.with(
-                cases.stream()
-                    .map(testCase -> CaseReport.notRun(testCase, "not started yet"))
-                    .toList(),
-                FindingSummary.of(commit, loaded.quarantine()));
+    SuiteReport baseReport =
+        resumedFolder.isPresent()
+            ? folder.read().withBudget(Optional.ofNullable(budget))
+            : emptyReport(request, now);
+    SuiteReport initialReport =
+        baseReport.with(
+            cases.stream().map(testCase -> CaseReport.notRun(testCase, "not started yet")).toList(),
+            FindingSummary.of(commit, loaded.quarantine()));
     CaseRunFactory runFactory =
         new CaseRunFactory(
             parser, secondOpinion, Optional.ofNullable(knossos), results.folder(), folder, engines);
@@ -298,7 +298,7 @@ SuiteReport initialReport = baseReport.with(
       printHeader(initialReport, attempts, resumedFolder);
       folder.writeInitial(initialReport);
       boolean shouldShrink = findingsFolder.isExplicit();
-SuiteRunner.Config runnerConfig =
+      SuiteRunner.Config runnerConfig =
           runnerConfig(loaded.suite(), initialReport, shouldShrink, pastFindings);
       SuitePrinter printer = new SuitePrinter(console);
       SuiteRunner runner = new SuiteRunner(runnerConfig, runFactory, folder, printer);
@@ -328,9 +328,10 @@ SuiteRunner.Config runnerConfig =
         request,
         started,
         Duration.ZERO,
-        false,
+        /* complete= */ false,
         RunSuiteReportWriter.versions(),
-        /* problems= */ List.of(), /* cases= */ List.of(),
+        /* problems= */ List.of(),
+        /* cases= */ List.of(),
         FindingSummary.NONE);
   }
 

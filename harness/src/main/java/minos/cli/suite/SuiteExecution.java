@@ -33,7 +33,11 @@ record SuiteExecution(
     }
     SuiteReport report =
         findings.recordNight(
-            initial.withResults(runner.elapsed(), /* isComplete= */ !runner.wasInterrupted(), /* newProblems= */ List.of(), cases));
+            initial.withResults(
+                runner.elapsed(),
+                /* isComplete= */ !runner.wasInterrupted(),
+                /* newProblems= */ List.of(),
+                cases));
     List<String> problems = new ArrayList<>();
     report.findingSummary().quarantine().stream()
         .filter(entry -> entry.isExpired(report.night().date()))

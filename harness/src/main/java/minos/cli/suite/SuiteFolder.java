@@ -49,22 +49,23 @@ record SuiteFolder(RunFolder folder) {
     for (SuiteFolder candidate : all(results, request.suite()).reversed()) {
       Optional<SuiteReport> report = candidate.readIfPossible();
       if (report.isPresent() && isSameSuite(report.get(), request, commit)) {
-boolean isUnfinished = !report.get().complete() || hasLargerBudget(report.get(), budget);
-        return isUnfinished ? Optional.of(candidate)
-            : Optional.empty();
+        boolean isUnfinished =
+            !report.get().complete() || canContinueWithBudget(report.get(), budget);
+        return isUnfinished ? Optional.of(candidate) : Optional.empty();
       }
     }
     return Optional.empty();
   }
 
-  private static boolean isSameSuite(SuiteReport report, SuiteReport.Request request, Optional<String> commit) {
-  Optional<String> recordedCommit = report.findingSummary().commit();
-  return report.request().digest().equals(request.digest())
-      && report.request().shard().equals(request.shard())
-      && (recordedCommit.isEmpty() || recordedCommit.equals(commit));
-}
+  private static boolean isSameSuite(
+      SuiteReport report, SuiteReport.Request request, Optional<String> commit) {
+    Optional<String> recordedCommit = report.findingSummary().commit();
+    return report.request().digest().equals(request.digest())
+        && report.request().shard().equals(request.shard())
+        && (recordedCommit.isEmpty() || recordedCommit.equals(commit));
+  }
 
-private static boolean hasLargerBudget(SuiteReport report, Optional<Duration> budget) {
+  private static boolean canContinueWithBudget(SuiteReport report, Optional<Duration> budget) {
     Optional<Duration> oldBudget = report.request().budget();
     return report.count(CaseStatus.NOT_RUN) > 0
         && oldBudget.isPresent()
@@ -112,7 +113,7 @@ private static boolean hasLargerBudget(SuiteReport report, Optional<Duration> bu
   }
 
   void writeInitial(SuiteReport report) throws FileAccessException {
-    folder.write(SUITE_JSON, SuiteJson.of(report));
+    folder.write(SUITE_JSON, SuiteJson.format(report));
   }
 
   /** Writes all reports, prints the summary, and returns the exit code. */
@@ -128,7 +129,7 @@ private static boolean hasLargerBudget(SuiteReport report, Optional<Duration> bu
     Path file = path().resolve(ATTEMPTS_FILE);
     try {
       Files.writeString(
-          file, AttemptJson.of(line), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+          file, AttemptJson.formatLine(line), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw FileAccessException.writeError(file, e);
     }

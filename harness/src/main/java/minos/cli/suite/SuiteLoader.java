@@ -73,7 +73,7 @@ final class SuiteLoader {
       Suite suite = reader.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);
       boolean expectsSkips = suite.mustRun().minFraction() < 1;
-requireRunnable(plan, expectsSkips, override, caseParser);
+      requireRunnable(plan, expectsSkips, override, caseParser);
       rejectUnmatchedPatterns(
           source.file(),
           suite,
@@ -106,22 +106,23 @@ requireRunnable(plan, expectsSkips, override, caseParser);
       SuitePlan plan, boolean expectsSkips, StoreOverride override, CaseParser caseParser)
       throws BadArguments {
     Optional<BadArguments> firstError = Optional.empty();
-    boolean canRun = false;
+    boolean hasRunnableCase = false;
     for (SuiteCase original : plan.cases()) {
       Optional<SuiteCase> overridden = override.applyTo(original);
       Optional<BadArguments> error =
           overridden.flatMap(testCase -> parseError(testCase, caseParser));
       if (error.isPresent()) {
-  boolean isExpectedSkip = expectsSkips && caseParser.lacksWorkload(original);
-  boolean isTolerated = isExpectedSkip || isValidWithoutOverride(original, override, caseParser);
-  if (!isTolerated) {
-        throw error.get();
-  }
+        boolean isExpectedSkip = expectsSkips && caseParser.lacksWorkload(original);
+        boolean isTolerated =
+            isExpectedSkip || isValidWithoutOverride(original, override, caseParser);
+        if (!isTolerated) {
+          throw error.get();
+        }
       }
-      canRun |= overridden.isPresent() && error.isEmpty();
+      hasRunnableCase |= overridden.isPresent() && error.isEmpty();
       firstError = firstError.or(() -> error);
     }
-    if (!canRun) {
+    if (!hasRunnableCase) {
       throw firstError.orElseGet(() ->
           new BadArguments(
               "suite "
@@ -131,11 +132,12 @@ requireRunnable(plan, expectsSkips, override, caseParser);
     }
   }
 
-  private static boolean isValidWithoutOverride(SuiteCase original, StoreOverride override, CaseParser caseParser) {
-  return !override.isNone() && parseError(original, caseParser).isEmpty();
-}
+  private static boolean isValidWithoutOverride(
+      SuiteCase original, StoreOverride override, CaseParser caseParser) {
+    return !override.isNone() && parseError(original, caseParser).isEmpty();
+  }
 
-private static Optional<BadArguments> parseError(SuiteCase testCase, CaseParser caseParser) {
+  private static Optional<BadArguments> parseError(SuiteCase testCase, CaseParser caseParser) {
     try {
       ResolvedRun unused = caseParser.parse(testCase);
       return Optional.empty();
@@ -195,7 +197,7 @@ private static Optional<BadArguments> parseError(SuiteCase testCase, CaseParser 
   /** Default options of cases: the same for every store, simulated and with seed 1. */
   private static Map<String, String> defaultOptions() {
     RunDescription defaultOptions =
-        RunDescription.EMPTY.with(RunOptions.IN, World.SIM).with(RunOptions.SEED, 1L);
+        RunDescription.EMPTY.with(RunOptions.WORLD, World.SIM).with(RunOptions.SEED, 1L);
     for (RunOption<?> option :
         List.of(
             RunOptions.SYSTEM,

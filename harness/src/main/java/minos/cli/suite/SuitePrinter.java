@@ -25,8 +25,8 @@ final class SuitePrinter {
   private static final int REASONS_MAX = 3;
 
   private final Console console;
-  private Duration printedAt = Duration.ZERO;
-  private long printedCount;
+  private Duration progressPrintedAt = Duration.ZERO;
+  private long reportedCaseCount;
 
   SuitePrinter(Console console) {
     this.console = console;
@@ -44,7 +44,7 @@ final class SuitePrinter {
           case VIOLATION, MISSED, UNKNOWN, ERROR -> false;
         };
     if (!quiet) {
-      printedCount++;
+      reportedCaseCount++;
       console.say(
           "%-11s %s%s"
               .formatted(
@@ -61,11 +61,11 @@ final class SuitePrinter {
   /** Outside a terminal, prints only if some cases have ended without a line of their own. */
   void printProgress(List<CaseReport> done, int cases, Duration elapsed) {
     long ranCount = done.stream().filter(each -> !each.status().isSkipped()).count();
-    boolean hasUnreportedCases = ranCount > printedCount;
-boolean isDue = elapsed.minus(printedAt).compareTo(PROGRESS_INTERVAL) >= 0;
-if (isDue && (hasUnreportedCases || console.live())) {
-      printedAt = elapsed;
-      printedCount = ranCount;
+    boolean hasUnreportedCases = ranCount > reportedCaseCount;
+    boolean isDue = elapsed.minus(progressPrintedAt).compareTo(PROGRESS_INTERVAL) >= 0;
+    if (isDue && (hasUnreportedCases || console.live())) {
+      progressPrintedAt = elapsed;
+      reportedCaseCount = ranCount;
       long skipped = done.size() - ranCount;
       console.say(
           String.format(

@@ -49,7 +49,7 @@ final class SuiteRunner {
   private final DurationForecast forecast = new DurationForecast();
 
   private final List<Integer> pending = new ArrayList<>();
-  private final Set<Symptom> toShrink = new HashSet<>();
+  private final Set<Symptom> symptomsToShrink = new HashSet<>();
   private final CaseAttempts caseAttempts;
   private final LongerRuns longerRuns;
   private final Map<Integer, CaseReport> reports = new TreeMap<>();
@@ -83,10 +83,10 @@ final class SuiteRunner {
 
   /**
    * @param effectiveCase the case with this run's seed, faults and duration
-   * @param mergedCases the cases that this run replaces by running longer; see {@link LongerRuns}
+   * @param replacedCases the cases that this run replaces by running longer; see {@link LongerRuns}
    */
   private record ActiveRun(
-      int index, SuiteCase effectiveCase, CaseRun run, List<Integer> mergedCases) {}
+      int index, SuiteCase effectiveCase, CaseRun run, List<Integer> replacedCases) {}
 
   SuiteRunner(Config config, CaseRunFactory runFactory, SuiteFolder folder, SuitePrinter printer) {
     this.config = config;
@@ -143,7 +143,7 @@ final class SuiteRunner {
       enforceBudget();
     }
     for (int index : pending) {
-      reports.put(index, reportUnstarted(index));
+      reports.put(index, reportUnfinished(index));
     }
     return List.copyOf(reports.values());
   }
@@ -229,7 +229,7 @@ final class SuiteRunner {
     Duration end = elapsed().plus(longerRuns.timeNeeded(testCase));
     return testCase.replay().isPresent()
         ? budget.allowsReplay(elapsed(), end)
-        : budget.allowsCase(end, toShrink.size());
+        : budget.allowsCase(end, symptomsToShrink.size());
   }
 
   private boolean isReplay(int index) {
@@ -242,10 +242,10 @@ final class SuiteRunner {
    */
   private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
     boolean hasSpareTime = config.suite().mustRun().minFraction() < 0.5;
-    FindingMatcher.occurrences(testCase, attempt).stream()
+    FindingMatcher.unexpectedOccurrences(testCase, attempt).stream()
         .filter(it -> config.shouldShrink() && config.matcher().needsShrinking(testCase, it))
         .filter(it -> hasSpareTime || config.matcher().quarantineOf(testCase, it).isEmpty())
-        .forEach(it -> toShrink.add(it.symptom()));
+        .forEach(it -> symptomsToShrink.add(it.symptom()));
   }
 
   private void start(int index) throws FileAccessException, BadArguments {
@@ -270,12 +270,12 @@ final class SuiteRunner {
   }
 
   private boolean isBeingReplaced(int index) {
-    return pool.activeJobs().stream().anyMatch(job -> job.mergedCases().contains(index));
+    return pool.activeJobs().stream().anyMatch(job -> job.replacedCases().contains(index));
   }
 
-  private void skipReplacedCases(ActiveRun passed) {
-    pending.removeAll(passed.mergedCases());
-    for (int index : passed.mergedCases()) {
+  private void skipReplacedCases(ActiveRun passedRun) {
+    pending.removeAll(passedRun.replacedCases());
+    for (int index : passedRun.replacedCases()) {
       finish(index, CaseReport.unavailable(config.cases().get(index), LongerRuns.REPLACED_REASON));
     }
   }
@@ -310,7 +310,7 @@ final class SuiteRunner {
           index,
           isReplay(index)
                   || caseAttempts.attempts(index).stream().anyMatch(it -> it.finding().isPresent())
-              ? reportUnstarted(index)
+              ? reportUnfinished(index)
               : CaseReport.notRun(testCase, "stopped early: " + stopReason));
       return;
     }
@@ -352,7 +352,7 @@ final class SuiteRunner {
     printer.printResult(report);
   }
 
-  private CaseReport reportUnstarted(int index) {
+  private CaseReport reportUnfinished(int index) {
     if (!caseAttempts.attempts(index).isEmpty()) {
       return caseAttempts.report(index);
     }

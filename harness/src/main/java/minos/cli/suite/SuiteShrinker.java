@@ -1,6 +1,5 @@
 package minos.cli.suite;
 
-import java.util.function.Predicate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minos.cli.BadArguments;
 import minos.cli.options.ResolvedRun;
@@ -66,10 +66,11 @@ final class SuiteShrinker {
       int symptomCount =
           (int) waiting.stream().map(it -> it.occurrence().symptom()).distinct().count();
       Candidate next = waiting.removeFirst();
-      Duration timeLimit = isStopped
-                    ? Duration.ZERO
-                    : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount);
-try {
+      Duration timeLimit =
+          isStopped
+              ? Duration.ZERO
+              : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount);
+      try {
         Occurrence shrunk = shrink(next, timeLimit);
         CaseReport report = cases.get(next.index());
         cases.set(next.index(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
@@ -95,16 +96,17 @@ try {
   }
 
   /**
- * Returns the findings to shrink, with quarantined ones last. Ties go to the run that is easiest to
- * shrink: fewest possible causes, then shortest.
- */
+   * Returns the findings to shrink, with quarantined ones last. Ties go to the run that is easiest
+   * to shrink: fewest possible causes, then shortest.
+   */
   private List<Candidate> candidates(List<CaseReport> cases) {
     List<Candidate> all = new ArrayList<>();
     for (int index = 0; index < cases.size(); index++) {
       CaseReport caseReport = cases.get(index);
       for (int attempt = 0; attempt < caseReport.attempts().size(); attempt++) {
         for (Occurrence occurrence :
-            FindingMatcher.occurrences(caseReport.testCase(), caseReport.attempts().get(attempt))) {
+            FindingMatcher.unexpectedOccurrences(
+                caseReport.testCase(), caseReport.attempts().get(attempt))) {
           all.add(new Candidate(index, caseReport, attempt, occurrence));
         }
       }
@@ -135,20 +137,21 @@ try {
     // Drop triggers of known findings: those failures were probably the known bug.
     return shrunk
         .withoutOtherTriggers(group -> config.matcher().isKnownTrigger(shrunk.symptom(), group))
-        .with(shrunk.scenario().map(it -> makePortable(it, testCase, run.system().secrets())));
+        .withScenario(
+            shrunk.scenario().map(it -> makePortable(it, testCase, run.system().secrets())));
   }
 
   /**
-   * Removes absolute paths and secrets from the scenario. Also drops the variables that the case does
-   * not set, since a fix may change their defaults.
+   * Removes absolute paths and secrets from the scenario. Also drops the variables that the case
+   * does not set, since a fix may change their defaults.
    */
   private static Scenario makePortable(Scenario scenario, SuiteCase testCase, Secrets secrets) {
     Deployment deployment = scenario.test().deployment();
     Map<String, String> variables = new TreeMap<>(testCase.variables());
     Predicate<String> containsSecret = value -> !secrets.mask(value).equals(value);
-variables.values().removeIf(value -> containsSecret.test(value) || value.startsWith("/"));
-List<String> program = deployment.program().stream().map(FindingsFolder::relativize).toList();
-Deployment portable = deployment.running(program).with(deployment.roles(), variables);
-return scenario.with(scenario.test().with(portable));
+    variables.values().removeIf(value -> containsSecret.test(value) || value.startsWith("/"));
+    List<String> program = deployment.program().stream().map(FindingsFolder::relativize).toList();
+    Deployment portable = deployment.running(program).with(deployment.roles(), variables);
+    return scenario.withTest(scenario.test().with(portable));
   }
 }

@@ -31,7 +31,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader includeReade
     }
     Path folder = Path.of(System.getProperty("minos.suites", "workloads/suites"));
     boolean isPlainName = fileOrName.matches("[A-Za-z0-9_-]+");
-if (isPlainName) {
+    if (isPlainName) {
       Path bundledFile = folder.resolve(fileOrName + EXTENSION);
       if (Files.isRegularFile(bundledFile)) {
         return onDisk(bundledFile);
@@ -75,6 +75,8 @@ if (isPlainName) {
 
   private static Optional<String> bundledText(String name) {
     String resource = "/minos/suites/" + name;
-    return SuiteSource.class.getResource(resource) == null ? Optional.empty() : Optional.of(BundledText.of(SuiteSource.class, resource));
+    return SuiteSource.class.getResource(resource) == null
+        ? Optional.empty()
+        : Optional.of(BundledText.read(SuiteSource.class, resource));
   }
 }

@@ -37,7 +37,8 @@ public final class RunReportWriter {
     RunFolder folder = finished.folder();
     RunReport baseReport = RunReport.of(finished);
     RunReport report =
-        baseReport.withContext(NodeActivity.of(baseReport), EarlierOccurrences.of(baseReport));
+        baseReport.withContext(
+            NodeActivity.read(baseReport), EarlierOccurrences.search(baseReport));
     if (report.contradiction().isPresent()) {
       Contradiction contradiction = report.contradiction().get();
       folder.write(

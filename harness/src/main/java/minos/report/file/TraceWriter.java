@@ -46,22 +46,23 @@ public final class TraceWriter {
       throws FileAccessException {
     RunFolder folder = run.folder();
     List<String> nodes = run.info().test().nodeNames();
-    List<Traced> events = new ArrayList<>(logs(run).events(/* lineFilter= */ line -> true, window::keeps));
+    List<Traced> events =
+        new ArrayList<>(logs(run).events(/* lineFilter= */ line -> true, window::keeps));
     if (events.isEmpty()) {
       events.addAll(LeadershipReader.read(folder, run.info(), run.history()));
     }
-    Path log = folder.nodesFolder().resolve("messages.jsonl");
-    if (Files.exists(log)) {
-      try (Stream<String> lines = Files.lines(log)) {
+    Path messageLog = folder.nodesFolder().resolve("messages.jsonl");
+    if (Files.exists(messageLog)) {
+      try (Stream<String> lines = Files.lines(messageLog)) {
         RunTrace messages =
-            MessageLogReader.of(
+            MessageLogReader.read(
                 nodes, run.history(), run.info().loadStartTime(), lines.iterator(), window);
         events.addAll(messages.events());
         nodes = messages.nodes();
       } catch (IOException e) {
-        throw FileAccessException.readError(log, e);
+        throw FileAccessException.readError(messageLog, e);
       } catch (IllegalArgumentException | UncheckedIOException e) {
-        throw new FileAccessException(log + ": " + e.getMessage());
+        throw new FileAccessException(messageLog + ": " + e.getMessage());
       }
     }
     return buildTrace(run, nodes, window, events);
@@ -79,7 +80,7 @@ public final class TraceWriter {
    * Selects the part of a run to trace. Without {@code to}, it is the time around the
    * contradiction.
    */
-  public static TraceWindow window(RecordedRun run, long from, OptionalLong to)
+  public static TraceWindow selectWindow(RecordedRun run, long from, OptionalLong to)
       throws FileAccessException {
     List<Long> anchorTimes =
         readCounterexample(run.folder()).stream()
@@ -110,13 +111,15 @@ public final class TraceWriter {
     List<OperationSpan> counterexample = readCounterexample(folder);
     Set<Long> illegalIndices = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
     // Ignore illegal operations on objects other than the counterexample's.
-illegalIndices.retainAll(counterexample.stream().map(OperationSpan::index).toList());
+    illegalIndices.retainAll(counterexample.stream().map(OperationSpan::index).toList());
     TraceFocus focus = new TraceFocus(reasons(folder), counterexample, illegalIndices, from, to);
-    List<NodeLogs.Line> all = logs(run).linesBetween(from, to);
-    List<NodeLogs.Line> shown = NodeActivity.nearestLines(all, anchorTimes(trace, focus));
-    int omittedLines = all.size() - shown.size();
-folder.write(HTML_FILE, TracePage.of(run.info().test().name() + ": trace", trace, focus, shown, omittedLines));
-return omittedLines;
+    List<NodeLogs.Line> allLines = logs(run).linesBetween(from, to);
+    List<NodeLogs.Line> shownLines = NodeActivity.nearestLines(allLines, anchorTimes(trace, focus));
+    int omittedLines = allLines.size() - shownLines.size();
+    folder.write(
+        HTML_FILE,
+        TracePage.of(run.info().test().name() + ": trace", trace, focus, shownLines, omittedLines));
+    return omittedLines;
   }
 
   private static NodeLogs logs(RecordedRun run) {
@@ -139,18 +142,18 @@ return omittedLines;
    * contradiction, uses the window's start and the following faults.
    */
   private static List<Long> anchorTimes(RunTrace trace, TraceFocus focus) {
-    long last =
+    long endNanos =
         Math.clamp(
-            focus.contradiction().isEmpty() ? focus.to() : focus.focusNanos(),
+            focus.contradiction().isEmpty() ? focus.to() : focus.contradictionEndNanos(),
             focus.from(),
             focus.to());
     List<Long> anchorTimes =
-        NodeActivity.anchorTimes(trace.faults(), focus.contradiction(), focus.from(), last);
+        NodeActivity.anchorTimes(trace.faults(), focus.contradiction(), focus.from(), endNanos);
     if (focus.contradiction().isEmpty()) {
-Stream<Long> earliestFirst = anchorTimes.stream().filter(it -> it < last).sorted();
-return Stream.concat(Stream.of(focus.from()), earliestFirst).limit(ANCHOR_TIMES_MAX).toList();
-}
-return anchorTimes.stream().sorted(Comparator.reverseOrder()).limit(ANCHOR_TIMES_MAX).toList();
+      Stream<Long> earliestFirst = anchorTimes.stream().filter(it -> it < endNanos).sorted();
+      return Stream.concat(Stream.of(focus.from()), earliestFirst).limit(ANCHOR_TIMES_MAX).toList();
+    }
+    return anchorTimes.stream().sorted(Comparator.reverseOrder()).limit(ANCHOR_TIMES_MAX).toList();
   }
 
   /** The operations of the counterexample in the run's folder. */

@@ -50,7 +50,8 @@ final class ChartSections {
   static void writeZoom(MarkupWriter markup, Timeline timeline) {
     markup.textTag(
         "h2",
-        "Operations in real time" + HtmlReport.keySuffix(ZoomWindow.of(timeline).key(timeline)));
+        "Operations in real time"
+            + HtmlReport.keySuffix(ZoomWindow.of(timeline).keyToShow(timeline)));
     if (timeline.spans().isEmpty()) {
       markup.textTag("p", "No operations to draw.");
       return;

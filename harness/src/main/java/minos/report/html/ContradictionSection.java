@@ -50,14 +50,14 @@ final class ContradictionSection {
   }
 
   private static void writeRawRequests(MarkupWriter markup, Contradiction contradiction) {
-    List<OperationSpan> recorded =
+    List<OperationSpan> spansWithRequests =
         contradiction.excerpt(ROWS_MAX).stream()
             .filter(span -> !span.requestLog().isEmpty())
             .toList();
-    if (!recorded.isEmpty()) {
+    if (!spansWithRequests.isEmpty()) {
       markup.textTag("h3", "Requests and answers");
     }
-    for (OperationSpan span : recorded) {
+    for (OperationSpan span : spansWithRequests) {
       Html.note(
           markup,
           span.heading()
@@ -69,10 +69,10 @@ final class ContradictionSection {
   private static void writeFaults(
       MarkupWriter markup, Timeline timeline, Contradiction contradiction) {
     // With several faults, StorySection lists them instead.
-if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
+    if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
       return;
     }
-    String nearbyFaults = timeline.faultsAround(contradiction);
+    String nearbyFaults = timeline.describeFaultsAround(contradiction);
     markup.textTag("p", Character.toUpperCase(nearbyFaults.charAt(0)) + nearbyFaults.substring(1));
   }
 
@@ -85,14 +85,16 @@ if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveral
     List<String> headings =
         List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
     List<String> withoutOrderAndState = headings.subList(1, headings.size() - 1);
-Html.headings(markup, (statesInOrder.isEmpty() ? withoutOrderAndState : headings).stream());
+    Html.headings(markup, (statesInOrder.isEmpty() ? withoutOrderAndState : headings).stream());
     contradiction
         .excerpt(ROWS_MAX)
         .forEach(span -> writeRow(markup, contradiction, span, statesInOrder));
     markup.close().close();
     int omittedCount = contradiction.operations().size() - ROWS_MAX;
-if (omittedCount > 0) {
-      Html.note(markup, omittedCount
+    if (omittedCount > 0) {
+      Html.note(
+          markup,
+          omittedCount
               + " more operations come before and after these"
               + file.map(name -> ", see " + name).orElse(""));
     }
@@ -108,10 +110,11 @@ if (omittedCount > 0) {
     markup.open("tr", "class", isIllegal ? "refused" : "agreed");
     if (!statesInOrder.isEmpty()) {
       String markIfUnordered = isIllegal ? "✗" : "";
-markup.textTag("td", position >= 0 ? position + 1 : markIfUnordered, "class", "number");
+      markup.textTag("td", position >= 0 ? position + 1 : markIfUnordered, "class", "number");
     }
     markup.textTag("td", formatSeconds(span.from()), "class", "number");
-    String end = span.to() == Long.MAX_VALUE ? "open" : formatSeconds(span.to());
+    String end =
+        span.latestEffectTime() == Long.MAX_VALUE ? "open" : formatSeconds(span.latestEffectTime());
     // On narrow screens, a row becomes a sentence, with data-before as each value's prefix.
     markup.textTag("td", end, "class", "number", "data-before", "to");
     markup.textTag("td", span.process(), "class", "number", "data-before", "process");

@@ -62,7 +62,7 @@ final class FaultSection {
     markup.textTag("td", impact.recoveryLabel(), "class", "number");
     markup.open("td");
     boolean hasProblem = !fault.effective() || !fault.observed() || !fault.proof().healed();
-if (hasProblem) {
+    if (hasProblem) {
       markup.open("details", "open", "open"); // shown expanded
     } else {
       markup.open("details");

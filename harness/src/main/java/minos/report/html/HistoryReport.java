@@ -41,25 +41,35 @@ public record HistoryReport(
    */
   static HistoryReport of(Summary summary, Columns history, int drawnMax) {
     RecordedTimes times = RecordedTimes.forCharts(history);
-    Optional<Contradiction> contradiction = Contradiction.of(summary.verdict()).map(times::of);
-    int first = contradiction.isPresent() ? firstDrawn(history, contradiction.get(), drawnMax) : 0;
-    int end = Math.min(history.size(), first + drawnMax);
+    Optional<Contradiction> contradiction =
+        Contradiction.of(summary.verdict()).map(times::forDisplay);
+    int firstOperation =
+        contradiction.isPresent() ? firstDrawn(history, contradiction.get(), drawnMax) : 0;
+    int endOperation = Math.min(history.size(), firstOperation + drawnMax);
     List<OperationSpan> spans =
-        IntStream.range(first, end)
-            .mapToObj(operation -> times.of(OperationSpan.of(history.operation(operation))))
+        IntStream.range(firstOperation, endOperation)
+            .mapToObj(operation -> times.forDisplay(OperationSpan.of(history.operation(operation))))
             .toList();
     Timeline timeline =
-        new Timeline(spans, contradiction, /* faultPeriods= */ List.of(), /* nodes= */ List.of(), /* clientCount= */ 0, /* failingSince= */ OptionalLong.empty());
+        new Timeline(
+            spans,
+            contradiction,
+            /* faultPeriods= */ List.of(),
+            /* nodes= */ List.of(),
+            /* clientCount= */ 0,
+            /* failingSince= */ OptionalLong.empty());
     List<String> reasons =
         CheckReportText.reasons(summary.verdict(), Optional.of(history), timeline::formatWithTimes);
-    return new HistoryReport(summary, reasons, notes(history, first, end), timeline);
+    return new HistoryReport(
+        summary, reasons, notes(history, firstOperation, endOperation), timeline);
   }
 
   /** The page: the verdict, the contradiction, and all operations. */
   public String toHtml() {
     Validity validity = summary.verdict().validity();
     String verdict = VerdictLine.verdict(validity, summary.property());
-    MarkupWriter markup = Html.openPage(verdict + " · " + summary.name(), PageScript.REPORT, /* moreStyle= */ "");
+    MarkupWriter markup =
+        Html.openPage(verdict + " · " + summary.name(), PageScript.REPORT, /* moreStyle= */ "");
     markup.open("header", "class", "verdict " + validity.name().toLowerCase(Locale.ROOT));
     markup
         .open("h1")
@@ -74,7 +84,8 @@ public record HistoryReport(
     timeline
         .contradiction()
         .ifPresent(contradiction ->
-            ContradictionSection.write(markup, timeline, contradiction, /* file= */ Optional.empty()));
+            ContradictionSection.write(
+                markup, timeline, contradiction, /* file= */ Optional.empty()));
     ChartSections.writeZoom(markup, timeline);
     ChartSections.writeOverview(markup, timeline);
     return markup.script(PageScript.REPORT.text()).close().close().document();
@@ -90,15 +101,15 @@ public record HistoryReport(
     return Math.clamp(operation - drawnMax / 2, 0, Math.max(0, history.size() - drawnMax));
   }
 
-  private static List<String> notes(Columns history, int first, int end) {
+  private static List<String> notes(Columns history, int firstOperation, int endOperation) {
     List<String> notes = new ArrayList<>();
-    if (end - first < history.size()) {
+    if (endOperation - firstOperation < history.size()) {
       notes.add(
           String.format(
               Locale.ROOT,
               "The charts show operations %,d to %,d of %,d.",
-              first + 1,
-              end,
+              firstOperation + 1,
+              endOperation,
               history.size()));
     }
     if (!RecordedTimes.hasUsableTimes(history)) {

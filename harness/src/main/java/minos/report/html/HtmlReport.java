@@ -29,7 +29,8 @@ public final class HtmlReport {
     FindingSection.write(markup, run);
     StorySection.write(markup, run);
     boolean hasCounterexampleFile = run.context().files().contains(RunReport.COUNTEREXAMPLE_FILE);
-Optional<String> file = hasCounterexampleFile ? Optional.of(RunReport.COUNTEREXAMPLE_FILE) : Optional.empty();
+    Optional<String> file =
+        hasCounterexampleFile ? Optional.of(RunReport.COUNTEREXAMPLE_FILE) : Optional.empty();
     run.contradiction().ifPresent(it -> ContradictionSection.write(markup, timeline, it, file));
     if (ZoomWindow.isAtFailure(timeline)) {
       ChartSections.writeZoom(markup, timeline);

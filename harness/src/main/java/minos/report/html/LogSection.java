@@ -39,16 +39,16 @@ final class LogSection {
         .textTag("span", "", "id", "found", "class", "note", "aria-live", "polite")
         .close();
     markup.open("div", "class", "log", "tabindex", 0).open("table", "id", "log");
-    boolean hasMarker = false;
+    boolean hasMarkedContradiction = false;
     for (NodeLogs.Line line : activity.log()) {
-      if (!hasMarker && line.nanos() > contradictionNanos) {
-        hasMarker = true;
+      if (!hasMarkedContradiction && line.nanos() > contradictionNanos) {
+        hasMarkedContradiction = true;
         markup.open("tr", "class", "moment");
         markup.textTag("td", formatSeconds(contradictionNanos), "class", "number");
         markup.textTag("td", "end of the contradiction", "colspan", 2).close();
       }
       long micros = line.nanos() / 1_000;
-markup.open("tr", "data-t", micros);
+      markup.open("tr", "data-t", micros);
       markup.textTag("td", formatSeconds(line.nanos()), "class", "number");
       markup.textTag("td", line.node()).textTag("td", line.text()).close();
     }

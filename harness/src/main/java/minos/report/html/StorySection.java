@@ -40,16 +40,11 @@ final class StorySection {
           event.description()
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
       long nextEventNanos = row + 1 < events.size() ? events.get(row + 1).nanos() : event.nanos();
-for (int column = 0; column < story.nodes().size(); column++) {
+      for (int column = 0; column < story.nodes().size(); column++) {
         String state = event.states().get(column);
         String cssClasses = state.replace(",", "");
-markup.open("td", "class", cssClasses).textTag("b", state);
-        writeLogLines(
-            markup,
-            run,
-            story.nodes().get(column),
-            event.nanos(),
-            nextEventNanos);
+        markup.open("td", "class", cssClasses).textTag("b", state);
+        writeLogLines(markup, run, story.nodes().get(column), event.nanos(), nextEventNanos);
         markup.close();
       }
       markup.close();

@@ -139,23 +139,22 @@ final class VerdictSection {
     commands.put("repeat", run.info().repeatCommand(run.folder()));
     commands.put("check again", MinosCommandName.get() + " check " + folder);
 
-    
     if (canShrink(run)) {
       commands.put("shrink", MinosCommandName.get() + " shrink " + folder);
     }
     Optional<String> traceCommand = StoreFailureTrace.command(run);
-if (traceCommand.isEmpty() && run.outcome().validity() == Validity.INVALID) {
-  traceCommand = Optional.of(MinosCommandName.get() + " trace " + folder);
-}
-traceCommand.ifPresent(command -> commands.put("look inside", command));
+    if (traceCommand.isEmpty() && run.outcome().validity() == Validity.INVALID) {
+      traceCommand = Optional.of(MinosCommandName.get() + " trace " + folder);
+    }
+    traceCommand.ifPresent(command -> commands.put("look inside", command));
     return commands;
   }
 
-private static boolean canShrink(RunReport run) {
-  if (!run.test().isSimulated()) {
-    return !run.outcome().findings().isEmpty();
+  private static boolean canShrink(RunReport run) {
+    if (!run.test().isSimulated()) {
+      return !run.outcome().findings().isEmpty();
+    }
+    return run.outcome().validity() == Validity.INVALID
+        && !run.outcome().storeFailure().equals(Optional.of(StoreFailure.DID_NOT_RECOVER));
   }
-  return run.outcome().validity() == Validity.INVALID
-      && !run.outcome().storeFailure().equals(Optional.of(StoreFailure.DID_NOT_RECOVER));
-}
 }

@@ -16,8 +16,10 @@ public record EarlierOccurrences(int searchedCount, List<RunSummary> matchingRun
 
   private static final int RUNS_MAX = 200;
 
-  /** Searches earlier runs for the anomaly of this run; returns {@link #NONE} if it has no anomaly. */
-  public static EarlierOccurrences of(RunReport run) throws FileAccessException {
+  /**
+   * Searches earlier runs for the anomaly of this run; returns {@link #NONE} if it has no anomaly.
+   */
+  public static EarlierOccurrences search(RunReport run) throws FileAccessException {
     if (run.contradiction().isEmpty()) {
       return NONE;
     }

@@ -21,8 +21,8 @@ import minos.trace.TracedNodeEvent;
  * States and log lines of the nodes in a run.
  *
  * @param nodes the states of each node
- * @param log all nodes' lines in time order. They cover the consistency violation, the store's failure, or
- *     the end of the run
+ * @param log all nodes' lines in time order. They cover the consistency violation, the store's
+ *     failure, or the end of the run
  * @param omittedLines the number of lines left out of that period
  */
 public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int omittedLines) {
@@ -37,7 +37,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
    *
    * @param run the report, which still lacks its node activity
    */
-  public static NodeActivity of(RunReport run) throws FileAccessException {
+  public static NodeActivity read(RunReport run) throws FileAccessException {
     FinishedRun finished = run.finished();
     List<String> names = run.test().nodeNames();
     List<TracedNodeEvent> leadership =
@@ -53,7 +53,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
     }
     OptionalLong failureNanos = StoreFailureTrace.startNanos(run);
     long detectedNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.end());
-    long storyStartNanos = run.contradiction().map(Story::start).orElse(run.end());
+    long storyStartNanos = run.contradiction().map(Story::startNanos).orElse(run.end());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
         failureNanos.isPresent()
@@ -68,7 +68,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
                 finished.faults(),
                 run.contradiction().map(Contradiction::operations).orElse(List.of()),
                 storyStartNanos,
-detectedNanos);
+                detectedNanos);
     List<NodeLogs.Line> shown = nearestLines(lines, anchorTimes);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
   }
@@ -78,10 +78,10 @@ detectedNanos);
    * operations, the starts and ends of the faults, and {@code to} itself.
    */
   public static List<Long> anchorTimes(
-      List<FaultRecord> faults, List<OperationSpan> contradiction, long from, long to) {
+      List<FaultRecord> faults, List<OperationSpan> operations, long from, long to) {
     return Stream.of(
             Stream.of(to),
-            contradiction.stream().map(OperationSpan::lastKnownTime),
+            operations.stream().map(OperationSpan::lastKnownTime),
             faults.stream()
                 .flatMap(fault -> Stream.of(fault.injectedNanos(), fault.healedNanos()))
                 .filter(Objects::nonNull))

@@ -64,7 +64,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     List<NodeStates> allStates = new ArrayList<>();
     for (String node : nodes) {
       List<StatePeriod> outages = new ArrayList<>();
-      faults.forEach(fault -> outageFrom(node, nodes, fault, end).ifPresent(outages::add));
+      faults.forEach(fault -> outageCausedBy(node, nodes, fault, end).ifPresent(outages::add));
       outages.replaceAll(period -> endAtFirstSuccess(node, period, spans));
       List<StatePeriod> periods = new ArrayList<>();
       leadershipPeriods(node, events, end)
@@ -77,7 +77,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
 
   /** Returns a copy in which the node is down from each crash until it answers a client again. */
   NodeStates withCrashes(List<Finding> crashes, List<OperationSpan> spans, long end) {
-    List<StatePeriod> down =
+    List<StatePeriod> crashPeriods =
         crashes.stream()
             .map(Finding::evidence)
             .filter(crash -> crash.node().equals(Optional.of(node)))
@@ -87,10 +87,11 @@ public record NodeStates(String node, List<StatePeriod> periods) {
                 new StatePeriod(State.DOWN, nanos, Math.max(nanos, end) + 1, node + " has exited"))
             .map(period -> endAtFirstSuccess(node, period, spans))
             .toList();
-    Stream<StatePeriod> others =
+    Stream<StatePeriod> existingPeriods =
         periods.stream()
-            .map(period -> period.state() == State.LEADS ? endWhenDown(period, down) : period);
-    return new NodeStates(node, Stream.concat(others, down.stream()).toList());
+            .map(period ->
+                period.state() == State.LEADS ? endWhenDown(period, crashPeriods) : period);
+    return new NodeStates(node, Stream.concat(existingPeriods, crashPeriods.stream()).toList());
   }
 
   /** Describes the node's state at the given time, such as {@code leads, cut off}. */
@@ -124,14 +125,15 @@ public record NodeStates(String node, List<StatePeriod> periods) {
             .filter(span -> span.outcome() == Op.Type.OK && span.node().equals(node))
             // A node that is down refuses requests, so it was up when this one was sent. A paused
             // node only delays them, so only the response proves that it resumed.
-            .mapToLong(span -> isDown ? span.from() : Math.min(span.to(), period.to()))
+            .mapToLong(
+                span -> isDown ? span.from() : Math.min(span.latestEffectTime(), period.to()))
             .min()
             .orElse(period.to());
     return new StatePeriod(period.state(), period.from(), to, period.description());
   }
 
   /** The period in which a fault made a node unavailable; empty if it did not. */
-  private static Optional<StatePeriod> outageFrom(
+  private static Optional<StatePeriod> outageCausedBy(
       String node, List<String> nodes, FaultRecord fault, long end) {
     Long from = fault.injectedNanos();
     if (from == null) {
@@ -141,7 +143,9 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     String label = fault.fault().label();
     if (fault.value() instanceof FaultValue.CutLinks(Grudge grudge)) {
       long reachable =
-          nodes.stream().filter(it -> !grudge.cuts(node, it) && !grudge.cuts(it, node)).count();
+          nodes.stream()
+              .filter(peer -> !grudge.cuts(node, peer) && !grudge.cuts(peer, node))
+              .count();
       boolean reachesMajority = 2 * reachable > nodes.size();
       if (reachesMajority) {
         return Optional.empty();

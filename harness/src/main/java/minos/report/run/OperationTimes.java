@@ -32,24 +32,25 @@ public record OperationTimes(List<OperationSpan> spans) {
    * take microseconds.
    *
    * @param history empty if only the contradiction is available
-   * @param core the contradiction's operations, with their display times
+   * @param contradictionSpans the contradiction's operations, with their display times
    */
   public static Optional<OperationTimes> ifDistinct(
-      Reason reason, Optional<Columns> history, List<OperationSpan> core) {
+      Reason reason, Optional<Columns> history, List<OperationSpan> contradictionSpans) {
     Map<Long, OperationSpan> spans = new HashMap<>();
-    core.forEach(span -> spans.put(span.index(), span));
+    contradictionSpans.forEach(span -> spans.put(span.index(), span));
     if (history.isPresent()) {
       Columns columns = history.get();
-      RecordedTimes displayTimes = RecordedTimes.of(columns);
+      RecordedTimes displayTimes = RecordedTimes.forDisplay(columns);
       reason
           .references()
           .flatMap(reference -> find(columns, reference.index()).stream())
-          .map(displayTimes::of)
+          .map(displayTimes::forDisplay)
           .forEach(span -> spans.putIfAbsent(span.index(), span));
     }
     Set<String> times = new HashSet<>();
     spans.values().forEach(span -> times.add(formatSeconds(span.waitedUntil())));
-    boolean areDistinctAndNonZero = times.size() == spans.size() && !times.contains(formatSeconds(0));
+    boolean areDistinctAndNonZero =
+        times.size() == spans.size() && !times.contains(formatSeconds(0));
     return areDistinctAndNonZero
         ? Optional.of(new OperationTimes(List.copyOf(spans.values())))
         : Optional.empty();

@@ -79,15 +79,16 @@ public record RunReport(
 
   /** A copy with links to these files of the run. */
   public RunReport withFiles(List<String> files) {
-    return with(new FolderContext(files, context.nodeActivity(), context.earlierOccurrences()));
+    return withFolderContext(
+        new FolderContext(files, context.nodeActivity(), context.earlierOccurrences()));
   }
 
   /** A copy with the activity of the nodes and earlier occurrences. */
   public RunReport withContext(NodeActivity activity, EarlierOccurrences occurrences) {
-    return with(new FolderContext(context.files(), activity, occurrences));
+    return withFolderContext(new FolderContext(context.files(), activity, occurrences));
   }
 
-  private RunReport with(FolderContext newContext) {
+  private RunReport withFolderContext(FolderContext newContext) {
     return new RunReport(
         finished,
         contradiction,

@@ -22,9 +22,11 @@ public final class StoreFailureTrace {
   /** The command that shows the servers' logs; empty if there is no such failure. */
   public static Optional<String> command(RunReport run) {
     long startSeconds = Duration.ofNanos(startNanos(run).orElse(0)).toSeconds();
-    String fromOption = startSeconds == 0 ? "" : " --from " + Durations.label(Duration.ofSeconds(startSeconds));
+    String fromOption =
+        startSeconds == 0 ? "" : " --from " + Durations.label(Duration.ofSeconds(startSeconds));
     return failure(run)
-        .map(failure -> MinosCommandName.get() + " trace " + ShellText.quote(run.folder()) + fromOption);
+        .map(failure ->
+            MinosCommandName.get() + " trace " + ShellText.quote(run.folder()) + fromOption);
   }
 
   /**
@@ -67,6 +69,9 @@ public final class StoreFailureTrace {
   }
 
   private static OptionalLong lastOkNanos(Stream<OperationSpan> spans) {
-    return spans.filter(span -> span.outcome() == Op.Type.OK).mapToLong(OperationSpan::to).max();
+    return spans
+        .filter(span -> span.outcome() == Op.Type.OK)
+        .mapToLong(OperationSpan::latestEffectTime)
+        .max();
   }
 }

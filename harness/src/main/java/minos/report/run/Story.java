@@ -47,7 +47,7 @@ public record Story(
   public record Event(long nanos, Kind kind, String description, List<String> states) {}
 
   /** The time of the earliest event to include for a contradiction. */
-  static long start(Contradiction contradiction) {
+  static long startNanos(Contradiction contradiction) {
     return Math.max(0, contradiction.startNanos() - DAMAGE_DELAY_NANOS);
   }
 
@@ -66,7 +66,7 @@ public record Story(
       return EMPTY;
     }
     long failureNanos = timeline.failingSince().orElse(0);
-    long start = contradiction.map(Story::start).orElse(failureNanos - DAMAGE_DELAY_NANOS);
+    long start = contradiction.map(Story::startNanos).orElse(failureNanos - DAMAGE_DELAY_NANOS);
     long end = contradiction.map(Contradiction::endNanos).orElse(failureNanos + DAMAGE_DELAY_NANOS);
     List<Event> candidates = new ArrayList<>();
     List<String> powerLossNotes = new ArrayList<>();
@@ -91,8 +91,9 @@ public record Story(
         .forEach(period ->
             addIfInRange.accept(
                 event(timeline, period.from(), Kind.ELECTION, period.description())));
-    List<Event> operations = contradiction.map(it -> operations(timeline, it)).orElse(List.of());
-    ToLongFunction<Event> distance =
+    List<Event> operations =
+        contradiction.map(it -> operationEvents(timeline, it)).orElse(List.of());
+    ToLongFunction<Event> distanceToFailure =
         event ->
             operations.stream()
                 .mapToLong(it -> Math.abs(it.nanos() - event.nanos()))
@@ -100,7 +101,8 @@ public record Story(
                 .orElse(Math.abs(failureNanos - event.nanos()));
     List<Event> kept =
         Stream.concat(
-                operations.stream(), candidates.stream().sorted(Comparator.comparingLong(distance)))
+                operations.stream(),
+                candidates.stream().sorted(Comparator.comparingLong(distanceToFailure)))
             .limit(eventsMax)
             .sorted(Comparator.comparingLong(Event::nanos))
             .toList();
@@ -111,7 +113,7 @@ public record Story(
         powerLossNotes);
   }
 
-  private static List<Event> operations(Timeline timeline, Contradiction contradiction) {
+  private static List<Event> operationEvents(Timeline timeline, Contradiction contradiction) {
     List<Event> events = new ArrayList<>();
     for (OperationSpan span : contradiction.excerpt(OPERATIONS_MAX)) {
       Kind kind =

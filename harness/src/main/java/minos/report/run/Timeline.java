@@ -31,7 +31,10 @@ public record Timeline(
     int clientCount,
     OptionalLong failingSince) {
 
-  /** The time at which the last operation or fault ended, in nanoseconds since the run began; at least 1. */
+  /**
+   * The time at which the last operation or fault ended, in nanoseconds since the run began; at
+   * least 1.
+   */
   public long end() {
     long lastOperationEnd =
         spans.stream().mapToLong(OperationSpan::lastKnownTime).reduce(1, Math::max);
@@ -44,9 +47,9 @@ public record Timeline(
 
   /**
    * Lists the faults active during the non-linearizable operation, then the faults healed since
-   * {@link Story#start}.
+   * {@link Story#startNanos}.
    */
-  public String faultsAround(Contradiction violation) {
+  public String describeFaultsAround(Contradiction violation) {
     long illegalStartNanos =
         violation.operations().stream()
             .filter(span -> span.index() == violation.illegalIndex())
@@ -56,7 +59,7 @@ public record Timeline(
     List<String> active = new ArrayList<>();
     List<String> healed = new ArrayList<>();
     for (FaultPeriod fault : faultPeriods) {
-      if (fault.overlaps(Story.start(violation), violation.endNanos())) {
+      if (fault.overlaps(Story.startNanos(violation), violation.endNanos())) {
         // from() is when the fault was proven, but it may have taken effect since its request. So
         // if the proof came after the violation, show the time of the request, too.
         String requestNote =
@@ -67,7 +70,8 @@ public record Timeline(
         group.add(labelWithTimes(fault) + requestNote);
       }
     }
-    String activeText = active.isEmpty() ? "no fault was active" : "active faults: " + String.join("; ", active);
+    String activeText =
+        active.isEmpty() ? "no fault was active" : "active faults: " + String.join("; ", active);
     return activeText + (healed.isEmpty() ? "" : "; healed before: " + String.join("; ", healed));
   }
 

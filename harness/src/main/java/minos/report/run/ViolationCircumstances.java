@@ -39,7 +39,7 @@ public final class ViolationCircumstances {
    * Returns a phrase such as {@code after kill, at the leader}; omits the role if no leader is
    * known.
    */
-  public static String of(
+  public static String describe(
       Contradiction contradiction, List<FaultPeriod> faults, List<NodeStates> nodes) {
     boolean hasEarlierFault =
         faults.stream()
@@ -81,7 +81,8 @@ public final class ViolationCircumstances {
     if (leadership == null || leadership.to() < nanos) {
       return Optional.of("a follower");
     }
-    boolean hasNewerLeader = lastLeaderships.values().stream().anyMatch(other -> other.from() > leadership.from());
+    boolean hasNewerLeader =
+        lastLeaderships.values().stream().anyMatch(other -> other.from() > leadership.from());
     return Optional.of(hasNewerLeader ? "a deposed leader" : "the leader");
   }
 }

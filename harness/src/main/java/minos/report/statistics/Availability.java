@@ -24,6 +24,7 @@ public final class Availability {
   private final long[] earliestEnd;
 
   private final long sliceNanos;
+
   /** For each slice of time, whether an operation was pending. */
   private final boolean[] busySlices;
 
@@ -42,7 +43,7 @@ public final class Availability {
     this.faults = faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList();
     List<OperationSpan> ok = spans.stream().filter(span -> span.outcome() == Op.Type.OK).toList();
     okStarts = ok.stream().mapToLong(OperationSpan::from).toArray();
-    okEnds = ok.stream().mapToLong(OperationSpan::to).toArray();
+    okEnds = ok.stream().mapToLong(OperationSpan::latestEffectTime).toArray();
     earliestEnd = Arrays.copyOf(okEnds, okEnds.length);
     for (int i = earliestEnd.length - 2; i >= 0; i--) {
       earliestEnd[i] = Math.min(earliestEnd[i], earliestEnd[i + 1]);
@@ -51,25 +52,26 @@ public final class Availability {
     sliceNanos = Math.max(SLICE_NANOS, end / SLICES_MAX);
     int slices = (int) (end / sliceNanos) + 1;
     servedSlices = new boolean[slices];
-    for (long each : okEnds) {
-      servedSlices[(int) (each / sliceNanos)] = true;
+    for (long okEnd : okEnds) {
+      servedSlices[(int) (okEnd / sliceNanos)] = true;
     }
     busySlices = busySlices(spans, slices);
   }
 
   /** How a fault affected clients. */
   public FaultImpact impactOf(FaultPeriod fault) {
-    long ok = 0;
+    long okDuring = 0;
     for (int i = firstStartAtOrAfter(fault.from());
         i < okStarts.length && okStarts[i] <= fault.to();
         i++) {
-      ok += okEnds[i] <= fault.to() ? 1 : 0;
+      okDuring += okEnds[i] <= fault.to() ? 1 : 0;
     }
     int firstAfterHeal = firstStartAtOrAfter(fault.to());
-    OptionalLong nanosToFirstOk = firstAfterHeal < okStarts.length
+    OptionalLong nanosToFirstOk =
+        firstAfterHeal < okStarts.length
             ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEnd[firstAfterHeal]))
             : OptionalLong.empty();
-    return new FaultImpact(ok, nanosToFirstOk, fraction(fault.from(), fault.to()));
+    return new FaultImpact(okDuring, nanosToFirstOk, fraction(fault.from(), fault.to()));
   }
 
   /** The time within a period during which no fault was active. */
@@ -104,15 +106,15 @@ public final class Availability {
   }
 
   private boolean[] busySlices(List<OperationSpan> spans, int slices) {
-    int[] deltas = new int[slices + 1];
+    int[] pendingChanges = new int[slices + 1];
     for (OperationSpan span : spans) {
-      deltas[(int) (span.from() / sliceNanos)]++;
-      deltas[(int) (span.lastKnownTime() / sliceNanos) + 1]--;
+      pendingChanges[(int) (span.from() / sliceNanos)]++;
+      pendingChanges[(int) (span.lastKnownTime() / sliceNanos) + 1]--;
     }
     boolean[] isBusy = new boolean[slices];
     int pending = 0;
     for (int i = 0; i < slices; i++) {
-      pending += deltas[i];
+      pending += pendingChanges[i];
       isBusy[i] = pending > 0;
     }
     return isBusy;

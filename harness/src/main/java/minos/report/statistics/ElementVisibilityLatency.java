@@ -30,7 +30,7 @@ final class ElementVisibilityLatency {
    * Measures all elements; empty if no element was read, or if the elements belong to several
    * objects.
    */
-  static Optional<Percentiles> of(List<OperationSpan> spans) {
+  static Optional<Percentiles> measure(List<OperationSpan> spans) {
     if (spans.stream().noneMatch(span -> ADDS.contains(span.invocation().f()))
         || spans.stream().anyMatch(span -> span.invocation().key() != null)) {
       return Optional.empty();
@@ -60,13 +60,14 @@ final class ElementVisibilityLatency {
     for (OperationSpan span : spans) {
       Object element = span.invocation().value();
       if (span.outcome() == Op.Type.OK && ADDS.contains(span.invocation().f()) && element != null) {
-        knownAtNanos.merge(element, span.to(), Math::min);
+        knownAtNanos.merge(element, span.latestEffectTime(), Math::min);
       }
     }
     for (OperationSpan read : reads) {
       returnedLists(read)
-          .forEach(
-              list -> list.forEach(element -> knownAtNanos.merge(element, read.to(), Math::min)));
+          .forEach(list ->
+              list.forEach(
+                  element -> knownAtNanos.merge(element, read.latestEffectTime(), Math::min)));
     }
     return knownAtNanos;
   }

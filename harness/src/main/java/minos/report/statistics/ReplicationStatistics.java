@@ -36,7 +36,7 @@ public record ReplicationStatistics(
         messages.isEmpty() || operations.ops() == 0
             ? OptionalDouble.empty()
             : OptionalDouble.of((double) messages.getAsLong() / operations.ops()),
-        ElementVisibilityLatency.of(spans));
+        ElementVisibilityLatency.measure(spans));
   }
 
   /** The lines for reports, each with its label; none if the number of messages is unknown. */

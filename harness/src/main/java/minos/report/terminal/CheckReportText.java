@@ -47,21 +47,23 @@ public final class CheckReportText {
       long nanos) {
     /** Describes how the history was checked, and which parts of it were ignored. */
     public String describeCheck() {
-      long skipped = omissions.lineCount();
-      String omitted = omissions.describe();
-      String noun = skipped == 1 ? "line" : "lines";
+      long malformedLines = omissions.lineCount();
+      String ignoredEvents = omissions.describe();
+      String noun = malformedLines == 1 ? "line" : "lines";
       return model
           + " · "
           + counts
-          + (skipped == 0 ? "" : " · %,d malformed %s ignored".formatted(skipped, noun))
-          + (omitted.isEmpty() ? "" : " (" + omitted + ")")
+          + (malformedLines == 0
+              ? ""
+              : " · %,d malformed %s ignored".formatted(malformedLines, noun))
+          + (ignoredEvents.isEmpty() ? "" : " (" + ignoredEvents + ")")
           + " · checked in "
           + Durations.readable(nanos);
     }
   }
 
   /** Formats the verdict as one line. */
-  public static String line(Summary summary, Paint paint) {
+  public static String verdictLine(Summary summary, Paint paint) {
     Validity validity = summary.verdict().validity();
     return Paint.harmless(summary.name())
         + ": "
@@ -82,15 +84,15 @@ public final class CheckReportText {
   public static String details(
       Verdict verdict, Optional<Columns> history, boolean explain, Paint paint, int columns) {
     List<String> lines = new ArrayList<>();
-    Optional<Contradiction> shownContradiction = contradiction(verdict, history);
+    Optional<Contradiction> shownContradiction = contradictionWithDisplayTimes(verdict, history);
     Function<Reason, String> reasonFormatter =
         reasonFormatter(shownContradiction, history, Reason::toString);
     int width = columns - INDENT.length();
     VerdictReasons.of(verdict, shownContradiction, FULL_LIST_SOURCE, reasonFormatter)
-        .forEach(reason -> lines.addAll(WordWrap.of(Paint.harmless(reason), width)));
+        .forEach(reason -> lines.addAll(WordWrap.wrap(Paint.harmless(reason), width)));
     shownContradiction.ifPresent(contradiction -> {
       lines.addAll(
-          ContradictionText.brief(contradiction, "--json lists all of them", paint, width));
+          ContradictionText.briefTable(contradiction, "--json lists all of them", paint, width));
       if (explain) {
         lines.addAll(ContradictionText.explanation(contradiction, reasonFormatter, width));
       }
@@ -106,7 +108,7 @@ public final class CheckReportText {
    */
   public static List<String> reasons(
       Verdict verdict, Optional<Columns> history, Function<Reason, String> fallbackFormatter) {
-    Optional<Contradiction> shownContradiction = contradiction(verdict, history);
+    Optional<Contradiction> shownContradiction = contradictionWithDisplayTimes(verdict, history);
     return VerdictReasons.of(
         verdict,
         shownContradiction,
@@ -118,19 +120,21 @@ public final class CheckReportText {
       Optional<Contradiction> shownContradiction,
       Optional<Columns> history,
       Function<Reason, String> fallbackFormatter) {
-    List<OperationSpan> core = shownContradiction.map(Contradiction::operations).orElse(List.of());
+    List<OperationSpan> contradictionSpans =
+        shownContradiction.map(Contradiction::operations).orElse(List.of());
     return reason ->
-        OperationTimes.ifDistinct(reason, history, core)
+        OperationTimes.ifDistinct(reason, history, contradictionSpans)
             .map(times -> times.format(reason))
             .orElseGet(() -> fallbackFormatter.apply(reason));
   }
 
-  private static Optional<Contradiction> contradiction(Verdict verdict, Optional<Columns> history) {
+  private static Optional<Contradiction> contradictionWithDisplayTimes(
+      Verdict verdict, Optional<Columns> history) {
     Optional<Contradiction> recorded = Contradiction.of(verdict);
     if (history.isEmpty()) {
       return recorded;
     }
-    RecordedTimes displayTimes = RecordedTimes.of(history.get());
-    return recorded.map(displayTimes::of);
+    RecordedTimes displayTimes = RecordedTimes.forDisplay(history.get());
+    return recorded.map(displayTimes::forDisplay);
   }
 }

@@ -22,7 +22,7 @@ final class ContradictionText {
   private static final String INDENT = "  ";
   private static final String STEP_BULLET = "  - ";
   private static final int ROWS_MAX = 24;
-  private static final int EXCHANGE_CHARS_MAX = 160;
+  private static final int REQUEST_LOG_CHARS_MAX = 160;
 
   private ContradictionText() {}
 
@@ -31,24 +31,24 @@ final class ContradictionText {
    *
    * @param fullListHint a hint on where to find the omitted operations
    */
-  static List<String> brief(
+  static List<String> briefTable(
       Contradiction contradiction, String fullListHint, Paint paint, int columns) {
     List<OperationSpan> shown = contradiction.excerpt(ROWS_MAX);
     List<String> lines = table(contradiction, shown, paint);
-    int before = contradiction.operations().indexOf(shown.getFirst());
-    int after = contradiction.operations().size() - shown.size() - before;
-    if (before + after > 0) {
+    int omittedBefore = contradiction.operations().indexOf(shown.getFirst());
+    int omittedAfter = contradiction.operations().size() - shown.size() - omittedBefore;
+    if (omittedBefore + omittedAfter > 0) {
       lines.addAll(
-          WordWrap.of(
+          WordWrap.wrap(
               "not shown: %,d operations before these, %,d after; %s"
-                  .formatted(before, after, fullListHint),
+                  .formatted(omittedBefore, omittedAfter, fullListHint),
               columns));
     }
     for (OperationSpan span : shown) {
       if (span.index() == contradiction.illegalIndex() && !span.requestLog().isEmpty()) {
         lines.add("request and answer of the operation that fits no order");
         for (String entry : span.requestLog()) {
-          String line = ChartFrame.truncate(entry.replaceAll("\\s+", " "), EXCHANGE_CHARS_MAX);
+          String line = ChartFrame.truncate(entry.replaceAll("\\s+", " "), REQUEST_LOG_CHARS_MAX);
           lines.addAll(WordWrap.hanging(INDENT, Paint.harmless(line), columns));
         }
       }
@@ -59,7 +59,7 @@ final class ContradictionText {
   /**
    * Formats the raw requests and responses, preceded by a blank line; empty if none were recorded.
    */
-  static List<String> exchanges(Contradiction contradiction) {
+  static List<String> requestsAndResponses(Contradiction contradiction) {
     List<String> lines = new ArrayList<>();
     for (OperationSpan span : contradiction.operations()) {
       if (!span.requestLog().isEmpty()) {

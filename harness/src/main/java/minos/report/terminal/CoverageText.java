@@ -74,21 +74,27 @@ public final class CoverageText {
 
   /** Formats {@code 412 of 412 changed objects read back at n1, n2, n3}. */
   private static String readBack(Coverage.ReadBack counts) {
-    List<String> nodes =
+    List<String> nodesThatReadAll =
         counts.byNode().entrySet().stream()
             .filter(node -> node.getValue() > 0 && node.getValue() == counts.anywhere())
             .map(Map.Entry::getKey)
             .toList();
-    String nodeList = nodes.size() > NODES_MAX ? nodes.size() + " nodes" : String.join(", ", nodes);
+    String nodeList =
+        nodesThatReadAll.size() > NODES_MAX
+            ? nodesThatReadAll.size() + " nodes"
+            : String.join(", ", nodesThatReadAll);
     return String.format(
             Locale.ROOT,
             "%,d of %,d changed objects read back",
             counts.anywhere(),
             counts.changed())
-        + (nodes.isEmpty() ? "" : " at " + nodeList);
+        + (nodesThatReadAll.isEmpty() ? "" : " at " + nodeList);
   }
 
-  /** Formats the background writes that are not in the history: {@code ballast: 8,120 changes, values up to 1 MB · 1,302 keys read back at n1, n2}. */
+  /**
+   * Formats the background writes that are not in the history: {@code ballast: 8,120 changes,
+   * values up to 1 MB · 1,302 keys read back at n1, n2}.
+   */
   private static String ballast(BackgroundResults.Ballast ballast) {
     List<String> nodes = ballast.readBackAt();
     String values =
@@ -145,19 +151,21 @@ public final class CoverageText {
 
   private static Optional<String> faults(List<FaultPeriod> all) {
     List<FaultPeriod> proven = all.stream().filter(fault -> fault.proof().proven()).toList();
-    List<FaultPeriod> weakFaults =
+    List<FaultPeriod> unconvincingFaults =
         proven.stream().filter(fault -> !fault.effective() || !fault.observed()).toList();
     if (proven.isEmpty()) {
       return Optional.empty();
     }
     String count =
         "%d of %d faults effective and observed"
-            .formatted(proven.size() - weakFaults.size(), proven.size());
+            .formatted(proven.size() - unconvincingFaults.size(), proven.size());
     return Optional.of(
-        weakFaults.isEmpty() ? count : count + "; " + describeWeakFault(weakFaults.getFirst()));
+        unconvincingFaults.isEmpty()
+            ? count
+            : count + "; " + describeUnconvincingFault(unconvincingFaults.getFirst()));
   }
 
-  private static String describeWeakFault(FaultPeriod fault) {
+  private static String describeUnconvincingFault(FaultPeriod fault) {
     return "except %s at %s: %s"
         .formatted(
             fault.kind(),

@@ -38,7 +38,7 @@ public final class RunTable {
     List<String> lines = new ArrayList<>(TextTable.formatRows(rows));
     lines.set(0, paint.quiet(lines.getFirst()));
     for (int i = 0; i < runs.size(); i++) {
-      String line = shortened(lines.get(i + 1), rows.get(i + 1), columns);
+      String line = truncateReason(lines.get(i + 1), rows.get(i + 1), columns);
       lines.set(i + 1, colourVerdict(line, runs.get(i), paint));
     }
     return lines;
@@ -75,7 +75,7 @@ public final class RunTable {
         Paint.harmless(run.outcome().shortReason()).strip());
   }
 
-  private static String shortened(String line, List<String> row, int columns) {
+  private static String truncateReason(String line, List<String> row, int columns) {
     String verdict = row.getFirst();
     String reason = row.getLast();
     boolean keepsWholeLine = verdict.equals(RunSummary.UNREADABLE) || reason.isEmpty();

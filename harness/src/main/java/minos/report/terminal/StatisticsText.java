@@ -32,8 +32,8 @@ public final class StatisticsText {
         new StringJoiner(" · ").add(String.format(Locale.ROOT, "%,.1f ops/s", statistics.rate()));
     statistics
         .latencies()
-        .forEach(
-            (f, it) -> line.add(f + " p50 " + readable(it.p50()) + ", p99 " + readable(it.p99())));
+        .forEach((f, latency) ->
+            line.add(f + " p50 " + readable(latency.p50()) + ", p99 " + readable(latency.p99())));
     return line.toString();
   }
 
@@ -90,8 +90,8 @@ public final class StatisticsText {
     long proven = faults.stream().filter(fault -> fault.proof().proven()).count();
     long skipped = faults.stream().filter(fault -> !fault.proof().applicable()).count();
     long healed = faults.stream().filter(fault -> fault.proof().healed()).count();
-    List<FaultPeriod> mergedPeriods = FaultPeriod.merged(faults);
-    long nanos = mergedPeriods.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
+    List<FaultPeriod> mergedPeriods = FaultPeriod.mergeOverlapping(faults);
+    long activeNanos = mergedPeriods.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
     return String.format(
         Locale.ROOT,
         "%s: %d requested%s, %d proven, %d healed, active for %s; %s",
@@ -100,7 +100,7 @@ public final class StatisticsText {
         skipped == 0 ? "" : " (" + skipped + " not applicable)",
         proven,
         healed,
-        readable(nanos),
+        readable(activeNanos),
         recovery(mergedPeriods, availability));
   }
 

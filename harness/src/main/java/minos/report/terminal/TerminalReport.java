@@ -57,7 +57,7 @@ public final class TerminalReport {
     if (contradiction.isPresent()) {
       lines.add("");
       int width = columns - INDENT.length();
-      ContradictionText.brief(contradiction.get(), FULL_LIST_HINT, paint, width)
+      ContradictionText.briefTable(contradiction.get(), FULL_LIST_HINT, paint, width)
           .forEach(line -> lines.add(INDENT + line));
       faults(run, contradiction.get(), width).forEach(line -> lines.add(INDENT + line));
       lines.add("");
@@ -70,7 +70,7 @@ public final class TerminalReport {
         .ifPresent(message -> lines.addAll(labelled("flaw", List.of(message), columns)));
     run.secondOpinion()
         .ifPresent(message -> lines.addAll(labelled("checker", List.of(message), columns)));
-    lines.addAll(isVerbose ? details(run, columns) : summary(run, columns));
+    lines.addAll(isVerbose ? verboseStatistics(run, columns) : briefStatistics(run, columns));
     lines.addAll(folderAndCommands(run, repeatCommand));
     if (repeatCommand.isPresent()) {
       lines.addAll(labelled("next", nextCommand(run).stream().toList(), UNLIMITED_WIDTH));
@@ -80,14 +80,14 @@ public final class TerminalReport {
 
   /** Formats the verbose report, with the command that is stored with the run. */
   public static String of(RunReport run, Paint paint, int columns, boolean isRepeatable) {
-    return of(run, paint, columns, storedCommand(run, isRepeatable), true);
+    return of(run, paint, columns, storedCommand(run, isRepeatable), /* isVerbose= */ true);
   }
 
   private static Optional<String> storedCommand(RunReport run, boolean isRepeatable) {
     return isRepeatable ? Optional.of(run.info().repeatCommand(run.folder())) : Optional.empty();
   }
 
-  private static List<String> summary(RunReport run, int columns) {
+  private static List<String> briefStatistics(RunReport run, int columns) {
     List<String> lines =
         new ArrayList<>(
             labelled("faults", StatisticsText.faultCounts(run).stream().toList(), columns));
@@ -115,7 +115,8 @@ public final class TerminalReport {
       return Optional.of(minos + " shrink " + ShellText.quote(run.folder()));
     }
     Deployment deployment = run.test().deployment();
-    boolean isUsersLocalStore = deployment.system().equals("exec") && !deployment.world().isRemote();
+    boolean isUsersLocalStore =
+        deployment.system().equals("exec") && !deployment.world().isRemote();
     return run.outcome().validity() == Validity.VALID && isUsersLocalStore
         ? Optional.of(
             minos + " suite store-gate --program " + ShellText.quoteAll(deployment.program()))
@@ -130,7 +131,7 @@ public final class TerminalReport {
     return lines;
   }
 
-  private static List<String> details(RunReport run, int columns) {
+  private static List<String> verboseStatistics(RunReport run, int columns) {
     List<String> lines =
         new ArrayList<>(
             labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
@@ -188,7 +189,7 @@ public final class TerminalReport {
     lines.add("");
     lines.addAll(
         ContradictionText.explanation(contradiction, run::formatWithTimes, UNLIMITED_WIDTH));
-    lines.addAll(ContradictionText.exchanges(contradiction));
+    lines.addAll(ContradictionText.requestsAndResponses(contradiction));
     lines.addAll(List.of("", "repeat: " + run.info().repeatCommand(run.folder())));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
@@ -214,16 +215,17 @@ public final class TerminalReport {
   private static List<String> faults(RunReport run, Contradiction contradiction, int columns) {
     List<String> table = eventTable(run);
     return table.isEmpty()
-        ? WordWrap.of(Paint.harmless(run.timeline().faultsAround(contradiction)), columns)
+        ? WordWrap.wrap(Paint.harmless(run.timeline().describeFaultsAround(contradiction)), columns)
         : table;
   }
 
   /** Lists the files that a power loss changed. They often show where an fsync is missing. */
   private static List<String> powerLossDamage(RunReport run) {
-    List<String> all = Story.of(run, EVENTS_MAX).powerLossNotes();
+    List<String> notes = Story.of(run, EVENTS_MAX).powerLossNotes();
     Stream<String> more =
-        all.size() > POWER_LOSSES_MAX ? Stream.of("more in faults.json") : Stream.of();
-    return Stream.concat(all.stream().limit(POWER_LOSSES_MAX).map(Paint::harmless), more).toList();
+        notes.size() > POWER_LOSSES_MAX ? Stream.of("more in faults.json") : Stream.of();
+    return Stream.concat(notes.stream().limit(POWER_LOSSES_MAX).map(Paint::harmless), more)
+        .toList();
   }
 
   private static List<String> eventTable(RunReport run) {

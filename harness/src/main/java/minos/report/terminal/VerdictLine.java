@@ -56,9 +56,10 @@ public final class VerdictLine {
                 .map(name -> injectedFaultName(name, run))
                 .distinct()
                 .collect(Collectors.joining(","));
-    String counts = isHistoryTooLong(run)
-                ? ""
-                : " · " + OperationCounts.formatOutcomes(ops.ok(), ops.fail(), ops.info());
+    String counts =
+        isHistoryTooLong(run)
+            ? ""
+            : " · " + OperationCounts.formatOutcomes(ops.ok(), ops.fail(), ops.info());
     return " · %s%s · %s x%s%s · %s · seed %s%s"
         .formatted(
             test.clients().workload(),
@@ -67,7 +68,8 @@ public final class VerdictLine {
             test.deployment().nodes(),
             flaws,
             faults,
-            test.seed(), counts);
+            test.seed(),
+            counts);
   }
 
   /**

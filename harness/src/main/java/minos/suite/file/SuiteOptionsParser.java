@@ -59,7 +59,8 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
           "part-seed");
 
   /** Matches a range of seeds, such as {@code 1..20}. */
-  private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
+  private static final Pattern SEED_RANGE = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
+
   private static final long SEEDS_MAX = 100_000;
 
   static SuiteOptionsParser of(YamlFields root, SuiteParser.Options options) {
@@ -78,7 +79,8 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   /** Parses a scenario into one case for each of its seeds. */
   List<SuiteCase> parseScenario(YamlFields section, String suite) {
     section.requireKnownKeys(optionNamesPlus("name", EXPECT, ATTEMPTS, IF_AVAILABLE));
-    String name = section.requiredString("name", /* example= */ "'stale reads of a deposed leader'");
+    String name =
+        section.requiredString("name", /* example= */ "'stale reads of a deposed leader'");
     Map<String, List<String>> values = withDefaults(explicitOptions(section));
     for (Map.Entry<String, List<String>> option : values.entrySet()) {
       if (option.getValue().size() > 1 && !option.getKey().equals(SuiteCase.SEED)) {
@@ -115,7 +117,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
       include.requireKnownKeys(names);
       Map<String, List<String>> included = firstValues(values);
       included.putAll(explicitOptions(include));
-      includes.add(ordered(included));
+      includes.add(inDisplayOrder(included));
     }
     return new CaseMatrix(
         values, excludes, includes, base.expectation(), base.isOptional(), base.location());
@@ -144,7 +146,9 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
 
   private CaseMatrix baseMatrix(YamlFields section, Map<String, List<String>> values) {
     return new CaseMatrix(
-        values, /* excludes= */ List.of(), /* includes= */ List.of(),
+        values,
+        /* excludes= */ List.of(),
+        /* includes= */ List.of(),
         expectation(section),
         section.flag(IF_AVAILABLE),
         section.location());
@@ -156,7 +160,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     if (explicitOptions.containsKey(SCRIPT)) {
       values.remove(FAULTS);
     }
-    return ordered(values);
+    return inDisplayOrder(values);
   }
 
   /** The first value of each option, used as the default in {@code include} entries. */
@@ -166,7 +170,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     return firsts;
   }
 
-  private Map<String, List<String>> ordered(Map<String, List<String>> values) {
+  private Map<String, List<String>> inDisplayOrder(Map<String, List<String>> values) {
     Map<String, List<String>> ordered = new TreeMap<>(Comparator.comparingInt(names::indexOf));
     ordered.putAll(values);
     return new LinkedHashMap<>(ordered);
@@ -183,7 +187,8 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
         explicitOptions.put(option, seeds(section, strings));
       } else if (option.equals(SCRIPT)) {
         explicitOptions.put(
-            option, strings.stream().map(file -> resolve(section.file(), file)).toList());
+            option,
+            strings.stream().map(file -> resolveNextToSuite(section.file(), file)).toList());
       } else {
         explicitOptions.put(option, strings);
       }
@@ -194,7 +199,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   private static List<String> seeds(YamlFields section, List<String> strings) {
     List<String> seeds = new ArrayList<>();
     for (String text : strings) {
-      Matcher range = RANGE.matcher(text);
+      Matcher range = SEED_RANGE.matcher(text);
       if (range.matches()) {
         long first = Long.parseLong(range.group(1));
         long last = Long.parseLong(range.group(2));
@@ -237,8 +242,8 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   }
 
   /** Resolves a file name relative to the suite's file. */
-  static String resolve(String suite, String file) {
-    int slash = suite.lastIndexOf('/');
-    return file.startsWith("/") || slash < 0 ? file : suite.substring(0, slash + 1) + file;
+  static String resolveNextToSuite(String suiteFile, String file) {
+    int slash = suiteFile.lastIndexOf('/');
+    return file.startsWith("/") || slash < 0 ? file : suiteFile.substring(0, slash + 1) + file;
   }
 }

@@ -74,17 +74,19 @@ public record SuiteParser(Options options, FileReader includeReader) {
     // Called only for its check of the name.
     root.stringMatching("suite", "[A-Za-z0-9_-]+", "use only letters, digits, - and _");
     Content mainContent = parseContent(root, name);
-    List<Content> all =
+    List<Content> contents =
         Stream.concat(
                 root.strings(INCLUDES_KEY).stream()
                     .map(includeName -> parseIncluded(root, name, includeName)),
                 Stream.of(mainContent))
             .toList();
-    List<SuiteCase> scenarios = all.stream().flatMap(it -> it.scenarios.stream()).toList();
-    List<CaseMatrix> matrices = all.stream().flatMap(it -> it.matrices.stream()).toList();
+    List<SuiteCase> scenarios = contents.stream().flatMap(it -> it.scenarios.stream()).toList();
+    List<CaseMatrix> matrices = contents.stream().flatMap(it -> it.matrices.stream()).toList();
     if (scenarios.isEmpty() && matrices.isEmpty()) {
       throw new MalformedYamlException(
-          file, /* line= */ 1, "nothing to run; add scenarios, a matrix, or another suite under 'also'");
+          file,
+          /* line= */ 1,
+          "nothing to run; add scenarios, a matrix, or another suite under 'also'");
     }
     return new Suite(
         name,
@@ -96,10 +98,12 @@ public record SuiteParser(Options options, FileReader includeReader) {
             .map(Integer::parseInt)
             .orElse(DEFAULT_RETRIES),
         tolerance(root),
-        all.stream().flatMap(it -> it.quarantine.stream()).toList(),
-        /* seedsFromCommit= */ root.stringMatching("seeds", "file|commit", "expected file or commit")
+        contents.stream().flatMap(it -> it.quarantine.stream()).toList(),
+        /* seedsFromCommit= */ root.stringMatching(
+                "seeds", "file|commit", "expected file or commit")
             .equals(Optional.of("commit")),
-        /* randomizesVariables= */ root.stringMatching("variables", "first|vary", "expected first or vary")
+        /* randomizesVariables= */ root.stringMatching(
+                "variables", "first|vary", "expected first or vary")
             .equals(Optional.of("vary")));
   }
 
@@ -115,7 +119,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
   }
 
   private Content parseIncluded(YamlFields root, String suite, String includeName) {
-    String file = SuiteOptionsParser.resolve(root.file(), includeName);
+    String file = SuiteOptionsParser.resolveNextToSuite(root.file(), includeName);
     try {
       YamlFields content = parseRoot(file, includeReader.read(file));
       if (content.has(INCLUDES_KEY)) {

@@ -7,7 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * A finding's results in recent nights (suite runs), oldest first. No entries are added while the finding has the status GONE.
+ * A finding's results in recent nights (suite runs), oldest first. No entries are added while the
+ * finding has the status GONE.
  */
 public record FindingHistory(List<Entry> nights) {
   public static final FindingHistory EMPTY = new FindingHistory(List.of());
@@ -37,7 +38,7 @@ public record FindingHistory(List<Entry> nights) {
   }
 
   public FindingHistory plus(Entry latest) {
-    return new FindingHistory(Night.append(nights, latest));
+    return new FindingHistory(Night.appendAndTrim(nights, latest));
   }
 
   FindingHistory without(Night night) {
@@ -57,7 +58,7 @@ public record FindingHistory(List<Entry> nights) {
   }
 
   /** The latest night in which the finding was declared gone. */
-  public Optional<Night> lastGone() {
+  public Optional<Night> lastGoneNight() {
     return nights.reversed().stream()
         .filter(it -> it.status() == FindingStatus.GONE)
         .findFirst()

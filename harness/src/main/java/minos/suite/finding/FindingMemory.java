@@ -36,8 +36,9 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   public FindingMemory plus(PassedRuns tonight) {
     Stream<PassedRuns> otherStoreRuns =
         passedRuns.stream().filter(it -> !it.store().equals(tonight.store()));
-    List<PassedRuns> sameStoreRuns = Night.append(passedRunsOf(tonight.store()), tonight);
-    return new FindingMemory(findings, Stream.concat(otherStoreRuns, sameStoreRuns.stream()).toList());
+    List<PassedRuns> sameStoreRuns = Night.appendAndTrim(passedRunsOf(tonight.store()), tonight);
+    return new FindingMemory(
+        findings, Stream.concat(otherStoreRuns, sameStoreRuns.stream()).toList());
   }
 
   /**
@@ -46,14 +47,19 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
    * runs needs 24 passes.
    */
   public Optional<String> lastGoodCommit(TrackedFinding finding) {
-    Night first = finding.span().first();
+    Night firstFailingNight = finding.span().first();
     Optional<Night> lastGoneNight =
-        finding.history().lastGone().filter(it -> it.started().isBefore(first.started()));
+        finding
+            .history()
+            .lastGoneNight()
+            .filter(it -> it.started().isBefore(firstFailingNight.started()));
     List<PassedRuns> nights = passedRunsOf(finding.store());
-    long passesNeeded = finding.caseRate().passesToRuleOut(BLAME_ERROR_PROBABILITY);
+    long passesNeeded = finding.caseFailureRate().passesToRuleOut(BLAME_ERROR_PROBABILITY);
     for (PassedRuns earlier : nights.reversed()) {
       Night night = earlier.night();
-      boolean testedEarlierCommit = night.started().isBefore(first.started()) && !night.commit().equals(first.commit());
+      boolean testedEarlierCommit =
+          night.started().isBefore(firstFailingNight.started())
+              && !night.commit().equals(firstFailingNight.commit());
       if (testedEarlierCommit) {
         passesNeeded -= earlier.countWithFaults(finding.example().faultGroups());
         if (passesNeeded <= 0 || lastGoneNight.equals(Optional.of(night))) {

@@ -20,11 +20,17 @@ public record FindingSummary(
     Optional<String> folder,
     List<TrackedFinding> findings,
     List<String> warnings) {
-  public static final FindingSummary NONE = of(/* commit= */ Optional.empty(), /* quarantine= */ List.of());
+  public static final FindingSummary NONE =
+      of(/* commit= */ Optional.empty(), /* quarantine= */ List.of());
 
   /** Creates the initial summary, before failures are matched to findings. */
   public static FindingSummary of(Optional<String> commit, List<Quarantine> quarantine) {
-    return new FindingSummary(commit, quarantine, /* folder= */ Optional.empty(), /* findings= */ List.of(), /* warnings= */ List.of());
+    return new FindingSummary(
+        commit,
+        quarantine,
+        /* folder= */ Optional.empty(),
+        /* findings= */ List.of(),
+        /* warnings= */ List.of());
   }
 
   public Optional<TrackedFinding> find(String fingerprint) {
@@ -47,14 +53,19 @@ public record FindingSummary(
     List<String> trigger = finding.key().trigger().orElse(List.of());
     if (trigger.isEmpty()) {
       return "other bugs that show as '%s': they would count as the quarantined %s"
-            .formatted(finding.key().symptom().describe(), finding.fingerprint());
+          .formatted(finding.key().symptom().describe(), finding.fingerprint());
     }
-    String triggers = finding.example().triggers().stream().map(FindingSummary::describeTrigger).collect(Collectors.joining(", "));
+    String triggers =
+        finding.example().triggers().stream()
+            .map(FindingSummary::describeTrigger)
+            .collect(Collectors.joining(", "));
     return "%s: omitted from cases that have other faults, so that the quarantined %s does not mask other bugs"
-            .formatted(triggers, finding.fingerprint());
+        .formatted(triggers, finding.fingerprint());
   }
 
   private static String describeTrigger(List<String> faultGroups) {
-    return faultGroups.stream().map(FaultGroups::displayName).collect(Collectors.joining(" together with "));
+    return faultGroups.stream()
+        .map(FaultGroups::displayName)
+        .collect(Collectors.joining(" together with "));
   }
 }

@@ -22,7 +22,7 @@ public record Night(Instant started, Optional<String> commit) {
   }
 
   /** Appends an element, keeping only the last {@link #NIGHTS_KEPT}. */
-  static <T> List<T> append(List<T> earlier, T latest) {
+  static <T> List<T> appendAndTrim(List<T> earlier, T latest) {
     return Stream.concat(earlier.stream(), Stream.of(latest))
         .skip(Math.max(0, earlier.size() + 1 - NIGHTS_KEPT))
         .toList();

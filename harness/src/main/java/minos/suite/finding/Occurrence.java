@@ -12,7 +12,8 @@ import minos.results.Scenario;
  * A finding as it occurred in one run.
  *
  * @param reason a sentence, which may quote a server
- * @param faultGroups the fault groups (such as kills or network faults) injected before the failure; shrinking reduces them
+ * @param faultGroups the fault groups (such as kills or network faults) injected before the
+ *     failure; shrinking reduces them
  * @param isMinimal whether all runs with fewer or weaker groups passed
  * @param otherTriggers alternative fault groups that each reproduce the failure alone
  * @param scenario a fault script that replays the failure, once shrinking has made one
@@ -27,7 +28,13 @@ public record Occurrence(
 
   /** Creates an occurrence that has not been shrunk. */
   public Occurrence(Symptom symptom, String reason, List<String> faultGroups) {
-    this(symptom, reason, faultGroups, false, /* otherTriggers= */ List.of(), /* scenario= */ Optional.empty());
+    this(
+        symptom,
+        reason,
+        faultGroups,
+        /* isMinimal= */ false,
+        /* otherTriggers= */ List.of(),
+        /* scenario= */ Optional.empty());
   }
 
   /** All sets of fault groups that are known to reproduce the finding. */
@@ -78,7 +85,7 @@ public record Occurrence(
     return scenario.map(it -> new FailureRate(it.failedRuns(), it.runs())).orElse(FailureRate.NONE);
   }
 
-  public Occurrence with(Optional<Scenario> newScenario) {
+  public Occurrence withScenario(Optional<Scenario> newScenario) {
     return new Occurrence(symptom, reason, faultGroups, isMinimal, otherTriggers, newScenario);
   }
 }

@@ -17,7 +17,8 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
     Signature signature = finding.symptomClass();
     if (signature.reason().equals(CheckFindings.DEFAULT_ANOMALY)) {
       // An unclassified anomaly says too little, so here the workload is part of the symptom.
-      signature = new Signature(CheckFindings.DEFAULT_ANOMALY + " in " + workload, /* frames= */ List.of());
+      signature =
+          new Signature(CheckFindings.DEFAULT_ANOMALY + " in " + workload, /* frames= */ List.of());
     }
     boolean needsTrigger =
         finding.kind() == Finding.Kind.CONTRADICTION || !finding.hasSpecificSignature();
@@ -25,15 +26,18 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
   }
 
   /**
-   * Like {@code equals}, but a hang in the functions {@code a, b} also matches a hang in {@code a, b, put},
-   * because unrelated threads may happen to be waiting during a deadlock. For the same reason, a single common
-   * function is not enough.
+   * Like {@code equals}, but a hang in the functions {@code a, b} also matches a hang in {@code a,
+   * b, put}, because unrelated threads may happen to be waiting during a deadlock. For the same
+   * reason, a single common function is not enough.
    */
   public boolean matches(Symptom other) {
     List<String> frames = signature.frames();
     List<String> otherFrames = other.signature.frames();
-    boolean areHangsOfSameStore = kind == Finding.Kind.HANG && other.kind == kind && store.equals(other.store);
-    return equals(other) || (areHangsOfSameStore && Math.min(frames.size(), otherFrames.size()) >= 2
+    boolean areHangsOfSameStore =
+        kind == Finding.Kind.HANG && other.kind == kind && store.equals(other.store);
+    return equals(other)
+        || (areHangsOfSameStore
+            && Math.min(frames.size(), otherFrames.size()) >= 2
             && (frames.containsAll(otherFrames) || otherFrames.containsAll(frames)));
   }
 

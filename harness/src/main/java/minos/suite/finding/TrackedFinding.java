@@ -65,7 +65,7 @@ public record TrackedFinding(
   }
 
   /** How often the finding occurs in the cases of the suite. */
-  public FailureRate caseRate() {
+  public FailureRate caseFailureRate() {
     return history.failingPeriod().sum(Entry::cases);
   }
 
@@ -78,9 +78,11 @@ public record TrackedFinding(
     if (isReproducible() && passedReplays() > 0) {
       return replaysUntilGone() <= 0;
     }
-    int runs = passedNights.sum(Entry::cases).runs();
-    boolean passedInAllKeptNights = runs > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT;
-    return runs >= caseRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK) || passedInAllKeptNights;
+    int passedCaseRuns = passedNights.sum(Entry::cases).runs();
+    boolean passedInAllKeptNights =
+        passedCaseRuns > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT;
+    return passedCaseRuns >= caseFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)
+        || passedInAllKeptNights;
   }
 
   private FailureRate scenarioRate() {

@@ -13,8 +13,8 @@ import minos.suite.CaseRunResult;
 import minos.untested.NotTestedJson;
 
 /**
- * Converts an attempt (one run of a case) to and from JSON, for {@code suite.json} and the lines of {@code
- * results.jsonl}.
+ * Converts an attempt (one run of a case) to and from JSON, for {@code suite.json} and the lines of
+ * {@code results.jsonl}.
  */
 public final class AttemptJson {
   private static final String CASE = "case";
@@ -25,7 +25,7 @@ public final class AttemptJson {
   private static final String SECOND_OPINION = "secondOpinion";
   private static final String OCCURRENCES = "occurrences";
   private static final String FAULT_GROUPS = "faultGroups";
-  private static final String REACHED = "reached";
+  private static final String SITUATIONS_REACHED = "reached";
 
   private AttemptJson() {}
 
@@ -38,7 +38,7 @@ public final class AttemptJson {
   public record Line(int index, Duration elapsed, CaseRunResult attempt) {}
 
   /** Formats the line, including the newline. */
-  public static String of(Line line) {
+  public static String formatLine(Line line) {
     ObjectNode node = JsonTrees.newObject();
     node.put(CASE, line.index()).put(ELAPSED, line.elapsed().toMillis());
     writeFields(node, line.attempt());
@@ -98,16 +98,18 @@ public final class AttemptJson {
     metrics.faultGroups().forEach(group -> node.withArray(FAULT_GROUPS).add(group));
     metrics
         .situations()
-        .forEach((label, count) -> node.withObjectProperty(REACHED).put(label, count));
+        .forEach((label, count) -> node.withObjectProperty(SITUATIONS_REACHED).put(label, count));
     NotTestedJson.write(attempt.notTested(), node);
   }
 
   static CaseRunResult read(JsonNode node) {
-    CaseRunResult.Ending ending = node.path(FAULT_UNAVAILABLE).asBoolean()
+    CaseRunResult.Ending ending =
+        node.path(FAULT_UNAVAILABLE).asBoolean()
             ? CaseRunResult.Ending.FAULT_UNAVAILABLE
             : CaseRunResult.Ending.valueOf(
                 JsonTrees.requiredString(node, "ending").toUpperCase(Locale.ROOT));
-    return new CaseRunResult(ending,
+    return new CaseRunResult(
+        ending,
         JsonTrees.strings(node.path("why")),
         SuiteJson.optionalString(node, "command"),
         SuiteJson.optionalString(node, "folder"),
@@ -118,26 +120,26 @@ public final class AttemptJson {
             Instant.parse(JsonTrees.requiredString(node, "ended")),
             Duration.ofMillis(node.path("wallMillis").asLong()),
             Duration.ofMillis(node.path("checkMillis").asLong())),
-        metrics(node),
+        readMetrics(node),
         NotTestedJson.read(node));
   }
 
   private static CaseRunResult.Finding readFinding(JsonNode node, String fingerprint) {
     return new CaseRunResult.Finding(
-                    SuiteJson.optionalString(node, "anomaly").orElse(""),
-                    SuiteJson.optionalString(node, CIRCUMSTANCES).orElse(""),
-                    fingerprint,
-                    SuiteJson.optionalString(node, "firstSeen").map(Instant::parse),
-                    SuiteJson.optionalString(node, KNOWN_BUG),
-                    node.path(OCCURRENCES).valueStream().map(FindingJson::readOccurrence).toList());
+        SuiteJson.optionalString(node, "anomaly").orElse(""),
+        SuiteJson.optionalString(node, CIRCUMSTANCES).orElse(""),
+        fingerprint,
+        SuiteJson.optionalString(node, "firstSeen").map(Instant::parse),
+        SuiteJson.optionalString(node, KNOWN_BUG),
+        node.path(OCCURRENCES).valueStream().map(FindingJson::readOccurrence).toList());
   }
 
-  private static CaseRunResult.FaultCounts faults(JsonNode node) {
+  private static CaseRunResult.FaultCounts readFaultCounts(JsonNode node) {
     return new CaseRunResult.FaultCounts(
         node.path("begun").asLong(), node.path("proven").asLong(), node.path("healed").asLong());
   }
 
-  private static CaseRunResult.Metrics metrics(JsonNode node) {
+  private static CaseRunResult.Metrics readMetrics(JsonNode node) {
     Map<String, Long> recovery = new TreeMap<>();
     node.path("recoveryMillis")
         .properties()
@@ -148,9 +150,9 @@ public final class AttemptJson {
         node.path("fail").asLong(),
         node.path("info").asLong(),
         p99.isNumber() ? OptionalLong.of(p99.asLong()) : OptionalLong.empty(),
-        faults(node.path("faults")),
+        readFaultCounts(node.path("faults")),
         recovery,
         JsonTrees.strings(node.path(FAULT_GROUPS)),
-        JsonTrees.intFields(node.path(REACHED)));
+        JsonTrees.intFields(node.path(SITUATIONS_REACHED)));
   }
 }

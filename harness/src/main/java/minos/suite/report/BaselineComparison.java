@@ -67,8 +67,7 @@ public final class BaselineComparison {
     return switch (metric) {
       case AVAILABILITY -> current < baseline * (1 - tolerance.availability());
       case P99 -> current > baseline * (1 + tolerance.p99());
-      case CHECK_TIME ->
-          current > Math.max(CHECK_MIN_MILLIS, baseline) * (1 + tolerance.check());
+      case CHECK_TIME -> current > Math.max(CHECK_MIN_MILLIS, baseline) * (1 + tolerance.check());
       // All other metrics are recovery times, one per fault family.
       default -> current > baseline * (1 + tolerance.recovery());
     };
@@ -79,7 +78,7 @@ public final class BaselineComparison {
     for (CaseReport each : report.cases()) {
       if (each.status() == CaseStatus.PASSED
           && each.attempts().getLast().ending() == CaseRunResult.Ending.VALID) {
-        String group = each.testCase().classname() + " " + each.testCase().groupName();
+        String group = each.testCase().systemAndWorkloadId() + " " + each.testCase().groupName();
         groups.computeIfAbsent(group, any -> new ArrayList<>()).add(each.attempts().getLast());
       }
     }
@@ -89,20 +88,20 @@ public final class BaselineComparison {
   private static Map<String, Double> medians(List<CaseRunResult> attempts) {
     Map<String, List<Double>> values = new TreeMap<>();
     for (CaseRunResult each : attempts) {
-      CaseRunResult.Metrics figures = each.metrics();
-      if (figures.ops() > 0) {
-        add(values, AVAILABILITY, (double) figures.ok() / figures.ops());
+      CaseRunResult.Metrics metrics = each.metrics();
+      if (metrics.ops() > 0) {
+        add(values, AVAILABILITY, (double) metrics.ok() / metrics.ops());
       }
-      figures.p99Micros().ifPresent(micros -> add(values, P99, micros / 1e3));
+      metrics.p99Micros().ifPresent(micros -> add(values, P99, micros / 1e3));
       add(values, CHECK_TIME, (double) each.times().checkTime().toMillis());
-      figures
+      metrics
           .recoveryMillis()
           .forEach((family, millis) -> add(values, "recovery from " + family + " in ms", millis));
     }
     Map<String, Double> medians = new TreeMap<>();
-    values.forEach((metric, all) -> {
-      if (all.size() >= RUNS_MIN) {
-        medians.put(metric, all.stream().sorted().toList().get(all.size() / 2));
+    values.forEach((metric, samples) -> {
+      if (samples.size() >= RUNS_MIN) {
+        medians.put(metric, samples.stream().sorted().toList().get(samples.size() / 2));
       }
     });
     return medians;

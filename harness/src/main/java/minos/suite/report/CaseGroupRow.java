@@ -15,7 +15,7 @@ import minos.suite.SuiteReport;
 /**
  * A report row for cases that differ only in their seeds.
  *
- * @param classname {@code <suite>.<store>.<workload>}
+ * @param storeAndWorkloadId {@code <suite>.<store>.<workload>}
  * @param title what the cases test
  * @param casesRun the number of cases that ran
  * @param otherResults counts of the non-passing cases: {@code 1 unknown, 2 not run}
@@ -24,7 +24,7 @@ import minos.suite.SuiteReport;
  *     measured
  */
 record CaseGroupRow(
-    String classname,
+    String storeAndWorkloadId,
     String store,
     String title,
     long passed,
@@ -36,7 +36,8 @@ record CaseGroupRow(
   static List<CaseGroupRow> of(List<CaseReport> cases) {
     Map<List<String>, List<CaseReport>> groups = new LinkedHashMap<>();
     for (CaseReport each : cases) {
-      List<String> group = List.of(each.testCase().classname(), each.testCase().groupName());
+      List<String> group =
+          List.of(each.testCase().systemAndWorkloadId(), each.testCase().groupName());
       groups.computeIfAbsent(group, any -> new ArrayList<>()).add(each);
     }
     return groups.values().stream().map(CaseGroupRow::row).toList();
@@ -44,23 +45,23 @@ record CaseGroupRow(
 
   private static CaseGroupRow row(List<CaseReport> cases) {
     List<CaseStatus> statuses = cases.stream().map(CaseReport::status).toList();
-    List<CaseRunResult.Metrics> figures =
+    List<CaseRunResult.Metrics> metrics =
         cases.stream()
             .flatMap(each -> each.lastAttempt().stream())
             .map(CaseRunResult::metrics)
             .toList();
     return new CaseGroupRow(
-        cases.getFirst().testCase().storeClassname(),
+        cases.getFirst().testCase().storeAndWorkloadId(),
         cases.getFirst().testCase().store(),
         cases.getFirst().testCase().groupTitle(),
         statuses.stream().filter(each -> each == CaseStatus.PASSED).count(),
         statuses.stream().filter(each -> !each.isSkipped()).count(),
         SuiteReport.formatCounts(statuses.stream().filter(each -> each != CaseStatus.PASSED)),
-        figures.stream()
+        metrics.stream()
             .map(CaseRunResult.Metrics::faults)
             .reduce(CaseRunResult.FaultCounts.NONE, CaseRunResult.FaultCounts::plus),
         median(
-            figures.stream()
+            metrics.stream()
                 .map(CaseRunResult.Metrics::recoveryMillis)
                 .filter(recovery -> !recovery.isEmpty())
                 .mapToLong(recovery -> Collections.max(recovery.values()))));

@@ -37,14 +37,14 @@ public final class FindingJson {
   private FindingJson() {}
 
   /** The text of {@code finding.json}. */
-  public static String of(TrackedFinding finding) {
+  public static String format(TrackedFinding finding) {
     ObjectNode root = StoredJsonFormat.FINDING.newObject();
     writeFields(root, finding);
     return JsonTrees.prettyPrint(root);
   }
 
   /** The text of {@code nights.json}. */
-  public static String of(List<PassedRuns> nights) {
+  public static String format(List<PassedRuns> nights) {
     ObjectNode root = StoredJsonFormat.NIGHTS.newObject();
     ArrayNode all = root.putArray("nights");
     for (PassedRuns each : nights) {
@@ -58,13 +58,13 @@ public final class FindingJson {
   }
 
   public static List<PassedRuns> readNights(JsonNode root) {
-    return root.path("nights").valueStream().map(FindingJson::passedRuns).toList();
+    return root.path("nights").valueStream().map(FindingJson::readPassedRuns).toList();
   }
 
-  private static PassedRuns passedRuns(JsonNode node) {
+  private static PassedRuns readPassedRuns(JsonNode node) {
 
     return new PassedRuns(
-        night(node, "started", "commit"),
+        readNight(node, "started", "commit"),
         requiredString(node, "store"),
         node.path("passed").asInt(),
         JsonTrees.intFields(node.path("passedWith")),
@@ -78,7 +78,7 @@ public final class FindingJson {
         .put("title", finding.example().describe());
     finding.formerFingerprint().ifPresent(old -> node.put("formerly", old));
     finding.quarantine().ifPresent(description -> node.put("quarantine", description));
-    writeFields(node, finding.example().with(/* newScenario= */ Optional.empty()));
+    writeFields(node, finding.example().withScenario(/* newScenario= */ Optional.empty()));
     finding.span().lastGoodCommit().ifPresent(commit -> node.put("lastCommitWithout", commit));
     putNight(node, "firstSeen", "firstCommit", finding.span().first());
     putNight(node, "lastSeen", "lastCommit", finding.span().last());
@@ -103,13 +103,14 @@ public final class FindingJson {
         readOccurrence(node),
         new TrackedFinding.Span(
             optionalString(node, "lastCommitWithout"),
-            night(node, "firstSeen", "firstCommit"),
-            night(node, "lastSeen", "lastCommit")),
-        new FindingHistory(node.path("nights").valueStream().map(FindingJson::entry).toList()),
+            readNight(node, "firstSeen", "firstCommit"),
+            readNight(node, "lastSeen", "lastCommit")),
+        new FindingHistory(
+            node.path("nights").valueStream().map(FindingJson::readHistoryEntry).toList()),
         optionalString(node, "quarantine"));
   }
 
-  private static FindingHistory.Entry entry(JsonNode node) {
+  private static FindingHistory.Entry readHistoryEntry(JsonNode node) {
     FailureRate replays =
         new FailureRate(node.path("failedReplays").asInt(), node.path("replays").asInt());
     // "failed" and "runs" are totals that include the replays.
@@ -118,7 +119,7 @@ public final class FindingJson {
             node.path("failed").asInt() - replays.failed(),
             node.path("runs").asInt() - replays.runs());
     return new FindingHistory.Entry(
-        night(node, "started", "commit"),
+        readNight(node, "started", "commit"),
         readEnum(node, "status", FindingStatus.values(), FindingStatus::label),
         cases,
         replays);
@@ -178,13 +179,13 @@ public final class FindingJson {
   static FindingSummary readSummary(JsonNode root) {
     return new FindingSummary(
         optionalString(root, "commit"),
-        root.path("quarantine").valueStream().map(FindingJson::quarantine).toList(),
+        root.path("quarantine").valueStream().map(FindingJson::readQuarantine).toList(),
         /* folder= */ Optional.empty(),
         root.path("tracked").valueStream().map(FindingJson::readFinding).toList(),
         JsonTrees.strings(root.path("warnings")));
   }
 
-  private static Quarantine quarantine(JsonNode node) {
+  private static Quarantine readQuarantine(JsonNode node) {
     return new Quarantine(
         node.has("cases")
             ? new Quarantine.Cases(requiredString(node, "cases"))
@@ -207,7 +208,7 @@ public final class FindingJson {
     night.commit().ifPresent(commit -> node.put(commitField, commit));
   }
 
-  private static Night night(JsonNode node, String timeField, String commitField) {
+  private static Night readNight(JsonNode node, String timeField, String commitField) {
     return new Night(
         Instant.parse(requiredString(node, timeField)), optionalString(node, commitField));
   }

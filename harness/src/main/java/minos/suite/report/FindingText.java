@@ -1,6 +1,5 @@
 package minos.suite.report;
 
-import minos.suite.finding.Night;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingHistory;
 import minos.suite.finding.FindingStatus;
 import minos.suite.finding.FindingSummary;
+import minos.suite.finding.Night;
 import minos.suite.finding.TrackedFinding;
 import minos.text.MinosCommandName;
 
@@ -96,7 +96,7 @@ public record FindingText(TrackedFinding finding) {
     }
     return range(span.lastGoodCommit(), span.first().commit())
         .map("introduced in "::concat)
-        .or(() -> span.first().commit().map(first -> "since " + abbreviated(first) + " or earlier"))
+        .or(() -> span.first().commit().map(first -> "since " + shortCommit(first) + " or earlier"))
         .orElse("since " + span.first().date());
   }
 
@@ -104,10 +104,10 @@ public record FindingText(TrackedFinding finding) {
     if (base.isEmpty() || head.isEmpty() || base.equals(head)) {
       return Optional.empty();
     }
-    return Optional.of(abbreviated(base.get()) + ".." + abbreviated(head.get()));
+    return Optional.of(shortCommit(base.get()) + ".." + shortCommit(head.get()));
   }
 
-  static String abbreviated(String commit) {
+  static String shortCommit(String commit) {
     return commit.substring(0, Math.min(COMMIT_DIGITS, commit.length()));
   }
 

@@ -25,7 +25,7 @@ public final class GitHubAnnotations {
               "%s: %s %s"
                   .formatted(
                       each.status().label(),
-                      each.testCase().storeClassname(),
+                      each.testCase().storeAndWorkloadId(),
                       each.testCase().title()),
               String.join("\n", CaseReportDetails.lines(each))));
     }

@@ -67,7 +67,7 @@ public final class HtmlSummary {
    *
    * @param runsFolder the folder that holds the runs, relative to the page: {@code ../../../}
    */
-  public static String of(SuiteReport report, String runsFolder) {
+  public static String render(SuiteReport report, String runsFolder) {
     HtmlSummary summary = new HtmlSummary(report, runsFolder);
     summary.addHeader();
     summary.addFindings();
@@ -82,8 +82,8 @@ public final class HtmlSummary {
     // 2026-11-20T14:30:59Z becomes 2026-11-20 14:30 UTC.
     String started = report.started().toString().replaceFirst("T(..:..).*", " $1 UTC");
     page.append(HEAD);
-    add("<title>%s: %s</title>\n", report.request().suite(), verdict());
-    add("<h1><span class=\"%s\">%s</span></h1>\n", cssClass(), verdict());
+    add("<title>%s: %s</title>\n", report.request().suite(), verdictText());
+    add("<h1><span class=\"%s\">%s</span></h1>\n", verdictCssClass(), verdictText());
     add(
         "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n",
         report.request().suite(),
@@ -140,7 +140,7 @@ public final class HtmlSummary {
     add("</section>\n");
   }
 
-  private String verdict() {
+  private String verdictText() {
     return switch (report.verdict()) {
       case VALID -> "Passed";
       case INVALID -> "Failed: " + worstFailure();
@@ -149,7 +149,7 @@ public final class HtmlSummary {
     };
   }
 
-  private String cssClass() {
+  private String verdictCssClass() {
     return switch (report.verdict()) {
       case VALID -> "good";
       case INVALID, ERROR -> "bad";

@@ -58,9 +58,11 @@ public final class IssueText {
                 .append(codeBlock(String.join("\n", scenario.description()))));
     if (finding.isOpen()) {
       String entry = Quarantine.lineToPaste(finding.fingerprint(), finding.span().last().date());
-      String howToQuarantine = "To accept it until it is fixed, add this to the store's description:\n\n"
-                          + codeBlock("quarantine:\n  " + entry);
-      page.append("## Quarantine\n\n").append(finding.quarantine().map(IssueText::codeBlock).orElse(howToQuarantine));
+      String howToQuarantine =
+          "To accept it until it is fixed, add this to the store's description:\n\n"
+              + codeBlock("quarantine:\n  " + entry);
+      page.append("## Quarantine\n\n")
+          .append(finding.quarantine().map(IssueText::codeBlock).orElse(howToQuarantine));
     }
     return page.toString().strip() + "\n";
   }
@@ -71,6 +73,11 @@ public final class IssueText {
       fence += "`";
     }
     String controlCharExceptNewline = "[\\p{Cc}&&[^\\n]]";
-    return fence + "text\n" + content.replaceAll(controlCharExceptNewline, " ") + "\n" + fence + "\n\n";
+    return fence
+        + "text\n"
+        + content.replaceAll(controlCharExceptNewline, " ")
+        + "\n"
+        + fence
+        + "\n\n";
   }
 }

@@ -57,7 +57,7 @@ public final class JUnitXml {
   }
 
   /** Writes a document with a single error, for a command that ended without a verdict. */
-  public static String error(String why) {
+  public static String errorDocument(String why) {
     return """
     <?xml version="1.0" encoding="UTF-8"?>
     <testsuites>
@@ -90,7 +90,8 @@ public final class JUnitXml {
     writeAttributes("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
     open(DETAIL_DEPTH, "properties");
     for (Map.Entry<String, String> version : report.versions().entrySet()) {
-      emptyElement(DETAIL_DEPTH + 1, "property", "name", version.getKey(), "value", version.getValue());
+      emptyElement(
+          DETAIL_DEPTH + 1, "property", "name", version.getKey(), "value", version.getValue());
     }
     close(DETAIL_DEPTH);
     for (CaseReport caseReport : report.cases()) {
@@ -110,7 +111,7 @@ public final class JUnitXml {
 
   private void writeTestCase(CaseReport caseReport) throws XMLStreamException {
     openCase(
-        caseReport.testCase().storeClassname(),
+        caseReport.testCase().storeAndWorkloadId(),
         caseReport.testCase().title(),
         caseReport.lastAttempt().map(last -> last.times().wallTime()).orElse(Duration.ZERO));
     switch (caseReport.status()) {
@@ -119,7 +120,10 @@ public final class JUnitXml {
       case UNKNOWN, ERROR -> writeProblem("error", caseReport);
       case QUARANTINED, UNAVAILABLE, NOT_RUN ->
           emptyElement(
-              DETAIL_DEPTH, "skipped", "message", caseReport.status().label() + ": " + caseReport.reason());
+              DETAIL_DEPTH,
+              "skipped",
+              "message",
+              caseReport.status().label() + ": " + caseReport.reason());
     }
     writeProperties(CaseReportDetails.of(caseReport));
     close(CASE_DEPTH);
@@ -141,7 +145,8 @@ public final class JUnitXml {
     if (caseReport.testCase().replay().isPresent()) {
       return;
     }
-    List<CaseRunResult> retriedAttempts = caseReport.attempts().subList(0, caseReport.attempts().size() - 1);
+    List<CaseRunResult> retriedAttempts =
+        caseReport.attempts().subList(0, caseReport.attempts().size() - 1);
     for (CaseRunResult attempt : retriedAttempts) {
       writeResult("flakyError", attempt.ending().label(), attempt.reason(), /* text= */ "");
     }

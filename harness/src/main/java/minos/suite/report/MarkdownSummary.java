@@ -75,7 +75,7 @@ public final class MarkdownSummary {
     FindingText.headline(report.findingSummary())
         .ifPresent(counts -> add("\n**Findings: " + counts + "**\n"));
     List<String> rows =
-        report.findingSummary().findings().stream().map(each -> row(each, report)).toList();
+        report.findingSummary().findings().stream().map(each -> findingRow(each, report)).toList();
     if (!rows.isEmpty()) {
       addTable("| | finding | nights | commits | next |\n|---|---|---|---|---|\n", rows);
     }
@@ -85,7 +85,7 @@ public final class MarkdownSummary {
         .forEach(warning -> add("\n⚠️ " + code(truncate(warning)) + "\n"));
   }
 
-  private static String row(TrackedFinding finding, SuiteReport report) {
+  private static String findingRow(TrackedFinding finding, SuiteReport report) {
     FindingText findingText = new FindingText(finding);
     StringJoiner nextSteps = new StringJoiner("<br>");
     finding.quarantine().map(MarkdownSummary::escape).ifPresent(nextSteps::add);
@@ -115,7 +115,7 @@ public final class MarkdownSummary {
           "| %s | %s<br>%s | %s%s%s | %s |\n"
               .formatted(
                   firstCase.status().label(),
-                  escape(firstCase.testCase().storeClassname()),
+                  escape(firstCase.testCase().storeAndWorkloadId()),
                   escape(firstCase.testCase().title()),
                   escape(String.join(" ", firstCase.allReasons())),
                   firstCase
@@ -143,7 +143,7 @@ public final class MarkdownSummary {
             .map(row ->
                 "| %s | %s | %d of %d | %s | %s | %s | %s |\n"
                     .formatted(
-                        escape(row.classname()),
+                        escape(row.storeAndWorkloadId()),
                         escape(row.title()),
                         row.passed(),
                         row.casesRun(),
@@ -171,7 +171,7 @@ public final class MarkdownSummary {
         report.skippedCases().stream()
             .map(each ->
                 "- "
-                    + escape(each.testCase().storeClassname() + " " + each.testCase().title())
+                    + escape(each.testCase().storeAndWorkloadId() + " " + each.testCase().title())
                     + ": "
                     + escape(each.reason())
                     + "\n")

@@ -34,7 +34,7 @@ public final class SuiteJson {
 
   private SuiteJson() {}
 
-  public static String of(SuiteReport report) {
+  public static String format(SuiteReport report) {
     ObjectNode root = StoredJsonFormat.SUITE.newObject();
     SuiteReport.Request request = report.request();
     root.put("suite", request.suite())
@@ -62,7 +62,7 @@ public final class SuiteJson {
   }
 
   /**
-   * Parses the output of {@link #of}.
+   * Parses the output of {@link #format}.
    *
    * @param source the file, as the user knows it
    * @throws UnreadableJsonException if it is not JSON, or has an unknown version
@@ -72,7 +72,7 @@ public final class SuiteJson {
     JsonNode root = StoredJsonFormat.SUITE.read(source, text);
     String suite = JsonTrees.requiredString(root, "suite");
     List<CaseReport> cases = new ArrayList<>();
-    root.path("cases").forEach(each -> cases.add(caseReport(suite, each)));
+    root.path("cases").forEach(each -> cases.add(readCaseReport(suite, each)));
     JsonNode budgetMillis = root.path("budgetMillis");
     JsonNode required = root.path(MUST_RUN);
     return new SuiteReport(
@@ -80,9 +80,12 @@ public final class SuiteJson {
             suite,
             JsonTrees.requiredString(root, "file"),
             JsonTrees.requiredString(root, "digest"),
-            optionalString(root, "shard").map(shard -> SuiteShard.parse(shard, /* environment= */ Map.of())),
-            budgetMillis.isNumber() ? Optional.of(Duration.ofMillis(budgetMillis.asLong())) : Optional.empty(),
-            required.isObject() ? Optional.of(mustRun(required)) : Optional.empty()),
+            optionalString(root, "shard")
+                .map(shard -> SuiteShard.parse(shard, /* environment= */ Map.of())),
+            budgetMillis.isNumber()
+                ? Optional.of(Duration.ofMillis(budgetMillis.asLong()))
+                : Optional.empty(),
+            required.isObject() ? Optional.of(readMustRun(required)) : Optional.empty()),
         Instant.parse(JsonTrees.requiredString(root, "started")),
         Duration.ofMillis(root.path("wallMillis").asLong()),
         root.path("complete").asBoolean(),
@@ -97,7 +100,7 @@ public final class SuiteJson {
     mustRun.patterns().forEach(node.putArray("cases")::add);
   }
 
-  private static RequiredCases mustRun(JsonNode node) {
+  private static RequiredCases readMustRun(JsonNode node) {
     return new RequiredCases(node.path("share").asDouble(), JsonTrees.strings(node.path("cases")));
   }
 
@@ -111,7 +114,7 @@ public final class SuiteJson {
 
   private static void writeFields(ObjectNode node, CaseReport report) {
     SuiteCase testCase = report.testCase();
-    node.put("classname", testCase.classname())
+    node.put("classname", testCase.systemAndWorkloadId())
         .put("name", testCase.name())
         .put("group", testCase.groupName())
         .put("store", testCase.store())
@@ -136,7 +139,7 @@ public final class SuiteJson {
     report.attempts().forEach(attempt -> AttemptJson.writeFields(attempts.addObject(), attempt));
   }
 
-  private static CaseReport caseReport(String suite, JsonNode node) {
+  private static CaseReport readCaseReport(String suite, JsonNode node) {
     SuiteCase baseCase =
         new SuiteCase(
                 suite,

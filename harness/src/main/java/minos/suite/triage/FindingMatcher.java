@@ -36,6 +36,7 @@ public final class FindingMatcher {
   private final FindingMemory pastFindings;
   private final List<Quarantine> quarantine;
   private final LocalDate today;
+
   /** All known findings, of earlier suite runs and of this one. */
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
 
@@ -61,7 +62,7 @@ public final class FindingMatcher {
   /**
    * Returns the occurrences of a run; none if its case is meant to find a planted or published bug.
    */
-  public static List<Occurrence> occurrences(SuiteCase testCase, CaseRunResult run) {
+  public static List<Occurrence> unexpectedOccurrences(SuiteCase testCase, CaseRunResult run) {
     return testCase.expectation() == SuiteCase.Expectation.VALID ? run.occurrences() : List.of();
   }
 
@@ -71,7 +72,7 @@ public final class FindingMatcher {
       FailureRate oneRun = new FailureRate(hasFailed ? 1 : 0, /* runs= */ 1);
       replayedFinding(testCase).ifPresent(key -> replayRates.merge(key, oneRun, FailureRate::plus));
     }
-    occurrences(testCase, run).forEach(this::add);
+    unexpectedOccurrences(testCase, run).forEach(this::add);
   }
 
   public void add(Occurrence occurrence) {
@@ -90,14 +91,16 @@ public final class FindingMatcher {
   }
 
   /**
-   * Guesses the trigger of an occurrence that is not shrunk: tries each subset of its fault groups, and keeps those
-   * whose fingerprint is quarantined. There are few subsets: kills plus clock jumps give four. This makes quarantines work without
-   * the findings folder, as in pre-merge CI or after a cache miss.
+   * Guesses the trigger of an occurrence that is not shrunk: tries each subset of its fault groups,
+   * and keeps those whose fingerprint is quarantined. There are few subsets: kills plus clock jumps
+   * give four. This makes quarantines work without the findings folder, as in pre-merge CI or after
+   * a cache miss.
    */
   private void guessQuarantinedKey(Occurrence occurrence) {
     List<List<String>> subsets = new ArrayList<>(List.of(List.of()));
     for (String group : occurrence.possibleCauses()) {
-      List<List<String>> subsetsWithGroup = subsets.stream()
+      List<List<String>> subsetsWithGroup =
+          subsets.stream()
               .filter(it -> it.size() < GUESSED_GROUPS_MAX)
               .map(it -> Stream.concat(it.stream(), Stream.of(group)).toList())
               .toList();
@@ -110,7 +113,9 @@ public final class FindingMatcher {
     guessedKeys.forEach(this::register);
   }
 
-  /** The finding that the case replays; empty if it is no replay, or a replay with weaker faults. */
+  /**
+   * The finding that the case replays; empty if it is no replay, or a replay with weaker faults.
+   */
   Optional<FindingKey> replayedFinding(SuiteCase testCase) {
     return testCase
         .replay()
@@ -122,7 +127,8 @@ public final class FindingMatcher {
   public boolean reproducesFinding(SuiteCase testCase, CaseRunResult run) {
     Optional<FindingKey> replayed = replayedFinding(testCase);
     return replayed.isPresent()
-        && run.occurrences().stream().anyMatch(it -> it.symptom().matches(replayed.get().symptom()));
+        && run.occurrences().stream()
+            .anyMatch(it -> it.symptom().matches(replayed.get().symptom()));
   }
 
   /**
@@ -132,8 +138,8 @@ public final class FindingMatcher {
   FindingKey keyOf(SuiteCase testCase, Occurrence occurrence) {
     if (!occurrence.symptom().needsTrigger()) {
       Comparator<FindingKey> pastThenFewestFrames =
-              Comparator.comparing((FindingKey key) -> pastFindings.find(key).isEmpty())
-                  .thenComparingInt(key -> key.symptom().signature().frames().size());
+          Comparator.comparing((FindingKey key) -> pastFindings.find(key).isEmpty())
+              .thenComparingInt(key -> key.symptom().signature().frames().size());
       return fingerprints.keySet().stream()
           .filter(key -> key.symptom().matches(occurrence.symptom()))
           .min(pastThenFewestFrames)
@@ -146,7 +152,7 @@ public final class FindingMatcher {
     Comparator<FindingKey> likelihood =
         Comparator.comparing(this::isStillPresent)
             .thenComparing(key -> replayedFinding(testCase).equals(Optional.of(key)))
-            .thenComparing(this::isConfirmed)
+            .thenComparing(this::isConfirmedInThisRun)
             .thenComparing(key -> occurrence.faultGroups().containsAll(key.trigger().orElseThrow()))
             .thenComparingInt(key -> key.trigger().orElseThrow().size());
     return fingerprints.keySet().stream()
@@ -158,13 +164,14 @@ public final class FindingMatcher {
 
   /** Whether a finding that was believed fixed is back, and may explain the occurrence. */
   private boolean hasReturned(FindingKey key, Occurrence occurrence) {
-    return isConfirmed(key) && !failedToReproduce(occurrence);
+    return isConfirmedInThisRun(key) && !failedToReproduce(occurrence);
   }
 
   /** Whether this fault group alone triggers an unfixed finding with this symptom. */
   public boolean isKnownTrigger(Symptom symptom, String group) {
     Occurrence afterGroup = new Occurrence(symptom, /* reason= */ "", List.of(group));
-    return fingerprints.keySet().stream().anyMatch(key -> isStillPresent(key) && canCause(key, afterGroup));
+    return fingerprints.keySet().stream()
+        .anyMatch(key -> isStillPresent(key) && canCause(key, afterGroup));
   }
 
   /** Whether the occurrence has the finding's symptom, and all faults of one of its triggers. */
@@ -181,7 +188,8 @@ public final class FindingMatcher {
   }
 
   /**
-   * Whether shrinking could not reproduce the failure. If so, the failure is probably not the return of an earlier bug that was reproducible.
+   * Whether shrinking could not reproduce the failure. If so, the failure is probably not the
+   * return of an earlier bug that was reproducible.
    */
   private boolean failedToReproduce(Occurrence provisional) {
     FailureRate rate =
@@ -190,14 +198,14 @@ public final class FindingMatcher {
   }
 
   /** Whether this suite run has shrunk the finding, or has seen a replay of it fail. */
-  private boolean isConfirmed(FindingKey key) {
+  private boolean isConfirmedInThisRun(FindingKey key) {
     return shrunkOccurrences.containsKey(key)
         || replayRates.getOrDefault(key, FailureRate.NONE).failed() > 0;
   }
 
   /**
-   * Whether the bug is believed to exist: it is new or was just shrunk, or it is open and replays have not
-   * ruled it out.
+   * Whether the bug is believed to exist: it is new or was just shrunk, or it is open and replays
+   * have not ruled it out.
    */
   private boolean isStillPresent(FindingKey key) {
     TrackedFinding tracked = pastFindings.find(key).orElse(null);
@@ -205,7 +213,8 @@ public final class FindingMatcher {
       return true;
     }
     int replayCount = replayRates.getOrDefault(key, FailureRate.NONE).runs();
-    return tracked.isOpen() && (isConfirmed(key) || replayCount < tracked.replaysUntilGone());
+    return tracked.isOpen()
+        && (isConfirmedInThisRun(key) || replayCount < tracked.replaysUntilGone());
   }
 
   /**
@@ -217,9 +226,10 @@ public final class FindingMatcher {
     boolean hasScenario =
         isStillPresent(key)
             && pastFindings.find(key).filter(TrackedFinding::isReproducible).isPresent();
-    boolean isAlreadyShrunk = occurrence.scenario().isPresent()
-        || shrunkOccurrences.containsKey(key)
-        || shrunkOccurrences.containsKey(occurrence.key());
+    boolean isAlreadyShrunk =
+        occurrence.scenario().isPresent()
+            || shrunkOccurrences.containsKey(key)
+            || shrunkOccurrences.containsKey(occurrence.key());
     return !isAlreadyShrunk && (key.isProvisional() || !hasScenario);
   }
 
@@ -247,12 +257,12 @@ public final class FindingMatcher {
 
   /** The occurrence that determines a run's status. Prefers the first unquarantined occurrence. */
   Optional<Occurrence> decisiveOccurrence(SuiteCase testCase, CaseRunResult run) {
-    return occurrences(testCase, run).stream()
+    return unexpectedOccurrences(testCase, run).stream()
         .min(Comparator.comparing(it -> quarantineOf(testCase, it).isPresent()));
   }
 
   /** The result of a case; it is quarantined only if all its findings are. */
-  public CaseReport report(SuiteCase testCase, List<CaseRunResult> attempts) {
+  public CaseReport caseReport(SuiteCase testCase, List<CaseRunResult> attempts) {
     CaseReport baseReport = CaseReport.of(testCase, attempts, quarantine, today);
     Occurrence decisiveOccurrence = decisiveOccurrence(testCase, attempts.getLast()).orElse(null);
     if (decisiveOccurrence == null || baseReport.status() == CaseStatus.QUARANTINED) {

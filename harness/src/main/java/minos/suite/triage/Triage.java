@@ -32,10 +32,10 @@ import minos.suite.finding.TrackedFinding.Span;
  */
 public final class Triage {
   private final SuiteReport report;
-  private final Night night;
+  private final Night tonight;
   private final FindingMemory previousMemory;
   private final FindingMatcher matcher;
-  private final Map<FindingKey, List<Failure>> failures = new LinkedHashMap<>();
+  private final Map<FindingKey, List<Failure>> failuresByKey = new LinkedHashMap<>();
 
   /** The report with its findings added, and the updated state to store. */
   public record Result(SuiteReport report, FindingMemory memory) {}
@@ -44,14 +44,14 @@ public final class Triage {
 
   private Triage(FindingMemory memory, SuiteReport report) {
     this.report = report;
-    this.night = report.night();
-    this.previousMemory = memory.without(night);
+    this.tonight = report.night();
+    this.previousMemory = memory.without(tonight);
     this.matcher = new FindingMatcher(memory, report);
     for (CaseReport caseReport : report.cases()) {
       SuiteCase testCase = caseReport.testCase();
       for (CaseRunResult run : caseReport.attempts()) {
-        for (Occurrence occurrence : FindingMatcher.occurrences(testCase, run)) {
-          failures
+        for (Occurrence occurrence : FindingMatcher.unexpectedOccurrences(testCase, run)) {
+          failuresByKey
               .computeIfAbsent(matcher.keyOf(testCase, occurrence), key -> new ArrayList<>())
               .add(new Failure(testCase, occurrence));
         }
@@ -64,17 +64,18 @@ public final class Triage {
    *
    * @param folder the findings folder, if the user has named one
    */
-  public static Result of(FindingMemory memory, SuiteReport report, Optional<String> folder) {
+  public static Result classify(FindingMemory memory, SuiteReport report, Optional<String> folder) {
     return new Triage(memory, report).result(folder);
   }
 
   private Result result(Optional<String> folder) {
     List<TrackedFinding> tonightsFindings = new ArrayList<>();
     List<TrackedFinding> allFindings = new ArrayList<>();
-    failures.forEach(
+    failuresByKey.forEach(
         (key, matchingFailures) -> tonightsFindings.add(trackSeen(key, matchingFailures)));
     for (TrackedFinding known : previousMemory.findings()) {
-      boolean isTrackedAbove = failures.containsKey(known.key()) || successorOf(known).isPresent();
+      boolean isTrackedAbove =
+          failuresByKey.containsKey(known.key()) || successorOf(known).isPresent();
       // The history is empty if only an earlier pass over this same night saw the finding.
       if (isTrackedAbove || known.history().nights().isEmpty()) {
         continue;
@@ -96,12 +97,13 @@ public final class Triage {
     }
     FindingSummary summary =
         new FindingSummary(
-            night.commit(),
+            tonight.commit(),
             report.findingSummary().quarantine(),
             folder,
             tonightsFindings,
             allFindings.stream().flatMap(this::warnings).toList());
-    List<CaseReport> cases = report.cases().stream().map(each -> reevaluate(each, summary)).toList();
+    List<CaseReport> cases =
+        report.cases().stream().map(each -> reevaluate(each, summary)).toList();
     return new Result(report.with(cases, summary), updatedMemory);
   }
 
@@ -116,13 +118,18 @@ public final class Triage {
     FindingStatus status = history.statusIfSeen();
     Span span =
         known.isEmpty() || status.isNewOrReturned()
-            ? new Span(/* lastGoodCommit= */ Optional.empty(), /* first= */ night, /* last= */ night)
+            ? new Span(
+                /* lastGoodCommit= */ Optional.empty(), /* first= */ tonight, /* last= */ tonight)
             : known.get().span();
     Occurrence example = chooseExample(key, matchingFailures);
-    Optional<String> formerFingerprint = predecessor
-                .map(TrackedFinding::fingerprint)
-                .or(() -> known.flatMap(TrackedFinding::formerFingerprint));
-    TrackedFinding finding = new TrackedFinding(matcher.fingerprint(key), formerFingerprint,
+    Optional<String> formerFingerprint =
+        predecessor
+            .map(TrackedFinding::fingerprint)
+            .or(() -> known.flatMap(TrackedFinding::formerFingerprint));
+    TrackedFinding finding =
+        new TrackedFinding(
+            matcher.fingerprint(key),
+            formerFingerprint,
             example,
             span,
             history.plus(nightEntry(example, status, matchingFailures)),
@@ -133,11 +140,13 @@ public final class Triage {
     // Keep the old last-seen date if another of tonight's findings could explain this failure.
     // That finding would make this one look present even after a fix.
     boolean isMasked =
-        failures.keySet().stream()
+        failuresByKey.keySet().stream()
             .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
     return finding.with(
         new Span(
-            previousMemory.lastGoodCommit(finding), span.first(), isMasked ? span.last() : night));
+            previousMemory.lastGoodCommit(finding),
+            span.first(),
+            isMasked ? span.last() : tonight));
   }
 
   private TrackedFinding trackNotSeen(TrackedFinding known) {
@@ -152,20 +161,24 @@ public final class Triage {
   }
 
   private TrackedFinding withPassingNight(TrackedFinding known, FindingStatus status) {
-    return known.with(known.history().plus(nightEntry(known.example(), status, /* matchingFailures= */ List.of())));
+    return known.with(
+        known
+            .history()
+            .plus(nightEntry(known.example(), status, /* matchingFailures= */ List.of())));
   }
 
   /**
-   * Returns tonight's shrunk finding that replaces a provisional one, whose trigger was unknown. The
-   * provisional finding must have failed in its latest night; otherwise it is probably a different, rarer bug.
+   * Returns tonight's shrunk finding that replaces a provisional one, whose trigger was unknown.
+   * The provisional finding must have failed in its latest night; otherwise it is probably a
+   * different, rarer bug.
    */
   private Optional<FindingKey> successorOf(TrackedFinding known) {
     if (!known.key().isProvisional()
         || !failedInLatestNight(known)
-        || failures.containsKey(known.key())) {
+        || failuresByKey.containsKey(known.key())) {
       return Optional.empty();
     }
-    return failures.keySet().stream()
+    return failuresByKey.keySet().stream()
         .filter(key -> matcher.canCause(key, known.example()))
         .findFirst();
   }
@@ -175,8 +188,8 @@ public final class Triage {
   }
 
   /**
-   * Chooses a finding's example. A new scenario (the fault script for replays) replaces the stored one only if it is
-   * reproducible.
+   * Chooses a finding's example. A new scenario (the fault script for replays) replaces the stored
+   * one only if it is reproducible.
    */
   private Occurrence chooseExample(FindingKey key, List<Failure> matchingFailures) {
     Occurrence best =
@@ -187,9 +200,9 @@ public final class Triage {
                     .thenComparingInt(it -> it.scenarioRate().failed())
                     .thenComparing(it -> it.scenario().isPresent()))
             .orElseThrow();
-    boolean isShrunk = best.key().equals(key) && best.scenarioRate().failed() > 0;
+    boolean hasReproducibleScenario = best.key().equals(key) && best.scenarioRate().failed() > 0;
     Optional<Occurrence> stored = previousMemory.find(key).map(TrackedFinding::example);
-    if (!isShrunk && stored.isPresent() && stored.get().scenario().isPresent()) {
+    if (!hasReproducibleScenario && stored.isPresent() && stored.get().scenario().isPresent()) {
       return stored.get();
     }
     if (best.key().equals(key)) {
@@ -206,18 +219,18 @@ public final class Triage {
 
   private FindingHistory.Entry nightEntry(
       Occurrence example, FindingStatus status, List<Failure> matchingFailures) {
-    Predicate<SuiteCase> isOwnReplay =
+    Predicate<SuiteCase> replaysThisFinding =
         testCase -> matcher.replayedFinding(testCase).equals(Optional.of(example.key()));
     int failedReplays =
-        (int) matchingFailures.stream().map(Failure::testCase).filter(isOwnReplay).count();
+        (int) matchingFailures.stream().map(Failure::testCase).filter(replaysThisFinding).count();
     int failedCases = matchingFailures.size() - failedReplays;
     List<String> requiredFaults = example.isMinimal() ? example.faultGroups() : List.of();
     int passedCases = passedRuns(example.symptom().store()).countWithFaults(requiredFaults);
     return new FindingHistory.Entry(
-        night,
+        tonight,
         status,
         new FailureRate(failedCases, failedCases + passedCases),
-        new FailureRate(failedReplays, failedReplays + validRuns(isOwnReplay).size()));
+        new FailureRate(failedReplays, failedReplays + validRuns(replaysThisFinding).size()));
   }
 
   private PassedRuns passedRuns(String store) {
@@ -229,7 +242,7 @@ public final class Triage {
             .situations()
             .forEach((label, count) -> situations.merge(label, count, Integer::sum)));
     return PassedRuns.of(
-            night, store, valid.stream().map(run -> run.metrics().faultGroups()).toList())
+            tonight, store, valid.stream().map(run -> run.metrics().faultGroups()).toList())
         .withSituations(situations);
   }
 
@@ -247,7 +260,7 @@ public final class Triage {
         matchingFailures.stream()
             .flatMap(it ->
                 CaseReport.quarantineOf(
-                    it.testCase(), report.findingSummary().quarantine(), night.date())
+                    it.testCase(), report.findingSummary().quarantine(), tonight.date())
                     .stream())
             .toList();
     return entries.size() == matchingFailures.size()
@@ -258,10 +271,11 @@ public final class Triage {
   private Stream<String> warnings(TrackedFinding finding) {
     List<String> warnings = new ArrayList<>();
     String fingerprint = finding.fingerprint();
-    boolean wasQuarantined = previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isPresent();
+    boolean wasQuarantined =
+        previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isPresent();
     boolean hasOwnQuarantine = matcher.quarantineOf(finding.key()).isPresent();
     if (!wasQuarantined && !hasOwnQuarantine) {
-      findCaseQuarantine(failures.getOrDefault(finding.key(), List.of()))
+      findCaseQuarantine(failuresByKey.getOrDefault(finding.key(), List.of()))
           .ifPresent(entry ->
               warnings.add(
                   "%s: the quarantine of '%s' now also hides %s (%s); quarantine the intended bug with 'finding' instead of 'cases'."
@@ -305,7 +319,7 @@ public final class Triage {
         .flatMap(key -> summary.find(matcher.fingerprint(key)))
         .map(tracked ->
             matcher
-                .report(testCase, attempts)
+                .caseReport(testCase, attempts)
                 .withFinding(attempts.size() - 1, it -> it.trackedAs(tracked)))
         .orElse(caseReport);
   }

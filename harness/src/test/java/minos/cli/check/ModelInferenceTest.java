@@ -67,7 +67,8 @@ class ModelInferenceTest {
     assertEquals(
         models,
         String.join(
-            ", ", ModelInference.of(history(operations)).stream().map(Model::name).toList()));
+            ", ",
+            ModelInference.fittingModels(history(operations)).stream().map(Model::name).toList()));
   }
 
   @ParameterizedTest(name = "{0}: {1}")
@@ -112,7 +113,9 @@ class ModelInferenceTest {
         models,
         String.join(
             ", ",
-            ModelInference.of(history(operations.toString())).stream().map(Model::name).toList()));
+            ModelInference.fittingModels(history(operations.toString())).stream()
+                .map(Model::name)
+                .toList()));
   }
 
   static List<String> kinds() {

@@ -122,7 +122,7 @@ class ScenarioReplayTest {
   @Test
   void keeps_the_rule_of_its_power_loss_which_is_posix_in_files_that_name_none(@TempDir Path folder)
       throws Exception {
-    minos.run.Test test = minos.run.Test.of(OPTIONS.with(RunOptions.IN, World.PROCESS));
+    minos.run.Test test = minos.run.Test.of(OPTIONS.with(RunOptions.WORLD, World.PROCESS));
     FaultScript.Entry loss =
         new FaultScript.Entry(Fault.byLabel("power-loss-all").orElseThrow(), 0, OptionalLong.of(1));
     String json =

@@ -76,7 +76,7 @@ class PagesInBrowserTest {
   private Path inFrames(List<Page> pages) throws IOException {
     StringBuilder html = new StringBuilder("<!DOCTYPE html><script src='use-pages.js'></script>");
     Files.writeString(
-        folder.resolve("use-pages.js"), BundledText.of(PagesInBrowserTest.class, "use-pages.js"));
+        folder.resolve("use-pages.js"), BundledText.read(PagesInBrowserTest.class, "use-pages.js"));
     for (Page page : pages) {
       Files.writeString(folder.resolve(page.name() + ".html"), page.html());
       html.append(

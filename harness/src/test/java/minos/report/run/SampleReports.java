@@ -283,7 +283,7 @@ public final class SampleReports {
             "x",
             Map.of(Op.EXCHANGE, List.of("GET /", "answered 200: <script>x()</script>")));
     Operation read = new Operation(asked, Optional.of(ended));
-    Certificate proof = new Certificate.Told("damaged value", List.of(read), "Nobody wrote x.");
+    Certificate proof = new Certificate.InProse("damaged value", List.of(read), "Nobody wrote x.");
     Verdict verdict = Verdict.invalid("ballast", new Counterexample(read, List.of(), proof));
     return report(
         INFO,

@@ -50,6 +50,6 @@ class TimelineTest {
             0,
             OptionalLong.empty());
 
-    assertEquals(text, timeline.faultsAround(sample.contradiction().orElseThrow()));
+    assertEquals(text, timeline.describeFaultsAround(sample.contradiction().orElseThrow()));
   }
 }

@@ -66,13 +66,13 @@ class ViolationCircumstancesTest {
             fault("partition-leader", 5, 30),
             fault("kill-one", 12, 13));
 
-    assertEquals("after kill", ViolationCircumstances.of(at("n1"), faults, List.of()));
+    assertEquals("after kill", ViolationCircumstances.describe(at("n1"), faults, List.of()));
     assertEquals(
         "after earlier faults",
-        ViolationCircumstances.of(at("n1"), faults.subList(0, 1), List.of()));
+        ViolationCircumstances.describe(at("n1"), faults.subList(0, 1), List.of()));
     assertEquals(
         "without a fault",
-        ViolationCircumstances.of(at("n1"), List.of(fault("kill-one", 25, 30)), List.of()));
+        ViolationCircumstances.describe(at("n1"), List.of(fault("kill-one", 25, 30)), List.of()));
   }
 
   @ParameterizedTest
@@ -80,7 +80,7 @@ class ViolationCircumstancesTest {
   void name_the_role_of_the_node_that_answered(String node, String role) {
     assertEquals(
         "without a fault, at " + role,
-        ViolationCircumstances.of(
+        ViolationCircumstances.describe(
             at(node),
             List.of(),
             List.of(leads("n1", 5, 25), leads("n2", 8, 40), leads("n3", 0, 4))));

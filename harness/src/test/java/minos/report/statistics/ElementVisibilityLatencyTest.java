@@ -28,7 +28,7 @@ class ElementVisibilityLatencyTest {
     span("read-all", null, 60, 70, Map.of("n0", List.of(7), "n1", List.of(7)));
 
     assertEquals(
-        Optional.of(new Percentiles(1, 25, 25, 25, 25)), ElementVisibilityLatency.of(spans));
+        Optional.of(new Percentiles(1, 25, 25, 25, 25)), ElementVisibilityLatency.measure(spans));
   }
 
   @Test
@@ -38,7 +38,8 @@ class ElementVisibilityLatencyTest {
     span("read", null, 20, 25, List.of());
     span("read", null, 60, 70, List.of(7));
 
-    assertEquals(Optional.of(new Percentiles(1, 5, 5, 5, 5)), ElementVisibilityLatency.of(spans));
+    assertEquals(
+        Optional.of(new Percentiles(1, 5, 5, 5, 5)), ElementVisibilityLatency.measure(spans));
   }
 
   @Test
@@ -48,7 +49,8 @@ class ElementVisibilityLatencyTest {
     span("read", null, 5, 15, List.of(8));
     span("read", null, 20, 25, List.of(7));
 
-    assertEquals(Optional.of(new Percentiles(1, 0, 0, 0, 0)), ElementVisibilityLatency.of(spans));
+    assertEquals(
+        Optional.of(new Percentiles(1, 0, 0, 0, 0)), ElementVisibilityLatency.measure(spans));
   }
 
   @Test
@@ -56,7 +58,7 @@ class ElementVisibilityLatencyTest {
     span("write", 7, 0, 10, null);
     span("read", null, 20, 25, 7);
 
-    assertEquals(Optional.empty(), ElementVisibilityLatency.of(spans));
+    assertEquals(Optional.empty(), ElementVisibilityLatency.measure(spans));
   }
 
   private void span(

@@ -104,7 +104,7 @@ class NodeLogsTest {
     RunInfo began = inContainers();
 
     assertTrue(
-        new NodeLogs(new RunFolder(folder), began.withCluster(Map.of()), RIGHT)
+        new NodeLogs(new RunFolder(folder), began.withClusterInfo(Map.of()), RIGHT)
             .linesBetween(-SECOND, Long.MAX_VALUE)
             .isEmpty());
   }

@@ -100,7 +100,7 @@ class SuiteParserTest {
   void takes_the_cases_of_others_under_its_own_name() throws Exception {
     Suite suite = read("suite: nightly\nalso: [canary.yaml]\n");
 
-    assertEquals("nightly.raft-kv.register", suite.scenarios().getFirst().classname());
+    assertEquals("nightly.raft-kv.register", suite.scenarios().getFirst().systemAndWorkloadId());
     assertEquals("x/canary.yaml:3", suite.scenarios().getFirst().location());
   }
 

@@ -57,7 +57,7 @@ class SuiteReportFormatsTest {
 
   @Test
   void by_JSON_that_is_read_back_as_it_was() {
-    assertEquals(NIGHT, SuiteJson.read("suite.json", SuiteJson.of(NIGHT)));
+    assertEquals(NIGHT, SuiteJson.read("suite.json", SuiteJson.format(NIGHT)));
   }
 
   @Test
@@ -65,11 +65,11 @@ class SuiteReportFormatsTest {
     AttemptJson.Line line =
         new AttemptJson.Line(3, Duration.ofMillis(1234), attempt(INVALID, "two\nlines"));
 
-    assertEquals(1, AttemptJson.of(line).lines().count());
-    assertEquals(line, AttemptJson.readLine(AttemptJson.of(line)));
+    assertEquals(1, AttemptJson.formatLine(line).lines().count());
+    assertEquals(line, AttemptJson.readLine(AttemptJson.formatLine(line)));
     assertThrows(
         IllegalArgumentException.class,
-        () -> AttemptJson.readLine(AttemptJson.of(line).substring(0, 30)));
+        () -> AttemptJson.readLine(AttemptJson.formatLine(line).substring(0, 30)));
   }
 
   @Test
@@ -112,18 +112,18 @@ class SuiteReportFormatsTest {
     SuiteReport silent =
         suite(report(simulated("kill", 7), attempt(UNKNOWN, "no reads").with(dead)));
 
-    String page = HtmlSummary.of(promised, "");
+    String page = HtmlSummary.render(promised, "");
     assertTrue(page.contains("Failed: the store did not recover"), page);
     assertFalse(page.contains("wrong answers"), page);
     CaseRunResult.Finding crashed =
         new CaseRunResult.Finding(
             "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty(), List.of());
     assertTrue(
-        HtmlSummary.of(
+        HtmlSummary.render(
                 suite(report(simulated("kill", 7), attempt(INVALID, "exit 3").with(crashed))), "")
             .contains("Failed: a server failed"));
     assertTrue(
-        HtmlSummary.of(silent, "")
+        HtmlSummary.render(silent, "")
             .contains(
                 "one of its nodes, did not serve clients again after all faults were healed."));
   }
@@ -168,7 +168,7 @@ class SuiteReportFormatsTest {
 
   @Test
   void by_a_page_with_the_failures_first_and_links_to_their_runs() {
-    String page = HtmlSummary.of(NIGHT, "../../../");
+    String page = HtmlSummary.render(NIGHT, "../../../");
 
     assertTrue(page.contains("<h1><span class=\"bad\">Failed: the store gave wrong answers"), page);
     assertTrue(
@@ -182,7 +182,7 @@ class SuiteReportFormatsTest {
   void by_a_page_in_which_values_are_no_markup() {
     CaseReport evil = report(simulated("kill", 1), attempt(INVALID, "<img src=x onerror=\"a()\">"));
 
-    assertFalse(HtmlSummary.of(suite(evil), "").contains("<img"));
+    assertFalse(HtmlSummary.render(suite(evil), "").contains("<img"));
   }
 
   @Test

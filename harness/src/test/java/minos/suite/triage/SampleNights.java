@@ -40,7 +40,7 @@ public final class SampleNights {
   public static Occurrence shrunk(Symptom symptom, String... trigger) {
     minos.run.Test test =
         minos.run.Test.of(
-            RunDescription.EMPTY.with(RunOptions.IN, World.SIM).with(RunOptions.SEED, 1L));
+            RunDescription.EMPTY.with(RunOptions.WORLD, World.SIM).with(RunOptions.SEED, 1L));
     return new Occurrence(
         symptom,
         "wrong",

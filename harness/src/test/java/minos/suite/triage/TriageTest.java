@@ -62,8 +62,8 @@ class TriageTest {
   private String night(CaseReport... cases) {
     SuiteReport stored =
         SuiteJson.read(
-            "suite.json", SuiteJson.of(SampleNights.report(++nights, quarantine, cases)));
-    Triage.Result result = Triage.of(memory, stored, Optional.of("found"));
+            "suite.json", SuiteJson.format(SampleNights.report(++nights, quarantine, cases)));
+    Triage.Result result = Triage.classify(memory, stored, Optional.of("found"));
     memory = result.memory();
     last = result.report();
     return last.findingSummary().findings().stream()
@@ -122,7 +122,7 @@ class TriageTest {
     night(replays(FORGETS, 4, run()));
     Occurrence once =
         seen(MISSING, "kill")
-            .with(
+            .withScenario(
                 FORGETS.scenario().map(it -> Scenario.of(it.test(), 0, passed, Optional.empty())));
 
     assertEquals(notice, night(replays(FORGETS, 1, run(once))));
@@ -302,7 +302,7 @@ class TriageTest {
     String issue = IssueText.of(memory.findings().getFirst(), "found");
     assertTrue(issue.contains(printed), issue);
     assertFalse(issue.replaceAll("(?s)````text.*?````", "").contains("@all"), issue);
-    assertFalse(HtmlSummary.of(last, "").contains("<img"));
+    assertFalse(HtmlSummary.render(last, "").contains("<img"));
     assertTrue(MarkdownSummary.of(last).contains("````crash: ``` @all <img src=x> \\|````"));
   }
 

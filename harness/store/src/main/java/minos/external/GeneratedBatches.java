@@ -104,7 +104,7 @@ final class GeneratedBatches {
               BATCH_TIMEOUT,
               request,
               it -> {
-                read(it, request, batch);
+                requestAndReadBatch(it, request, batch);
                 return true;
               });
     }
@@ -118,7 +118,8 @@ final class GeneratedBatches {
     return batch;
   }
 
-  private void read(RunningUserProgram running, String request, Batch batch) throws IOException {
+  private void requestAndReadBatch(RunningUserProgram running, String request, Batch batch)
+      throws IOException {
     try {
       running.writeLine(request);
       running.closeStdin();

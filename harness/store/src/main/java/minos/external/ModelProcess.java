@@ -89,14 +89,14 @@ final class ModelProcess<T> {
         process.exchangeWithin(
             ANSWER_TIMEOUT,
             batch.getFirst(),
-            it -> {
+            running -> {
               for (String request : batch) {
-                it.writeLine(request);
+                running.writeLine(request);
               }
-              it.flush();
+              running.flush();
               List<T> parsedAnswers = new ArrayList<>();
               while (parsedAnswers.size() < batch.size()) {
-                parsedAnswers.add(parser.apply(it.readAnswer()));
+                parsedAnswers.add(parser.apply(running.readAnswer()));
               }
               return parsedAnswers;
             });
@@ -126,7 +126,9 @@ final class ModelProcess<T> {
   }
 
   /**
-   * Stops the program, and returns an error if its answers cannot be trusted. Answers have no request id, so after a stray line each answer is taken for that of the next request. Only the leftover output at the end reveals this.
+   * Stops the program, and returns an error if its answers cannot be trusted. Answers have no
+   * request id, so after a stray line each answer is taken for that of the next request. Only the
+   * leftover output at the end reveals this.
    */
   synchronized Optional<String> finish() {
     if (process != null && process.hasOutputAfterEof(ANSWER_TIMEOUT)) {

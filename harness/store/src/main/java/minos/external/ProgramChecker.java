@@ -106,6 +106,6 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
             new Counterexample(
                 involvedOps.getLast(),
                 /* possible= */ List.of(),
-                new Certificate.Told(/* rule= */ "violation", involvedOps, reason)));
+                new Certificate.InProse(/* rule= */ "violation", involvedOps, reason)));
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramModel
     implements NondeterministicModel<String>, ExternalModel<Set<String>> {
-  private static final String INITIAL = "null";
+  private static final String NIL_JSON = "null";
   private static final String IMPOSSIBLE = "impossible";
   private static final long CACHED_CHARACTERS_MAX = 1L << 25;
 
@@ -51,7 +51,7 @@ public final class ProgramModel
 
   @Override
   public Set<String> initial() {
-    return Set.of(INITIAL);
+    return Set.of(NIL_JSON);
   }
 
   @Override
@@ -120,14 +120,14 @@ public final class ProgramModel
     if (IMPOSSIBLE.equals(answer)) {
       return Next.impossible(/* reason= */ "");
     }
-    Map<?, ?> field = answer instanceof Map<?, ?> map && map.size() == 1 ? map : Map.of();
-    if (field.containsKey("state")) {
-      return Next.state(JsonLines.toJson(field.get("state")));
+    Map<?, ?> singleField = answer instanceof Map<?, ?> map && map.size() == 1 ? map : Map.of();
+    if (singleField.containsKey("state")) {
+      return Next.state(JsonLines.toJson(singleField.get("state")));
     }
-    if (field.get("states") instanceof List<?> states) {
+    if (singleField.get("states") instanceof List<?> states) {
       return Next.anyOf(states.stream().map(JsonLines::toJson).toList());
     }
-    if (field.get(IMPOSSIBLE) instanceof String reason) {
+    if (singleField.get(IMPOSSIBLE) instanceof String reason) {
       return Next.impossible(reason);
     }
     throw program.badLineError(
@@ -143,6 +143,6 @@ public final class ProgramModel
 
   @Override
   public String describeState(String state) {
-    return state.equals(INITIAL) ? "nil" : UserProgram.abbreviate(state);
+    return state.equals(NIL_JSON) ? "nil" : UserProgram.abbreviate(state);
   }
 }

@@ -65,11 +65,13 @@ public final class ProgramWorkload implements Workload {
     Generator current = operations;
     for (int tried = 0; tried < DRY_RUN_OPS; tried++) {
       Generator.Next next = current.next(new Generator.Context(/* nanos= */ 0, /* process= */ 0));
-      if (!(next instanceof Generator.Next.Invoke(Generator.Invocation invocation, Generator rest))) {
+      if (!(next
+          instanceof Generator.Next.Invoke(Generator.Invocation invocation, Generator rest))) {
         break;
       }
       try {
-        Call call = new Call(invocation.f(), invocation.value(), false, /* result= */ null);
+        Call call =
+            new Call(invocation.f(), invocation.value(), /* known= */ false, /* result= */ null);
         Optional<S> unused = model.step(model.initial(), call);
       } catch (IllegalArgumentException e) {
         throw new ClientContractViolationException(String.valueOf(e.getMessage()));

@@ -108,7 +108,7 @@ final class RunningUserProgram implements AutoCloseable {
               ? "did not answer %s within %d s; does it flush its output?"
                   .formatted(UserProgram.abbreviate(request), timeout.toSeconds())
               : "%s before it answered %s%s"
-                  .formatted(describeExit(), UserProgram.abbreviate(request), lastError()));
+                  .formatted(describeExit(), UserProgram.abbreviate(request), crashReasonSuffix()));
     } finally {
       ticksLeft.set(Long.MAX_VALUE);
     }
@@ -122,7 +122,7 @@ final class RunningUserProgram implements AutoCloseable {
         .join();
   }
 
-  private String lastError() {
+  private String crashReasonSuffix() {
     String reason =
         CrashReasonFinder.reasonIn(stderrTail.completeOnTimeout("", 1, TimeUnit.SECONDS).join());
     return reason.isEmpty() ? "" : ": " + reason;

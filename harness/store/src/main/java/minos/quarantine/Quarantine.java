@@ -37,7 +37,8 @@ public record Quarantine(
 
   public static List<Quarantine> parseFromSuite(YamlFields root) {
     return root.sections(KEY).stream()
-        .map(entry -> entry.has(CASES) ? ofCases(entry) : ofFinding(entry, /* store= */ Optional.empty()))
+        .map(entry ->
+            entry.has(CASES) ? ofCases(entry) : ofFinding(entry, /* store= */ Optional.empty()))
         .toList();
   }
 
@@ -57,7 +58,8 @@ public record Quarantine(
     entry.requireKnownKeys(FINDING, "owner", "reason", "expires");
     entry.stringMatching(
         FINDING, "[0-9a-f]{8}", "expected the eight hex digits that a suite prints");
-    return parse(entry, new OneFinding(entry.requiredString(FINDING, /* example= */ "03bcd4a4"), store));
+    return parse(
+        entry, new OneFinding(entry.requiredString(FINDING, /* example= */ "03bcd4a4"), store));
   }
 
   private static Quarantine parse(YamlFields entry, Target target) {

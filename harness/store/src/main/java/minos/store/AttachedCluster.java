@@ -86,7 +86,7 @@ final class AttachedCluster extends ServerCluster {
     if (pendingRemovals.isEmpty()) {
       return;
     }
-    try (StoreTrialClient client = StoreTrialClient.of(placeholders, server, keys.prefix())) {
+    try (StoreTrialClient client = StoreTrialClient.open(placeholders, server, keys.prefix())) {
       while (!pendingRemovals.isEmpty()) {
         Op.Type outcome = client.perform(pendingRemovals.getFirst()).completion().type();
         if (outcome != Op.Type.OK) {

@@ -102,9 +102,9 @@ record DescribedFaultLimits(StoreDescription store) {
             Capability.LOG_FILES,
             StoredFiles.Kind.SNAPSHOT,
             Capability.SNAPSHOT_FILES)
-        .forEach((kind, files) -> {
+        .forEach((kind, capability) -> {
           if (!role.server().files().globsByKind().containsKey(kind)) {
-            missing.put(files, "%s names no '%s' in 'files'".formatted(subject, kind.label()));
+            missing.put(capability, "%s names no '%s' in 'files'".formatted(subject, kind.label()));
           }
         });
     return missing;

@@ -89,13 +89,14 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     // 'write' another meaning.
     boolean watchesByRequests =
         clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD);
-    if (watchesByRequests || new StoreWorkloads(store).userDefined(workload).isPresent()) {
+    if (watchesByRequests || new StoreWorkloads(store).customWorkload(workload).isPresent()) {
       return BallastLimits.none("it could disturb the workload " + workload);
     }
     OptionalInt bytes = test.clients().settings().ballastBytes();
     return bytes.isEmpty()
         ? BallastLimits.OFF
-        : new BallastLimits(bytes, clients.supportsOnRegister("delete"), /* reductionReason= */ Optional.empty());
+        : new BallastLimits(
+            bytes, clients.supportsOnRegister("delete"), /* reductionReason= */ Optional.empty());
   }
 
   @Override
@@ -145,7 +146,8 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   @Override
   public Map<String, String> defaultOptions() {
     boolean allowsOnlyCustomFaults =
-        store.attachment().isPresent() && store.promises().faults().equals(List.of(Fault.Family.CUSTOM.label()));
+        store.attachment().isPresent()
+            && store.promises().faults().equals(List.of(Fault.Family.CUSTOM.label()));
     boolean hasNoUsableFault = allowsOnlyCustomFaults && customFaults().isEmpty();
     return hasNoUsableFault ? Map.of("faults", "none") : super.defaultOptions();
   }
@@ -177,7 +179,8 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     if (store.hasRoles()) {
       return OptionalInt.empty();
     }
-    int count = store.attachment().map(Attachment::count).orElse(store.mainRole().services().size());
+    int count =
+        store.attachment().map(Attachment::count).orElse(store.mainRole().services().size());
     return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
   }
 

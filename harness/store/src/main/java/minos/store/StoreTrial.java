@@ -183,19 +183,26 @@ public record StoreTrial(StoreDescription store) {
             .running(List.of(store.source().file()))
             .on(hosts);
     Setup setup =
-        new Setup("try-" + ProcessHandle.current().pid(), deployment, /* seed= */ 1).telling(listener);
-    List<StoreTrialStep> steps = StoreTrialStep.of(new StoreWorkloads(store));
+        new Setup("try-" + ProcessHandle.current().pid(), deployment, /* seed= */ 1)
+            .telling(listener);
+    List<StoreTrialStep> steps = StoreTrialStep.stepsFor(new StoreWorkloads(store));
     // Creating the checker of a custom workload tries its model on a few operations.
     Workload.Options minimal =
         new Workload.Options(/* keys= */ 1, /* concurrency= */ 1, /* seed= */ 1);
     store.clients().customWorkloads().forEach(workload -> workload.checker(minimal));
-    NotTestedText.sentences(store.unusedParts()).forEach(line -> listener.at(line, /* progress= */ ""));
+    NotTestedText.sentences(store.unusedParts())
+        .forEach(line -> listener.at(line, /* progress= */ ""));
     new StoreWorkloads(store).unsafeReasons().forEach(why -> listener.notice("not tried: " + why));
     AtomicReference<ClusterPlaceholders> placeholdersRef = new AtomicReference<>();
     RunKeys keys = new RunKeys(store);
     try (Cluster cluster =
         DescribedClusterStarter.start(
-            store, false, keys, setup, new RealTime(), placeholdersRef::set)) {
+            store,
+            /* runsClientPrograms= */ false,
+            keys,
+            setup,
+            new RealTime(),
+            placeholdersRef::set)) {
       ClusterPlaceholders placeholders = placeholdersRef.get();
       cluster
           .roles()
@@ -203,7 +210,8 @@ public record StoreTrial(StoreDescription store) {
           .forEach(node -> reportStarted(listener, placeholders, node));
       List<String> clientNodes = new ArrayList<>(cluster.roles().clientNodes());
       Optional<String> leader = cluster.leader().filter(clientNodes::contains);
-      Comparator<String> leaderFirst = Comparator.comparing(node -> !leader.equals(Optional.of(node)));
+      Comparator<String> leaderFirst =
+          Comparator.comparing(node -> !leader.equals(Optional.of(node)));
       clientNodes.sort(leaderFirst);
       StoreTrialSender sender =
           new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
@@ -212,7 +220,8 @@ public record StoreTrial(StoreDescription store) {
           probe.isEmpty() ? Optional.empty() : sender.findServingNode(clientNodes, probe.get());
       String targetNode = servingNode.orElse(clientNodes.getFirst());
       boolean asExpected = sender.tryAll(targetNode, steps);
-      boolean wroteProbeKey = servingNode.isPresent() && probe.orElseThrow().op().f().equals("write");
+      boolean wroteProbeKey =
+          servingNode.isPresent() && probe.orElseThrow().op().f().equals("write");
       if (asExpected && wroteProbeKey && store.hasPeers()) {
         asExpected = sender.isReplicated(clientNodes);
       }

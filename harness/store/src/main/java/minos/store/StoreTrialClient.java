@@ -59,7 +59,7 @@ interface StoreTrialClient extends AutoCloseable {
    *
    * @param prefix see {@link RunKeys#prefix}
    */
-  static StoreTrialClient of(ClusterPlaceholders cluster, ServerLocation server, String prefix)
+  static StoreTrialClient open(ClusterPlaceholders cluster, ServerLocation server, String prefix)
       throws ClusterFailed {
     StoreDescription store = cluster.store();
     if (store.clients().driver().isPresent()) {

@@ -48,7 +48,11 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
         .map(StoreTrialStep::op)
         .map(op ->
             expectOk(
-                (String) op.extra().getOrDefault("object", PLAIN), op.f(), PROBE_KEY, op.value(), ANY))
+                (String) op.extra().getOrDefault("object", PLAIN),
+                op.f(),
+                PROBE_KEY,
+                op.value(),
+                ANY))
         .findFirst();
   }
 
@@ -75,11 +79,12 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
 
   private static Op op(String object, String f, long key, @Nullable Object value) {
     Map<String, Object> extra = object.isEmpty() ? Map.of() : Map.of("object", object);
-    return new Invocation(f, f.equals("txn") ? null : key, value, extra).op(/* index= */ 0, /* nanos= */ 0, /* process= */ 0);
+    return new Invocation(f, f.equals("txn") ? null : key, value, extra)
+        .op(/* index= */ 0, /* nanos= */ 0, /* process= */ 0);
   }
 
   /** Returns steps that cover each operation, with reads that verify the writes. */
-  static List<StoreTrialStep> of(StoreWorkloads workloads) {
+  static List<StoreTrialStep> stepsFor(StoreWorkloads workloads) {
     List<StoreTrialStep> steps = new ArrayList<>();
     if (workloads.canRun("read-write")) {
       steps.addAll(registerSteps(workloads));
@@ -124,9 +129,12 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
       StoreWorkloads workloads, String workload, List<StoreTrialStep> steps) {
     List<Op> sample = workloads.sampleOps(workload);
     Set<String> covered =
-        steps.stream().map(step -> StoreOperations.name(step.op)).collect(Collectors.toSet());
-    boolean isUserDefined = workloads.userDefined(workload).isPresent();
-    if (!isUserDefined && sample.stream().map(StoreOperations::name).allMatch(covered::contains)) {
+        steps.stream()
+            .map(step -> StoreOperations.operationName(step.op))
+            .collect(Collectors.toSet());
+    boolean isUserDefined = workloads.customWorkload(workload).isPresent();
+    if (!isUserDefined
+        && sample.stream().map(StoreOperations::operationName).allMatch(covered::contains)) {
       return;
     }
     for (Op op : sample) {
@@ -141,7 +149,10 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
     RequestDescription read = workloads.store().clients().requests().get("read");
     Op.Type absentKeyOutcome = read != null && read.failsIfAbsent() ? Op.Type.FAIL : Op.Type.OK;
     StoreTrialStep absentKeyRead =
-        new StoreTrialStep(op(PLAIN, "read", REGISTER_KEY, /* value= */ null), Set.of(absentKeyOutcome), /* expectedValue= */ null);
+        new StoreTrialStep(
+            op(PLAIN, "read", REGISTER_KEY, /* value= */ null),
+            Set.of(absentKeyOutcome),
+            /* expectedValue= */ null);
     List<StoreTrialStep> steps =
         new ArrayList<>(
             List.of(

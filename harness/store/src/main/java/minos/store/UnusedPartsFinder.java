@@ -1,7 +1,7 @@
 package minos.store;
 
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,17 +59,17 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
     Collection<String> offered =
         areListed ? store.clients().operations() : workloadByOperation.keySet();
     return offered.stream()
-            .filter(name -> !sent.contains(name))
-            .sorted()
-            .map(name ->
-                workloadByOperation.containsKey(name)
-                    ? new NotTested(
-                        Kind.OPERATIONS,
-                        areListed ? Importance.HIGH : Importance.LOW,
-                        name,
-                        "not in the workload " + workload,
-                        "use --workload " + workloadByOperation.get(name))
-                    : neverSentEntry(name, workloads));
+        .filter(name -> !sent.contains(name))
+        .sorted()
+        .map(name ->
+            workloadByOperation.containsKey(name)
+                ? new NotTested(
+                    Kind.OPERATIONS,
+                    areListed ? Importance.HIGH : Importance.LOW,
+                    name,
+                    "not in the workload " + workload,
+                    "use --workload " + workloadByOperation.get(name))
+                : neverSentEntry(name, workloads));
   }
 
   /**
@@ -90,7 +90,7 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
 
   private static Set<String> operationNames(StoreWorkloads workloads, String workload) {
     return workloads.sampleOps(workload).stream()
-        .map(StoreOperations::name)
+        .map(StoreOperations::operationName)
         .collect(Collectors.toSet());
   }
 
@@ -108,7 +108,9 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
             "repeat it later in a client program"));
   }
 
-  /** Returns one entry per unused value, so that a suite can find those that none of its runs used. */
+  /**
+   * Returns one entry per unused value, so that a suite can find those that none of its runs used.
+   */
   private Stream<NotTested> unusedSettings() {
     List<String> settings = new ArrayList<>();
     store

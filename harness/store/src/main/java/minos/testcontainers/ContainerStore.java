@@ -117,7 +117,7 @@ public final class ContainerStore<D> implements SystemUnderTest {
   }
 
   public ContainerStore<D> read(Read<D> read) {
-    return operation("read", (driver, key, none) -> read.read(driver, key));
+    return operation("read", (driver, key, noArgument) -> read.read(driver, key));
   }
 
   public ContainerStore<D> write(Write<D> write) {
@@ -135,9 +135,9 @@ public final class ContainerStore<D> implements SystemUnderTest {
         (driver, key, value) -> {
           List<?> pair = (List<?>) Objects.requireNonNull(value);
           String expected = String.valueOf(pair.getFirst());
-String next = String.valueOf(pair.getLast());
-boolean succeeded = cas.compareAndSet(driver, key, expected, next);
-if (!succeeded) {
+          String next = String.valueOf(pair.getLast());
+          boolean succeeded = cas.compareAndSet(driver, key, expected, next);
+          if (!succeeded) {
             throw DefiniteFailureException.dueToState("another value");
           }
           return value;
@@ -206,10 +206,10 @@ if (!succeeded) {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> missing = EngineFaultLimits.of(ToolsImage.NAME);
+    Map<Capability, String> missing = EngineFaultLimits.unavailableCapabilities(ToolsImage.NAME);
     for (Capability capability : Capability.values()) {
       boolean needsStoreSupport = capability.needsHelp();
-if (needsStoreSupport || capability == Capability.CPU || capability == Capability.MEMORY) {
+      if (needsStoreSupport || capability == Capability.CPU || capability == Capability.MEMORY) {
         missing.put(
             capability,
             "Minos did not create these containers; use a store description for this fault");

@@ -25,8 +25,9 @@ final class DriverAdapter implements StoreAdapter {
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+
   /** A read of the key "probe"; it is not part of any history. */
-private static final Op PROBE = new Op(0, 0, 0, Op.Type.INVOKE, "read", "probe", null, Map.of());
+  private static final Op PROBE = new Op(0, 0, 0, Op.Type.INVOKE, "read", "probe", null, Map.of());
 
   private final List<DriverSettings.Server> servers;
   private final StoreConnection.Opener opener;
@@ -56,7 +57,9 @@ private static final Op PROBE = new Op(0, 0, 0, Op.Type.INVOKE, "read", "probe",
     // Use fresh keys: containers may outlive a run, and the checker expects empty objects.
     String prefix = "minos-%x-".formatted(setup.run().hashCode());
     this.servers =
-        setup.nodes().stream().map(node -> new DriverSettings.Server(node, /* address= */ node)).toList();
+        setup.nodes().stream()
+            .map(node -> new DriverSettings.Server(node, /* address= */ node))
+            .toList();
     this.opener = server -> calls.open(new Address(cluster, server.node()), prefix);
     this.time = time;
   }

@@ -56,7 +56,7 @@ record DriverCalls<D>(
   }
 
   private @Nullable Object call(D driver, String key, Op op) throws Exception {
-    String name = StoreOperations.name(op);
+    String name = StoreOperations.operationName(op);
     ContainerStore.Call<D> call = calls.get(name);
     if (call == null) {
       throw new IllegalArgumentException(

@@ -93,7 +93,7 @@ public record YamlFields(
   }
 
   /** The value of a key; if the key is missing, throws an error that suggests the example. */
-public String requiredString(String key, String example) {
+  public String requiredString(String key, String example) {
     return string(key)
         .orElseThrow(
             () -> error("'%s' is missing; add it, such as '%1$s: %2$s'".formatted(key, example)));
@@ -101,20 +101,24 @@ public String requiredString(String key, String example) {
 
   public boolean flag(String key) {
     return Boolean.parseBoolean(
-stringMatching(key, "true|false", "expected true or false").orElse("false"));
+        stringMatching(key, "true|false", "expected true or false").orElse("false"));
   }
 
   /** The value of a key, or its list of values, as strings; empty if the key is missing. */
   public List<String> strings(String key) {
     List<String> strings = new ArrayList<>();
-    for (YamlNode each : elements(key)) {
-      if (each.text().isEmpty()) {
+    for (YamlNode element : elements(key)) {
+      if (element.text().isEmpty()) {
         throw new MalformedYamlException(
             file,
-            each.line(),
-            "'" + key + "' holds " + describe(each) + "; expected one value, or a list of values");
+            element.line(),
+            "'"
+                + key
+                + "' holds "
+                + describe(element)
+                + "; expected one value, or a list of values");
       }
-      strings.add(each.text());
+      strings.add(element.text());
     }
     if (strings.isEmpty() && has(key)) {
       throw error(key, "is an empty list; remove it, or add a value");
@@ -133,7 +137,7 @@ stringMatching(key, "true|false", "expected true or false").orElse("false"));
     return strings;
   }
 
-  public Pattern pattern(String key, String regex, int flags) {
+  public Pattern compileRegex(String key, String regex, int flags) {
     try {
       return Pattern.compile(regex, flags);
     } catch (PatternSyntaxException e) {
@@ -184,7 +188,7 @@ stringMatching(key, "true|false", "expected true or false").orElse("false"));
   }
 
   /** Creates an error whose message is the quoted key, followed by {@code problem}. */
-public MalformedYamlException error(String key, String problem) {
+  public MalformedYamlException error(String key, String problem) {
     return new MalformedYamlException(file, line(key), "'" + key + "' " + problem);
   }
 

@@ -10,7 +10,7 @@ public sealed interface YamlNode {
   /** A string, number, boolean or empty value, as written. An unquoted empty value is null. */
   record Scalar(int line, String text, boolean isNull) implements YamlNode {
     public Scalar(int line, String text) {
-      this(line, text, false);
+      this(line, text, /* isNull= */ false);
     }
   }
 

@@ -54,14 +54,14 @@ public final class YamlParser {
    * @param emptyFileHint what the file must contain, for the message about an empty file
    */
   public static YamlNode read(String file, String text, String emptyFileHint) {
-    return read(file, text, emptyFileHint, false);
+    return read(file, text, emptyFileHint, /* allowsAliases= */ false);
   }
 
   /**
    * Parses a third-party file, such as a compose file. Allows aliases, and does not trim values.
    */
   public static YamlNode readWithAliases(String file, String text, String emptyFileHint) {
-    return read(file, text, emptyFileHint, true);
+    return read(file, text, emptyFileHint, /* allowsAliases= */ true);
   }
 
   private static YamlNode read(
@@ -69,7 +69,8 @@ public final class YamlParser {
     try (YAMLParser parser = FACTORY.createParser(text)) {
       YamlParser yaml = new YamlParser(file, parser, allowsAliases);
       if (parser.nextToken() == null) {
-        throw new MalformedYamlException(file, /* line= */ 1, "the file is empty; " + emptyFileHint);
+        throw new MalformedYamlException(
+            file, /* line= */ 1, "the file is empty; " + emptyFileHint);
       }
       YamlNode root = yaml.parseNode();
       if (parser.nextToken() != null) {
@@ -90,9 +91,10 @@ public final class YamlParser {
     while (positions.find()) {
       errorLine = Integer.parseInt(positions.group(1));
     }
-    boolean isIndentedWithTab = errorLine > 0
-&& text.lines().skip(errorLine - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"));
-if (isIndentedWithTab) {
+    boolean isIndentedWithTab =
+        errorLine > 0
+            && text.lines().skip(errorLine - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"));
+    if (isIndentedWithTab) {
       return new MalformedYamlException(
           file, errorLine, "invalid YAML: this line is indented with a tab; use spaces");
     }
@@ -103,11 +105,11 @@ if (isIndentedWithTab) {
 
   private YamlNode parseNode() throws IOException {
     Object anchor = parser.getObjectId();
-    long before = expandedSize;
+    long sizeBefore = expandedSize;
     expandedSize += SEPARATOR_CHARACTERS;
     YamlNode node = parseContent();
     if (anchor != null) {
-      anchors.put(anchor.toString(), new AnchoredNode(node, expandedSize - before));
+      anchors.put(anchor.toString(), new AnchoredNode(node, expandedSize - sizeBefore));
     }
     return node;
   }
@@ -117,7 +119,7 @@ if (isIndentedWithTab) {
     return switch (parser.currentToken()) {
       case START_OBJECT -> new YamlNode.Mapping(line, parseMapping());
       case START_ARRAY -> new YamlNode.Sequence(line, parseElements());
-      case VALUE_NULL -> new YamlNode.Scalar(line, "", true);
+      case VALUE_NULL -> new YamlNode.Scalar(line, "", /* isNull= */ true);
       case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
           parseScalar(line);
       case VALUE_EMBEDDED_OBJECT, END_OBJECT, END_ARRAY, FIELD_NAME, NOT_AVAILABLE ->
@@ -131,7 +133,8 @@ if (isIndentedWithTab) {
     }
     expandedSize += parser.getText().length();
     boolean isThirdPartyFile = allowsAliases;
-return new YamlNode.Scalar(line, isThirdPartyFile ? parser.getText() : parser.getText().strip());
+    return new YamlNode.Scalar(
+        line, isThirdPartyFile ? parser.getText() : parser.getText().strip());
   }
 
   private YamlNode resolveAlias(String name) {

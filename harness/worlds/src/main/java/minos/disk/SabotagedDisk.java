@@ -22,7 +22,7 @@ public final class SabotagedDisk extends ForwardingDisk {
 
   private final DiskQuota quota = new DiskQuota();
   private final String kind;
-  private final Function<String, FileRole> roles;
+  private final Function<String, FileRole> roleOfFile;
   private final Consumer<DiskCrashPoint> crash;
   private final LongConsumer sleeper;
 
@@ -38,7 +38,7 @@ public final class SabotagedDisk extends ForwardingDisk {
   private final AtomicLong fsyncsBeforeFailure = new AtomicLong(-1);
 
   /** Files whose fsync was requested but not carried out yet. */
-  private final Set<String> requestedFsyncs = ConcurrentHashMap.newKeySet();
+  private final Set<String> deferredFsyncs = ConcurrentHashMap.newKeySet();
 
   /**
    * The active faults and cumulative counters.
@@ -55,19 +55,19 @@ public final class SabotagedDisk extends ForwardingDisk {
    * Wraps a disk, initially without faults.
    *
    * @param kind the kind of disk, for the report
-   * @param roles maps a file name to its role
+   * @param roleOfFile maps a file name to its role
    * @param crash ends the server; must not return normally
    * @param sleeper sleeps for the given number of nanoseconds
    */
   public SabotagedDisk(
       Disk delegate,
       String kind,
-      Function<String, FileRole> roles,
+      Function<String, FileRole> roleOfFile,
       Consumer<DiskCrashPoint> crash,
       LongConsumer sleeper) {
     super(delegate);
     this.kind = kind;
-    this.roles = roles;
+    this.roleOfFile = roleOfFile;
     this.crash = crash;
     this.sleeper = sleeper;
   }
@@ -88,7 +88,7 @@ public final class SabotagedDisk extends ForwardingDisk {
       case "slow" -> fsyncDelayNanos = parseMillis(argument).toNanos();
       case "full" -> setFull(true);
       // Fsyncs that were requested before this command still succeed.
-      case "fail" -> fsyncsBeforeFailure.set(requestedFsyncs.size());
+      case "fail" -> fsyncsBeforeFailure.set(deferredFsyncs.size());
       case "none" -> clearFaults();
       case "report" -> {}
       default ->
@@ -123,7 +123,7 @@ public final class SabotagedDisk extends ForwardingDisk {
   }
 
   private void clearFaults() {
-    requestedFsyncs.clear();
+    deferredFsyncs.clear();
     armed = Optional.empty();
     fsyncDelayNanos = 0;
     setFull(false);
@@ -146,9 +146,9 @@ public final class SabotagedDisk extends ForwardingDisk {
   }
 
   /** Records a deferred fsync of this file. An armed before-fsync crash point fires immediately. */
-  void beginFsync(String name) {
-    crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), true));
-    requestedFsyncs.add(name);
+  void recordDeferredFsync(String name) {
+    crashIfArmed(DiskCrashPoint.ofFsync(roleOfFile.apply(name), /* before= */ true));
+    deferredFsyncs.add(name);
   }
 
   private IOException recordFailure(String reason) {
@@ -177,10 +177,10 @@ public final class SabotagedDisk extends ForwardingDisk {
 
   @Override
   public void rename(String from, String to) throws IOException {
-    crashIfArmed(DiskCrashPoint.ofRename(roles.apply(to), true));
+    crashIfArmed(DiskCrashPoint.ofRename(roleOfFile.apply(to), /* before= */ true));
     super.rename(from, to);
     quota.recordRename(from, to);
-    crashIfArmed(DiskCrashPoint.ofRename(roles.apply(to), false));
+    crashIfArmed(DiskCrashPoint.ofRename(roleOfFile.apply(to), /* before= */ false));
   }
 
   private final class SabotagedFile extends ForwardingFile {
@@ -197,7 +197,7 @@ public final class SabotagedDisk extends ForwardingDisk {
         throw recordFailure("No space left on device");
       }
       super.write(position, bytes);
-      crashIfArmed(DiskCrashPoint.ofWrite(roles.apply(name)));
+      crashIfArmed(DiskCrashPoint.ofWrite(roleOfFile.apply(name)));
     }
 
     @Override
@@ -213,16 +213,16 @@ public final class SabotagedDisk extends ForwardingDisk {
         slowed.incrementAndGet();
         sleeper.accept(delayNanos);
       }
-      boolean wasDeferred = requestedFsyncs.remove(name);
+      boolean wasDeferred = deferredFsyncs.remove(name);
       if (!wasDeferred) {
-        crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), true));
+        crashIfArmed(DiskCrashPoint.ofFsync(roleOfFile.apply(name), /* before= */ true));
       }
       boolean mustFail = fsyncsBeforeFailure.getAndDecrement() == 0;
       if (mustFail) {
         throw recordFailure(IO_ERROR_MESSAGE);
       }
       super.fsync();
-      crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), false));
+      crashIfArmed(DiskCrashPoint.ofFsync(roleOfFile.apply(name), /* before= */ false));
     }
   }
 }

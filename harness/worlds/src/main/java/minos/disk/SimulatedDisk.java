@@ -28,16 +28,17 @@ public final class SimulatedDisk extends ForwardingDisk {
   /**
    * Creates an empty disk.
    *
-   * @param roles maps a file name to its role
+   * @param roleOfFile maps a file name to its role
    * @param crash ends the process by throwing something other than an IOException
    */
-  public SimulatedDisk(Function<String, FileRole> roles, Consumer<DiskCrashPoint> crash) {
-    this(new VolatileDisk(new MemoryDisk()), roles, crash);
+  public SimulatedDisk(Function<String, FileRole> roleOfFile, Consumer<DiskCrashPoint> crash) {
+    this(new VolatileDisk(new MemoryDisk()), roleOfFile, crash);
   }
 
   private SimulatedDisk(
-      VolatileDisk cache, Function<String, FileRole> roles, Consumer<DiskCrashPoint> crash) {
-    this(cache, new SabotagedDisk(cache, "volatile", roles, crash, /* sleeper= */ nanos -> {}));
+      VolatileDisk cache, Function<String, FileRole> roleOfFile, Consumer<DiskCrashPoint> crash) {
+    this(
+        cache, new SabotagedDisk(cache, "volatile", roleOfFile, crash, /* sleeper= */ nanos -> {}));
   }
 
   private SimulatedDisk(VolatileDisk cache, SabotagedDisk sabotagedDisk) {
@@ -135,7 +136,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     public void fsync() throws IOException {
       finishFsyncs(); // earlier fsyncs have taken effect by now
       if (defersFsyncs) {
-        sabotagedDisk.beginFsync(name);
+        sabotagedDisk.recordDeferredFsync(name);
       }
       if (sabotagedDisk.failsNextFsync()) {
         cache.loseUnsynced(name);

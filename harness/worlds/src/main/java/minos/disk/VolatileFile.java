@@ -125,14 +125,19 @@ final class VolatileFile implements Disk.File {
       }
     }
     for (Change change : unsynced) {
-      long from = Math.max(position, change.position);
-      long to = Math.min(position + length, change.position + change.bytes.length);
-      int offsetInResult = (int) (from - position);
-      if (change.isTruncation() && from < position + length) {
+      long overlapStart = Math.max(position, change.position);
+      long overlapEnd = Math.min(position + length, change.position + change.bytes.length);
+      int offsetInResult = (int) (overlapStart - position);
+      if (change.isTruncation() && overlapStart < position + length) {
         Arrays.fill(result, offsetInResult, length, (byte) 0);
-      } else if (from < to) {
-        int offsetInChange = (int) (from - change.position);
-        System.arraycopy(change.bytes, offsetInChange, result, offsetInResult, (int) (to - from));
+      } else if (overlapStart < overlapEnd) {
+        int offsetInChange = (int) (overlapStart - change.position);
+        System.arraycopy(
+            change.bytes,
+            offsetInChange,
+            result,
+            offsetInResult,
+            (int) (overlapEnd - overlapStart));
       }
     }
     return result;

@@ -22,8 +22,8 @@ import minos.docker.engine.LeftoverRemover;
 import minos.docker.image.ToolsImage;
 import minos.docker.network.BridgeNetworks;
 import minos.docker.network.ContainerReachability;
-import minos.docker.node.AddressKeeper;
 import minos.docker.node.AdoptedContainer;
+import minos.docker.node.IpAddressPreserver;
 import minos.host.HostNode;
 import minos.host.ParallelTasks;
 import minos.host.cluster.HostServers;
@@ -47,7 +47,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
    * Removes the tool sidecars at exit. The code that created the nodes does not know about them,
    * and might not clean up by label, as Testcontainers does.
    */
-  private final Thread shutdownHook = new Thread(this::removeTools, "minos-docker-exit");
+  private final Thread shutdownHook = new Thread(this::removeToolSidecars, "minos-docker-exit");
 
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -79,15 +79,15 @@ public final class AdoptedContainers extends HostServers<HostNode> {
     List<String> toolContainers = new ArrayList<>();
     try {
       LeftoverRemover.remove(engine);
-      ToolsImage.ensure(
+      ToolsImage.buildIfNeeded(
           engine,
           line -> {
             setup.progress().at("building image " + ToolsImage.NAME, /* progress= */ "");
             LOG.info("{}", line);
           });
-      Map<String, String> labels = new HashMap<>(DockerLabels.of(setup.run()));
+      Map<String, String> labels = new HashMap<>(DockerLabels.forRun(setup.run()));
       labels.putAll(ownerLabels);
-      AddressKeeper addresses = new AddressKeeper(engine, containers, labels);
+      IpAddressPreserver ipAddressKeeper = new IpAddressPreserver(engine, containers, labels);
       Map<String, String> containerIds = new TreeMap<>();
       List<HostNode> nodes = new ArrayList<>();
       for (String id : containers) {
@@ -95,7 +95,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
         containerIds.put(name, id);
         toolContainers.add(AdoptedContainer.createTools(engine, id, labels));
         AdoptedContainer container =
-            new AdoptedContainer(engine, name, id, toolContainers.getLast(), addresses);
+            new AdoptedContainer(engine, name, id, toolContainers.getLast(), ipAddressKeeper);
 
         nodes.add(new HostNode(container.host(), container));
       }
@@ -170,7 +170,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       ContainerLogs.collect(
           engine,
           List.of(containerId(node.name())),
-          /* files= */ List.of(),
+          /* filePatterns= */ List.of(),
           Files.createDirectories(folder.resolve(node.name())));
     }
   }
@@ -180,8 +180,9 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   public void close() {
     super.close();
     if (!closed.getAndSet(true)) {
-      ParallelTasks.forEach(nodes, /* exceptionType= */ RuntimeException.class, AdoptedContainers::heal);
-      removeTools();
+      ParallelTasks.forEach(
+          nodes, /* rethrownType= */ RuntimeException.class, AdoptedContainers::heal);
+      removeToolSidecars();
       engine.close();
       try {
         Runtime.getRuntime().removeShutdownHook(shutdownHook);
@@ -191,7 +192,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
     }
   }
 
-  private void removeTools() {
+  private void removeToolSidecars() {
     ParallelTasks.map(
         toolContainers, RuntimeException.class, new DockerObjectRemover(engine)::removeContainer);
   }

@@ -111,7 +111,9 @@ public final class ContainerCluster extends ServerCluster {
     Containers.Preparation preparation =
         engine -> {
           String image =
-              imageOverride.isEmpty() ? defaultImage.ensure(engine) : requireImage(engine, imageOverride);
+              imageOverride.isEmpty()
+                  ? defaultImage.ensure(engine)
+                  : requireImage(engine, imageOverride);
           return ContainerLayout.of(specFactory.apply(image));
         };
     return new ContainerCluster(

@@ -28,7 +28,13 @@ public record ContainerSettings(
     List<String> moreData,
     boolean watchedCalls) {
   public static final ContainerSettings NONE =
-      new ContainerSettings(false, /* hostNames= */ List.of(), /* readOnly= */ Map.of(), /* user= */ "", /* workingFolder= */ "", /* image= */ "");
+      new ContainerSettings(
+          /* settableClocks= */ false,
+          /* hostNames= */ List.of(),
+          /* readOnly= */ Map.of(),
+          /* user= */ "",
+          /* workingFolder= */ "",
+          /* image= */ "");
 
   /** Creates the settings of a container with one data folder. */
   public ContainerSettings(
@@ -50,12 +56,27 @@ public record ContainerSettings(
       String workingFolder,
       String image,
       List<String> moreData) {
-    this(settableClocks, hostNames, readOnly, user, workingFolder, image, moreData, false);
+    this(
+        settableClocks,
+        hostNames,
+        readOnly,
+        user,
+        workingFolder,
+        image,
+        moreData,
+        /* watchedCalls= */ false);
   }
 
   public ContainerSettings withWatchedCalls() {
     return new ContainerSettings(
-        settableClocks, hostNames, readOnly, user, workingFolder, image, moreData, true);
+        settableClocks,
+        hostNames,
+        readOnly,
+        user,
+        workingFolder,
+        image,
+        moreData,
+        /* watchedCalls= */ true);
   }
 
   /** A copy with additional data folders. */
@@ -66,7 +87,14 @@ public record ContainerSettings(
 
   public ContainerSettings withClocks() {
     return new ContainerSettings(
-        true, hostNames, readOnly, user, workingFolder, image, moreData, watchedCalls);
+        /* settableClocks= */ true,
+        hostNames,
+        readOnly,
+        user,
+        workingFolder,
+        image,
+        moreData,
+        watchedCalls);
   }
 
   /** A copy with another image. */

@@ -23,7 +23,7 @@ public record ContainerSpec(
    * Creates the specification for an image with bash, and with iptables if partitions are needed.
    */
   public ContainerSpec(String run, String image, List<NodeSpec> nodes, boolean keep) {
-    this(run, image, nodes, keep, true);
+    this(run, image, nodes, keep, /* hasTools= */ true);
   }
 
   /**
@@ -80,7 +80,15 @@ public record ContainerSpec(
         List<Integer> ports,
         String dataPath,
         List<String> files) {
-      this(name, command, environment, ports, dataPath, files, Layout.UNKNOWN, /* diskMegabytes= */ 0);
+      this(
+          name,
+          command,
+          environment,
+          ports,
+          dataPath,
+          files,
+          Layout.UNKNOWN,
+          /* diskMegabytes= */ 0);
     }
 
     /** A copy with a dedicated disk, so that disk faults need no support from the server. */

@@ -30,7 +30,7 @@ import minos.docker.node.SelfReportedClockProbe;
 import minos.host.clock.PreloadedLibraryClockProbe;
 import minos.host.cluster.HostServers;
 import minos.host.disk.LoopDisk;
-import minos.host.syscall.CallKinds;
+import minos.host.syscall.CallStatistics;
 import minos.local.CommandResult;
 import minos.time.Time;
 
@@ -66,8 +66,8 @@ public final class Containers extends HostServers<ContainerNode> {
     nodes.stream()
         .filter(node -> node.spec().settings().settableClocks())
         .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
-    CallKinds kinds = new CallKinds();
-    nodes.forEach(node -> node.watchSyscalls(kinds));
+    CallStatistics callStatistics = new CallStatistics();
+    nodes.forEach(node -> node.watchSyscalls(callStatistics));
   }
 
   /** Prepares the images of a cluster. */
@@ -115,12 +115,12 @@ public final class Containers extends HostServers<ContainerNode> {
     LeftoverRemover.remove(engine);
     DockerObjectManager objectManager =
         new DockerObjectManager(engine, ContainerReachability.of(engine), shell, layout);
-    Thread shutdownHook = new Thread(objectManager::remove, "minos-docker-exit");
+    Thread shutdownHook = new Thread(objectManager::removeAll, "minos-docker-exit");
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     try {
       return new Containers(engine, layout, objectManager, shutdownHook, time);
     } catch (ClusterFailed | RuntimeException e) {
-      objectManager.remove();
+      objectManager.removeAll();
       throw e;
     }
   }
@@ -203,7 +203,7 @@ public final class Containers extends HostServers<ContainerNode> {
         ? new InetSocketAddress(Subnet.inetAddress(container.host().address()), port)
         : new InetSocketAddress(
             reachability.host(),
-            PublishedPorts.of(
+            PublishedPorts.portFor(
                 container.host().address(), portsPerNode, container.spec().ports().indexOf(port)));
   }
 
@@ -252,7 +252,7 @@ public final class Containers extends HostServers<ContainerNode> {
   /** Replaces a stopped node's container, and copies the given files into the new container. */
   public void replace(ContainerLayout.Container next) throws FaultNotInjected {
     try {
-      objectManager.replace(node(next.spec().name()), next.spec());
+      objectManager.replaceContainer(node(next.spec().name()), next.spec());
       node(next.spec().name()).setFiles(next.files());
     } catch (ClusterFailed e) {
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
@@ -323,8 +323,8 @@ public final class Containers extends HostServers<ContainerNode> {
   private void shutDown(boolean shouldRemove) {
     super.close();
     if (shouldRemove) {
-      objectManager.remove();
-      nodes.forEach(ContainerNode::unwatchSyscalls);
+      objectManager.removeAll();
+      nodes.forEach(ContainerNode::stopWatchingSyscalls);
       removeShutdownHook();
     }
     if (ownsEngine) {

@@ -89,10 +89,10 @@ public final class Engine implements AutoCloseable {
 
   /** Like {@link #connect()}, but throws {@link Unreachable} if no engine responds. */
   static Engine find() throws ClusterFailed, Unreachable {
-    Optional<String> missing = new DockerSettings(System.getenv()).missingContext();
-    if (missing.isPresent()) {
+    Optional<String> missingContext = new DockerSettings(System.getenv()).missingContext();
+    if (missingContext.isPresent()) {
       throw new ClusterFailed(
-          "unknown Docker context %s; docker context ls lists all".formatted(missing.get()));
+          "unknown Docker context %s; docker context ls lists all".formatted(missingContext.get()));
     }
     try {
       return connect(new DockerSettings(System.getenv()).engines());

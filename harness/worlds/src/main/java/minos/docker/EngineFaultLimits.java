@@ -16,7 +16,7 @@ public final class EngineFaultLimits {
    *
    * @param image the image that contains the tools for network faults
    */
-  public static Map<Capability, String> of(String image) {
+  public static Map<Capability, String> unavailableCapabilities(String image) {
     Map<Capability, String> unavailable =
         Capabilities.allMissingExcept(
             List.of(

@@ -41,6 +41,7 @@ public final class Images {
 
   /** Matches the start of {@code Step 3/9 : RUN ...} in the output of a build. */
   private static final Pattern STEP_LINE = Pattern.compile("Step (\\d+)/(\\d+) ");
+
   private static final long BUILD_MINUTES_MAX = 15;
   private static final int SHORT_ID_CHARS = 12;
 
@@ -144,7 +145,7 @@ public final class Images {
   /** Returns the image's id if its fingerprint is up to date; see {@link #ensure}. */
   public static Optional<String> current(Engine engine, String name, String fingerprint) {
     return inspect(engine, name)
-        .filter(image -> fingerprint.equals(fingerprint(image)))
+        .filter(image -> fingerprint.equals(fingerprintOf(image)))
         .map(image -> String.valueOf(image.getId()));
   }
 
@@ -177,7 +178,7 @@ public final class Images {
       Engine engine, String name, String fingerprint, ContextWriter writer, Consumer<String> log)
       throws ClusterFailed {
     Optional<InspectImageResponse> existing = inspect(engine, name);
-    if (existing.isPresent() && fingerprint.equals(fingerprint(existing.get()))) {
+    if (existing.isPresent() && fingerprint.equals(fingerprintOf(existing.get()))) {
       return String.valueOf(existing.get().getId());
     }
     log.accept(
@@ -239,7 +240,7 @@ public final class Images {
     }
   }
 
-  private static String fingerprint(InspectImageResponse image) {
+  private static String fingerprintOf(InspectImageResponse image) {
     Map<String, String> labels = image.getConfig() == null ? null : image.getConfig().getLabels();
     return labels == null ? "" : labels.getOrDefault(DockerLabels.FINGERPRINT, "");
   }

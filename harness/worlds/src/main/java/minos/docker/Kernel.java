@@ -52,14 +52,14 @@ public record Kernel(String netem, String tbf, String relay) {
 
   /** Parses the output of the probe script. */
   public static Kernel read(String output) {
-    return new Kernel(error(output, "netem"), error(output, "tbf"), error(output, "relay"));
+    return new Kernel(errorOf(output, "netem"), errorOf(output, "tbf"), errorOf(output, "relay"));
   }
 
   /**
    * Returns the error that the script printed for a feature, or an empty string. Ignores missing
    * programs, which say nothing about the kernel.
    */
-  private static String error(String output, String feature) {
+  private static String errorOf(String output, String feature) {
     Matcher line = Pattern.compile("(?m)^" + feature + " (.*)$").matcher(output);
     String error = line.find() ? line.group(1).strip() : "";
     return error.equals("ok") || error.contains(NO_SUCH_PROGRAM) ? "" : error;

@@ -10,19 +10,22 @@ import minos.local.LocalProgram;
 /** Gets the stacks of native programs. All results are empty if gdb is missing or fails. */
 public final class Gdb {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final String ALL_THREADS = "thread apply all bt 30";
+  private static final String BACKTRACE_ALL_THREADS = "thread apply all bt 30";
 
-  /** Matches a line of {@code info proc mappings}, such as {@code 0x400000 ... /usr/bin/etcd}. The first such file is the program. */
+  /**
+   * Matches a line of {@code info proc mappings}, such as {@code 0x400000 ... /usr/bin/etcd}. The
+   * first such file is the program.
+   */
   private static final Pattern MAPPED_FILE = Pattern.compile("(?m)^\\s*0x.*?\\s(/.*?)\\s*$");
 
   private Gdb() {}
 
   public static String processStacks(long pid) {
-    return stacksOrEmpty(run(ALL_THREADS, "-p", String.valueOf(pid)));
+    return stacksOrEmpty(run(BACKTRACE_ALL_THREADS, "-p", String.valueOf(pid)));
   }
 
   public static String coreStacks(Path core) {
-    return runOnCore(ALL_THREADS, core);
+    return runOnCore(BACKTRACE_ALL_THREADS, core);
   }
 
   public static String crashStack(Path core) {

@@ -41,7 +41,8 @@ public interface Host {
   CommandResult runInServerEnv(Duration timeout, String... command);
 
   /**
-   * Registers an sh script that heals a fault. A watchdog on the host runs the script, like {@link #runInServerEnv}, if Minos is killed or disconnected. Does nothing on hosts without a watchdog.
+   * Registers an sh script that heals a fault. A watchdog on the host runs the script, like {@link
+   * #runInServerEnv}, if Minos is killed or disconnected. Does nothing on hosts without a watchdog.
    */
   default void addPendingHeal(String script) throws FaultNotInjected {}
 
@@ -67,6 +68,9 @@ public interface Host {
     return true;
   }
 
-  /** Whether the host keeps its iptables rules while the server is down; a container without a sidecar does not. */
+  /**
+   * Whether the host keeps its iptables rules while the server is down; a container without a
+   * sidecar does not.
+   */
   boolean outlivesServer();
 }

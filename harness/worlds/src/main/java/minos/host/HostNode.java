@@ -27,7 +27,7 @@ public class HostNode implements ServerNode {
   private final Host host;
   private final ServerProcess process;
   private final List<ServerExit> unexpectedExits = new CopyOnWriteArrayList<>();
-  private Optional<StartListener> listener = Optional.empty();
+  private Optional<StartListener> startListener = Optional.empty();
   private Optional<Saboteur> saboteur = Optional.empty();
   private Optional<LoopDiskSaboteur> loopDisk = Optional.empty();
   private Optional<NodeClock> clock = Optional.empty();
@@ -65,7 +65,7 @@ public class HostNode implements ServerNode {
 
   /** Sets the listener, before the first start. */
   public void setStartListener(StartListener newListener) {
-    listener = Optional.of(newListener);
+    startListener = Optional.of(newListener);
   }
 
   /** Enables clock faults. */
@@ -84,7 +84,7 @@ public class HostNode implements ServerNode {
    * @param folders the mount points of the node's loop disks on this machine, keyed by the paths
    *     that the server sees
    */
-  public void useDisks(Map<String, Path> folders) {
+  public void enableLoopDiskFaults(Map<String, Path> folders) {
     loopDisk = Optional.of(new LoopDiskSaboteur(this, folders));
     use(loopDisk.get());
   }
@@ -97,15 +97,15 @@ public class HostNode implements ServerNode {
     recordUnexpectedExit();
     awaitExit();
     boolean isRestart = startCount > 0;
-    if (isRestart && listener.isPresent()) {
-      listener.get().beforeRestart(host);
+    if (isRestart && startListener.isPresent()) {
+      startListener.get().beforeRestart(host);
     }
     process.start();
     shouldBeRunning = true;
     startCount++;
     isExitRecorded = false;
-    if (listener.isPresent()) {
-      listener.get().afterStart(host);
+    if (startListener.isPresent()) {
+      startListener.get().afterStart(host);
     }
     if (state() == State.GONE) {
       throw new FaultNotInjected(describeExit(" immediately after its start"));
@@ -122,8 +122,8 @@ public class HostNode implements ServerNode {
 
   /** Notifies the listener that the server was restarted externally, on a new host. */
   protected final void onExternalRestart() throws FaultNotInjected {
-    if (listener.isPresent()) {
-      listener.get().afterStart(host);
+    if (startListener.isPresent()) {
+      startListener.get().afterStart(host);
     }
   }
 

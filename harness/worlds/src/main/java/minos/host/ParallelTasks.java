@@ -17,12 +17,13 @@ public final class ParallelTasks {
   /**
    * Performs the task on every item, even if it fails on some.
    *
-   * @param exceptionType the exception that is rethrown as it is; any other is wrapped in an {@link IllegalStateException}
+   * @param rethrownType the exception that is rethrown as it is; any other is wrapped in an {@link
+   *     IllegalStateException}
    * @return the results, in the order of the items
    * @throws E the first failure in that order
    */
   public static <T, R, E extends Exception> List<R> map(
-      List<T> items, Class<E> exceptionType, Work<T, R, E> work) throws E {
+      List<T> items, Class<E> rethrownType, Work<T, R, E> work) throws E {
     List<FutureTask<R>> tasks = new ArrayList<>();
     for (T item : items) {
       FutureTask<R> task = new FutureTask<>(() -> work.apply(item));
@@ -44,8 +45,8 @@ public final class ParallelTasks {
     }
     if (!failures.isEmpty()) {
       Throwable first = failures.getFirst();
-      if (exceptionType.isInstance(first)) {
-        throw exceptionType.cast(first);
+      if (rethrownType.isInstance(first)) {
+        throw rethrownType.cast(first);
       }
       throw new IllegalStateException(first.getMessage(), first);
     }
@@ -59,10 +60,10 @@ public final class ParallelTasks {
 
   /** Like {@link #map}, for work without a result. */
   public static <T, E extends Exception> void forEach(
-      List<T> items, Class<E> exceptionType, Action<T, E> action) throws E {
+      List<T> items, Class<E> rethrownType, Action<T, E> action) throws E {
     map(
         items,
-        exceptionType,
+        rethrownType,
         item -> {
           action.apply(item);
           return item;

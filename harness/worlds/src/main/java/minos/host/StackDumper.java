@@ -33,14 +33,14 @@ public final class StackDumper {
   /**
    * Dumps the stacks of local processes; Go and Node.js processes exit as a result.
    *
-   * @param output supplies everything that the processes have printed since this call
+   * @param newOutput supplies everything that the processes have printed since this call
    */
-  public static String dump(List<Long> pids, Supplier<String> output) {
+  public static String dump(List<Long> pids, Supplier<String> newOutput) {
     StringBuilder gdbStacks = new StringBuilder();
     boolean hasSignalled = false;
     List<Long> serverPids =
         pids.stream()
-            .filter(pid -> !WRAPPER.matcher(program(pid)).matches())
+            .filter(pid -> !WRAPPER.matcher(programName(pid)).matches())
             .limit(PROCESSES_MAX)
             .toList();
     for (long pid : serverPids) {
@@ -54,7 +54,7 @@ public final class StackDumper {
         gdbStacks.append("\n\n").append(Gdb.processStacks(pid));
       }
     }
-    String printedStacks = hasSignalled ? awaitStableOutput(output) : "";
+    String printedStacks = hasSignalled ? awaitStableOutput(newOutput) : "";
     return (printedStacks + gdbStacks).strip();
   }
 
@@ -65,41 +65,41 @@ public final class StackDumper {
   static String dump(ServerProcess server, List<Long> localPids) throws FaultNotInjected {
     String before = server.recentOutput();
     // The new output is whatever follows the end of the earlier output.
-    String lastLines = before.substring(Math.max(0, before.length() - OUTPUT_ANCHOR_CHARS));
-    Supplier<String> output =
+    String earlierEnd = before.substring(Math.max(0, before.length() - OUTPUT_ANCHOR_CHARS));
+    Supplier<String> newOutput =
         () -> {
           String current = server.recentOutput();
-          int at = current.indexOf(lastLines);
-          return at < 0 ? current : current.substring(at + lastLines.length());
+          int index = current.indexOf(earlierEnd);
+          return index < 0 ? current : current.substring(index + earlierEnd.length());
         };
     if (!localPids.isEmpty()) {
-      return dump(localPids, output);
+      return dump(localPids, newOutput);
     }
     server.signal(ServerProcess.Signal.QUIT);
-    return awaitStableOutput(output);
+    return awaitStableOutput(newOutput);
   }
 
   /** Waits until the output is non-empty and stops growing. */
-  private static String awaitStableOutput(Supplier<String> output) {
+  private static String awaitStableOutput(Supplier<String> newOutput) {
     boolean unused =
         Polling.until(
             DUMP_TIMEOUT,
             () -> {
-              int before = output.get().length();
+              int before = newOutput.get().length();
               Polling.pause(QUIET_PERIOD);
-              return before > 0 && output.get().length() == before;
+              return before > 0 && newOutput.get().length() == before;
             });
-    return output.get();
+    return newOutput.get();
   }
 
-  private static String program(long pid) {
+  private static String programName(long pid) {
     String command = ProcessHandle.of(pid).flatMap(process -> process.info().command()).orElse("");
     return command.substring(command.lastIndexOf('/') + 1);
   }
 
   /** The signal that makes a process print its stacks; empty if its runtime has none. */
   private static Optional<String> dumpSignal(long pid) {
-    String program = program(pid);
+    String program = programName(pid);
     if (program.matches("node(js)?")) {
       return Optional.of("INT");
     }

@@ -47,11 +47,13 @@ final class AttachedPods implements PodSource {
    * @param namespace empty for the context's namespace
    * @param faults the faults that the run may inject into these pods
    */
-  static AttachedPods select(String namespace, String selector, int count, Set<Capability> faults)
+  static AttachedPods selectAndCheck(
+      String namespace, String selector, int count, Set<Capability> faults)
       throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
     String resolvedNamespace = namespace.isEmpty() ? contextNamespace(cluster) : namespace;
-    AttachedPods pods = new AttachedPods(cluster.withNamespace(resolvedNamespace), selector, faults);
+    AttachedPods pods =
+        new AttachedPods(cluster.withNamespace(resolvedNamespace), selector, faults);
     boolean deletesPods = faults.contains(Capability.POD_DELETION);
     KubernetesRights.forAttachedPods(deletesPods, pods.hasPacketFaults()).require(pods.kubectl);
     List<PodStatus> matchingPods = PodStatus.list(pods.kubectl, selector);
@@ -81,7 +83,9 @@ final class AttachedPods implements PodSource {
 
   /** Finds the context's namespace with a dry run, which prints where it would create an object. */
   private static String contextNamespace(Kubectl cluster) throws FaultNotInjected {
-    String[] dryRun = {"create", "configmap", "minos", "--dry-run=client", "--output=jsonpath={.metadata.namespace}"};
+    String[] dryRun = {
+      "create", "configmap", "minos", "--dry-run=client", "--output=jsonpath={.metadata.namespace}"
+    };
     String namespace = cluster.run(/* input= */ "", dryRun).strip();
     return namespace.isEmpty() ? "default" : namespace;
   }
@@ -130,8 +134,10 @@ final class AttachedPods implements PodSource {
       attachedUids.add(pod.uid());
     }
     // Packet faults must also match service IPs, since packets leave the pod addressed to them.
-    List<JsonNode> services = hasPacketFaults() ? kubectl.list("services", Kubectl.NO_SELECTOR) : List.of();
-    List<PodStatus> allPods = services.isEmpty() ? List.of() : PodStatus.list(kubectl, Kubectl.NO_SELECTOR);
+    List<JsonNode> services =
+        hasPacketFaults() ? kubectl.list("services", Kubectl.NO_SELECTOR) : List.of();
+    List<PodStatus> allPods =
+        services.isEmpty() ? List.of() : PodStatus.list(kubectl, Kubectl.NO_SELECTOR);
     return awaitRunning(
             selector,
             pods.stream().map(PodStatus::name).toList(),
@@ -158,7 +164,10 @@ final class AttachedPods implements PodSource {
     return whyNotDeletable;
   }
 
-  /** Does nothing: ephemeral containers cannot be removed. Each exits after the watchdog that heals its pod's faults. */
+  /**
+   * Does nothing: ephemeral containers cannot be removed. Each exits after the watchdog that heals
+   * its pod's faults.
+   */
   @Override
   public void close() {}
 }

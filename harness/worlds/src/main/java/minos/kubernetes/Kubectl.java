@@ -31,7 +31,8 @@ public record Kubectl(String context, String namespace) {
       return Optional.of("there is no kubectl on the PATH; install it");
     }
     try {
-      new Kubectl(/* context= */ "", /* namespace= */ "").run(/* input= */ "", "get", "--raw", "/version");
+      new Kubectl(/* context= */ "", /* namespace= */ "")
+          .run(/* input= */ "", "get", "--raw", "/version");
       return Optional.empty();
     } catch (FaultNotInjected e) {
       return Optional.of(e.getMessage() + "; choose a cluster with kubectl config use-context");
@@ -78,10 +79,7 @@ public record Kubectl(String context, String namespace) {
     try {
       // Warnings precede the JSON.
       int jsonStart = Math.max(0, output.indexOf("{\n"));
-      return JsonTrees.parse(output.substring(jsonStart))
-          .path("items")
-          .valueStream()
-          .toList();
+      return JsonTrees.parse(output.substring(jsonStart)).path("items").valueStream().toList();
     } catch (JsonProcessingException e) {
       throw new FaultNotInjected("kubectl get " + kind + " has printed no JSON", e);
     }

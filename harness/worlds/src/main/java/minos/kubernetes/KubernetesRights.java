@@ -74,7 +74,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
         .<Object>map(each ->
             Map.of(
                 "apiGroups",
-                List.of(attributes(each.getKey()).getOrDefault("group", "")),
+                List.of(resourceAttributes(each.getKey()).getOrDefault("group", "")),
                 "resources",
                 List.of(withoutGroup(each.getKey())),
                 "verbs",
@@ -112,12 +112,12 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
    *     sufficient role
    */
   public void require(Kubectl kubectl) throws FaultNotInjected {
-    List<String> names = new ArrayList<>();
+    List<String> permissions = new ArrayList<>();
     List<Object> reviews = new ArrayList<>();
     new TreeMap<>(verbs)
         .forEach((resource, resourceVerbs) ->
             resourceVerbs.forEach(verb -> {
-              names.add(verb + " " + resource);
+              permissions.add(verb + " " + resource);
               reviews.add(accessReview(kubectl.namespace(), resource, verb));
             }));
     List<String> answers =
@@ -129,7 +129,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
     List<String> missing =
         IntStream.range(0, answers.size())
             .filter(i -> answers.get(i).equals("false"))
-            .mapToObj(names::get)
+            .mapToObj(permissions::get)
             .toList();
     if (!missing.isEmpty()) {
       throw new FaultNotInjected(
@@ -149,14 +149,17 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
   }
 
   private static Object accessReview(String namespace, String resource, String verb) {
-    Map<String, String> attributes = new TreeMap<>(attributes(resource));
+    Map<String, String> attributes = new TreeMap<>(resourceAttributes(resource));
     attributes.putAll(Map.of("namespace", namespace, "verb", verb));
     return Kubectl.newManifest("authorization.k8s.io/v1", "SelfSubjectAccessReview")
         .putPOJO("spec", Map.of("resourceAttributes", attributes));
   }
 
-  /** Splits {@code pods/exec} into resource and subresource, and {@code jobs.batch} into resource and group. */
-  private static Map<String, String> attributes(String resource) {
+  /**
+   * Splits {@code pods/exec} into resource and subresource, and {@code jobs.batch} into resource
+   * and group.
+   */
+  private static Map<String, String> resourceAttributes(String resource) {
     String[] parts = resource.split("[./]", 2);
     if (parts.length == 1) {
       return Map.of("resource", resource);

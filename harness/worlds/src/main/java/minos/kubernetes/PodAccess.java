@@ -44,10 +44,9 @@ final class PodAccess implements RemoteAccess {
   public CommandResult runInServerEnv(Duration timeout, List<String> command) {
     CommandResult result =
         kubectl.program("exec", "--quiet", podName, "--").withArguments(command).run(timeout);
-    boolean isCommandMissing = result.exitCode() == 1 && result.output().contains("executable file not found");
-    return isCommandMissing
-        ? new CommandResult(CommandResult.NOT_FOUND, result.output())
-        : result;
+    boolean isCommandMissing =
+        result.exitCode() == 1 && result.output().contains("executable file not found");
+    return isCommandMissing ? new CommandResult(CommandResult.NOT_FOUND, result.output()) : result;
   }
 
   @Override

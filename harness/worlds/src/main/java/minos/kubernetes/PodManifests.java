@@ -25,7 +25,10 @@ final class PodManifests {
   private static final List<String> LOADER =
       List.of("/minos/bin/ld.so", "--library-path", "/minos/bin/lib");
 
-  /** Runs in the init container: copies the tools to the shared volume, and creates the run's folder. */
+  /**
+   * Runs in the init container: copies the tools to the shared volume, and creates the run's
+   * folder.
+   */
   private static final String PREPARE_SCRIPT =
       "cp -r %s /minos/bin && cp /usr/bin/setsid /minos/bin && mkdir -m 777 %s && mkfifo -m 666 %2$s/starts && chmod 777 /minos /data/*"
           .formatted(ServerClocks.TOOLS_FOLDER, RUN_FOLDER);
@@ -41,8 +44,11 @@ final class PodManifests {
       """
           .formatted(RUN_FOLDER, String.join(" ", LOADER));
 
-  /** Waits for the exit of the watchdog, which heals the pod's faults if Minos dies. Gives up if no watchdog starts within five minutes. */
-  private static final String AWAIT_GUARD_SCRIPT =
+  /**
+   * Waits for the exit of the watchdog, which heals the pod's faults if Minos dies. Gives up if no
+   * watchdog starts within five minutes.
+   */
+  private static final String AWAIT_WATCHDOG_SCRIPT =
       "for _ in {1..300}; do [ -e %1$s.lock ] && break; sleep 1; done; sleep 1; flock %1$s.lock sleep 1"
           .formatted(RUN_FOLDER);
 
@@ -101,7 +107,7 @@ final class PodManifests {
         hasClaim
             ? Map.of("name", "data", "persistentVolumeClaim", Map.of("claimName", spec.node()))
             : Map.of("name", "data", "emptyDir", Map.of());
-    ObjectNode pod =
+    ObjectNode podSpec =
         JsonTrees.newObject()
             .put("restartPolicy", "Never")
             .put("shareProcessNamespace", true)
@@ -116,13 +122,10 @@ final class PodManifests {
                     server,
                     toolsContainer(TOOLS_CONTAINER, toolsImage)
                         .putPOJO("volumeMounts", List.of(sharedMount))))
-            .putPOJO(
-                "volumes",
-                List.of(
-                    Map.of("name", "minos", "emptyDir", Map.of()), dataVolume));
+            .putPOJO("volumes", List.of(Map.of("name", "minos", "emptyDir", Map.of()), dataVolume));
     return Kubectl.newManifest("v1", "Pod")
         .putPOJO("metadata", Map.of("name", spec.node()))
-        .set("spec", pod);
+        .set("spec", podSpec);
   }
 
   /**
@@ -130,7 +133,7 @@ final class PodManifests {
    * another user.
    */
   static ObjectNode toolsContainer(String name, String image) {
-    return container(name, image, List.of("bash", "-c", AWAIT_GUARD_SCRIPT))
+    return container(name, image, List.of("bash", "-c", AWAIT_WATCHDOG_SCRIPT))
         .putPOJO(
             "securityContext",
             Map.of(

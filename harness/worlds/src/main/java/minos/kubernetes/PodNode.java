@@ -21,7 +21,7 @@ public final class PodNode extends RemoteNode {
   private final PodAccess access;
   private final PortForward portForward;
   private volatile NewPodListener onNewPod = () -> {};
-  private String uid = "";
+  private String podUid = "";
 
   /** Called when the node has a new pod, before its server starts there. */
   interface NewPodListener {
@@ -58,11 +58,13 @@ public final class PodNode extends RemoteNode {
    * own address.
    */
   synchronized void connectToPod(PodSource.ReadyPod pod) throws FaultNotInjected {
-    uid = pod.status().uid();
+    podUid = pod.status().uid();
     access.setPod(pod.status().name(), pod.toolsContainer());
     String podIp = pod.status().address();
     List<String> allIps = Stream.concat(Stream.of(podIp), pod.serviceIps().stream()).toList();
-    connect(new RemoteHost.Addresses(allIps, /* clientAddress= */ podIp, /* controlPort= */ OptionalInt.empty()));
+    connect(
+        new RemoteHost.Addresses(
+            allIps, /* clientAddress= */ podIp, /* controlPort= */ OptionalInt.empty()));
     portForward.startPodForwarders();
   }
 
@@ -97,7 +99,7 @@ public final class PodNode extends RemoteNode {
 
   private boolean isPodGone() throws FaultNotInjected {
     return PodStatus.list(source.kubectl(), Kubectl.NO_SELECTOR).stream()
-        .noneMatch(pod -> pod.uid().equals(uid));
+        .noneMatch(pod -> pod.uid().equals(podUid));
   }
 
   @Override

@@ -71,11 +71,7 @@ interface PodSource extends AutoCloseable {
       String pendingPod = pods.stream().filter(isPending).findFirst().orElseThrow();
       PodStatus status = statuses.get(pendingPod);
       String reason = status == null ? "pod " + pendingPod + " is gone" : status.pendingReason();
-      throw new FaultNotInjected(
-          reason
-              + ", after "
-              + START_TIMEOUT.toMinutes()
-              + " minutes");
+      throw new FaultNotInjected(reason + ", after " + START_TIMEOUT.toMinutes() + " minutes");
     }
     return pods.stream().map(name -> Objects.requireNonNull(statuses.get(name))).toList();
   }

@@ -54,7 +54,7 @@ public record PodStatus(JsonNode json) {
       return Optional.of(
           "pod " + name() + " has no controller that would create it again; use a StatefulSet");
     }
-    List<JsonNode> persistentVolumes =
+    List<JsonNode> persistentVolumeNames =
         json.at("/spec/volumes")
             .valueStream()
             .filter(volume -> PERSISTENT_VOLUME_TYPES.stream().anyMatch(volume::has))
@@ -65,7 +65,8 @@ public record PodStatus(JsonNode json) {
             .valueStream()
             .flatMap(container -> container.path("volumeMounts").valueStream())
             .anyMatch(it ->
-                persistentVolumes.contains(it.path("name")) && !it.path("readOnly").asBoolean());
+                persistentVolumeNames.contains(it.path("name"))
+                    && !it.path("readOnly").asBoolean());
     return writesToPersistentVolume
         ? Optional.empty()
         : Optional.of(
@@ -95,20 +96,20 @@ public record PodStatus(JsonNode json) {
 
   /** The names of its containers that are running. */
   public List<String> runningContainers() {
-    return containers()
+    return containerStatuses()
         .filter(it -> it.path("state").has("running"))
         .map(it -> it.path("name").asText())
         .toList();
   }
 
-  private Stream<JsonNode> containers() {
+  private Stream<JsonNode> containerStatuses() {
     return Stream.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
         .flatMap(kind -> json.path("status").path(kind).valueStream());
   }
 
   /** Describes a permanent failure of a selected container, with advice; empty if there is none. */
   public Optional<String> failure(Predicate<String> isSelected) {
-    return containers()
+    return containerStatuses()
         .filter(it -> isSelected.test(it.path("name").asText()))
         .flatMap(container -> failureOf(container).stream())
         .findFirst()
@@ -117,7 +118,7 @@ public record PodStatus(JsonNode json) {
 
   /** Whether an image of this pod cannot be pulled. */
   boolean hasPullError() {
-    return containers()
+    return containerStatuses()
         .anyMatch(it -> PULL_ERRORS.contains(it.at("/state/waiting/reason").asText()));
   }
 

@@ -122,7 +122,8 @@ public final class Pods extends RemoteServers<PodNode> {
       List<PodRequest> requests = new ArrayList<>();
       for (Selection each : selections) {
         AttachedPods source =
-            AttachedPods.select(each.namespace, each.selector, each.nodes.size(), each.faults);
+            AttachedPods.selectAndCheck(
+                each.namespace, each.selector, each.nodes.size(), each.faults);
         each.nodes.forEach(node -> requests.add(new PodRequest(node, source, each.ports)));
       }
       return connect(requests, time);
@@ -191,7 +192,9 @@ public final class Pods extends RemoteServers<PodNode> {
     return node(node).address(port);
   }
 
-  /** The ports on which the server does not listen, or else those that kubectl does not forward yet. */
+  /**
+   * The ports on which the server does not listen, or else those that kubectl does not forward yet.
+   */
   @Override
   public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
     List<String> closedPorts = super.silentPorts(internal, external);

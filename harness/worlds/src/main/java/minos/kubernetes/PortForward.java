@@ -21,10 +21,13 @@ import minos.time.Polling;
  * down, so clients get "connection refused" and know that nothing was sent.
  */
 final class PortForward implements AutoCloseable {
-  private static final int FIRST_PORT_IN_POD = 65_200;
+  private static final int FIRST_FORWARDER_PORT = 65_200;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** A wrapper script that kills kubectl when stdin closes. So kubectl ends when Minos exits, even after kill -9. */
+  /**
+   * A wrapper script that kills kubectl when stdin closes. So kubectl ends when Minos exits, even
+   * after kill -9.
+   */
   private static final String EXIT_WITH_MINOS_SCRIPT =
       "exec 3<&0; \"$@\" >/dev/null 2>&1 & child=$!; { cat <&3; kill $child; } >/dev/null 2>&1 &"
           + " wait $child";
@@ -33,7 +36,7 @@ final class PortForward implements AutoCloseable {
   private final RemoteHost host;
   private final List<Integer> ports;
   private final List<Integer> localPorts = new ArrayList<>();
-  private volatile Optional<InteractiveProcess> kubectl = Optional.empty();
+  private volatile Optional<InteractiveProcess> kubectlProcess = Optional.empty();
   private volatile boolean isClosed;
 
   PortForward(PodAccess pod, RemoteHost host, List<Integer> ports) throws IOException {
@@ -51,22 +54,25 @@ final class PortForward implements AutoCloseable {
         InetAddress.getLoopbackAddress(), localPorts.get(ports.indexOf(port)));
   }
 
-  /** Starts a forwarder for each port inside a new pod. It passes kubectl's connections on to the pod's IP address. */
+  /**
+   * Starts a forwarder for each port inside a new pod. It passes kubectl's connections on to the
+   * pod's IP address.
+   */
   void startPodForwarders() throws FaultNotInjected {
     for (int i = 0; i < ports.size(); i++) {
       host.launch(
           List.of(
               "perl",
               "-e",
-              BundledText.of(PortForward.class, "forward.pl"),
-              String.valueOf(FIRST_PORT_IN_POD + i),
+              BundledText.read(PortForward.class, "forward.pl"),
+              String.valueOf(FIRST_FORWARDER_PORT + i),
               host.address() + ":" + ports.get(i)));
     }
   }
 
   private void keepOpen() {
     while (!isClosed) {
-      boolean isForwarding = kubectl.filter(InteractiveProcess::isAlive).isPresent();
+      boolean isForwarding = kubectlProcess.filter(InteractiveProcess::isAlive).isPresent();
       if (!isForwarding && isServerListening()) {
         open();
       }
@@ -75,18 +81,19 @@ final class PortForward implements AutoCloseable {
   }
 
   private boolean isServerListening() {
-    return host.isConnected() && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port));
+    return host.isConnected()
+        && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port));
   }
 
   private synchronized void open() {
     closePorts();
     List<String> portMappings =
         IntStream.range(0, ports.size())
-            .mapToObj(i -> localPorts.get(i) + ":" + (FIRST_PORT_IN_POD + i))
+            .mapToObj(i -> localPorts.get(i) + ":" + (FIRST_FORWARDER_PORT + i))
             .toList();
     try {
       if (!isClosed) {
-        kubectl =
+        kubectlProcess =
             Optional.of(
                 new InteractiveProcess(
                     LocalProgram.of("sh", "-c", EXIT_WITH_MINOS_SCRIPT, "sh")
@@ -100,7 +107,7 @@ final class PortForward implements AutoCloseable {
 
   /** Closes the ports until the server listens again. */
   synchronized void closePorts() {
-    kubectl.ifPresent(InteractiveProcess::close);
+    kubectlProcess.ifPresent(InteractiveProcess::close);
   }
 
   @Override

@@ -45,7 +45,10 @@ public final class SubmittedJob {
 
   private static final String END_MARKER = "minos: this shard has ended";
 
-  /** The script of a shard; its arguments are the working folder and the command. It waits for the upload (/tmp/sent), runs the command, and waits for the download of the results (/tmp/fetched). */
+  /**
+   * The script of a shard; its arguments are the working folder and the command. It waits for the
+   * upload (/tmp/sent), runs the command, and waits for the download of the results (/tmp/fetched).
+   */
   private static final String SHARD_SCRIPT =
       """
       await() { for second in $(seq 600); do [ -e /tmp/$1 ] && return; sleep 1; done; exit 255; }
@@ -92,7 +95,8 @@ public final class SubmittedJob {
     try {
       KubernetesRights.forJob(request.runsClusters).require(cluster);
       TemporaryNamespace.removeLeftovers().forEach(lineSink);
-      List<String> archivedFiles = request.files.stream().map(SubmittedJob::relativeToRoot).toList();
+      List<String> archivedFiles =
+          request.files.stream().map(SubmittedJob::relativeToRoot).toList();
       FileArchives.pack(Path.of("/"), archivedFiles, localFolder.resolve("files.tar"));
       try (TemporaryNamespace namespace = TemporaryNamespace.create(cluster)) {
         Thread onExit = new Thread(namespace::close);
@@ -143,10 +147,10 @@ public final class SubmittedJob {
             .map(word -> word.replace("$", "$$"))
             .toList());
     container.putPOJO("securityContext", Map.of("runAsUser", 0));
-    String reference = namespace.reference();
+    String namespaceReference = namespace.reference();
     container
         .withArray("env")
-        .addPOJO(Map.of("name", TemporaryNamespace.PARENT_VARIABLE, "value", reference))
+        .addPOJO(Map.of("name", TemporaryNamespace.PARENT_VARIABLE, "value", namespaceReference))
         .addPOJO(Map.of("name", Pods.TOOLS_IMAGE_ENV, "value", Pods.toolsImage()));
     if (!request.runsClusters) {
       return List.of(job);
@@ -154,7 +158,11 @@ public final class SubmittedJob {
     String name = namespace.kubectl().namespace();
     String group = "rbac.authorization.k8s.io";
     Map<String, Object> metadata =
-        Map.of("name", name, "ownerReferences", TemporaryNamespace.ownerReferences(reference));
+        Map.of(
+            "name",
+            name,
+            "ownerReferences",
+            TemporaryNamespace.ownerReferences(namespaceReference));
     Object account =
         Map.of(
             "kind",
@@ -186,7 +194,7 @@ public final class SubmittedJob {
         if (pod.isUp()) {
           lastActiveNanos = time.nanos();
           podThreads.computeIfAbsent(
-              pod.uid(), any -> Thread.ofPlatform().daemon().start(() -> runShard(pod)));
+              pod.uid(), any -> Thread.ofPlatform().daemon().start(() -> serveShard(pod)));
         }
       }
       if (time.nanos() - lastActiveNanos > IDLE_TIMEOUT.toNanos()) {
@@ -214,13 +222,13 @@ public final class SubmittedJob {
    * Uploads the files, prints the pod's output, and fetches its results. A pod that retries a shard
    * replaces the earlier results.
    */
-  private void runShard(PodStatus pod) {
-    int index =
+  private void serveShard(PodStatus pod) {
+    int shardIndex =
         pod.json()
             .at("/metadata/annotations")
             .path("batch.kubernetes.io/job-completion-index")
             .asInt();
-    String linePrefix = "shard " + (index + 1) + ": ";
+    String linePrefix = "shard " + (shardIndex + 1) + ": ";
     Path archive = localFolder.resolve(pod.uid() + ".tar");
     try {
       exec(
@@ -231,10 +239,10 @@ public final class SubmittedJob {
       printOutput(pod, linePrefix);
       exec(
           pod,
-          "tar -cf - -C /results/shard-" + index + " .",
+          "tar -cf - -C /results/shard-" + shardIndex + " .",
           /* input= */ Optional.empty(),
           /* output= */ Optional.of(archive));
-      Path results = localFolder.resolve("shard-" + index);
+      Path results = localFolder.resolve("shard-" + shardIndex);
       Folders.delete(results);
       FileArchives.unpack(archive, results);
       resultFolders.add(results);
@@ -277,7 +285,7 @@ public final class SubmittedJob {
 
   private static Optional<String> nextLine(InteractiveProcess log) {
     // Every line has the empty prefix.
-    return log.await(/* prefix= */ "", IDLE_TIMEOUT).markerLine();
+    return log.readUntilLine(/* markerPrefix= */ "", IDLE_TIMEOUT).markerLine();
   }
 
   private void exec(PodStatus pod, String script, Optional<Path> input, Optional<Path> output)

@@ -47,12 +47,19 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
     return new TemporaryNamespace(cluster.withNamespace(name));
   }
 
-  /** This namespace as {@code name/uid}, for {@link #PARENT_VARIABLE} and {@link #ownerReferences}. */
+  /**
+   * This namespace as {@code name/uid}, for {@link #PARENT_VARIABLE} and {@link #ownerReferences}.
+   */
   String reference() throws FaultNotInjected {
     return kubectl.namespace()
         + "/"
         + kubectl
-            .run(/* input= */ "", "get", "namespace", kubectl.namespace(), "--output=jsonpath={.metadata.uid}")
+            .run(
+                /* input= */ "",
+                "get",
+                "namespace",
+                kubectl.namespace(),
+                "--output=jsonpath={.metadata.uid}")
             .strip();
   }
 
@@ -98,7 +105,12 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
   public void close() {
     try {
       kubectl.run(
-          /* input= */ "", "delete", "namespace", kubectl.namespace(), "--wait=false", "--ignore-not-found");
+          /* input= */ "",
+          "delete",
+          "namespace",
+          kubectl.namespace(),
+          "--wait=false",
+          "--ignore-not-found");
     } catch (FaultNotInjected e) {
       LOG.warn("the namespace {} remains: {}", kubectl.namespace(), e.getMessage());
     }

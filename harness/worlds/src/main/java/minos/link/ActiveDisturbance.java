@@ -69,7 +69,7 @@ final class ActiveDisturbance {
    *
    * @return the extra delay of each delivered copy (two if duplicated, none if lost)
    */
-  List<Long> drawDelays(int source, int target, long nanos, RandomGenerator random) {
+  List<Long> drawDelays(int source, int target, long nowNanos, RandomGenerator random) {
     long strength = disturbance.on(nodes.get(source), nodes.get(target));
     if (strength == 0) {
       return UNDISTURBED;
@@ -91,7 +91,7 @@ final class ActiveDisturbance {
           case CORRUPT -> // The checksum fails, so the sender's TCP retransmits it.
               List.of(drawWithPermille(strength, random) ? retransmitDelay.draw(random) : 0L);
           case HALF_OPEN -> isHalfOpen[source][target] ? LOST : UNDISTURBED;
-          case RATE -> enqueue(source, target, nanos, strength);
+          case RATE -> enqueue(source, target, nowNanos, strength);
         };
     if (!delays.equals(UNDISTURBED)) {
       affectedPackets[source][target]++;
@@ -114,14 +114,14 @@ final class ActiveDisturbance {
     }
   }
 
-  private List<Long> enqueue(int source, int target, long nanos, long kbits) {
-    long transmitNanos = BITS_PER_PACKET * NANOS_PER_MS / kbits;
-    long departureNanos = Math.max(nanos, busyUntilNanos[source][target]) + transmitNanos;
-    if (departureNanos - nanos > WAIT_MAX_NANOS) {
+  private List<Long> enqueue(int source, int target, long nowNanos, long kbitsPerSecond) {
+    long transmitNanos = BITS_PER_PACKET * NANOS_PER_MS / kbitsPerSecond;
+    long departureNanos = Math.max(nowNanos, busyUntilNanos[source][target]) + transmitNanos;
+    if (departureNanos - nowNanos > WAIT_MAX_NANOS) {
       return LOST;
     }
     busyUntilNanos[source][target] = departureNanos;
-    return List.of(departureNanos - nanos);
+    return List.of(departureNanos - nowNanos);
   }
 
   private static boolean drawWithPermille(long permille, RandomGenerator random) {
@@ -129,16 +129,16 @@ final class ActiveDisturbance {
   }
 
   /** Sends simulated packets over every link to prove the disturbance. */
-  List<String> probe(long nanos) throws FaultNotInjected {
+  List<String> probe(long nowNanos) throws FaultNotInjected {
     ActiveDisturbance copy = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
-    RandomGenerator random = new SplittableRandom(nanos);
+    RandomGenerator random = new SplittableRandom(nowNanos);
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
         if (source == target) {
           continue;
         }
         for (int i = 0; i < PROBES_PER_LINK; i++) {
-          copy.drawDelays(source, target, nanos, random);
+          copy.drawDelays(source, target, nowNanos, random);
         }
       }
     }

@@ -4,13 +4,13 @@ import java.math.BigDecimal;
 import java.util.random.RandomGenerator;
 
 /**
- * A random delay: uniform in [max, tailMax] with probability {@code tailProbability}, and otherwise in [min,
- * max].
+ * A random delay: uniform in [max, tailMax] with probability {@code tailProbability}, and otherwise
+ * in [min, max].
  */
 public record DelayDistribution(
     long minNanos, long maxNanos, double tailProbability, long tailMaxNanos) {
   public DelayDistribution {
-    Fractions.require("tail", tailProbability);
+    Fractions.requireFraction("tail", tailProbability);
     if (minNanos < 0 || maxNanos < minNanos || tailMaxNanos < maxNanos) {
       throw new IllegalArgumentException(
           "a delay needs 0 <= min <= max <= tailMax, not %d, %d, %d"

@@ -65,17 +65,17 @@ public final class PartitionPacketFilter {
   }
 
   /** Whether a packet gets through; also used for test packets. */
-  boolean isOpen(int source, int target, long nanos) {
-    return !isCut[matrixIndex(source)][matrixIndex(target)] || isInHealedPhase(nanos);
+  boolean isOpen(int source, int target, long nowNanos) {
+    return !isCut[matrixIndex(source)][matrixIndex(target)] || isInHealedPhase(nowNanos);
   }
 
-  private boolean isInHealedPhase(long nanos) {
-    return grudge.manner() == Grudge.Manner.FLAP && flapPhase(nanos) % 2 == 1;
+  private boolean isInHealedPhase(long nowNanos) {
+    return grudge.manner() == Grudge.Manner.FLAP && flapPhase(nowNanos) % 2 == 1;
   }
 
   /** A flapping partition is in place in phase 0, healed in phase 1, and so on. */
-  private long flapPhase(long nanos) {
-    return (nanos - startNanos) / Grudge.FLAP_NANOS;
+  private long flapPhase(long nowNanos) {
+    return (nowNanos - startNanos) / Grudge.FLAP_NANOS;
   }
 
   /** Counts a packet that did not get through. */
@@ -89,7 +89,7 @@ public final class PartitionPacketFilter {
   }
 
   /** Dropped packets by link, and how often a flapping partition was healed. */
-  List<String> describeCounts(long nanos) {
+  List<String> describeCounts(long nowNanos) {
     List<String> lines = new ArrayList<>();
     for (int source = 0; source < isCut.length; source++) {
       for (int target = 0; target < isCut.length; target++) {
@@ -102,21 +102,21 @@ public final class PartitionPacketFilter {
       }
     }
     if (grudge.manner() == Grudge.Manner.FLAP) {
-      lines.add(
-          "healed and restored %d times".formatted(flapPhase(nanos) / 2));
+      lines.add("healed and restored %d times".formatted(flapPhase(nowNanos) / 2));
     }
     return lines;
   }
 
   /** Sends one test packet over each link. */
-  List<String> probe(long nanos) throws FaultNotInjected {
+  List<String> probe(long nowNanos) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     int openLinks = 0;
     for (int source = 0; source < isCut.length; source++) {
       for (int target = 0; target < isCut.length; target++) {
-        boolean passes = isOpen(source, target, nanos);
+        boolean passes = isOpen(source, target, nowNanos);
         boolean shouldPass = !grudge.cuts(name(source), name(target));
-        boolean isBetweenNodes = source != target && source != nodes.size() && target != nodes.size();
+        boolean isBetweenNodes =
+            source != target && source != nodes.size() && target != nodes.size();
         if (passes != shouldPass) {
           throw new FaultNotInjected(
               linkName(source, target) + ": a probe " + (passes ? "passed" : "was dropped"));

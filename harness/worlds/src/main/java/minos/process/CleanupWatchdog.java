@@ -18,8 +18,8 @@ final class CleanupWatchdog implements AutoCloseable {
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Waits for EOF, then kills the programs whose marker variable names the folder ({@code $1}), and removes that folder. Ignores terminal signals such
-   * as Ctrl-C.
+   * Waits for EOF, then kills the programs whose marker variable names the folder ({@code $1}), and
+   * removes that folder. Ignores terminal signals such as Ctrl-C.
    */
   private static final String SCRIPT =
       """

@@ -32,7 +32,7 @@ public final class ClientProgram implements AutoCloseable {
   ClientProgram(String name, ProcessTree process, Listener listener) {
     this.process = process;
     this.listener = listener;
-    Thread.ofPlatform().daemon().name(name + " output").start(this::read);
+    Thread.ofPlatform().daemon().name(name + " output").start(this::readOutput);
   }
 
   /**
@@ -48,33 +48,33 @@ public final class ClientProgram implements AutoCloseable {
     }
   }
 
-  private void read() {
+  private void readOutput() {
     try (InputStream output = process.stdout();
         AnswerBuffer line = new AnswerBuffer()) {
       byte[] chunk = new byte[CHUNK_BYTES];
       for (int length = output.read(chunk); length >= 0 && !closed; length = output.read(chunk)) {
-        int from = 0;
+        int lineStart = 0;
         for (int i = 0; i < length; i++) {
           if (chunk[i] == '\n') {
-            line.add(chunk, from, i - from);
+            line.add(chunk, lineStart, i - lineStart);
             listener.onLine(line.drain());
-            from = i + 1;
+            lineStart = i + 1;
           }
         }
-        line.add(chunk, from, length - from);
+        line.add(chunk, lineStart, length - lineStart);
       }
     } catch (UnreadableAnswerException e) {
       String reason = "wrote a line that Minos cannot check: " + e.getMessage();
       listener.onLineTooLong(reason);
-      end(reason);
+      closeAndReportExit(reason);
       return;
     } catch (IOException e) {
       // Treated as the end of the output.
     }
-    end(process.awaitExitStatus());
+    closeAndReportExit(process.awaitExitStatus());
   }
 
-  private void end(String reason) {
+  private void closeAndReportExit(String reason) {
     if (!closed) {
       close();
       listener.onExit(reason);

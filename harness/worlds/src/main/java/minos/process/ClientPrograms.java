@@ -36,7 +36,8 @@ public final class ClientPrograms implements AutoCloseable {
       throws IOException {
     programs.removeIf(ClientProgram::hasEnded);
     ClientProgram program =
-        new ClientProgram(name, ProcessTree.start(command, output, name, false), listener);
+        new ClientProgram(
+            name, ProcessTree.start(command, output, name, /* logsStdout= */ false), listener);
     programs.add(program);
     return program;
   }

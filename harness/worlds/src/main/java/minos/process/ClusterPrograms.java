@@ -24,10 +24,10 @@ import minos.time.Time;
 
 /** The programs of one cluster, and the folder with their output. */
 public final class ClusterPrograms implements AutoCloseable {
-  private static final Duration EXIT_POLL = Duration.ofMillis(200);
+  private static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(200);
 
   /** How often output file sizes are polled. This is the resolution of the log timestamps. */
-  private static final Duration OUTPUT_POLL = Duration.ofMillis(5);
+  private static final Duration OUTPUT_POLL_INTERVAL = Duration.ofMillis(5);
 
   private final ProgramOutput outputFiles;
   private final List<ProcessNode> nodes;
@@ -141,12 +141,12 @@ public final class ClusterPrograms implements AutoCloseable {
   private void pollExits() {
     nodes.forEach(ProcessNode::killIfOutputTooLong);
     nodes.forEach(ProcessNode::restartIfDied);
-    time.after(EXIT_POLL.toNanos(), this::pollExits);
+    time.after(EXIT_POLL_INTERVAL.toNanos(), this::pollExits);
   }
 
   private void pollOutput() {
     arrivals.poll();
-    time.after(OUTPUT_POLL.toNanos(), this::pollOutput);
+    time.after(OUTPUT_POLL_INTERVAL.toNanos(), this::pollOutput);
   }
 
   public List<Node> nodes() {

@@ -17,7 +17,7 @@ final class CoreDumps {
   private static final Path CORE_PATTERN = Path.of("/proc/sys/kernel/core_pattern");
 
   /** The exit codes after SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
-  private static final Set<Integer> EXIT_CODES = Set.of(131, 132, 133, 134, 135, 136, 139);
+  private static final Set<Integer> DUMPING_EXIT_CODES = Set.of(131, 132, 133, 134, 135, 136, 139);
 
   private CoreDumps() {}
 
@@ -26,21 +26,21 @@ final class CoreDumps {
    *
    * @return a future that completes at exit, with true if a dump was saved
    */
-  static CompletableFuture<Boolean> collect(Process process, Path folder, Path target) {
+  static CompletableFuture<Boolean> collect(Process process, Path workingFolder, Path target) {
     // If the user has a file named core there, do not enable dumps: they would overwrite it.
-    if (!hasPlainPattern() || Files.exists(folder.resolve("core"))) {
+    if (!kernelDumpsToWorkingFolder() || Files.exists(workingFolder.resolve("core"))) {
       return CompletableFuture.completedFuture(false);
     }
     CoreLimit.raise(process.pid());
     return process
         .onExit()
         .thenApply(ended ->
-            EXIT_CODES.contains(ended.exitValue())
-                && (move(folder.resolve("core." + ended.pid()), target)
-                    || move(folder.resolve("core"), target)));
+            DUMPING_EXIT_CODES.contains(ended.exitValue())
+                && (move(workingFolder.resolve("core." + ended.pid()), target)
+                    || move(workingFolder.resolve("core"), target)));
   }
 
-  private static boolean hasPlainPattern() {
+  private static boolean kernelDumpsToWorkingFolder() {
     try (BufferedReader pattern = Files.newBufferedReader(CORE_PATTERN)) {
       return List.of("core", "core.%p").contains(String.valueOf(pattern.readLine()));
     } catch (IOException e) {

@@ -15,7 +15,7 @@ final class DiagnosticEnvironment {
 
   private DiagnosticEnvironment() {}
 
-  static LocalProgram of(LocalProgram server, ProgramOutput output, String node)
+  static LocalProgram addTo(LocalProgram server, ProgramOutput output, String node)
       throws IOException {
     Map<String, String> userVariables = new HashMap<>(System.getenv());
     userVariables.putAll(server.environment());
@@ -32,17 +32,17 @@ final class DiagnosticEnvironment {
     String pythonPath = userVariables.getOrDefault("PYTHONPATH", "");
     added.put(
         "PYTHONPATH",
-        pythonHook(output.folder())
+        pythonHookFolder(output.folder())
             + (pythonPath.isEmpty() ? "" : File.pathSeparator + pythonPath));
     return server.withEnvironment(added);
   }
 
-  private static synchronized Path pythonHook(Path parent) throws IOException {
+  private static synchronized Path pythonHookFolder(Path parent) throws IOException {
     Path folder = parent.resolve("python");
     if (!Files.exists(folder)) {
       Files.writeString(
           Files.createDirectory(folder).resolve(PYTHON_HOOK),
-          BundledText.of(DiagnosticEnvironment.class, PYTHON_HOOK));
+          BundledText.read(DiagnosticEnvironment.class, PYTHON_HOOK));
     }
     return folder;
   }

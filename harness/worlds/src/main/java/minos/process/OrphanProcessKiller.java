@@ -34,7 +34,8 @@ public final class OrphanProcessKiller {
         long pid = Long.parseLong(process.getFileName().toString());
         Optional<Long> ownerPid = ownerPid(process);
         if (ownerPid.isPresent() && ProcessHandle.of(ownerPid.get()).isEmpty()) {
-          boolean wasKilled = ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false);
+          boolean wasKilled =
+              ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false);
           if (wasKilled) {
             messages.add("killed program " + pid + ", left by Minos process " + ownerPid.get());
           }

@@ -69,9 +69,9 @@ final class OutputArrivalRecorder implements AutoCloseable {
   /** Polls once more, and writes all arrival times to the disk. */
   synchronized void flush() {
     poll();
-    for (LogArrivalTimes.Recorder file : recorders.values()) {
+    for (LogArrivalTimes.Recorder recorder : recorders.values()) {
       try {
-        file.flush();
+        recorder.flush();
       } catch (IOException e) {
         // Probably a full disk, which the run itself reports.
       }
@@ -81,9 +81,9 @@ final class OutputArrivalRecorder implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    for (LogArrivalTimes.Recorder file : recorders.values()) {
+    for (LogArrivalTimes.Recorder recorder : recorders.values()) {
       try {
-        file.close();
+        recorder.close();
       } catch (IOException e) {
         // The folder is about to be removed.
       }

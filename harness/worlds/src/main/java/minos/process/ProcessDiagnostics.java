@@ -39,7 +39,7 @@ final class ProcessDiagnostics {
     startPositions.put(program, outputStart);
   }
 
-  private ProgramOutput.Position startOf(ProcessTree program) {
+  private ProgramOutput.Position outputStartOf(ProcessTree program) {
     return startPositions.getOrDefault(program, ProgramOutput.Position.START);
   }
 
@@ -49,7 +49,7 @@ final class ProcessDiagnostics {
     // output too: it may show why a server in a crash loop is not ready.
     String lastOutput =
         program.state().isGone()
-            ? output.lastOutput(node, startOf(program))
+            ? output.lastOutput(node, outputStartOf(program))
             : output.lastOutput(node);
     return program.describeStatus()
         + (startCount > 1 && program.state().isGone() ? " after a restart" : "")
@@ -66,22 +66,24 @@ final class ProcessDiagnostics {
               node + " " + statusAndLastOutput(program),
               program.describeStatus(),
               OptionalLong.of(program.exitNanos()),
-              output.readSince(node, startOf(program)),
+              output.readSince(node, outputStartOf(program)),
               /* coreStack= */ ""));
     }
   }
 
   /**
-   * The crashes so far. Only one core dump is kept. So once a crash has a stack from that dump, later crashes with the same exit status are omitted.
+   * The crashes so far. Only one core dump is kept. So once a crash has a stack from that dump,
+   * later crashes with the same exit status are omitted.
    *
    * @param diagnosis describes the first crash, including the node's protocol violations
    */
   List<ServerExit> exits(String diagnosis) {
     List<ServerExit> exits = new ArrayList<>();
     crashes.forEach((program, exit) -> {
-      boolean repeatsDumpedCrash = exits.stream()
-          .anyMatch(earlier ->
-              !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()));
+      boolean repeatsDumpedCrash =
+          exits.stream()
+              .anyMatch(earlier ->
+                  !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()));
       if (!repeatsDumpedCrash) {
         exits.add(
             program.hasCoreDump()

@@ -83,7 +83,7 @@ final class ProcessNode implements ServerNode {
     if (state() != State.GONE) {
       return () -> {};
     }
-    recordCrash();
+    recordAnyCrash();
     return new PendingStart(this, launch(), launcher.startTimeout(name));
   }
 
@@ -134,7 +134,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
-    recordCrash(); // the kill would hide an earlier crash
+    recordAnyCrash(); // the kill would hide an earlier crash
 
     killProgram();
     requireNotServing();
@@ -173,7 +173,7 @@ final class ProcessNode implements ServerNode {
       if (state() == State.PAUSED) {
         resume(); // a paused process cannot handle SIGTERM
       }
-      recordCrash();
+      recordAnyCrash();
       shouldRun = false;
       stopping = current;
     }
@@ -315,7 +315,7 @@ final class ProcessNode implements ServerNode {
     if (!hasDiedUnexpectedly() || hasDiedPermanently() || crashCount >= RESTARTS_MAX) {
       return;
     }
-    recordCrash();
+    recordAnyCrash();
     try {
       RunningProgram unused = launch();
     } catch (FaultNotInjected e) {
@@ -324,10 +324,10 @@ final class ProcessNode implements ServerNode {
   }
 
   /** Records an unexpected exit, if any, unless Minos caused it by intercepting a system call. */
-  private synchronized void recordCrash() {
+  private synchronized void recordAnyCrash() {
     if (hasDiedUnexpectedly() && hasExitedOnEintr()) {
       LOG.warn("{} got EINTR in a call that waited for Minos, and {}", name, lastWords());
-    } else if (current != null && hasFailed()) {
+    } else if (current != null && hasCrashed()) {
       diagnostics.addCrash(current.processTree());
       if (crashCount++ == 0) {
         violations.add(lastWords() + "; Minos started it again");
@@ -344,7 +344,7 @@ final class ProcessNode implements ServerNode {
     return supervisedServer.filter(SupervisedServer::hasExitedOnEintr).isPresent();
   }
 
-  private boolean hasFailed() {
+  private boolean hasCrashed() {
     return hasDiedUnexpectedly()
         && !hasExitedOnEintr()
         && expectedExitPattern.filter(it -> it.matcher(lastWords()).find()).isEmpty();
@@ -357,17 +357,17 @@ final class ProcessNode implements ServerNode {
   /** Describes the program's protocol violations and any unexpected exit, in one line. */
   synchronized Optional<String> diagnosis() {
     Optional<String> violation = violations.describe();
-    boolean died = hasFailed();
+    boolean crashed = hasCrashed();
     if (crashCount > 0) {
       return violation.map(it -> name + " " + it); // the violation includes the last output
     }
-    return violation.isPresent() || died
+    return violation.isPresent() || crashed
         ? Optional.of(name + " " + violation.map(it -> it + "; it ").orElse("") + lastWords())
         : Optional.empty();
   }
 
   synchronized List<ServerExit> exits() {
-    if (current != null && hasFailed()) {
+    if (current != null && hasCrashed()) {
       diagnostics.addCrash(current.processTree());
     }
     return diagnosis().map(diagnostics::exits).orElse(List.of());

@@ -40,11 +40,11 @@ public final class ProcessTree {
   private static final long PID_CACHE_NANOS = 1_000_000_000;
 
   private final Process process;
-  private final RealTime clock = new RealTime();
+  private final RealTime clockSinceStart = new RealTime();
   private volatile List<Long> cachedPids = List.of();
   private volatile long cacheExpiryNanos;
 
-  private final Path proc;
+  private final Path procFolder;
   private final CompletableFuture<Long> exitNanos;
   private CompletableFuture<Boolean> hasCore = CompletableFuture.completedFuture(false);
   private volatile boolean sentSigstop;
@@ -52,10 +52,10 @@ public final class ProcessTree {
   /**
    * Wraps a running process.
    *
-   * @param proc the path of /proc
+   * @param procFolder the path of /proc
    */
-  ProcessTree(Process process, Path proc) {
-    this.proc = proc;
+  ProcessTree(Process process, Path procFolder) {
+    this.procFolder = procFolder;
     this.process = process;
     this.exitNanos = process.onExit().thenApply(ended -> RealTime.systemNanos());
   }
@@ -70,7 +70,7 @@ public final class ProcessTree {
   public static ProcessTree start(
       LocalProgram command, ProgramOutput outputFiles, String node, boolean logsStdout)
       throws IOException {
-    LocalProgram labelled =
+    LocalProgram markedCommand =
         command
             .withEnvironment(OrphanProcessKiller.markerVariables())
             .withEnvironment(CleanupWatchdog.markerVariables(outputFiles.folder()));
@@ -82,10 +82,10 @@ public final class ProcessTree {
             : Redirect.PIPE;
     try {
       return new ProcessTree(
-          ProcessGroups.start(labelled, it -> it.redirectError(errors).redirectOutput(output)),
+          ProcessGroups.start(markedCommand, it -> it.redirectError(errors).redirectOutput(output)),
           ProcFolder.PATH);
     } catch (IOException e) {
-      throw ScriptInterpreter.describeMissing(command)
+      throw ScriptInterpreter.describeMissingInterpreter(command)
           .map(why -> new IOException(why, e))
           .orElse(e);
     }
@@ -95,7 +95,11 @@ public final class ProcessTree {
   public static ProcessTree startServer(
       LocalProgram command, ProgramOutput outputFiles, String node) throws IOException {
     ProcessTree server =
-        start(DiagnosticEnvironment.of(command, outputFiles, node), outputFiles, node, true);
+        start(
+            DiagnosticEnvironment.addTo(command, outputFiles, node),
+            outputFiles,
+            node,
+            /* logsStdout= */ true);
     server.hasCore =
         CoreDumps.collect(server.process, command.folder(), outputFiles.coreFile(node));
     return server;
@@ -170,18 +174,19 @@ public final class ProcessTree {
   }
 
   /** Signals all processes, root first. A running root could otherwise keep spawning children. */
-  void signal(String name) throws FaultNotInjected {
-    signal(name, List.of(process.toHandle()));
-    sentSigstop = name.equals("STOP");
+  void signal(String signalName) throws FaultNotInjected {
+    signal(signalName, List.of(process.toHandle()));
+    sentSigstop = signalName.equals("STOP");
     List<ProcessHandle> descendants = process.descendants().toList();
     if (!descendants.isEmpty()) {
-      signal(name, descendants);
+      signal(signalName, descendants);
     }
   }
 
-  private static void signal(String name, List<ProcessHandle> processes) throws FaultNotInjected {
+  private static void signal(String signalName, List<ProcessHandle> processes)
+      throws FaultNotInjected {
     LocalProgram kill =
-        LocalProgram.of("kill", "-" + name)
+        LocalProgram.of("kill", "-" + signalName)
             .withArguments(
                 processes.stream().map(process -> String.valueOf(process.pid())).toList());
     CommandResult result = kill.run(KILL_TIMEOUT);
@@ -210,11 +215,11 @@ public final class ProcessTree {
    * table.
    */
   List<Long> cachedPids() {
-    long age = clock.nanos();
-    if (age >= cacheExpiryNanos) {
+    long ageNanos = clockSinceStart.nanos();
+    if (ageNanos >= cacheExpiryNanos) {
       cachedPids = pids();
       // The cache expires sooner while the process is young, since wrappers spawn children then.
-      cacheExpiryNanos = age + Math.min(age, PID_CACHE_NANOS);
+      cacheExpiryNanos = ageNanos + Math.min(ageNanos, PID_CACHE_NANOS);
     }
     return process.isAlive() ? cachedPids : List.of();
   }
@@ -234,7 +239,7 @@ public final class ProcessTree {
 
   private boolean isStopped() {
     String pid = String.valueOf(process.pid());
-    boolean hasProcFs = Files.exists(proc.resolve("self/stat"));
+    boolean hasProcFs = Files.exists(procFolder.resolve("self/stat"));
     if (!hasProcFs) {
       // Run ps only after a SIGSTOP; it is too slow for constant polling.
       return sentSigstop
@@ -245,7 +250,8 @@ public final class ProcessTree {
               .startsWith("T");
     }
     try {
-      String line = Files.readString(proc.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
+      String line =
+          Files.readString(procFolder.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
       // As in "42 (name) T ...", where T means stopped. The name may contain parentheses too.
       return line.startsWith(" T", line.lastIndexOf(')') + 1);
     } catch (IOException e) {

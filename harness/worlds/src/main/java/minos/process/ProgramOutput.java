@@ -58,7 +58,8 @@ public record ProgramOutput(Path folder) {
 
   /** What a node has printed since a position: its standard output, and then its standard error. */
   String readSince(String node, Position from) {
-    String stdout = Files.exists(file(node, STDOUT))
+    String stdout =
+        Files.exists(file(node, STDOUT))
             ? readTail(node, STDOUT, from.stdoutBytes(), CRASH_REPORT_BYTES)
             : "";
     return stdout + readTail(node, STDERR, from.stderrBytes(), CRASH_REPORT_BYTES);
@@ -82,11 +83,11 @@ public record ProgramOutput(Path folder) {
   }
 
   private String readTail(String node, String stream, long from, int bytesMax) {
-    try (RandomAccessFile file = new RandomAccessFile(file(node, stream).toFile(), "r")) {
-      long length = file.length();
+    try (RandomAccessFile input = new RandomAccessFile(file(node, stream).toFile(), "r")) {
+      long length = input.length();
       byte[] tail = new byte[Math.clamp(length - from, 0, bytesMax)];
-      file.seek(length - tail.length);
-      file.readFully(tail);
+      input.seek(length - tail.length);
+      input.readFully(tail);
       return new String(tail, StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -117,10 +118,10 @@ public record ProgramOutput(Path folder) {
         // Replace the copy that a failed start may have left.
         Files.copy(
             file(node, stream), nodeFolder.resolve(stream), StandardCopyOption.REPLACE_EXISTING);
-        Path times = LogArrivalTimes.timesFile(file(node, stream));
-        if (times.toFile().length() > 0) {
+        Path timesFile = LogArrivalTimes.timesFile(file(node, stream));
+        if (timesFile.toFile().length() > 0) {
           Files.copy(
-              times,
+              timesFile,
               LogArrivalTimes.timesFile(nodeFolder.resolve(stream)),
               StandardCopyOption.REPLACE_EXISTING);
         }

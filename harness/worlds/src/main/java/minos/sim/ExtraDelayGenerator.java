@@ -28,18 +28,18 @@ final class ExtraDelayGenerator {
   long drawDelayNanos(int from, long now) {
     return switch (rule) {
       case NONE -> 0;
-      case NEWEST_LAST -> random.nextDouble() < DELAY_PROBABILITY ? randomNanos(50, 300) : 0;
+      case NEWEST_LAST -> random.nextDouble() < DELAY_PROBABILITY ? nanosBetweenMillis(50, 300) : 0;
       case PRIORITIES -> {
         if (now >= nextChangeNanos) {
           slowNode = random.nextInt(nodeCount);
-          nextChangeNanos = now + randomNanos(200, 2_000);
+          nextChangeNanos = now + nanosBetweenMillis(200, 2_000);
         }
-        yield from == slowNode ? randomNanos(20, 150) : 0;
+        yield from == slowNode ? nanosBetweenMillis(20, 150) : 0;
       }
     };
   }
 
-  private long randomNanos(long minMillis, long maxMillis) {
+  private long nanosBetweenMillis(long minMillis, long maxMillis) {
     return random.nextLong(minMillis * MILLISECOND, maxMillis * MILLISECOND);
   }
 }

@@ -11,7 +11,7 @@ final class PowerFailurePolicy {
   private final Time time;
   private final double probability;
   private final RandomGenerator random;
-  private long drawnAt = -1;
+  private long lastDrawNanos = -1;
   private boolean isPowerLoss;
 
   /**
@@ -26,8 +26,8 @@ final class PowerFailurePolicy {
   }
 
   boolean drawPowerLoss() {
-    if (drawnAt != time.nanos()) {
-      drawnAt = time.nanos();
+    if (lastDrawNanos != time.nanos()) {
+      lastDrawNanos = time.nanos();
       isPowerLoss = random.nextDouble() < probability;
     }
     return isPowerLoss;

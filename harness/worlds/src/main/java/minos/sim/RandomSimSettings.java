@@ -42,9 +42,10 @@ public final class RandomSimSettings {
 
   /** Draws the delay of messages. */
   private static DelayDistribution networkDelay(RandomGenerator random) {
-    long max = pickOne(random, 1L, 1L, 4L, 16L, 60L, 100L) * MILLISECOND;
-    double tail = pickOne(random, 0.0, 0.02, 0.1);
-    return new DelayDistribution(/* minNanos= */ 200_000, max, tail, Math.max(max, 10 * MILLISECOND));
+    long maxNanos = pickOne(random, 1L, 1L, 4L, 16L, 60L, 100L) * MILLISECOND;
+    double tailProbability = pickOne(random, 0.0, 0.02, 0.1);
+    return new DelayDistribution(
+        /* minNanos= */ 200_000, maxNanos, tailProbability, Math.max(maxNanos, 10 * MILLISECOND));
   }
 
   /**
@@ -53,9 +54,10 @@ public final class RandomSimSettings {
    * @param mayBeSlow false if the network is slow; with both slow, elections would time out
    */
   private static DelayDistribution fsyncDelay(RandomGenerator random, boolean mayBeSlow) {
-    long max = pickOne(random, 1L, 5L, 5L, 30L, mayBeSlow ? 200L : 30L) * MILLISECOND;
-    double tail = pickOne(random, 0.0, 0.02, 0.1);
-    return new DelayDistribution(MILLISECOND, max, tail, Math.max(max, 50 * MILLISECOND));
+    long maxNanos = pickOne(random, 1L, 5L, 5L, 30L, mayBeSlow ? 200L : 30L) * MILLISECOND;
+    double tailProbability = pickOne(random, 0.0, 0.02, 0.1);
+    return new DelayDistribution(
+        MILLISECOND, maxNanos, tailProbability, Math.max(maxNanos, 50 * MILLISECOND));
   }
 
   /** A choice that is listed twice is twice as likely. */

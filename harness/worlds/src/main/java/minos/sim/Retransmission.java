@@ -14,7 +14,7 @@ import minos.link.Fractions;
 record Retransmission(
     double retransmitRate, DelayDistribution retransmitDelay, double partitionRetryRate) {
   public Retransmission {
-    Fractions.require("resent", retransmitRate);
-    Fractions.require("retried", partitionRetryRate);
+    Fractions.requireFraction("resent", retransmitRate);
+    Fractions.requireFraction("retried", partitionRetryRate);
   }
 }

@@ -30,18 +30,18 @@ public final class SimAlarm {
 
   /** Reschedules the alarm if needed; call this after each step of the program. */
   public void update() {
-    long next = deadline.getAsLong();
+    long nextDeadline = deadline.getAsLong();
     // Keep a timer that fires too early: nearly every message postpones the deadline, and a new
     // timer for each would slow the simulation.
-    boolean firesInTime = timer != null && dueNanos <= next;
-    if (next == Long.MAX_VALUE || firesInTime) {
+    boolean firesInTime = timer != null && dueNanos <= nextDeadline;
+    if (nextDeadline == Long.MAX_VALUE || firesInTime) {
       return;
     }
     if (timer != null) {
       timer.cancel();
     }
-    dueNanos = next;
-    timer = host.after(next - host.nanos(), this::fire);
+    dueNanos = nextDeadline;
+    timer = host.after(nextDeadline - host.nanos(), this::fire);
   }
 
   /** How overdue the alarm is, such as after a pause; 0 if it is not. */

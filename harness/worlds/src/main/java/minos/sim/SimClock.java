@@ -14,13 +14,14 @@ final class SimClock implements NodeClock {
 
   private final Time time;
   private double rate = 1;
+
   /** Counts the calls of {@link #set}, so that an earlier strobe can tell that it must stop. */
   private long settingGeneration;
 
   /** The monotonic reading at the last rate change. */
   private long readingAtChange;
 
-  private long changedAt;
+  private long trueNanosAtChange;
 
   /** How far the wall clock is ahead of the monotonic one. */
   private long wallOffsetNanos;
@@ -31,7 +32,7 @@ final class SimClock implements NodeClock {
 
   /** The monotonic clock of this machine, in nanoseconds. */
   long monotonicNanos() {
-    long elapsed = time.nanos() - changedAt;
+    long elapsed = time.nanos() - trueNanosAtChange;
     return readingAtChange + (rate == 1 ? elapsed : (long) (elapsed * rate));
   }
 
@@ -50,15 +51,15 @@ final class SimClock implements NodeClock {
     switch (setting) {
       case ClockSetting.Right() -> {
         setRate(1);
-        setWallOffset(0);
+        setWallSkew(0);
       }
       case ClockSetting.Jump(long millis) -> {
         setRate(1);
-        setWallOffset(millis);
+        setWallSkew(millis);
       }
       case ClockSetting.Strobe strobe -> {
         setRate(1);
-        toggleStrobe(strobe, true, settingGeneration);
+        toggleStrobe(strobe, /* isSkewed= */ true, settingGeneration);
       }
       case ClockSetting.Rate(double factor) -> setRate(factor);
     }
@@ -72,19 +73,19 @@ final class SimClock implements NodeClock {
       throw new IllegalArgumentException("the rate of a clock must be above 0, not " + factor);
     }
     readingAtChange = monotonicNanos();
-    changedAt = time.nanos();
+    trueNanosAtChange = time.nanos();
     rate = factor;
   }
 
   /** Sets the wall clock this far ahead of the true time. */
-  private void setWallOffset(long millis) {
+  private void setWallSkew(long millis) {
     wallOffsetNanos = time.nanos() + millis * NANOS_PER_MILLI - monotonicNanos();
   }
 
   /** Toggles the wall clock's skew until the clock is set again. */
   private void toggleStrobe(ClockSetting.Strobe strobe, boolean isSkewed, long generation) {
     if (settingGeneration == generation) {
-      setWallOffset(isSkewed ? strobe.millis() : 0);
+      setWallSkew(isSkewed ? strobe.millis() : 0);
       time.after(
           strobe.periodMillis() * NANOS_PER_MILLI,
           () -> toggleStrobe(strobe, !isSkewed, generation));

@@ -105,10 +105,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
             new SimMachine(shared.time(), new SimulatedDisk(FileRole::byName, crashPoint -> {})));
     SimProcess host =
         new SimProcess(
-            identity,
-            shared,
-            SimCluster::rethrowClientFailure,
-            /* afterStep= */ () -> {});
+            identity, shared, SimCluster::rethrowClientFailure, /* afterStep= */ () -> {});
     SimClient client = system.connect(host);
     host.setProgram(client);
     shared.network().register(host);
@@ -153,7 +150,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   }
 
   /** Calls the consumer with the program of each node that is running and not paused. */
-  public void inspect(Consumer<P> inspector) {
+  public void forEachRunningProgram(Consumer<P> inspector) {
     nodes.forEach(node -> node.runningProgram().ifPresent(inspector));
   }
 
@@ -208,7 +205,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   @Override
   public Optional<String> unrest() {
     List<P> programs = new ArrayList<>();
-    inspect(programs::add);
+    forEachRunningProgram(programs::add);
     return system.unrest(programs);
   }
 

@@ -19,7 +19,7 @@ final class SimLogFiles {
   private final Map<String, List<Supplier<String>>> files = new TreeMap<>();
   private long droppedLines;
 
-  void add(long nanos, String text) {
+  void addLogLine(long nanos, String text) {
     lines.add(new Line(nanos, text));
     if (lines.size() > LINES_MAX) {
       lines.remove();
@@ -28,7 +28,7 @@ final class SimLogFiles {
   }
 
   /** The lines of the log, each with the seconds since the run began. */
-  List<String> text() {
+  List<String> logLines() {
     List<String> text = new ArrayList<>(lines.size() + 1);
     if (droppedLines > 0) {
       text.add("(" + droppedLines + " older lines dropped)");
@@ -37,7 +37,7 @@ final class SimLogFiles {
     return text;
   }
 
-  void write(String file, Supplier<String> line) {
+  void addLineToFile(String file, Supplier<String> line) {
     files.computeIfAbsent(file, name -> new ArrayList<>()).add(line);
   }
 
@@ -48,17 +48,17 @@ final class SimLogFiles {
    */
   void writeTo(Path folder) throws IOException {
     Files.createDirectories(folder);
-    Files.write(folder.resolve("node.log"), text());
+    Files.write(folder.resolve("node.log"), logLines());
     for (Map.Entry<String, List<Supplier<String>>> file : files.entrySet()) {
       List<String> fileLines = file.getValue().stream().map(Supplier::get).toList();
       Files.write(folder.resolve(file.getKey()), fileLines);
     }
   }
 
-  private record Line(long nanos, String text) {
+  private record Line(long nanos, String logLines) {
     @Override
     public String toString() {
-      return String.format(Locale.ROOT, "%12.6f  %s", nanos / 1e9, text);
+      return String.format(Locale.ROOT, "%12.6f  %s", nanos / 1e9, logLines);
     }
   }
 }

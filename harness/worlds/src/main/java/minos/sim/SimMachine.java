@@ -17,7 +17,7 @@ final class SimMachine implements Resources {
   private final SimClock clock;
   private final SimulatedDisk disk;
   private double cpuShare = 1;
-  private long busyUntil;
+  private long busyUntilNanos;
 
   SimMachine(Time time, SimulatedDisk disk) {
     this.disk = disk;
@@ -40,8 +40,8 @@ final class SimMachine implements Resources {
 
   /** Handles a message after all earlier ones, as fast as the CPU limit allows. */
   void scheduleOnCpu(Runnable handler) {
-    busyUntil = Math.max(time.nanos(), busyUntil) + (long) (MESSAGE_NANOS / cpuShare);
-    time.after(busyUntil - time.nanos(), handler);
+    busyUntilNanos = Math.max(time.nanos(), busyUntilNanos) + (long) (MESSAGE_NANOS / cpuShare);
+    time.after(busyUntilNanos - time.nanos(), handler);
   }
 
   @Override

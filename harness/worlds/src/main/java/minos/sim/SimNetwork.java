@@ -103,37 +103,39 @@ final class SimNetwork {
 
   void send(SimProcess from, String to, Object message) {
     @Nullable SimProcess target = processes.get(to);
-    int nodeIndex = nodeIndexOf(to, target);
+    int targetIndex = nodeIndexOf(to, target);
     boolean betweenNodes =
         from.nodeIndex() != PartitionPacketFilter.CLIENTS
-            && nodeIndex != PartitionPacketFilter.CLIENTS;
-    boolean survivesPartition = betweenNodes && chance(settings.retransmission().partitionRetryRate());
+            && targetIndex != PartitionPacketFilter.CLIENTS;
+    boolean survivesPartition =
+        betweenNodes && drawWithProbability(settings.retransmission().partitionRetryRate());
     Packet packet = new Packet(sentCount++, from, to, target, message, survivesPartition);
     from.recordSend(to, packet.id);
     emitTrace(() -> new Traced.Sent(time.nanos(), packet.id, from.name(), to, message));
-    if (betweenNodes && chance(settings.lossRate())) {
+    if (betweenNodes && drawWithProbability(settings.lossRate())) {
       traceDrop(packet, "lost");
       return;
     }
-    if (!betweenNodes && chance(settings.resetRate())) {
+    if (!betweenNodes && drawWithProbability(settings.resetRate())) {
       traceDrop(packet, "connection reset");
       resetConnection(from, to, target);
       return;
     }
-    transmit(packet, nodeIndex);
-    if (betweenNodes && chance(settings.duplicationRate())) {
-      transmit(packet, nodeIndex);
+    transmit(packet, targetIndex);
+    if (betweenNodes && drawWithProbability(settings.duplicationRate())) {
+      transmit(packet, targetIndex);
     }
   }
 
-  private void transmit(Packet packet, int nodeIndex) {
-    int source = packet.from.nodeIndex();
-    if (source == PartitionPacketFilter.CLIENTS || nodeIndex == PartitionPacketFilter.CLIENTS) {
+  private void transmit(Packet packet, int targetIndex) {
+    int sourceIndex = packet.from.nodeIndex();
+    if (sourceIndex == PartitionPacketFilter.CLIENTS
+        || targetIndex == PartitionPacketFilter.CLIENTS) {
       packet.scheduleArrival(drawLatency());
       return;
     }
-    long latencyNanos = drawLatency() + extraDelays.drawDelayNanos(source, time.nanos());
-    List<Long> extraDelayPerCopy = links.drawDelays(source, nodeIndex, random);
+    long latencyNanos = drawLatency() + extraDelays.drawDelayNanos(sourceIndex, time.nanos());
+    List<Long> extraDelayPerCopy = links.drawDelays(sourceIndex, targetIndex, random);
     for (long extraNanos : extraDelayPerCopy) {
       packet.scheduleArrival(latencyNanos + extraNanos);
     }
@@ -156,7 +158,7 @@ final class SimNetwork {
 
   private long drawLatency() {
     long latency = settings.networkDelay().draw(random);
-    return chance(settings.retransmission().retransmitRate())
+    return drawWithProbability(settings.retransmission().retransmitRate())
         ? latency + settings.retransmission().retransmitDelay().draw(random)
         : latency;
   }
@@ -169,16 +171,16 @@ final class SimNetwork {
     return process == null ? nodes.indexOf(name) : process.nodeIndex();
   }
 
-  private boolean chance(double probability) {
+  private boolean drawWithProbability(double probability) {
     return probability > 0 && random.nextDouble() < probability;
   }
 
   private void deliver(Packet packet) {
     @Nullable SimProcess target = processes.get(packet.to);
-    int source = packet.from.nodeIndex();
-    int nodeIndex = nodeIndexOf(packet.to, target);
-    if (!links.isOpen(source, nodeIndex)) {
-      links.countDropped(source, nodeIndex);
+    int sourceIndex = packet.from.nodeIndex();
+    int targetIndex = nodeIndexOf(packet.to, target);
+    if (!links.isOpen(sourceIndex, targetIndex)) {
+      links.countDropped(sourceIndex, targetIndex);
       if (packet.survivesPartition && !links.sendsResets()) {
         packet.retry();
         return;
@@ -194,22 +196,22 @@ final class SimNetwork {
     } else if (packet.target == null) {
       traceDrop(packet, "receiver down");
       notifyAfterDelay(
-          packet.from, nodeIndex, () -> packet.from.onUnreachable(packet.to, packet.id));
+          packet.from, targetIndex, () -> packet.from.onUnreachable(packet.to, packet.id));
     } else {
       traceDrop(packet, "receiver restarted");
       // A connected sender was already notified when the receiver exited.
       if (!packet.target.inboundPeers().containsKey(packet.from.name())) {
-        notifyAfterDelay(packet.from, nodeIndex, () -> packet.from.onDisconnect(packet.to));
+        notifyAfterDelay(packet.from, targetIndex, () -> packet.from.onDisconnect(packet.to));
       }
     }
   }
 
   /** Notifies a process after a network delay, unless a partition drops the notification. */
-  private void notifyAfterDelay(SimProcess caller, int nodeIndex, Runnable notification) {
+  private void notifyAfterDelay(SimProcess recipient, int senderIndex, Runnable notification) {
     time.after(
         settings.networkDelay().draw(random),
         () -> {
-          if (links.isOpen(nodeIndex, caller.nodeIndex())) {
+          if (links.isOpen(senderIndex, recipient.nodeIndex())) {
             notification.run();
           }
         });
@@ -252,22 +254,22 @@ final class SimNetwork {
       return target == null || target == process;
     }
 
-    void scheduleArrival(long nanos) {
+    void scheduleArrival(long delayNanos) {
       if (target != null) {
         target.incrementInTransit();
       }
-      time.after(nanos, this);
+      time.after(delayNanos, this);
     }
 
     /** Resends the message with exponential backoff, as TCP does, unless the sender has ended. */
     void retry() {
       // Waiting as long as the message's age doubles the wait with each retry.
-      long pause =
+      long backoffNanos =
           Math.max(
               settings.retransmission().retransmitDelay().draw(random), time.nanos() - sentNanos);
       // Not counted as in transit during the backoff: the message sits in the sender's memory.
       time.after(
-          pause,
+          backoffNanos,
           () -> {
             if (processes.get(from.name()) == from) {
               deliver(this);

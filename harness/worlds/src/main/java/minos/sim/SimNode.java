@@ -132,7 +132,7 @@ final class SimNode<P extends SimProgram> implements Node {
   @Override
   public void losePower() {
     if (process != null) {
-      kill(process, true);
+      kill(process, /* losesPower= */ true);
     }
   }
 
@@ -189,7 +189,8 @@ final class SimNode<P extends SimProgram> implements Node {
     try {
       system.checkInvariants(program);
     } catch (AssertionError | RuntimeException e) {
-      String message = e instanceof AssertionError ? String.valueOf(e.getMessage()) : "its check failed: " + e;
+      String message =
+          e instanceof AssertionError ? String.valueOf(e.getMessage()) : "its check failed: " + e;
       // The message is "invariant: details", or only the details.
       String[] parts = message.split(": ", 2);
       String invariant = parts.length == 2 ? parts[0] : "after a step of " + name;
@@ -224,7 +225,7 @@ final class SimNode<P extends SimProgram> implements Node {
 
   @Override
   public String lastWords() {
-    List<String> lines = log.text();
+    List<String> lines = log.logLines();
     return lines.isEmpty() ? "" : lines.getLast().strip();
   }
 
@@ -257,9 +258,9 @@ final class SimNode<P extends SimProgram> implements Node {
    * crash simulates a power loss.
    */
   private void handleCrash(Throwable cause) {
-    SimProcess dead = process;
-    if (cause instanceof SimulatedCrashException && dead != null) {
-      kill(dead, shared.powerFailures().drawPowerLoss());
+    SimProcess crashedProcess = process;
+    if (cause instanceof SimulatedCrashException && crashedProcess != null) {
+      kill(crashedProcess, shared.powerFailures().drawPowerLoss());
       logEvent(String.valueOf(cause.getMessage()));
       return;
     }
@@ -273,8 +274,8 @@ final class SimNode<P extends SimProgram> implements Node {
         logEvent("  at " + frame);
       }
     }
-    if (dead != null) {
-      end(dead);
+    if (crashedProcess != null) {
+      end(crashedProcess);
     }
   }
 
@@ -286,6 +287,6 @@ final class SimNode<P extends SimProgram> implements Node {
   }
 
   private void logEvent(String text) {
-    log.add(shared.time().nanos(), "-- " + name + " " + text);
+    log.addLogLine(shared.time().nanos(), "-- " + name + " " + text);
   }
 }

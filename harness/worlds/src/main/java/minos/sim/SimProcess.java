@@ -40,7 +40,7 @@ final class SimProcess implements SimProgramEnvironment {
   /** For each blocking fsync in progress, the sends deferred until it completes. */
   private final ArrayDeque<List<Runnable>> deferredSends = new ArrayDeque<>();
 
-  private long blockedUntil;
+  private long blockedUntilNanos;
   private @Nullable Disk disk;
   private @Nullable SimDiskThread diskThread;
   private @Nullable RuntimeException crashCause;
@@ -244,9 +244,9 @@ final class SimProcess implements SimProgramEnvironment {
 
   private void beginFsync() {
     long now = shared.time().nanos();
-    blockedUntil = Math.max(now, blockedUntil) + drawFsyncNanos();
+    blockedUntilNanos = Math.max(now, blockedUntilNanos) + drawFsyncNanos();
     deferredSends.add(new ArrayList<>());
-    shared.time().after(blockedUntil - now, this::endFsync);
+    shared.time().after(blockedUntilNanos - now, this::endFsync);
   }
 
   private void endFsync() {
@@ -305,12 +305,12 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public void log(String line) {
-    identity.log.add(shared.time().nanos(), line);
+    identity.log.addLogLine(shared.time().nanos(), line);
   }
 
   @Override
   public void write(String file, Supplier<String> line) {
-    identity.log.write(file, line);
+    identity.log.addLineToFile(file, line);
     shared.network().traceLogLine(name(), line);
   }
 
@@ -349,7 +349,7 @@ final class SimProcess implements SimProgramEnvironment {
    */
   private final class Alarm implements Time.Timer, Runnable {
     private final Runnable task;
-    private boolean hasFired;
+    private boolean hasExpired;
     private boolean cancelled;
 
     Alarm(Runnable task) {
@@ -358,12 +358,12 @@ final class SimProcess implements SimProgramEnvironment {
 
     @Override
     public void run() {
-      if (hasFired) {
+      if (hasExpired) {
         if (!cancelled) {
           task.run();
         }
       } else if (!cancelled) {
-        hasFired = true;
+        hasExpired = true;
         runOrDefer(this);
       }
     }

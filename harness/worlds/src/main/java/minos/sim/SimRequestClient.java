@@ -19,10 +19,11 @@ final class SimRequestClient implements SimClient {
   /** The message with the outcome of the request with this number. */
   record Response(long number, Completion completion) {}
 
-  private record Open(Op op, String node, Consumer<Completion> callback, Time.Timer timeout) {}
+  private record InFlightOp(
+      Op op, String node, Consumer<Completion> callback, Time.Timer timeout) {}
 
   private final SimProgramEnvironment host;
-  private @Nullable Open pending;
+  private @Nullable InFlightOp pending;
   private long lastRequestNumber;
 
   SimRequestClient(SimProgramEnvironment host) {
@@ -35,7 +36,7 @@ final class SimRequestClient implements SimClient {
     int fallbackIndex = host.random().nextInt(nodes.size());
     String node = nodes.get(Client.position(invocation, nodes, fallbackIndex));
     pending =
-        new Open(
+        new InFlightOp(
             invocation,
             node,
             callback,
@@ -68,7 +69,7 @@ final class SimRequestClient implements SimClient {
     }
   }
 
-  private void finish(Open call, Completion completion) {
+  private void finish(InFlightOp call, Completion completion) {
     pending = null;
     call.timeout.cancel();
     Map<String, Object> extra = new TreeMap<>(completion.extra());

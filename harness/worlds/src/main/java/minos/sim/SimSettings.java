@@ -37,7 +37,10 @@ public record SimSettings(
   public static final SimSettings RELIABLE =
       new SimSettings(
           /* networkDelay= */ new DelayDistribution(200_000, 1_000_000, 0.02, 10_000_000),
-          new Retransmission(/* retransmitRate= */ 0, new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000), /* partitionRetryRate= */ 0),
+          new Retransmission(
+              /* retransmitRate= */ 0,
+              new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000),
+              /* partitionRetryRate= */ 0),
           /* lossRate= */ 0,
           /* resetRate= */ 0,
           /* duplicationRate= */ 0,
@@ -52,7 +55,10 @@ public record SimSettings(
   public static final SimSettings DEFAULT =
       new SimSettings(
           RELIABLE.networkDelay,
-          new Retransmission(/* retransmitRate= */ 0.001, RELIABLE.retransmission.retransmitDelay(), /* partitionRetryRate= */ 0),
+          new Retransmission(
+              /* retransmitRate= */ 0.001,
+              RELIABLE.retransmission.retransmitDelay(),
+              /* partitionRetryRate= */ 0),
           /* lossRate= */ 0.002,
           /* resetRate= */ 0.002,
           RELIABLE.duplicationRate,
@@ -61,10 +67,10 @@ public record SimSettings(
           RELIABLE.extraDelay);
 
   public SimSettings {
-    Fractions.require("loss", lossRate);
-    Fractions.require("resets", resetRate);
-    Fractions.require("duplication", duplicationRate);
-    Fractions.require("powerLoss", powerLossRate);
+    Fractions.requireFraction("loss", lossRate);
+    Fractions.requireFraction("resets", resetRate);
+    Fractions.requireFraction("duplication", duplicationRate);
+    Fractions.requireFraction("powerLoss", powerLossRate);
   }
 
   /**

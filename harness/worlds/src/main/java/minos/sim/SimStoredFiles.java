@@ -30,7 +30,7 @@ record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFi
   @Override
   public List<String> list(Kind kind) {
     try {
-      return disk.names().stream().filter(name -> roles.apply(name) == role(kind)).toList();
+      return disk.names().stream().filter(name -> roles.apply(name) == roleOfKind(kind)).toList();
     } catch (IOException e) {
       throw new UncheckedIOException("unexpected I/O error of a simulated disk", e);
     }
@@ -78,7 +78,7 @@ record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFi
     }
   }
 
-  private static FileRole role(Kind kind) {
+  private static FileRole roleOfKind(Kind kind) {
     return switch (kind) {
       case LOG -> FileRole.LOG;
       case SNAPSHOT -> FileRole.SNAPSHOT;

@@ -23,9 +23,9 @@ import minos.time.Time;
  * new SimulatedStore("my-store", setup -> MyServer::new)
  * }
  *
- * <p>By default it runs the register workloads, with all faults that need no support from its code. Override
- * {@link #workloads} and {@link #tolerates} for more, and {@link #tellsWhoLeads} if it implements
- * {@link SimSystem#leads}.
+ * <p>By default it runs the register workloads, with all faults that need no support from its code.
+ * Override {@link #workloads} and {@link #tolerates} for more, and {@link #tellsWhoLeads} if it
+ * implements {@link SimSystem#leads}.
  */
 public class SimulatedStore implements SystemUnderTest {
   /** Faults that need the store's support, or that few stores promise to survive. */

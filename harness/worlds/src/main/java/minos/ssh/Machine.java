@@ -23,10 +23,11 @@ final class Machine implements RemoteAccess, AutoCloseable {
   static final String HOME = "/var/lib/minos";
 
   private final SshConnection connection;
-  /** The address after the {@code =} in {@code --hosts}; empty if there is none. */
-  private final String address;
 
-  private final Map<Integer, Integer> forwardedPorts = new ConcurrentHashMap<>();
+  /** The address after the {@code =} in {@code --hosts}; empty if there is none. */
+  private final String configuredAddress;
+
+  private final Map<Integer, Integer> localPortsByRemotePort = new ConcurrentHashMap<>();
   private volatile MachineSurvey survey = new MachineSurvey(Map.of());
   private volatile String prelude = "";
 
@@ -35,10 +36,10 @@ final class Machine implements RemoteAccess, AutoCloseable {
    *
    * @param host as in {@code --hosts}: {@code db1} or {@code db1=10.0.0.1}
    */
-  Machine(String host, Path socket) {
+  Machine(String host, Path controlSocket) {
     String[] parts = host.split("=", 2);
-    this.connection = new SshConnection(parts[0], socket);
-    this.address = parts.length == 2 ? parts[1] : "";
+    this.connection = new SshConnection(parts[0], controlSocket);
+    this.configuredAddress = parts.length == 2 ? parts[1] : "";
   }
 
   String destination() {
@@ -48,8 +49,8 @@ final class Machine implements RemoteAccess, AutoCloseable {
   /** Logs in (or back in, after a reboot) and inspects the machine without changing it. */
   MachineSurvey logIn() throws FaultNotInjected {
     connection.open();
-    survey = MachineSurvey.of(connection);
-    for (Map.Entry<Integer, Integer> port : forwardedPorts.entrySet()) {
+    survey = MachineSurvey.collect(connection);
+    for (Map.Entry<Integer, Integer> port : localPortsByRemotePort.entrySet()) {
       connection.forward(port.getValue(), addresses().address(), port.getKey());
     }
     return survey;
@@ -60,11 +61,12 @@ final class Machine implements RemoteAccess, AutoCloseable {
   }
 
   RemoteHost.Addresses addresses() throws FaultNotInjected {
-    return survey.addresses(address);
+    return survey.addresses(configuredAddress);
   }
 
   /**
-   * Whether the machine sees the SSH connection come from one of this computer's own addresses; false behind a jump host or NAT.
+   * Whether the machine sees the SSH connection come from one of this computer's own addresses;
+   * false behind a jump host or NAT.
    */
   boolean isDirectlyReachable() throws FaultNotInjected {
     try {
@@ -79,13 +81,13 @@ final class Machine implements RemoteAccess, AutoCloseable {
     if (isDirectlyReachable()) {
       return new InetSocketAddress(addresses().address(), port);
     }
-    if (!forwardedPorts.containsKey(port)) {
+    if (!localPortsByRemotePort.containsKey(port)) {
       int localPort = FreePorts.allocate();
       connection.forward(localPort, addresses().address(), port);
-      forwardedPorts.put(port, localPort);
+      localPortsByRemotePort.put(port, localPort);
     }
     return new InetSocketAddress(
-        InetAddress.getLoopbackAddress(), forwardedPorts.getOrDefault(port, 0));
+        InetAddress.getLoopbackAddress(), localPortsByRemotePort.getOrDefault(port, 0));
   }
 
   /** Sets the shell lines that enter the server's folder and put its programs on the PATH. */

@@ -35,7 +35,7 @@ final class MachineClock implements NodeClock {
     requireOffsetKept();
     return switch (setting) {
       case ClockSetting.Right() -> {
-        host.runControl("restore_clock");
+        host.runNodeFunction("restore_clock");
         yield Evidence.of(verifyOffset(0));
       }
       case ClockSetting.Jump(long millis) -> {
@@ -47,7 +47,13 @@ final class MachineClock implements NodeClock {
       case ClockSetting.Strobe(long millis, long period) -> {
         shift(millis);
         String observation = verifyOffset(millis);
-        strobe = Optional.of(new PeriodicShift(period, /* firstMillis= */ 0, /* secondMillis= */ millis, this::shift));
+        strobe =
+            Optional.of(
+                new PeriodicShift(
+                    period,
+                    /* firstOffsetMillis= */ 0,
+                    /* secondOffsetMillis= */ millis,
+                    this::shift));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms".formatted(observation, period));
       }
@@ -69,7 +75,7 @@ final class MachineClock implements NodeClock {
     long offset = offsetMillis();
     long toleranceMillis = Math.max(TOLERANCE_MILLIS, Math.abs(expected) / 2);
     if (Math.abs(offset - expected) > toleranceMillis) {
-      host.runControl("restore_clock");
+      host.runNodeFunction("restore_clock");
       throw new FaultDisproven(
           "%s: another program changed the clock offset from %+d ms to %+d ms during the fault; stop what sets the time there, such as the guest tools of a virtual machine"
               .formatted(host.name(), expected, offset));
@@ -82,7 +88,7 @@ final class MachineClock implements NodeClock {
   }
 
   private void shift(long millis) throws FaultNotInjected {
-    host.runControl("clock " + millis);
+    host.runNodeFunction("clock " + millis);
   }
 
   private String verifyOffset(long millis) throws FaultNotInjected {

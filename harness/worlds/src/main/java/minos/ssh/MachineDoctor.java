@@ -68,20 +68,23 @@ public final class MachineDoctor {
       RemoteHost.Addresses unused = machine.addresses(); // throws if there is no usable address
       boolean isMarked = survey.isMarked();
       if (!isMarked && shouldMark && survey.unusableReason().isEmpty()) {
-        isMarked = machine.asRoot("touch " + MachineSurvey.MARKER_FILE).run(COMMAND_TIMEOUT).succeeded();
+        isMarked =
+            machine.asRoot("touch " + MachineSurvey.MARKER_FILE).run(COMMAND_TIMEOUT).succeeded();
       }
       Map<String, Optional<String>> unavailableReasons = new LinkedHashMap<>();
       Map<Capability, String> reasons = survey.unavailableFaults();
       unavailableReasons.put("partitions", Optional.ofNullable(reasons.get(Capability.PARTITION)));
-      unavailableReasons.put("packet faults", Optional.ofNullable(reasons.get(Capability.PACKETS_LOSS)));
-      unavailableReasons.put("clock faults", Optional.ofNullable(reasons.get(Capability.CLOCK_WALL)));
+      unavailableReasons.put(
+          "packet faults", Optional.ofNullable(reasons.get(Capability.PACKETS_LOSS)));
+      unavailableReasons.put(
+          "clock faults", Optional.ofNullable(reasons.get(Capability.CLOCK_WALL)));
       return new Report(
           host,
           survey.unusableReason(),
           isMarked,
           survey.unusableReason().isEmpty() ? unavailableReasons : Map.of());
     } catch (FaultNotInjected e) {
-      return new Report(host, Optional.ofNullable(e.getMessage()), false, Map.of());
+      return new Report(host, Optional.ofNullable(e.getMessage()), /* isMarked= */ false, Map.of());
     }
   }
 }

@@ -35,7 +35,8 @@ public record MachineInstallation(
   private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
 
   /**
-   * A file in the installation folder. It lists the private files, so that the host's watchdog (which cleans up even if Minos dies) can remove them.
+   * A file in the installation folder. It lists the private files, so that the host's watchdog
+   * (which cleans up even if Minos dies) can remove them.
    */
   private static final String PRIVATE_LIST = ".private-files";
 

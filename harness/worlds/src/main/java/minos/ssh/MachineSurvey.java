@@ -57,7 +57,7 @@ record MachineSurvey(Map<String, String> facts) {
       """
           .formatted(MARKER_FILE, String.join(" ", REQUIRED_PROGRAMS));
 
-  static MachineSurvey of(SshConnection connection) throws FaultNotInjected {
+  static MachineSurvey collect(SshConnection connection) throws FaultNotInjected {
     CommandResult result = connection.command(List.of("sh", "-s")).run(SURVEY_TIMEOUT, SCRIPT);
     if (!result.succeeded()) {
       throw new FaultNotInjected("its shell " + result.failureMessage());
@@ -108,7 +108,8 @@ record MachineSurvey(Map<String, String> facts) {
    */
   RemoteHost.Addresses addresses(String address) throws FaultNotInjected {
     String[] fields = fact("connection").split(" ", -1);
-    if (fields.length != CONNECTION_FIELDS || (address.isEmpty() && isIpv6(fields[SERVER_ADDRESS]))) {
+    if (fields.length != CONNECTION_FIELDS
+        || (address.isEmpty() && isIpv6(fields[SERVER_ADDRESS]))) {
       throw new FaultNotInjected(
           "Minos does not know its IPv4 address; give it as in --hosts db1=10.0.0.1");
     }

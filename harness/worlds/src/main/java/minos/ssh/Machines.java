@@ -50,8 +50,12 @@ public final class Machines extends RemoteServers<MachineNode> {
           .unavailableFaults()
           .forEach(
               (capability, why) -> markUnavailable(machine.destination() + ": " + why, capability));
-      boolean canPartitionClients = machine.isDirectlyReachable()
-          && machine.addresses().clientAddress().equals(nodes.getFirst().host().clientAddress());
+      boolean canPartitionClients =
+          machine.isDirectlyReachable()
+              && machine
+                  .addresses()
+                  .clientAddress()
+                  .equals(nodes.getFirst().host().clientAddress());
       if (!canPartitionClients) {
         markUnavailable(
             "clients do not reach " + machine.destination() + " directly",
@@ -139,9 +143,10 @@ public final class Machines extends RemoteServers<MachineNode> {
 
   /** Network faults match on addresses, so Minos and each node need distinct addresses. */
   private static void requireDistinctAddresses(List<Machine> machines) throws FaultNotInjected {
-    Map<String, String> owners = new HashMap<>();
+    Map<String, String> destinationsByAddress = new HashMap<>();
     for (Machine machine : machines) {
-      String other = owners.put(machine.addresses().address(), machine.destination());
+      String other =
+          destinationsByAddress.put(machine.addresses().address(), machine.destination());
       if (other != null) {
         throw new FaultNotInjected(
             "%s and %s both have the address %s; give each its own, as in --hosts db1=10.0.0.1"
@@ -149,11 +154,11 @@ public final class Machines extends RemoteServers<MachineNode> {
       }
     }
     for (Machine machine : machines) {
-      String node = owners.get(machine.addresses().clientAddress());
-      if (node != null) {
+      String minosMachine = destinationsByAddress.get(machine.addresses().clientAddress());
+      if (minosMachine != null) {
         throw new FaultNotInjected(
             "Minos reaches %s from %s, so faults would cut it off; run Minos on a machine that is not a node"
-                .formatted(machine.destination(), node));
+                .formatted(machine.destination(), minosMachine));
       }
     }
   }
@@ -191,7 +196,8 @@ public final class Machines extends RemoteServers<MachineNode> {
   /**
    * Sets how a server is started: in its installation folder, as the SSH user.
    *
-   * @param refusesRoot whether the server refuses to run as root; if the SSH user is root, the server then runs as {@code nobody}
+   * @param refusesRoot whether the server refuses to run as root; if the SSH user is root, the
+   *     server then runs as {@code nobody}
    */
   public void configure(String node, ServerLaunch launch, boolean refusesRoot)
       throws FaultNotInjected {
@@ -202,13 +208,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     List<String> command =
         Stream.concat(
                 Stream.of(
-                    "setpriv",
-                    "--reuid",
-                    uid,
-                    "--regid",
-                    uidAndGid[1],
-                    "--init-groups",
-                    "--"),
+                    "setpriv", "--reuid", uid, "--regid", uidAndGid[1], "--init-groups", "--"),
                 launch.command().stream())
             .toList();
     String exportHome = "export HOME=$(getent passwd " + uid + " | cut -d: -f6)";

@@ -30,7 +30,11 @@ final class PowerCycle {
    */
   record Limits(Duration offTimeout, Duration lateOffTimeout, Duration bootTimeout, int attempts) {
     static final Limits DEFAULT =
-        new Limits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofSeconds(30), /* attempts= */ 10);
+        new Limits(
+            Duration.ofSeconds(30),
+            Duration.ofMinutes(2),
+            Duration.ofSeconds(30),
+            /* attempts= */ 10);
   }
 
   PowerCycle(String node, PowerSwitch commands, BooleanSupplier isReachable, Limits limits) {
@@ -86,10 +90,12 @@ final class PowerCycle {
         return;
       }
     }
-    String commandFailure = onResult
-        .filter(result -> !result.succeeded())
-        .map(result -> ", and the command 'on' " + result.failureMessage())
-        .orElse("");
-    throw new FaultNotInjected("%s has not returned%s; switch it on yourself".formatted(node, commandFailure));
+    String commandFailure =
+        onResult
+            .filter(result -> !result.succeeded())
+            .map(result -> ", and the command 'on' " + result.failureMessage())
+            .orElse("");
+    throw new FaultNotInjected(
+        "%s has not returned%s; switch it on yourself".formatted(node, commandFailure));
   }
 }

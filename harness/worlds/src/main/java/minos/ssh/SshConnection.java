@@ -14,25 +14,28 @@ import minos.local.Folders;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/** An SSH master connection, shared by all commands. It exits when its stdin closes, so it never outlives Minos. */
+/**
+ * An SSH master connection, shared by all commands. It exits when its stdin closes, so it never
+ * outlives Minos.
+ */
 final class SshConnection implements AutoCloseable {
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
   private static final String LOGIN_MARKER = "minos: connected";
   private static final int WORD_LENGTH_MAX = 1000;
 
   private final String destination;
-  private final Path socket;
+  private final Path controlSocket;
   private volatile Optional<InteractiveProcess> master = Optional.empty();
 
   /**
    * Creates a connection that is not open yet.
    *
-   * @param socket the control socket; its path must be short enough for a Unix socket, in a folder
-   *     that only this user can enter
+   * @param controlSocket the control socket; its path must be short enough for a Unix socket, in a
+   *     folder that only this user can enter
    */
-  SshConnection(String destination, Path socket) {
+  SshConnection(String destination, Path controlSocket) {
     this.destination = destination;
-    this.socket = socket;
+    this.controlSocket = controlSocket;
   }
 
   String destination() {
@@ -51,7 +54,7 @@ final class SshConnection implements AutoCloseable {
                     "ServerAliveInterval=2",
                     "ServerAliveCountMax=10")
                 .withArguments("--", destination, "echo " + LOGIN_MARKER + "; exec cat"));
-    InteractiveProcess.Answer answer = login.await(LOGIN_MARKER, LOGIN_TIMEOUT);
+    InteractiveProcess.Answer answer = login.readUntilLine(LOGIN_MARKER, LOGIN_TIMEOUT);
     if (answer.markerLine().isEmpty()) {
       login.close();
       throw new FaultNotInjected(
@@ -77,7 +80,8 @@ final class SshConnection implements AutoCloseable {
    */
   static String quotePortably(List<String> argv) {
     String line = ShellText.quoteAll(argv);
-    boolean hasUnportableCharacter = line.contains("\n") || line.contains("\\") || line.contains("!");
+    boolean hasUnportableCharacter =
+        line.contains("\n") || line.contains("\\") || line.contains("!");
     if (line.length() <= WORD_LENGTH_MAX && !hasUnportableCharacter) {
       return line;
     }
@@ -106,7 +110,7 @@ final class SshConnection implements AutoCloseable {
   }
 
   private LocalProgram ssh(String... options) {
-    LocalProgram ssh = LocalProgram.of("ssh", "-T", "-S", socket.toString());
+    LocalProgram ssh = LocalProgram.of("ssh", "-T", "-S", controlSocket.toString());
     Stream<String> commonOptions =
         Stream.of("BatchMode=yes", "LogLevel=ERROR", "RemoteCommand=none");
     for (String option : Stream.concat(commonOptions, Stream.of(options)).toList()) {
@@ -119,6 +123,6 @@ final class SshConnection implements AutoCloseable {
   public void close() {
     master.ifPresent(InteractiveProcess::close);
     master = Optional.empty();
-    Folders.deleteTemporary(socket);
+    Folders.deleteTemporary(controlSocket);
   }
 }

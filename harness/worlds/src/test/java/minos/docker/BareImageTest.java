@@ -44,7 +44,7 @@ class BareImageTest {
   @BeforeAll
   static void start() throws ClusterFailed {
     engine = Engine.connect();
-    ToolsImage.ensure(engine, line -> {});
+    ToolsImage.buildIfNeeded(engine, line -> {});
     String image =
         Images.ensure(
             engine,

@@ -36,7 +36,7 @@ class ClocksInAnyImageTest {
   @BeforeAll
   static void start() throws ClusterFailed {
     engine = Engine.connect();
-    ToolsImage.ensure(engine, line -> {});
+    ToolsImage.buildIfNeeded(engine, line -> {});
     String image =
         Images.ensure(
             engine,

@@ -135,7 +135,8 @@ class LoopDiskTest {
     losesPowerWhileSlow(1000);
 
     try (SlowDisk other =
-        new LoopDisk(HostDataFolders.of(engine, node).firstEntry().getValue()).slowDown(1000)) {
+        new LoopDisk(HostDataFolders.byContainerPath(engine, node).firstEntry().getValue())
+            .slowDown(1000)) {
       assertTrue(Polling.until(Duration.ofSeconds(10), this::isSlow), other::toString);
     }
   }

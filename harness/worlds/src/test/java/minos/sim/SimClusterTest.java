@@ -111,7 +111,7 @@ class SimClusterTest {
     cluster.nodes().get(1).kill();
 
     List<String> seen = new ArrayList<>();
-    cluster.inspect(server -> seen.add(server.host.name()));
+    cluster.forEachRunningProgram(server -> seen.add(server.host.name()));
 
     assertEquals(List.of("n1", "n3"), seen);
   }

@@ -191,7 +191,7 @@ class SimNodeTest {
     assertEquals(Node.State.GONE, n1.state());
     assertEquals(List.of("lost n1"), toy.heardBy("n2"));
     SimNode<?> node = (SimNode<?>) n1;
-    List<String> log = node.log().text();
+    List<String> log = node.log().logLines();
     assertTrue(
         log.stream()
             .anyMatch(l -> l.endsWith("n1 crashed: java.lang.IllegalStateException: told to die")),

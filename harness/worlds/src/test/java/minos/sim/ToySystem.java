@@ -59,7 +59,7 @@ final class ToySystem implements SimSystem<ToySystem.Server> {
 
   static long powerLosses(Node node) {
     return ((SimNode<?>) node)
-        .log().text().stream().filter(line -> line.contains("by a power loss")).count();
+        .log().logLines().stream().filter(line -> line.contains("by a power loss")).count();
   }
 
   private void note(SimProgramEnvironment host, String what) {

@@ -33,25 +33,28 @@ final class ClientSockets {
 
   /** Opens a long-lived connection and starts the {@link #handshake}. */
   static FrameStream connect(
-      Socket socket, InetSocketAddress address, Optional<NodeId> server, Credentials credentials)
+      Socket socket,
+      InetSocketAddress address,
+      Optional<NodeId> expectedServer,
+      Credentials credentials)
       throws IOException {
     socket.connect(address, CONNECT_TIMEOUT_MILLIS);
     socket.setSoTimeout(READ_TIMEOUT_MILLIS);
-    return handshake(socket, server, credentials);
+    return handshake(socket, expectedServer, credentials);
   }
 
   /**
    * Starts TLS if configured, and buffers the Hello frame until the next flush.
    *
-   * @param server the expected server; empty for any
+   * @param expectedServer the expected server; empty for any
    */
-  static FrameStream handshake(Socket socket, Optional<NodeId> server, Credentials credentials)
-      throws IOException {
+  static FrameStream handshake(
+      Socket socket, Optional<NodeId> expectedServer, Credentials credentials) throws IOException {
     socket.setTcpNoDelay(true);
-    Socket secured = credentials.secureOutgoing(socket, server.map(NodeId::name));
+    Socket secured = credentials.secureOutgoing(socket, expectedServer.map(NodeId::name));
     FrameStream stream = new FrameStream(secured, socket, BUFFER_BYTES, new TrafficCounters());
     // The sender is empty, since only servers identify themselves.
-    stream.write(new Frame.Hello(Optional.empty(), /* to= */ server, credentials.token()));
+    stream.write(new Frame.Hello(Optional.empty(), /* to= */ expectedServer, credentials.token()));
     return stream;
   }
 

@@ -32,7 +32,8 @@ public record ServerAdminClient(Credentials credentials, Duration timeout) {
     try (Socket socket = new Socket()) {
       socket.connect(server, (int) timeout.toMillis());
       socket.setSoTimeout((int) timeout.toMillis());
-      FrameStream stream = ClientSockets.handshake(socket, /* server= */ Optional.empty(), credentials);
+      FrameStream stream =
+          ClientSockets.handshake(socket, /* expectedServer= */ Optional.empty(), credentials);
       stream.write(new Frame.Admin(request));
       stream.flush();
       if (stream.read(Frame.MAX_BYTES) instanceof Frame.AdminAnswer(ServerAdminResponse response)) {

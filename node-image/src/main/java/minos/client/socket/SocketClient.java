@@ -35,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Requests are sent in the order of the calls; calls in progress at the same time may take
- * effect in any order. Callbacks run on a connection's thread or the shared timer thread, while the client's lock is not held. They must not block, but may start the next call. All methods are thread-safe.
+ * effect in any order. Callbacks run on a connection's thread or the shared timer thread, while the
+ * client's lock is not held. They must not block, but may start the next call. All methods are
+ * thread-safe.
  */
 public final class SocketClient implements AutoCloseable {
   private static final ScheduledExecutorService TIMER =
@@ -203,11 +205,11 @@ public final class SocketClient implements AutoCloseable {
    */
   private void onEvent(ServerConnection from, ClientCore.Event event) {
     step(() -> {
-if (event instanceof ClientCore.Event.Received) {
-return event;
-}
-boolean wasCurrentConnection = connections.remove(from.server(), from);
-return wasCurrentConnection ? event : null;
-});
+      if (event instanceof ClientCore.Event.Received) {
+        return event;
+      }
+      boolean wasCurrentConnection = connections.remove(from.server(), from);
+      return wasCurrentConnection ? event : null;
+    });
   }
 }

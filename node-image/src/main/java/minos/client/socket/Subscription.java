@@ -33,28 +33,30 @@ public final class Subscription implements AutoCloseable {
   private final Deque<Entry> received = new ArrayDeque<>();
   private long nextIndex;
 
-  private Subscription(FrameStream stream, long from) {
+  private Subscription(FrameStream stream, long firstIndex) {
     this.stream = stream;
-    this.nextIndex = from;
+    this.nextIndex = firstIndex;
     this.pingThread = ClientSockets.threadBuilder("subscription-pings").start(() -> ping(stream));
   }
 
   /**
    * Connects to a server and subscribes.
    *
-   * @param from the index of the first entry, at least 1; the entry need not exist yet
+   * @param firstIndex the index of the first entry, at least 1; the entry need not exist yet
    */
-  public static Subscription open(InetSocketAddress server, Credentials credentials, long from)
-      throws IOException {
-    if (from < 1) {
-      throw new IllegalArgumentException("log sequence numbers start at 1, not " + from);
+  public static Subscription open(
+      InetSocketAddress server, Credentials credentials, long firstIndex) throws IOException {
+    if (firstIndex < 1) {
+      throw new IllegalArgumentException("log sequence numbers start at 1, not " + firstIndex);
     }
     Socket socket = SocketChannel.open().socket(); // so that an interrupt ends a read
     try {
-      FrameStream stream = ClientSockets.connect(socket, server, /* server= */ Optional.empty(), credentials);
-      stream.write(new Frame.Subscribe(from));
+      FrameStream stream =
+          ClientSockets.connect(
+              socket, server, /* expectedServer= */ Optional.empty(), credentials);
+      stream.write(new Frame.Subscribe(firstIndex));
       stream.flush();
-      return new Subscription(stream, from);
+      return new Subscription(stream, firstIndex);
     } catch (IOException e) {
       socket.close();
       throw e;

@@ -34,7 +34,7 @@ public final class DurationHistogram {
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos + 999); // rounds up
     int index = Arrays.binarySearch(BOUNDS_MICROS, micros);
     int bucket = index >= 0 ? index : -index - 1;
-counts.incrementAndGet(bucket);
+    counts.incrementAndGet(bucket);
     sumNanos.add(nanos);
   }
 

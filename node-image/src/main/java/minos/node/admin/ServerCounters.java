@@ -21,15 +21,15 @@ public final class ServerCounters implements Consumer<NodeEvent> {
 
     void add(ClientResponse response, long nanos) {
       switch (response) {
-        case ClientResponse.Answered r -> {
+        case ClientResponse.Answered ignored -> {
           answered.increment();
           latency.record(nanos);
         }
-        case ClientResponse.Administered r -> answered.increment();
-        case ClientResponse.Declined r -> rejected.increment();
-        case ClientResponse.Rejected r -> rejected.increment();
-        case ClientResponse.NoSpace r -> rejected.increment();
-        case ClientResponse.Indeterminate r -> indeterminate.increment();
+        case ClientResponse.Administered ignored -> answered.increment();
+        case ClientResponse.Declined ignored -> rejected.increment();
+        case ClientResponse.Rejected ignored -> rejected.increment();
+        case ClientResponse.NoSpace ignored -> rejected.increment();
+        case ClientResponse.Indeterminate ignored -> indeterminate.increment();
       }
     }
 
@@ -64,9 +64,10 @@ public final class ServerCounters implements Consumer<NodeEvent> {
    */
   public void recordResponse(ClientRequest request, ClientResponse response, long nanos) {
     switch (request) {
-      case ClientRequest.Propose p -> proposals.add(response, nanos);
-      case ClientRequest.Read r -> reads.add(response, nanos);
-      case ClientRequest.Administer r -> {} // not counted: admin requests are rare and may be slow
+      case ClientRequest.Propose ignored -> proposals.add(response, nanos);
+      case ClientRequest.Read ignored -> reads.add(response, nanos);
+      case ClientRequest.Administer
+              ignored -> {} // not counted: admin requests are rare and may be slow
     }
   }
 

@@ -21,8 +21,10 @@ import minos.node.json.JsonReader.Located;
  */
 final class ConfigFile {
   private final Map<String, String> options = new LinkedHashMap<>();
+
   /** For each option that this file supplies, its location in the file. */
-private final Map<String, String> origins = new HashMap<>();
+  private final Map<String, String> origins = new HashMap<>();
+
   private final List<String> notes = new ArrayList<>();
 
   private ConfigFile() {}
@@ -62,7 +64,9 @@ private final Map<String, String> origins = new HashMap<>();
     String option = "--" + key;
     if (!knownFlags.contains(option) || option.equals("--config")) {
       Set<String> keys = new TreeSet<>();
-      knownFlags.stream().filter(flag -> !flag.equals("--config")).forEach(flag -> keys.add(flag.substring("--".length())));
+      knownFlags.stream()
+          .filter(flag -> !flag.equals("--config"))
+          .forEach(flag -> keys.add(flag.substring("--".length())));
       throw new IllegalArgumentException(
           file + ":" + value.line() + ": unknown key \"" + key + "\"; expected one of " + keys);
     }

@@ -44,6 +44,6 @@ public record LogAndSecurityOptions(
                 MutualTls.load(tls.get().certificate(), tls.get().key(), tls.get().authority()))
             : Optional.empty();
     String token = tokenFile.isPresent() ? Credentials.token(tokenFile.get()) : "";
-return new Credentials(mutualTls, token);
+    return new Credentials(mutualTls, token);
   }
 }

@@ -203,7 +203,7 @@ public record ServerOptions(
     List<String> tlsFlags = List.of("--tls-cert", "--tls-key", "--tls-ca");
     List<Path> files = tlsFlags.stream().flatMap(option -> flags.path(option).stream()).toList();
     if (!files.isEmpty() && files.size() < tlsFlags.size()) {
-      String missing = tlsFlags.stream().filter(o -> !flags.has(o)).findFirst().orElseThrow();
+      String missing = tlsFlags.stream().filter(flag -> !flags.has(flag)).findFirst().orElseThrow();
       throw new IllegalArgumentException(
           missing + ": is required; --tls-cert, --tls-key and --tls-ca go together");
     }

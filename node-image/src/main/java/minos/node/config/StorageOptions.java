@@ -18,7 +18,8 @@ import minos.raft.CompactionSettings;
 public record StorageOptions(
     Path folder, Kind diskKind, CompactionSettings compaction, int segmentBytes) {
   /** Matches a size such as {@code 65536} or {@code 64k}. */
-private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kmg]?)");
+  private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kmg]?)");
+
   private static final Map<String, Long> UNITS =
       Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
 
@@ -73,7 +74,7 @@ private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kmg]?)");
           option + ": '" + text + "' is not a size such as 65536, 64k, 64m or 1g");
     }
     long amount = Long.parseLong(matcher.group(1));
-String unit = matcher.group(2);
-return amount * UNITS.getOrDefault(unit, 1L);
+    String unit = matcher.group(2);
+    return amount * UNITS.getOrDefault(unit, 1L);
   }
 }

@@ -22,9 +22,9 @@ import minos.node.json.JsonReader.Located;
  * selfHandle, timeOutRand, startMsgId, bufSize   ignored
  * </pre>
  *
- * @param members the fields of the JSON object; each value is a {@link Located}
+ * @param jsonFields the fields of the JSON object; each value is a {@link Located}
  */
-record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
+record StudentClusterConfig(Path file, Map<?, ?> jsonFields, Optional<String> id) {
   private static final List<String> REQUIRED_KEYS =
       List.of("peersPid", "peersHandle", "startAddress");
   private static final List<String> IGNORED_KEYS =
@@ -54,27 +54,28 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
             .map(serverId -> serverId + "=" + host + ":" + (basePort + Long.parseLong(serverId)))
             .toList();
     config.set("--peers", String.join(",", peers), location("startAddress"));
-    if (members.containsKey(TIMEOUT_KEY)) {
+    if (jsonFields.containsKey(TIMEOUT_KEY)) {
       long timeout = longValue(TIMEOUT_KEY);
       config.set("--election-timeout-ms", "" + timeout, location(TIMEOUT_KEY));
       int heartbeatMillis = Math.clamp(timeout / 4, 1, 50);
-config.set("--heartbeat-ms", "" + heartbeatMillis, location(TIMEOUT_KEY));
+      config.set("--heartbeat-ms", "" + heartbeatMillis, location(TIMEOUT_KEY));
     }
-    List<String> ignoredKeys = IGNORED_KEYS.stream().filter(members::containsKey).toList();
+    List<String> ignoredKeys = IGNORED_KEYS.stream().filter(jsonFields::containsKey).toList();
     if (!ignoredKeys.isEmpty()) {
       config.addNote(file + ": " + String.join(", ", ignoredKeys) + " are ignored (see --help)");
     }
   }
 
   private void requireKnownKeys() {
-    for (Object key : members.keySet()) {
-      boolean isKnown = REQUIRED_KEYS.contains(key) || IGNORED_KEYS.contains(key) || key.equals(TIMEOUT_KEY);
-if (!isKnown) {
+    for (Object key : jsonFields.keySet()) {
+      boolean isKnown =
+          REQUIRED_KEYS.contains(key) || IGNORED_KEYS.contains(key) || key.equals(TIMEOUT_KEY);
+      if (!isKnown) {
         throw invalid((String) key, "unknown key; remove it");
       }
     }
     for (String key : REQUIRED_KEYS) {
-      if (!members.containsKey(key)) {
+      if (!jsonFields.containsKey(key)) {
         throw new IllegalArgumentException(file + ": \"" + key + "\" is missing");
       }
     }
@@ -112,7 +113,7 @@ if (!isKnown) {
   }
 
   private Located field(String key) {
-    return (Located) Objects.requireNonNull(members.get(key));
+    return (Located) Objects.requireNonNull(jsonFields.get(key));
   }
 
   private IllegalArgumentException invalid(String key, String why) {

@@ -20,7 +20,8 @@ public record CourseOptions(
   private static final int PORT_MAX = 65_535;
 
   /**
-   * The default timeouts tolerate lost heartbeats. More frequent heartbeats would lower the score that the course's simulator awards.
+   * The default timeouts tolerate lost heartbeats. More frequent heartbeats would lower the score
+   * that the course's simulator awards.
    */
   private static final InMemoryServerOptions DEFAULTS =
       new InMemoryServerOptions(/* flaw= */ Optional.empty(), RaftTimeouts.ofMillis(450, 150));

@@ -21,8 +21,9 @@ import minos.wire.MessageCodec;
  * A replica for the CS3700 course, as a pure state machine: JSON strings in and out, with no socket
  * or clock. All state is in memory, as the course allows, so a replica must not restart.
  *
- * <p>Requests wait until there is a leader. Only the leader that accepted a put answers it: with ok when the put commits, or with a redirect if the leader is deposed first. The course's simulator would count a later leader's
- * answer as a duplicate or an error.
+ * <p>Requests wait until there is a leader. Only the leader that accepted a put answers it: with ok
+ * when the put commits, or with a redirect if the leader is deposed first. The course's simulator
+ * would count a later leader's answer as a duplicate or an error.
  */
 final class CourseReplica implements InMemoryServer.Callbacks {
   static final String BROADCAST_ID = "FFFF";
@@ -86,10 +87,10 @@ final class CourseReplica implements InMemoryServer.Callbacks {
       }
       case "hello" -> {}
       default -> {
-NodeId peer = new NodeId(message.string("src"));
-Message raftMessage = MessageCodec.fromBase64(message.string(DATA_FIELD));
-server.step(new Event.Received(peer, raftMessage));
-}
+        NodeId peer = new NodeId(message.string("src"));
+        Message raftMessage = MessageCodec.fromBase64(message.string(DATA_FIELD));
+        server.step(new Event.Received(peer, raftMessage));
+      }
     }
   }
 

@@ -82,7 +82,7 @@ public final class CourseServer {
     long waitNanos = replica.nextDeadlineNanos() - System.nanoTime();
     if (waitNanos > 0) {
       long waitMillis = 1 + TimeUnit.NANOSECONDS.toMillis(waitNanos); // 0 would wait forever
-selector.select(key -> {}, waitMillis);
+      selector.select(key -> {}, waitMillis);
     }
     replica.tick(System.nanoTime());
     buffer.clear();

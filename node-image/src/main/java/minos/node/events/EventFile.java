@@ -103,9 +103,9 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
   private String withDroppedCount(String line) {
     long count = droppedLines.getAndSet(0);
     if (count == 0) {
-return line;
-}
-String withoutClosingBrace = line.substring(0, line.length() - 1);
-return withoutClosingBrace + ",\"leftOut\":" + count + "}";
+      return line;
+    }
+    String withoutClosingBrace = line.substring(0, line.length() - 1);
+    return withoutClosingBrace + ",\"leftOut\":" + count + "}";
   }
 }

@@ -82,8 +82,9 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     if (!osName.equals("Linux")) {
       throw new IOException("the Java runtime in %s is for %s".formatted(home, osName));
     }
-    Set<String> architectureAliases = ARCHITECTURE_NAMES.getOrDefault(architecture, Set.of(architecture));
-if (!architectureAliases.contains(base.architecture())) {
+    Set<String> architectureAliases =
+        ARCHITECTURE_NAMES.getOrDefault(architecture, Set.of(architecture));
+    if (!architectureAliases.contains(base.architecture())) {
       throw new IOException(
           "the Java runtime in %s is for %s, but Docker runs on %s"
               .formatted(home, architecture, base.architecture()));
@@ -172,7 +173,7 @@ if (!architectureAliases.contains(base.architecture())) {
   private static void copyLibraries(Path runtime, Path root) throws IOException {
     Set<Path> libraries = new TreeSet<>();
     for (Path binary : binaries(runtime)) {
-      Matcher library = LDD_LIBRARY.matcher(Jlink.run(List.of("ldd", binary.toString())));
+      Matcher library = LDD_LIBRARY.matcher(Jlink.runProgram(List.of("ldd", binary.toString())));
       while (library.find()) {
         libraries.add(Path.of(library.group(1)));
       }

@@ -86,7 +86,8 @@ public final class ImageBuildContext {
   }
 
   /**
-   * Returns the server's jar: the copy embedded in the full Minos jar, or else the jar that contains this class. Empty if this class was loaded from a folder.
+   * Returns the server's jar: the copy embedded in the full Minos jar, or else the jar that
+   * contains this class. Empty if this class was loaded from a folder.
    */
   private static Optional<byte[]> prebuiltJar() throws IOException {
     try (InputStream in = ImageBuildContext.class.getResourceAsStream("/minos/node/" + JAR)) {

@@ -32,7 +32,7 @@ final class Jlink {
     List<String> command = new ArrayList<>(List.of(jdk.resolve("bin/jlink").toString()));
     command.addAll(options(output.toString()));
     Files.createDirectories(output.toAbsolutePath().getParent());
-    String processOutput = run(command);
+    String processOutput = runProgram(command);
     if (!Files.isExecutable(output.resolve("bin/java"))) {
       throw new IOException("jlink failed: " + processOutput);
     }
@@ -43,7 +43,7 @@ final class Jlink {
    *
    * @throws IOException with the output if it failed
    */
-  static String run(List<String> command) throws IOException {
+  static String runProgram(List<String> command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
     String processOutput =

@@ -13,8 +13,8 @@ public final class JsonReader {
   /** Maximum nesting. */
   private static final int MAX_DEPTH = 32;
 
-/** Matches a number such as {@code -12.5e3}. */
-private static final String NUMBER_REGEX = "-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?";
+  /** Matches a number such as {@code -12.5e3}. */
+  private static final String NUMBER_REGEX = "-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?";
 
   /** A value, and the line on which it begins. */
   public record Located(int line, Object value) {}
@@ -103,10 +103,10 @@ private static final String NUMBER_REGEX = "-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+
     position++;
     skipWhitespace();
     boolean isEmpty = peek() == end;
-if (isEmpty) {
-position++;
-}
-return !isEmpty;
+    if (isEmpty) {
+      position++;
+    }
+    return !isEmpty;
   }
 
   /** Consumes a comma or the end character, and returns whether it was a comma. */
@@ -202,10 +202,10 @@ return !isEmpty;
   }
 
   private int column() {
-return position - text.lastIndexOf('\n', position - 1);
-}
+    return position - text.lastIndexOf('\n', position - 1);
+  }
 
-private IllegalArgumentException syntaxError(String expected) {
+  private IllegalArgumentException syntaxError(String expected) {
     String found =
         position < text.length() ? "found '" + peek() + "'" : "found the end of the text";
     return new IllegalArgumentException(

@@ -47,7 +47,7 @@ final class MaelstromKvState {
   private MaelstromReply compareAndSet(String key, JsonFields request) {
     String current = values.get(key);
     boolean mayCreate = request.find("create_if_not_exists").equals(Optional.of("true"));
-if (current == null && !mayCreate) {
+    if (current == null && !mayCreate) {
       return noSuchKey(key);
     }
     String expected = request.rawJson("from");

@@ -109,21 +109,23 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   }
 
   /** Whether the client sent its request to this node. */
-private boolean isLocal(MaelstromRequest clientRequest) {
-return clientRequest.node().equals(self.name());
-}
+  private boolean isLocal(MaelstromRequest clientRequest) {
+    return clientRequest.node().equals(self.name());
+  }
+
   private void replyIfLocal(MaelstromRequest clientRequest, MaelstromReply reply) {
     if (!isLocal(clientRequest)) {
-return;
-}
-Client client = clients.remove(clientRequest.number());
+      return;
+    }
+    Client client = clients.remove(clientRequest.number());
     if (client != null) {
       sendLine(client.name(), reply.body(client.requestId()));
     }
   }
 
   /**
-   * Forwards a rejected request to the leader, or fails it if no leader is known. Drops a request that another node has forwarded to this one.
+   * Forwards a rejected request to the leader, or fails it if no leader is known. Drops a request
+   * that another node has forwarded to this one.
    */
   @Override
   public void reject(long request) {

@@ -101,13 +101,13 @@ public final class MaelstromProcess {
           lines.poll(node.nextDeadlineNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
       node.tick(System.nanoTime());
       if (line == null) {
-continue; // the deadline came first
-}
-if (line.isEmpty()) {
-return; // end of input
-}
-try {
-node.receive(JsonFields.of(line.get()));
+        continue; // the deadline came first
+      }
+      if (line.isEmpty()) {
+        return; // end of input
+      }
+      try {
+        node.receive(JsonFields.of(line.get()));
       } catch (IllegalArgumentException e) {
         log.accept("ignored an invalid message: " + e.getMessage());
       }

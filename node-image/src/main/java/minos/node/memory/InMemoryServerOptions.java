@@ -17,7 +17,8 @@ import minos.raft.RaftTimeouts;
 public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts) {
 
   private static final CompactionSettings NO_COMPACTION =
-      new CompactionSettings(/* thresholdBytes= */ Long.MAX_VALUE, /* retainedBytes= */ 0, /* chunkBytes= */ 1);
+      new CompactionSettings(
+          /* thresholdBytes= */ Long.MAX_VALUE, /* retainedBytes= */ 0, /* chunkBytes= */ 1);
 
   public InMemoryServerOptions {
     if (timeouts.heartbeat().compareTo(timeouts.electionMin()) >= 0) {
@@ -68,8 +69,8 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
       throw new IllegalArgumentException(name + " needs a value");
     }
     String value = options.remove(index + 1);
-options.remove(index);
-return Optional.of(value);
+    options.remove(index);
+    return Optional.of(value);
   }
 
   private static Duration millis(String text) {

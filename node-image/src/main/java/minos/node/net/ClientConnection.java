@@ -53,7 +53,7 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
     this.transport =
         network
             .reactor()
-            .transportFor(stream, outbox, Frame.MAX_REQUEST_BYTES, IDLE_TIMEOUT_MILLIS, this);
+            .newTransport(stream, outbox, Frame.MAX_REQUEST_BYTES, IDLE_TIMEOUT_MILLIS, this);
   }
 
   void start() {
@@ -65,7 +65,7 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   public void onFrame(Frame frame) throws IOException {
     dispatch(frame);
     boolean keepsConnection = subscription.checkProgress();
-if (!keepsConnection) {
+    if (!keepsConnection) {
       throw new MalformedBytesException("the subscriber does not read its entries");
     }
   }
@@ -81,7 +81,7 @@ if (!keepsConnection) {
           handler.onRequest(request, response -> send(new Frame.AdminAnswer(response)));
       case Frame.Subscribe f -> {
         boolean isAccepted = subscription.subscribe(f.from());
-if (!isAccepted) {
+        if (!isAccepted) {
           throw f.unexpectedError();
         }
       }
@@ -96,8 +96,9 @@ if (!isAccepted) {
   }
 
   private void send(Frame frame) {
-    boolean isQueued = clients.reserve(this, FrameSizeEstimate.bytes(frame)) && outbox.add(frame);
-if (!isQueued) {
+    boolean isQueued =
+        clients.tryReserve(this, FrameSizeEstimate.bytes(frame)) && outbox.add(frame);
+    if (!isQueued) {
       close(); // the client sends requests, but does not read the responses
     }
     flushBatcher.frameAdded(transport);
@@ -124,7 +125,7 @@ if (!isQueued) {
 
   @Override
   public void reserve(long bytes) throws IOException {
-    if (!clients.reserve(this, bytes)) {
+    if (!clients.tryReserve(this, bytes)) {
       throw new IOException("no memory for a frame of " + bytes + " bytes");
     }
   }
@@ -139,9 +140,10 @@ if (!isQueued) {
    *
    * @return false if the connection is closed
    */
-  boolean addReservedBytes(long bytes) {
-    long before = reservedBytes.getAndUpdate(current -> current == CLOSED ? CLOSED : current + bytes);
-return before != CLOSED;
+  boolean tryAddReservedBytes(long bytes) {
+    long before =
+        reservedBytes.getAndUpdate(current -> current == CLOSED ? CLOSED : current + bytes);
+    return before != CLOSED;
   }
 
   /** Marks this client's memory counter as closed, and returns the bytes still reserved. */

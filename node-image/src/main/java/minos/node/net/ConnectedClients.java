@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /**
- * All connected clients, which share a connection limit and a memory limit. Above the connection limit, the client that has been idle longest is disconnected. Above the memory limit, the client that uses the most memory is disconnected.
+ * All connected clients, which share a connection limit and a memory limit. Above the connection
+ * limit, the client that has been idle longest is disconnected. Above the memory limit, the client
+ * that uses the most memory is disconnected.
  */
 public final class ConnectedClients {
   /** The total memory limit for large incoming frames and unsent responses. */
@@ -40,8 +42,8 @@ public final class ConnectedClients {
    *
    * @return false if this client was disconnected
    */
-  boolean reserve(ClientConnection client, long bytes) {
-    if (!client.addReservedBytes(bytes)) {
+  boolean tryReserve(ClientConnection client, long bytes) {
+    if (!client.tryAddReservedBytes(bytes)) {
       return false;
     }
     boolean staysConnected = true;
@@ -52,8 +54,8 @@ public final class ConnectedClients {
         return staysConnected;
       }
       if (largestConsumer.get() == client) {
-staysConnected = false;
-}
+        staysConnected = false;
+      }
       evict(largestConsumer.get());
       total = totalReserved.get();
     }
@@ -61,7 +63,7 @@ staysConnected = false;
   }
 
   void release(ClientConnection client, long bytes) {
-    if (client.addReservedBytes(-bytes)) {
+    if (client.tryAddReservedBytes(-bytes)) {
       totalReserved.addAndGet(-bytes);
     }
   }

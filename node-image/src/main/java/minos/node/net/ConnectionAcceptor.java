@@ -29,7 +29,8 @@ public final class ConnectionAcceptor {
   private static final int HELLO_TIMEOUT_MILLIS = 2000;
 
   /**
-   * The maximum number of peer connections. Servers outside the known membership may connect too, since they may have just joined the cluster.
+   * The maximum number of peer connections. Servers outside the known membership may connect too,
+   * since they may have just joined the cluster.
    */
   private static final int MAX_PEERS = 64;
 
@@ -65,7 +66,7 @@ public final class ConnectionAcceptor {
     this.log = new RateLimitedLogger(log);
     this.handshakes = new PendingHandshakes(self.name());
     this.clients = new ConnectedClients(maxClients);
-    this.thread = Thread.ofPlatform().name(self + "-listener").daemon().unstarted(this::run);
+    this.thread = Thread.ofPlatform().name(self + "-listener").daemon().unstarted(this::acceptLoop);
   }
 
   public void start() {
@@ -95,11 +96,11 @@ public final class ConnectionAcceptor {
     peers.values().forEach(InboundPeerConnection::close);
   }
 
-  private void run() {
+  private void acceptLoop() {
     while (!closed) {
       try {
         Socket accepted = socket.accept();
-        Thread.ofVirtual().name(self + "-connection").start(() -> serve(accepted));
+        Thread.ofVirtual().name(self + "-connection").start(() -> admitOrClose(accepted));
       } catch (IOException e) {
         if (!closed) {
           log.accept("could not accept a connection: " + e.getMessage());
@@ -118,13 +119,13 @@ public final class ConnectionAcceptor {
     }
   }
 
-  private void serve(Socket accepted) {
+  private void admitOrClose(Socket accepted) {
     boolean isAdmitted = false;
     try {
       handshakingSockets.add(accepted);
       if (!closed) {
         accepted.setTcpNoDelay(true);
-        handshake(accepted);
+        handshakeAndStart(accepted);
         isAdmitted = true;
       }
     } catch (MalformedBytesException | UntrustedPeerException e) {
@@ -143,7 +144,7 @@ public final class ConnectionAcceptor {
     log.accept("closed a connection from " + accepted.getInetAddress() + ": " + why);
   }
 
-  private void handshake(Socket accepted) throws IOException {
+  private void handshakeAndStart(Socket accepted) throws IOException {
     FrameStream stream;
     Frame.Hello hello;
     handshakes.add(accepted);
@@ -170,7 +171,7 @@ public final class ConnectionAcceptor {
       throw new MalformedBytesException("the first frame is not a hello");
     }
     boolean isForOtherServer = hello.to().isPresent() && !hello.to().get().equals(self);
-if (isForOtherServer) {
+    if (isForOtherServer) {
       throw new MalformedBytesException(
           "the connection is meant for " + hello.to().get() + ", but this server is " + self);
     }

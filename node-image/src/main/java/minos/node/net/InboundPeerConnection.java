@@ -16,7 +16,7 @@ final class InboundPeerConnection implements Transport.Receiver {
 
   private final Frame.Caller peer;
   private final InboundHandler handler;
-  private final AtomicBoolean detached;
+  private final AtomicBoolean detachedFromPeers;
   private final Consumer<String> log;
   private final Consumer<InboundPeerConnection> onClosed;
   private final Outbox pongs = new Outbox(/* maxFrames= */ 1, /* maxBytes= */ 1);
@@ -32,11 +32,11 @@ final class InboundPeerConnection implements Transport.Receiver {
       throws IOException {
     this.peer = peer;
     this.handler = handler;
-    this.detached = network.detached();
+    this.detachedFromPeers = network.detachedFromPeers();
     this.log = log;
     this.onClosed = onClosed;
     this.transport =
-        network.reactor().transportFor(stream, pongs, Frame.MAX_BYTES, IDLE_TIMEOUT_MILLIS, this);
+        network.reactor().newTransport(stream, pongs, Frame.MAX_BYTES, IDLE_TIMEOUT_MILLIS, this);
   }
 
   NodeId peer() {
@@ -48,17 +48,17 @@ final class InboundPeerConnection implements Transport.Receiver {
   }
 
   @Override
-  public void onFrame(Frame next) throws IOException {
-    if (detached.get()) {
+  public void onFrame(Frame received) throws IOException {
+    if (detachedFromPeers.get()) {
       throw new IOException("detached");
     }
-    if (next instanceof Frame.Peer frame) {
-      handler.onMessage(peer, frame);
-    } else if (next instanceof Frame.Ping) {
+    if (received instanceof Frame.Peer peerMessage) {
+      handler.onMessage(peer, peerMessage);
+    } else if (received instanceof Frame.Ping) {
       pongs.addDroppingOldest(new Frame.Pong());
       transport.flush();
     } else {
-      throw next.unexpectedError();
+      throw received.unexpectedError();
     }
   }
 

@@ -7,11 +7,11 @@ import minos.wire.TrafficCounters;
 /**
  * State shared by all inbound and outbound connections of one server.
  *
- * @param detached whether an operator has isolated the server from its peers, in both directions;
- *     clients still reach it
+ * @param detachedFromPeers whether an operator has isolated the server from its peers, in both
+ *     directions; clients still reach it
  */
 public record NetworkResources(
-    AtomicBoolean detached,
+    AtomicBoolean detachedFromPeers,
     Credentials credentials,
     TrafficCounters traffic,
     Reactor reactor,

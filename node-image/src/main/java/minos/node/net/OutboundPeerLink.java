@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * down; Raft resends them.
  *
  * <p>A broken network can leave a connection that looks alive while writes block for minutes. So
- * the link sends pings, and disconnects if they time out. Short, frequent connection attempts restore the link within a second after the network heals.
+ * the link sends pings, and disconnects if they time out. Short, frequent connection attempts
+ * restore the link within a second after the network heals.
  *
  * <p>The link's thread connects and pings; the thread that calls {@link #send} writes the message.
  */
@@ -47,8 +48,9 @@ public final class OutboundPeerLink {
   private volatile boolean closed;
   private volatile @Nullable Connection connection;
   private boolean disconnectLogged;
+
   /** Starts in the past, so that the rate limit lets the first disconnect be logged. */
-private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
+  private long lastDisconnectLogNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
 
   /**
    * Creates the link without starting it.
@@ -76,7 +78,7 @@ private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
   /** Sends a message without blocking. */
   public void send(Message message) {
     Connection current = connection;
-    if (!network.detached().get() && current != null) {
+    if (!network.detachedFromPeers().get() && current != null) {
       outbox.addDroppingOldest(new Frame.Peer(message));
       network.flushBatcher().frameAdded(current.transport);
     }
@@ -112,7 +114,7 @@ private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
   private void run() {
     try {
       while (!closed) {
-        String why = network.detached().get() ? "detached" : connectAndPing();
+        String why = network.detachedFromPeers().get() ? "detached" : connectAndPing();
         if (!closed) {
           logDisconnect(why);
           outbox.clear();
@@ -162,13 +164,13 @@ private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
       this.transport =
           network
               .reactor()
-              .transportFor(stream, outbox, Frame.MAX_HELLO_BYTES, PING_TIMEOUT_MILLIS, this);
+              .newTransport(stream, outbox, Frame.MAX_HELLO_BYTES, PING_TIMEOUT_MILLIS, this);
     }
 
     /** Sends pings until the connection fails, and returns the reason. */
     String pingUntilClosed() throws InterruptedException {
       transport.start();
-      while (!closed && !network.detached().get()) {
+      while (!closed && !network.detachedFromPeers().get()) {
         outbox.addDroppingOldest(new Frame.Ping());
         transport.flush();
         try {
@@ -189,7 +191,7 @@ private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
       }
       if (!receivedPong) {
         receivedPong = true;
-        reportConnected();
+        logConnected();
       }
     }
 
@@ -203,14 +205,14 @@ private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
 
   private synchronized void logDisconnect(String why) {
     long now = System.nanoTime();
-    if (!disconnectLogged && now - lastReportNanos > TimeUnit.SECONDS.toNanos(1)) {
+    if (!disconnectLogged && now - lastDisconnectLogNanos > TimeUnit.SECONDS.toNanos(1)) {
       log.accept("no connection to " + peer + " at " + address.get() + ": " + why);
       disconnectLogged = true;
-      lastReportNanos = now;
+      lastDisconnectLogNanos = now;
     }
   }
 
-  private synchronized void reportConnected() {
+  private synchronized void logConnected() {
     log.accept("connected to " + peer + " at " + address.get());
     disconnectLogged = false;
   }

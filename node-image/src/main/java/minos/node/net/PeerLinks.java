@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The outbound links to other members. A non-member that needs a reply also gets a link, until the
  * next membership change.
  *
- * <p>Each connection attempt looks up the peer's address again. It tries the local configuration first, since operators update it, then the membership, and last the peer's hello frame.
+ * <p>Each connection attempt looks up the peer's address again. It tries the local configuration
+ * first, since operators update it, then the membership, and last the peer's hello frame.
  *
  * <p>Thread-safe, except for {@link #send} and {@link #membershipChanged}.
  */
@@ -71,7 +72,7 @@ public final class PeerLinks {
   public void send(NodeId to, Message message) {
     OutboundPeerLink link = links.get(to);
     if (link == null) {
-      link = open(to);
+      link = openIfPossible(to);
     }
     if (link != null) {
       link.send(message);
@@ -99,7 +100,7 @@ public final class PeerLinks {
   }
 
   private void openOrWarn(NodeId id) {
-    OutboundPeerLink link = open(id);
+    OutboundPeerLink link = openIfPossible(id);
     if (link == null) {
       log.accept("the address of " + id + " is unknown; add it to --peers");
     }
@@ -122,7 +123,7 @@ public final class PeerLinks {
     }
   }
 
-  private synchronized @Nullable OutboundPeerLink open(NodeId peer) {
+  private synchronized @Nullable OutboundPeerLink openIfPossible(NodeId peer) {
     if (closed || addressOf(peer).isEmpty()) {
       return null;
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The connections that have not sent their hello frame yet. The whole handshake has a short
- * timeout. If too many connections are pending, the oldest is closed, so that new connections always get a
- * chance.
+ * timeout. If too many connections are pending, the oldest is closed, so that new connections
+ * always get a chance.
  */
 final class PendingHandshakes {
   static final int MAX_CONNECTIONS = 1024;
@@ -74,10 +74,11 @@ final class PendingHandshakes {
   }
 
   private boolean hasOldestTimedOut(long nowNanos) {
-return !arrivalNanos.isEmpty() && nowNanos - arrivalNanos.firstEntry().getValue() > HELLO_TIMEOUT_NANOS;
-}
+    return !arrivalNanos.isEmpty()
+        && nowNanos - arrivalNanos.firstEntry().getValue() > HELLO_TIMEOUT_NANOS;
+  }
 
-static void closeQuietly(Socket connection) {
+  static void closeQuietly(Socket connection) {
     try {
       connection.close();
     } catch (IOException e) {

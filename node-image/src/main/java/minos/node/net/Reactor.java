@@ -53,7 +53,7 @@ public final class Reactor implements Closeable {
    * @param maxFrameBytes longest frame to accept
    * @param idleTimeoutMillis closes the connection after this long without input
    */
-  Transport transportFor(
+  Transport newTransport(
       FrameStream stream,
       Outbox outbox,
       int maxFrameBytes,
@@ -61,7 +61,7 @@ public final class Reactor implements Closeable {
       Transport.Receiver receiver)
       throws IOException {
     boolean usesTls = stream.channel().isEmpty();
-if (usesTls) {
+    if (usesTls) {
       stream.setReadTimeout(idleTimeoutMillis);
       return new TlsTransport(stream, outbox, maxFrameBytes, receiver, afterReads);
     }
@@ -83,7 +83,8 @@ if (usesTls) {
   private void run() {
     try (selector) {
       while (!closing) {
-        int ignored = selector.select(key -> attachedTransport(key).onReady(buffer), IDLE_CHECK_MILLIS);
+        int ignored =
+            selector.select(key -> attachedTransport(key).onReady(buffer), IDLE_CHECK_MILLIS);
         registerAdded();
         afterReads.run();
         closeIdleConnections();

@@ -23,8 +23,8 @@ final class SubscriptionSender {
     /** The entries must be requested again, because the server was overloaded. */
     TO_ASK,
     /** The entries have been requested, and have not arrived yet. */
-ASKED,
-/** A batch is being written to the socket. */
+    ASKED,
+    /** A batch is being written to the socket. */
     WRITING,
     ENDED
   }
@@ -70,7 +70,7 @@ ASKED,
   private void requestEntries() {
     state = State.ASKED;
     boolean isAccepted = handler.watchEntries(nextIndex, onWatchResult);
-if (!isAccepted && state == State.ASKED) {
+    if (!isAccepted && state == State.ASKED) {
       state = State.TO_ASK;
     }
   }
@@ -104,7 +104,8 @@ if (!isAccepted && state == State.ASKED) {
   }
 
   /**
-   * Repeats a rejected request for entries, or ends a stalled subscription. Called for each incoming frame, such as a ping.
+   * Repeats a rejected request for entries, or ends a stalled subscription. Called for each
+   * incoming frame, such as a ping.
    *
    * @return false if even the SubscriptionEnded frame could not be written in time
    */
@@ -118,8 +119,9 @@ if (!isAccepted && state == State.ASKED) {
     } else if (state == State.WRITING && waitedNanos > WRITE_TIMEOUT_NANOS) {
       end(new SubscriptionEnd.TooSlow(nextIndex));
     }
-    boolean isEndFrameOverdue = state == State.ENDED && !endFrameWritten && waitedNanos > 2 * WRITE_TIMEOUT_NANOS;
-return !isEndFrameOverdue;
+    boolean isEndFrameOverdue =
+        state == State.ENDED && !endFrameWritten && waitedNanos > 2 * WRITE_TIMEOUT_NANOS;
+    return !isEndFrameOverdue;
   }
 
   /** Ends the subscription, because the connection is closed. */

@@ -55,34 +55,33 @@ final class ClientRequestHandler {
       callback.accept(new ClientResponse.Rejected(request.id(), /* leader= */ Optional.empty()));
       return Optional.empty();
     }
-    long number = pending.add(new PendingRequest(request, callback, predictReply(request)));
+    long requestNumber = pending.add(new PendingRequest(request, callback, predictReply(request)));
     return Optional.of(
         switch (request) {
           case ClientRequest.Propose(long ignored, Command command) ->
               new Event.Proposed(
-                  number, new TimestampedCommand(clock.timeAt(nowNanos), command).encode());
-          case ClientRequest.Read read -> new Event.ReadRequested(number, read.anywhere());
+                  requestNumber, new TimestampedCommand(clock.timeAt(nowNanos), command).encode());
+          case ClientRequest.Read read -> new Event.ReadRequested(requestNumber, read.anywhere());
           case ClientRequest.Administer(long ignored, ClusterAdminRequest adminRequest) ->
-              toEvent(number, adminRequest);
+              toEvent(requestNumber, adminRequest);
         });
   }
 
-  private static Event toEvent(long number, ClusterAdminRequest adminRequest) {
+  private static Event toEvent(long requestNumber, ClusterAdminRequest adminRequest) {
     return switch (adminRequest) {
-      case ClusterAdminRequest.Members() -> new Event.ReadRequested(number, false);
+      case ClusterAdminRequest.Members() ->
+          new Event.ReadRequested(requestNumber, /* allowsFollower= */ false);
       case ClusterAdminRequest.Change(MembershipChange change) ->
-          new Event.MembershipProposed(number, change);
+          new Event.MembershipProposed(requestNumber, change);
       case ClusterAdminRequest.Transfer(Optional<NodeId> target) ->
-          new Event.TransferRequested(number, target);
+          new Event.TransferRequested(requestNumber, target);
     };
   }
 
-  /**
-   * Predicts the reply to a command, for planted flaws that answer with a guess.
-   */
+  /** Predicts the reply to a command, for planted flaws that answer with a guess. */
   private Optional<Reply> predictReply(ClientRequest request) {
     boolean hasPlantedFlaw = !rules.stopsOnViolation();
-return hasPlantedFlaw && request instanceof ClientRequest.Propose(long ignored, Command command)
+    return hasPlantedFlaw && request instanceof ClientRequest.Propose(long ignored, Command command)
         ? state.machine().predictReply(command)
         : Optional.empty();
   }
@@ -103,7 +102,7 @@ return hasPlantedFlaw && request instanceof ClientRequest.Propose(long ignored, 
   }
 
   /** Answers the reads whose index was applied; the state machine must be available. */
-  void answerReads() {
+  void serveDueReads() {
     waitingReads.removeIf(read -> {
       boolean due = read.readIndex() <= state.lastApplied();
       if (due) {
@@ -121,14 +120,14 @@ return hasPlantedFlaw && request instanceof ClientRequest.Propose(long ignored, 
       Reply reply = state.machine().query(query);
       pending.answer(read.request(), waiting -> new ClientResponse.Answered(id, reply));
     } else { // the only other read is the admin request for the members
-answerAdminOk(read.request());
+      answerAdminOk(read.request());
     }
   }
 
   // Answers
 
-  void onExecuted(long number, Reply reply) {
-    pending.answer(number, waiting -> waiting.successResponse(reply, rules));
+  void onExecuted(long requestNumber, Reply reply) {
+    pending.answer(requestNumber, waiting -> waiting.successResponse(reply, rules));
   }
 
   /**
@@ -136,19 +135,19 @@ answerAdminOk(read.request());
    *
    * @param response builds the response from the client's request id
    */
-  void answer(long number, LongFunction<ClientResponse> response) {
-    pending.answer(number, waiting -> response.apply(waiting.request().id()));
+  void answer(long requestNumber, LongFunction<ClientResponse> response) {
+    pending.answer(requestNumber, waiting -> response.apply(waiting.request().id()));
   }
 
   /** Reports to the client that the outcome of the request is unknown. */
-  void answerUnknown(long number, Optional<NodeId> leader) {
-    pending.answer(number, waiting -> waiting.abandonedResponse(leader, rules));
+  void answerUnknown(long requestNumber, Optional<NodeId> leader) {
+    pending.answer(requestNumber, waiting -> waiting.abandonedResponse(leader, rules));
   }
 
   /** Answers a successful admin request with the cluster's current state. */
-  void answerAdminOk(long number) {
+  void answerAdminOk(long requestNumber) {
     RaftCore.Status status = core.status();
     ClusterView cluster = new ClusterView(status.leader(), status.term(), status.membership());
-    answer(number, id -> new ClientResponse.Administered(id, cluster));
+    answer(requestNumber, id -> new ClientResponse.Administered(id, cluster));
   }
 }

@@ -1,7 +1,9 @@
 package minos.node.replica;
 
 /**
- * The clock for session expiry: the latest timestamp in the log, plus the local monotonic time that has passed since then. The clock starts at 0 with a new log, and pauses only while there is no leader.
+ * The clock for session expiry: the latest timestamp in the log, plus the local monotonic time that
+ * has passed since then. The clock starts at 0 with a new log, and pauses only while there is no
+ * leader.
  */
 final class ClusterClock {
   private final int speedFactor;
@@ -23,7 +25,7 @@ final class ClusterClock {
   }
 
   /** Moves the clock forward to the timestamp of a command in the log; never moves it back. */
-  void advanceTo(long timeNanos, long nowNanos) {
-    offsetNanos = Math.max(offsetNanos, timeNanos - nowNanos * speedFactor);
+  void advanceTo(long timestampNanos, long nowNanos) {
+    offsetNanos = Math.max(offsetNanos, timestampNanos - nowNanos * speedFactor);
   }
 }

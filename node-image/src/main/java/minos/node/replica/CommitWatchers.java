@@ -8,7 +8,8 @@ import minos.raft.Entry;
 import minos.raft.RaftCore;
 
 /**
- * The subscribers waiting for newly committed entries. A subscriber gets one response per request and must then ask again, which gives backpressure.
+ * The subscribers waiting for newly committed entries. A subscriber gets one response per request
+ * and must then ask again, which gives backpressure.
  */
 public final class CommitWatchers {
   /** The maximum size of the entries in one answer, unless a single entry is larger. */

@@ -32,7 +32,7 @@ final class MessagesAwaitingDisk {
    *
    * @return whether the number is higher than before
    */
-  boolean release(long writeNumber) {
+  boolean releaseUpTo(long writeNumber) {
     if (writeNumber <= lastDurableWrite) {
       return false;
     }

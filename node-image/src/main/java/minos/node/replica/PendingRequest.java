@@ -18,14 +18,15 @@ record PendingRequest(
 
   ClientResponse successResponse(Reply reply, RaftRules rules) {
     boolean isMispredicted = predictedReply.isPresent() && !predictedReply.get().equals(reply);
-Reply sentReply = isMispredicted && !rules.answersWhatWasExecuted() ? predictedReply.get() : reply;
+    Reply sentReply =
+        isMispredicted && !rules.answersWhatWasExecuted() ? predictedReply.get() : reply;
     return new ClientResponse.Answered(request.id(), sentReply);
   }
 
   ClientResponse abandonedResponse(Optional<NodeId> leader, RaftRules rules) {
     if (predictedReply.isPresent() && rules.reportsSuccessWhenDeposed()) {
-return new ClientResponse.Answered(request.id(), predictedReply.get());
-}
-return new ClientResponse.Indeterminate(request.id(), leader);
+      return new ClientResponse.Answered(request.id(), predictedReply.get());
+    }
+    return new ClientResponse.Indeterminate(request.id(), leader);
   }
 }

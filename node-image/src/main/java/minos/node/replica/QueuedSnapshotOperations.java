@@ -147,10 +147,10 @@ public final class QueuedSnapshotOperations {
   }
 
   private boolean isNewest(SnapshotMetadata metadata) {
-return store.newest().isPresent() && store.newest().get().metadata().equals(metadata);
-}
+    return store.newest().isPresent() && store.newest().get().metadata().equals(metadata);
+  }
 
-/** The message with the requested chunk. */
+  /** The message with the requested chunk. */
   private static Message installRequest(Effect.SendChunk effect, SnapshotFile file)
       throws IOException {
     Payload bytes = new Payload(file.read(effect.offset(), effect.maxBytes()));
@@ -182,14 +182,14 @@ return store.newest().isPresent() && store.newest().get().metadata().equals(meta
   private Event.SnapshotEvent storeChunk(SnapshotMetadata metadata, SnapshotChunk chunk)
       throws IOException {
     long nextOffset = store.storeChunk(chunk.offset(), chunk.bytes().bytes());
-    boolean isComplete = nextOffset == chunk.end() && chunk.last();
-if (!isComplete) {
+    boolean isComplete = nextOffset == chunk.endOffset() && chunk.last();
+    if (!isComplete) {
       return new Event.ChunkStored(metadata.last(), nextOffset);
     }
     boolean isValid = store.finishReceived(metadata);
-return isValid
-? new Event.SnapshotReceived(metadata, nextOffset)
-: new Event.ChunkStored(metadata.last(), 0); // the leader must start over at offset 0
+    return isValid
+        ? new Event.SnapshotReceived(metadata, nextOffset)
+        : new Event.ChunkStored(metadata.last(), 0); // the leader must start over at offset 0
   }
 
   /** Loads the state machine of a durable snapshot; then calls {@link Replica#onSnapshotLoaded}. */

@@ -21,8 +21,10 @@ import minos.raft.RaftCore;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Connects a server's Raft core with its state machine. Executes the core's effects, and holds pending messages, entries and client requests ({@link ClientRequestHandler}). It uses no threads, clocks, sockets or files itself: it passes such effects to its {@link ReplicaEnvironment} in order. Not
- * thread-safe.
+ * Connects a server's Raft core with its state machine. Executes the core's effects, and holds
+ * pending messages, entries and client requests ({@link ClientRequestHandler}). It uses no threads,
+ * clocks, sockets or files itself: it passes such effects to its {@link ReplicaEnvironment} in
+ * order. Not thread-safe.
  */
 public final class Replica {
   /** The maximum number of pending requests; further ones are rejected at once. */
@@ -117,8 +119,8 @@ public final class Replica {
 
   /** Called when all writes up to this number are durable. */
   public void onPersisted(long writeNumber) {
-    boolean isNewlyDurable = heldMessages.release(writeNumber);
-if (isNewlyDurable) {
+    boolean isNewlyDurable = heldMessages.releaseUpTo(writeNumber);
+    if (isNewlyDurable) {
       step(new Event.Persisted(writeNumber));
     }
   }
@@ -160,11 +162,11 @@ if (isNewlyDurable) {
    * A range of log entries, committed or not.
    *
    * @param from the first index; clamped to the start of the log
-   * @param max the maximum entry count
+   * @param maxCount the maximum entry count
    */
-  public List<Entry> entries(long from, int max) {
+  public List<Entry> entries(long from, int maxCount) {
     List<Entry> entries = core.entries(Math.max(from, core.firstIndex()), MAX_ENTRIES_BYTES);
-    return entries.subList(0, Math.clamp(max, 0, entries.size()));
+    return entries.subList(0, Math.clamp(maxCount, 0, entries.size()));
   }
 
   public RaftCore.Status status() {
@@ -200,12 +202,12 @@ if (isNewlyDurable) {
       runEffect(postponedEffects.removeFirst());
     }
     if (isStateReady()) {
-      serveReads();
+      serveWatchersAndReads();
     }
   }
 
   /** Whether there are committed entries that are not applied yet. */
-  public boolean hasUnapplied() {
+  public boolean hasUnappliedEntries() {
     return !postponedEffects.isEmpty();
   }
 
@@ -232,7 +234,7 @@ if (isNewlyDurable) {
     }
     boolean needsStateMachine =
         effect instanceof Effect.Apply || effect instanceof Effect.TakeSnapshot;
-    if (needsStateMachine && (hasUnapplied() || !isStateReady())) {
+    if (needsStateMachine && (hasUnappliedEntries() || !isStateReady())) {
       postponedEffects.addLast(effect);
     } else {
       runEffect(effect);
@@ -252,14 +254,15 @@ if (isNewlyDurable) {
       case Effect.Compact compact -> environment.compact(compact.upTo());
       case Effect.ResetLog reset -> environment.resetLog(reset.newBase());
       case Effect.ServeRead read -> requests.serveOrQueue(read, isStateReady());
-      case Effect.Reject(long number, Optional<NodeId> leader) ->
-          requests.answer(number, id -> new ClientResponse.Rejected(id, leader));
-      case Effect.NoSpace(long number) -> requests.answer(number, ClientResponse.NoSpace::new);
-      case Effect.Abandon(long number, Optional<NodeId> leader) ->
-          requests.answerUnknown(number, leader);
-      case Effect.Confirm(long number) -> requests.answerAdminOk(number);
-      case Effect.Decline(long number, String why) ->
-          requests.answer(number, id -> new ClientResponse.Declined(id, why));
+      case Effect.Reject(long requestNumber, Optional<NodeId> leader) ->
+          requests.answer(requestNumber, id -> new ClientResponse.Rejected(id, leader));
+      case Effect.NoSpace(long requestNumber) ->
+          requests.answer(requestNumber, ClientResponse.NoSpace::new);
+      case Effect.Abandon(long requestNumber, Optional<NodeId> leader) ->
+          requests.answerUnknown(requestNumber, leader);
+      case Effect.Confirm(long requestNumber) -> requests.answerAdminOk(requestNumber);
+      case Effect.Decline(long requestNumber, String why) ->
+          requests.answer(requestNumber, id -> new ClientResponse.Declined(id, why));
       case Effect.MembershipChanged(Membership membership) ->
           environment.membershipChanged(membership);
       case Effect.RoleChanged transition -> environment.roleChanged(transition);
@@ -276,15 +279,15 @@ if (isNewlyDurable) {
 
   private void apply(Effect.Apply apply) {
     Optional<Reply> result = state.apply(apply.entry(), nowNanos);
-    result.ifPresent(
-        reply -> apply.request().ifPresent(number -> requests.onExecuted(number, reply)));
+    result.ifPresent(reply ->
+        apply.request().ifPresent(requestNumber -> requests.onExecuted(requestNumber, reply)));
     listener.applied(apply.entry(), result);
     state.machine().drainExpiredSessions().forEach(listener::sessionExpired);
-    serveReads();
+    serveWatchersAndReads();
   }
 
-  private void serveReads() {
+  private void serveWatchersAndReads() {
     watchers.onApplied(state.lastApplied());
-    requests.answerReads();
+    requests.serveDueReads();
   }
 }

@@ -17,7 +17,10 @@ final class SnapshotInProgress {
   private Optional<SnapshotEncoder> encoder = Optional.empty();
   private Optional<SnapshotMetadata> metadata = Optional.empty();
 
-  /** The incoming snapshot that last failed; its failure is reported once, however often the leader retries. */
+  /**
+   * The incoming snapshot that last failed; its failure is reported once, however often the leader
+   * retries.
+   */
   private Optional<EntryId> lastReportedFailure = Optional.empty();
 
   SnapshotInProgress(ReplicaEnvironment environment, ReplicaListener listener) {
@@ -33,15 +36,15 @@ final class SnapshotInProgress {
 
   void writeNextChunk() {
     if (encoder.isEmpty()) {
-return;
-}
-Optional<byte[]> chunk = encoder.get().nextChunk(CHUNK_BYTES);
-if (chunk.isPresent()) {
-environment.snapshots().append(chunk.get());
-} else {
-encoder = Optional.empty();
-environment.snapshots().finish();
-}
+      return;
+    }
+    Optional<byte[]> chunk = encoder.get().nextChunk(CHUNK_BYTES);
+    if (chunk.isPresent()) {
+      environment.snapshots().append(chunk.get());
+    } else {
+      encoder = Optional.empty();
+      environment.snapshots().finish();
+    }
   }
 
   boolean isActive() {

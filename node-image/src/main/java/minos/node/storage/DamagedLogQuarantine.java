@@ -7,7 +7,9 @@ import minos.disk.Disk;
 /**
  * Moves the damaged part of a log aside, so that the server can continue with the rest. The lost
  * entries may have been acknowledged, so this class first writes a damage marker with the term to
- * the {@link TermAndVoteFile}; see {@link minos.raft.StorageRules#mayVoteWith}. It also increments the term. That deposes the current leader, which might still count on this server's copy of those entries.
+ * the {@link TermAndVoteFile}; see {@link minos.raft.StorageRules#mayVoteWith}. It also increments
+ * the term. That deposes the current leader, which might still count on this server's copy of those
+ * entries.
  *
  * <p>If power fails midway, the next start finds the damage again or treats it as a torn write. The
  * marker survives either way.
@@ -23,10 +25,11 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
   String quarantine(LogReader.ScanResult scanResult, SortedMap<Long, String> segmentNames)
       throws IOException {
     long lastSegment = scanResult.lastReadableSegment();
-    long oldest = voteFile.latestSlot().extent().firstSegment();
+    long firstSegment = voteFile.latestSlot().extent().firstSegment();
     String prefix =
         voteFile.recordDamage(
-            new TermAndVoteFile.Extent(oldest, lastSegment, scanResult.rebuilder().batchCount()));
+            new TermAndVoteFile.Extent(
+                firstSegment, lastSegment, scanResult.rebuilder().batchCount()));
     for (String name : segmentNames.tailMap(lastSegment + 1).reversed().values()) {
       disk.rename(name, prefix + name);
       disk.fsyncFolder();

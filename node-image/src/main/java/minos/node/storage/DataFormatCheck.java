@@ -38,11 +38,13 @@ public final class DataFormatCheck {
   }
 
   /** Reads the file's header only for the exception that an unknown version causes. */
-private static void requireSupported(String name, Disk.File file) throws IOException {
+  private static void requireSupported(String name, Disk.File file) throws IOException {
     switch (name) {
       case TermAndVoteFile.FILE -> {
-        Optional<TermAndVoteFile.Slot> unusedFirst = TermAndVoteFile.read(file, /* slotIndex= */ 0);
-        Optional<TermAndVoteFile.Slot> unusedSecond = TermAndVoteFile.read(file, /* slotIndex= */ 1);
+        Optional<TermAndVoteFile.Slot> unusedFirst =
+            TermAndVoteFile.readSlot(file, /* slotIndex= */ 0);
+        Optional<TermAndVoteFile.Slot> unusedSecond =
+            TermAndVoteFile.readSlot(file, /* slotIndex= */ 1);
       }
       case IdentityFile.FILE -> IdentityFile.requireSupported(file);
       default -> {

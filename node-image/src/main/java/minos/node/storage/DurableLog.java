@@ -70,7 +70,7 @@ public final class DurableLog implements AutoCloseable {
             Math.min(MAX_BUFFER_BYTES, settings.segmentBytes()),
             recovery.file(),
             recovery.file().size(),
-            recovery.end(),
+            recovery.endOffset(),
             rebuilder.lastBatchChecksum());
   }
 
@@ -102,7 +102,8 @@ public final class DurableLog implements AutoCloseable {
 
   private RecoveredState recoveredState(List<Entry> entries) {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    return new RecoveredState(slot.termAndVote(), /* snapshot= */ Optional.empty(), entries, slot.damagedInTerm());
+    return new RecoveredState(
+        slot.termAndVote(), /* snapshot= */ Optional.empty(), entries, slot.damagedInTerm());
   }
 
   /**
@@ -139,7 +140,7 @@ public final class DurableLog implements AutoCloseable {
   }
 
   /** Marks the log as failed; the caller clears the mark once its writes have succeeded. */
-private void beginWriting() throws IOException {
+  private void beginWriting() throws IOException {
     if (failed) {
       throw new IOException(
           LogSegments.fileName(manifest.newest().number())
@@ -185,7 +186,7 @@ private void beginWriting() throws IOException {
     long recordBytes = staged.stream().mapToLong(LogRecord::sizeBytes).sum();
     long bytes = recordBytes + LogRecord.BATCH_END_BYTES;
     if (!appender.hasSpaceFor(bytes)) {
-      beginSegment(false, manifest.lastEntry(), appender.lastChecksum(), bytes);
+      beginSegment(/* resetsLog= */ false, manifest.lastEntry(), appender.lastChecksum(), bytes);
     }
     staged.add(manifest.batchTrailer(appender.endOffset(), recordBytes));
     for (LogRecord record : staged) {
@@ -227,7 +228,8 @@ private void beginWriting() throws IOException {
   /**
    * Preallocates the next segment, which can be slow. May run concurrently with {@link #commit}.
    *
-   * @param betweenChunks runs after each chunk of the file is written, so that the disk can serve other writes
+   * @param betweenChunks runs after each chunk of the file is written, so that the disk can serve
+   *     other writes
    * @return an error if the disk is full; the current segment stays usable
    * @throws IOException if an fsync fails; do not retry
    */
@@ -272,7 +274,7 @@ private void beginWriting() throws IOException {
   /** Starts a self-contained segment, and returns the earlier segments, which are now obsolete. */
   private List<SegmentHeader> beginResetSegment(EntryId newBase) throws IOException {
     int checksumSeed = (int) manifest.newest().folderId(); // no earlier record to chain from
-beginSegment(true, newBase, checksumSeed, /* requiredBytes= */ 0);
+    beginSegment(/* resetsLog= */ true, newBase, checksumSeed, /* requiredBytes= */ 0);
     return manifest.resetTo(newBase);
   }
 
@@ -284,15 +286,15 @@ beginSegment(true, newBase, checksumSeed, /* requiredBytes= */ 0);
    * @return the remaining state
    */
   RecoveredState recoverWithoutSnapshot(RecoveredState state) throws IOException {
-    String prefix = voteFile.recordDamage(manifest.extent());
+    String quarantinePrefix = voteFile.recordDamage(manifest.extent());
     boolean startsAtFirstIndex = base.equals(EntryId.NONE);
-if (startsAtFirstIndex) {
+    if (startsAtFirstIndex) {
       return recoveredState(state.log());
     }
     List<SegmentHeader> obsoleteSegments = beginResetSegment(EntryId.NONE);
     persistExtent();
     for (SegmentHeader header : obsoleteSegments) {
-      segments.quarantine(header.number(), prefix);
+      segments.quarantine(header.number(), quarantinePrefix);
     }
     return recoveredState(List.of());
   }
@@ -300,10 +302,10 @@ if (startsAtFirstIndex) {
   /** Closes the log and records its length, so that the next start notices missing entries. */
   @Override
   public void close() throws IOException {
-    try (TermAndVoteFile ballotFile = voteFile) {
+    try (TermAndVoteFile closingVoteFile = voteFile) {
       if (!failed) {
         persistExtent();
-        ballotFile.fsync();
+        closingVoteFile.fsync();
       }
     } finally {
       appender.close();

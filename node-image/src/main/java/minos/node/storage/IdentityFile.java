@@ -18,7 +18,8 @@ public final class IdentityFile {
   private static final int FILE_BYTES = 12;
 
   /**
-   * The magic number with which a future version of this file would begin, as a {@link VersionedBlock}. Version 1, which this build writes, has only the incarnation and its checksum.
+   * The magic number with which a future version of this file would begin, as a {@link
+   * VersionedBlock}. Version 1, which this build writes, has only the incarnation and its checksum.
    */
   private static final long MAGIC = 0x4d494e4f5349444eL; // "MINOSIDN"
 
@@ -54,8 +55,9 @@ public final class IdentityFile {
    * @throws UnsupportedFormatException if the file is intact but has another version
    */
   static void requireSupported(Disk.File file) throws IOException {
-    boolean mayBeVersionedBlock = file.size() > FILE_BYTES && file.size() <= VolatileDisk.SECTOR_BYTES;
-if (mayBeVersionedBlock) {
+    boolean mayBeVersionedBlock =
+        file.size() > FILE_BYTES && file.size() <= VolatileDisk.SECTOR_BYTES;
+    if (mayBeVersionedBlock) {
       Optional<ByteBuffer> ignored =
           VersionedBlock.verifyAndRead(FILE, file.read(0, (int) file.size()), MAGIC, VERSION);
     }
@@ -71,8 +73,6 @@ if (mayBeVersionedBlock) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     long incarnation = buffer.getLong();
     boolean isIntact = buffer.getInt() == VersionedBlock.checksum(bytes, Long.BYTES);
-return isIntact && incarnation != Member.UNKNOWN
-        ? Optional.of(incarnation)
-        : Optional.empty();
+    return isIntact && incarnation != Member.UNKNOWN ? Optional.of(incarnation) : Optional.empty();
   }
 }

@@ -21,7 +21,8 @@ final class LogReader {
   /**
    * Creates a reader.
    *
-   * @param slot the content of the term-and-vote file, whose extent says which segments and how many batches (one per fsync) must exist
+   * @param slot the content of the term-and-vote file, whose extent says which segments and how
+   *     many batches (one per fsync) must exist
    */
   LogReader(Disk disk, TermAndVoteFile.Slot slot, StorageRules rules) {
     this.disk = disk;
@@ -35,7 +36,8 @@ final class LogReader {
    * @param headers the headers of the fully or partly intact segments, in order
    * @param intactEnd the end offset of the last segment's intact part
    * @param nonZeroEnd the offset after that segment's last non-zero byte
-   * @param damage the corruption that ended the scan, if any; unlike a torn write, it may have hit acknowledged entries
+   * @param damage the corruption that ended the scan, if any; unlike a torn write, it may have hit
+   *     acknowledged entries
    */
   record ScanResult(
       LogRebuilder rebuilder,
@@ -44,15 +46,15 @@ final class LogReader {
       long nonZeroEnd,
       Optional<LogCorruptedException> damage) {
 
-/** The number of the last fully or partly intact segment; 0 if there is none. */
-long lastReadableSegment() {
-return headers.isEmpty() ? 0 : headers.getLast().number();
-}
+    /** The number of the last fully or partly intact segment; 0 if there is none. */
+    long lastReadableSegment() {
+      return headers.isEmpty() ? 0 : headers.getLast().number();
+    }
 
-boolean hasBytesAfterIntactPart() {
-return nonZeroEnd > intactEnd;
-}
-}
+    boolean hasBytesAfterIntactPart() {
+      return nonZeroEnd > intactEnd;
+    }
+  }
 
   /**
    * Reads the segments in order, up to the first damage.
@@ -75,11 +77,12 @@ return nonZeroEnd > intactEnd;
   private void readSegment(long number, String name, SortedMap<Long, String> segmentNames)
       throws IOException {
     if (!segmentNames.containsKey(number)) {
-      throw new LogCorruptedException(name, /* offset= */ 0, "the file is missing, but a later one exists");
+      throw new LogCorruptedException(
+          name, /* offset= */ 0, "the file is missing, but a later one exists");
     }
     try (Disk.File file = disk.open(name)) {
       SegmentHeader header = readHeader(file, number, name);
-linkSegment(header, name);
+      startOrContinueLogWith(header, name);
       headers.add(header);
       SegmentReader reader = new SegmentReader(name, file, header, rebuilder, rules);
       try {
@@ -93,7 +96,7 @@ linkSegment(header, name);
       }
     }
     boolean endsWithTornWrite = nonZeroEnd > intactEnd;
-if (endsWithTornWrite && number < segmentNames.lastKey()) {
+    if (endsWithTornWrite && number < segmentNames.lastKey()) {
       throw new LogCorruptedException(
           name, intactEnd, "incomplete batch that is not at the end of the log");
     }
@@ -122,11 +125,11 @@ if (endsWithTornWrite && number < segmentNames.lastKey()) {
     return header;
   }
 
-  private void linkSegment(SegmentHeader header, String name)
+  private void startOrContinueLogWith(SegmentHeader header, String name)
       throws LogCorruptedException {
     if (headers.isEmpty()) {
       rebuilder.startAt(header);
-return;
+      return;
     }
     Optional<String> mismatch = rebuilder.whyNotContiguous(header);
     if (mismatch.isPresent()) {
@@ -141,12 +144,12 @@ return;
       throw new LogCorruptedException(
           LogSegments.fileName(slot.extent().lastSegment()), 0, "the file is missing");
     }
-    if (rebuilder.batchCount() < slot.extent().batches()) {
+    if (rebuilder.batchCount() < slot.extent().batchCount()) {
       throw new LogCorruptedException(
           LogSegments.fileName(segmentNames.lastKey()),
           intactEnd,
           "the log ends with batch %s, but batch %s was already fsynced"
-              .formatted(rebuilder.batchCount(), slot.extent().batches()));
+              .formatted(rebuilder.batchCount(), slot.extent().batchCount()));
     }
   }
 }

@@ -16,9 +16,9 @@ import minos.raft.Payload;
 final class LogRebuilder {
   private static final long NO_TRUNCATION = Long.MAX_VALUE;
 
-private EntryId base = EntryId.NONE;
+  private EntryId base = EntryId.NONE;
   private final List<Entry> entries = new ArrayList<>();
-  private final NavigableMap<Long, Long> truncations = new TreeMap<>();
+  private final NavigableMap<Long, Long> lowestTruncationBySegment = new TreeMap<>();
   private long segmentNumber;
   private long batchCount;
   private int batchChecksum;
@@ -105,7 +105,7 @@ private EntryId base = EntryId.NONE;
           "truncation at index " + index + " of entries " + base.index() + " to " + last.index());
     }
     boolean keepsPartOfOpenBatch = !appended.isEmpty() && index > appended.getFirst().index();
-if (keepsPartOfOpenBatch) {
+    if (keepsPartOfOpenBatch) {
       appended.subList((int) (index - appended.getFirst().index()), appended.size()).clear();
     } else {
       appended.clear();
@@ -114,16 +114,16 @@ if (keepsPartOfOpenBatch) {
     return Optional.empty();
   }
 
-  private Optional<String> endBatch(long number) {
-    if (number != batchCount + 1) {
-      return Optional.of("batch " + number + " where " + (batchCount + 1) + " is expected");
+  private Optional<String> endBatch(long batchNumber) {
+    if (batchNumber != batchCount + 1) {
+      return Optional.of("batch " + batchNumber + " where " + (batchCount + 1) + " is expected");
     }
     if (truncateFrom != NO_TRUNCATION) {
       entries.subList(listIndex(truncateFrom), entries.size()).clear();
-      truncations.merge(segmentNumber, truncateFrom, Math::min);
+      lowestTruncationBySegment.merge(segmentNumber, truncateFrom, Math::min);
     }
     entries.addAll(appended);
-    batchCount = number;
+    batchCount = batchNumber;
     batchChecksum = recordChecksum;
     discardOpenBatch();
     return Optional.empty();
@@ -159,8 +159,8 @@ if (keepsPartOfOpenBatch) {
   }
 
   /** Maps each segment number to the lowest index that the segment truncates. */
-  NavigableMap<Long, Long> truncations() {
-    return truncations;
+  NavigableMap<Long, Long> lowestTruncationBySegment() {
+    return lowestTruncationBySegment;
   }
 
   long batchCount() {

@@ -22,18 +22,18 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   static final int MAX_PAYLOAD_BYTES = 17 << 20;
 
   /** Every record is padded to a multiple of this size. */
-static final int ALIGNMENT_BYTES = 8;
+  static final int ALIGNMENT_BYTES = 8;
 
-/** The kind is stored in this many low bits of a long, and the term in the other bits. */
-private static final int KIND_BITS = 8;
+  /** The kind is stored in this many low bits of a long, and the term in the other bits. */
+  private static final int KIND_BITS = 8;
 
-private static final int TRAILER_CHECKSUM_BYTES = 4;
+  private static final int TRAILER_CHECKSUM_BYTES = 4;
 
   /** The size of the record that ends a batch (its trailer), with its padding. */
   static final int BATCH_END_BYTES = HEADER_BYTES + ALIGNMENT_BYTES;
 
   private static final int CHECKSUM_OFFSET = 4;
-  private static final int KIND_OFFSET = 8;
+  private static final int TERM_AND_KIND_OFFSET = 8;
   private static final int INDEX_OFFSET = 16;
 
   /** The kinds of records, with their numbers in the file. */
@@ -79,12 +79,13 @@ private static final int TRAILER_CHECKSUM_BYTES = 4;
   /**
    * Creates the trailer record of a batch.
    *
-   * @param end the offset of the trailer itself
+   * @param trailerOffset the offset of the trailer itself
    */
-  static LogRecord batchEnd(SegmentHeader segment, long batchNumber, long batchStart, long end) {
+  static LogRecord batchEnd(
+      SegmentHeader segment, long batchNumber, long batchStart, long trailerOffset) {
     byte[] trailerChecksum =
         ByteBuffer.allocate(TRAILER_CHECKSUM_BYTES)
-            .putInt(segment.trailerChecksum(batchNumber, batchStart, end))
+            .putInt(segment.trailerChecksum(batchNumber, batchStart, trailerOffset))
             .array();
     return new LogRecord(Kind.BATCH_END, batchNumber, batchStart, trailerChecksum);
   }
@@ -134,7 +135,7 @@ private static final int TRAILER_CHECKSUM_BYTES = 4;
 
   /** The record's kind code, even if this build does not know it. */
   static long kindCode(ByteBuffer buffer, int at) {
-    return buffer.getLong(at + KIND_OFFSET) & 0xff;
+    return buffer.getLong(at + TERM_AND_KIND_OFFSET) & 0xff;
   }
 
   static Optional<Kind> kind(ByteBuffer buffer, int at) {
@@ -142,7 +143,7 @@ private static final int TRAILER_CHECKSUM_BYTES = 4;
   }
 
   static long term(ByteBuffer buffer, int at) {
-    return buffer.getLong(at + KIND_OFFSET) >>> KIND_BITS;
+    return buffer.getLong(at + TERM_AND_KIND_OFFSET) >>> KIND_BITS;
   }
 
   static long index(ByteBuffer buffer, int at) {

@@ -23,14 +23,14 @@ record LogRecovery(
    *
    * @param headers the headers of the segments in use, in order; never empty
    * @param file the last segment
-   * @param end the offset of the next batch in that file
+   * @param endOffset the offset of the next batch in that file
    */
   record RecoveredLog(
       TermAndVoteFile voteFile,
       LogRebuilder rebuilder,
       List<SegmentHeader> headers,
       Disk.File file,
-      long end) {}
+      long endOffset) {}
 
   RecoveredLog recover() throws IOException {
     if (disk.names().contains(LEGACY_FILE)) {
@@ -42,7 +42,7 @@ record LogRecovery(
     disk.delete(LogSegments.SPARE_FILE);
     disk.delete(LogSegments.TEMP_FILE);
     TermAndVoteFile voteFile = openOrCreateVoteFile();
-    SortedMap<Long, String> segmentNames = segments.list();
+    SortedMap<Long, String> segmentNames = segments.namesByNumber();
     segments.setNextNumber(segmentNames.isEmpty() ? 1 : segmentNames.lastKey() + 1);
     if (segmentNames.isEmpty()) {
       return startEmpty(voteFile);
@@ -55,7 +55,7 @@ record LogRecovery(
     TermAndVoteFile voteFile;
     if (disk.names().contains(TermAndVoteFile.FILE)) {
       voteFile = TermAndVoteFile.open(disk, logger);
-    } else if (segments.list().isEmpty()) {
+    } else if (segments.namesByNumber().isEmpty()) {
       voteFile = TermAndVoteFile.create(disk, settings.owner(), settings.folderId());
     } else {
       throw new LogCorruptedException(
@@ -73,7 +73,7 @@ record LogRecovery(
   private RecoveredLog startEmpty(TermAndVoteFile voteFile) throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
     boolean hadSegments = slot.extent().lastSegment() > 0;
-if (hadSegments) {
+    if (hadSegments) {
       throw new LogCorruptedException(
           LogSegments.fileName(slot.extent().lastSegment()),
           0,
@@ -84,8 +84,15 @@ if (hadSegments) {
 
   private static SegmentHeader firstHeader(TermAndVoteFile.Slot slot) {
     int checksumSeed = (int) slot.folderId(); // no earlier record to chain from
-return new SegmentHeader(
-slot.folderId(), slot.owner(), /* number= */ 1, true, EntryId.NONE, /* priorBatches= */ 0, checksumSeed, /* fileBytes= */ 0);
+    return new SegmentHeader(
+        slot.folderId(),
+        slot.owner(),
+        /* number= */ 1,
+        /* resetsLog= */ true,
+        EntryId.NONE,
+        /* priorBatches= */ 0,
+        checksumSeed,
+        /* fileBytes= */ 0);
   }
 
   private RecoveredLog createFirstSegment(TermAndVoteFile voteFile, SegmentHeader header)
@@ -100,21 +107,24 @@ slot.folderId(), slot.owner(), /* number= */ 1, true, EntryId.NONE, /* priorBatc
     return new RecoveredLog(voteFile, rebuilder, List.of(header), file, SegmentHeader.BYTES);
   }
 
-  /** Removes the obsolete segments that a crash left behind: those before the recorded first segment, and those before a segment that resets the log. */
+  /**
+   * Removes the obsolete segments that a crash left behind: those before the recorded first
+   * segment, and those before a segment that resets the log.
+   */
   private void dropObsoleteSegments(SortedMap<Long, String> segmentNames, TermAndVoteFile voteFile)
       throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    long oldest = slot.extent().firstSegment();
-    for (var segment : segmentNames.tailMap(oldest + 1).entrySet()) {
+    long firstInUse = slot.extent().firstSegment();
+    for (var segment : segmentNames.tailMap(firstInUse + 1).entrySet()) {
       Optional<SegmentHeader> header = readHeader(segment.getKey(), segment.getValue());
-if (header.isPresent() && header.get().resetsLog()) {
-        oldest = segment.getKey();
+      if (header.isPresent() && header.get().resetsLog()) {
+        firstInUse = segment.getKey();
         TermAndVoteFile.Extent extent =
-            new TermAndVoteFile.Extent(oldest, oldest, header.get().priorBatches());
+            new TermAndVoteFile.Extent(firstInUse, firstInUse, header.get().priorBatches());
         voteFile.write(slot.next(slot.termAndVote(), extent));
       }
     }
-    while (!segmentNames.isEmpty() && segmentNames.firstKey() < oldest) {
+    while (!segmentNames.isEmpty() && segmentNames.firstKey() < firstInUse) {
       segments.remove(segmentNames.firstKey());
       segmentNames.remove(segmentNames.firstKey());
     }

@@ -29,9 +29,9 @@ public final class LogSegments {
   private static final int FIRST_SEGMENT_DIVISOR = 16;
 
   /** Later segments have the maximum size; the bound keeps the doubling from overflowing. */
-private static final int LAST_DOUBLING_SEGMENT = 16;
+  private static final int LAST_DOUBLING_SEGMENT = 16;
 
-private final Disk disk;
+  private final Disk disk;
   private final int maxBytes;
   private final StorageRules rules;
   private final Consumer<String> logger;
@@ -63,7 +63,7 @@ private final Disk disk;
   }
 
   /** The names of all segments by number. */
-  SortedMap<Long, String> list() throws IOException {
+  SortedMap<Long, String> namesByNumber() throws IOException {
     SortedMap<Long, String> names = new TreeMap<>();
     for (String name : disk.names()) {
       Matcher matcher = NAME_PATTERN.matcher(name);
@@ -76,8 +76,10 @@ private final Disk disk;
 
   /** The size of the segment with this number. */
   long capacity(long number) {
-    long first = Math.max(SegmentHeader.BYTES, maxBytes / FIRST_SEGMENT_DIVISOR);
-    return number > LAST_DOUBLING_SEGMENT ? maxBytes : Math.min(maxBytes, first << (number - 1));
+    long firstSegmentBytes = Math.max(SegmentHeader.BYTES, maxBytes / FIRST_SEGMENT_DIVISOR);
+    return number > LAST_DOUBLING_SEGMENT
+        ? maxBytes
+        : Math.min(maxBytes, firstSegmentBytes << (number - 1));
   }
 
   /** Sets the number of the next segment. */
@@ -92,7 +94,8 @@ private final Disk disk;
   /**
    * Allocates the spare file if there is none, which may take long.
    *
-   * @param betweenChunks runs after each chunk of the file is written, so that the disk can serve other writes
+   * @param betweenChunks runs after each chunk of the file is written, so that the disk can serve
+   *     other writes
    * @return the reason if there is no space for the file
    * @throws IOException if an fsync fails; do not retry
    */

@@ -77,9 +77,9 @@ record SegmentHeader(
   }
 
   /** Computes a batch trailer's checksum, which binds it to this segment and offset. */
-  int trailerChecksum(long batch, long start, long end) {
+  int trailerChecksum(long batchNumber, long batchStart, long trailerOffset) {
     ByteBuffer buffer = ByteBuffer.allocate(5 * Long.BYTES).putLong(folderId).putLong(number);
-    buffer.putLong(batch).putLong(start).putLong(end);
+    buffer.putLong(batchNumber).putLong(batchStart).putLong(trailerOffset);
     return VersionedBlock.checksum(buffer.array(), buffer.capacity());
   }
 }

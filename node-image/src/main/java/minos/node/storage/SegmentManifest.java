@@ -18,7 +18,7 @@ final class SegmentManifest {
   private final LogTerms terms;
 
   /** Maps each segment number to the lowest index that the segment truncates. */
-  private final NavigableMap<Long, Long> truncations;
+  private final NavigableMap<Long, Long> lowestTruncationBySegment;
 
   private long batchCount;
 
@@ -31,7 +31,7 @@ final class SegmentManifest {
   SegmentManifest(List<SegmentHeader> headers, LogRebuilder rebuilder) {
     this.headers = new ArrayDeque<>(headers);
     this.batchCount = rebuilder.batchCount();
-    this.truncations = rebuilder.truncations();
+    this.lowestTruncationBySegment = rebuilder.lowestTruncationBySegment();
     this.terms = new LogTerms(rebuilder.base());
     rebuilder.entries().forEach(entry -> terms.append(entry.index(), entry.term()));
   }
@@ -66,7 +66,7 @@ final class SegmentManifest {
       case NO_OP, COMMAND, MEMBERSHIP -> terms.append(record.index(), record.term());
       case CUT -> {
         terms.truncateFrom(record.index());
-        truncations.merge(newest().number(), record.index(), Math::min);
+        lowestTruncationBySegment.merge(newest().number(), record.index(), Math::min);
       }
       case BATCH_END -> batchCount++;
       case NOTHING -> {}
@@ -90,7 +90,7 @@ final class SegmentManifest {
         base,
         batchCount,
         previousChecksum,
-/* fileBytes= */ 0);
+        /* fileBytes= */ 0);
   }
 
   void add(SegmentHeader next) {
@@ -104,12 +104,12 @@ final class SegmentManifest {
    */
   List<SegmentHeader> removeCoveredBy(EntryId upTo) {
     long firstKept = headers.getFirst().number();
-for (SegmentHeader header : headers) {
-boolean areEarlierSegmentsCovered = header.base().index() <= upTo.index();
-if (areEarlierSegmentsCovered && canStartLog(header)) {
-firstKept = header.number();
-}
-}
+    for (SegmentHeader header : headers) {
+      boolean areEarlierSegmentsCovered = header.base().index() <= upTo.index();
+      if (areEarlierSegmentsCovered && canStartLog(header)) {
+        firstKept = header.number();
+      }
+    }
     return removeBefore(firstKept);
   }
 
@@ -128,13 +128,14 @@ firstKept = header.number();
     while (headers.getFirst().number() < firstKept) {
       removed.add(headers.removeFirst());
     }
-    truncations.headMap(firstKept).clear();
+    lowestTruncationBySegment.headMap(firstKept).clear();
     return removed;
   }
 
   /** A segment can start the log only if no later record truncates the segment's base entry. */
   private boolean canStartLog(SegmentHeader segment) {
-    long base = segment.base().index();
-    return truncations.tailMap(segment.number()).values().stream().allMatch(from -> from > base);
+    long baseIndex = segment.base().index();
+    return lowestTruncationBySegment.tailMap(segment.number()).values().stream()
+        .allMatch(from -> from > baseIndex);
   }
 }

@@ -13,7 +13,9 @@ import minos.raft.StorageRules;
  * Reads one segment up to its last complete batch, and classifies any later bytes as a torn write
  * or damage.
  *
- * <p>A batch is the records of one fsync, and ends with a trailer record. Each batch is fsynced before the next starts, so only the last batch can be torn. An invalid batch followed by a later batch's trailer is therefore damaged.
+ * <p>A batch is the records of one fsync, and ends with a trailer record. Each batch is fsynced
+ * before the next starts, so only the last batch can be torn. An invalid batch followed by a later
+ * batch's trailer is therefore damaged.
  *
  * <p>An invalid last batch with an intact trailer is torn if it has an all-zero sector, and damaged
  * otherwise. Segments start out zero-filled and are written once, so a sector lost to a power
@@ -35,7 +37,8 @@ final class SegmentReader {
   private final long fileSize;
 
   /** The part of the file that is in memory, from the offset {@link #windowStart} on. */
-private ByteBuffer window = ByteBuffer.allocate(0);
+  private ByteBuffer window = ByteBuffer.allocate(0);
+
   private long windowStart;
 
   private long position = SegmentHeader.BYTES;
@@ -72,14 +75,14 @@ private ByteBuffer window = ByteBuffer.allocate(0);
     rebuilder.discardOpenBatch();
     long nonZeroEnd = nonZeroEnd();
     // Search behind the first invalid record for trailers, which have a checksum of their own.
-    for (long at = position;
-        at < nonZeroEnd && at + LogRecord.BATCH_END_BYTES <= fileSize;
-        at += LogRecord.ALIGNMENT_BYTES) {
-int inWindow = loadWindow(at, LogRecord.BATCH_END_BYTES);
-if (LogRecord.isBatchEnd(window, inWindow, header, at)) {
-long batchNumber = LogRecord.term(window, inWindow);
-long batchStart = LogRecord.index(window, inWindow);
-requireTornWrite(batchNumber, batchStart, at + LogRecord.BATCH_END_BYTES);
+    for (long offset = position;
+        offset < nonZeroEnd && offset + LogRecord.BATCH_END_BYTES <= fileSize;
+        offset += LogRecord.ALIGNMENT_BYTES) {
+      int inWindow = loadWindow(offset, LogRecord.BATCH_END_BYTES);
+      if (LogRecord.isBatchEnd(window, inWindow, header, offset)) {
+        long batchNumber = LogRecord.term(window, inWindow);
+        long batchStart = LogRecord.index(window, inWindow);
+        requireTornWrite(batchNumber, batchStart, offset + LogRecord.BATCH_END_BYTES);
       }
     }
     return nonZeroEnd;
@@ -94,8 +97,8 @@ requireTornWrite(batchNumber, batchStart, at + LogRecord.BATCH_END_BYTES);
     if (position + LogRecord.HEADER_BYTES > fileSize) {
       return false;
     }
-    int head = loadWindow(position, LogRecord.HEADER_BYTES);
-    int payloadBytes = LogRecord.payloadBytes(window, head);
+    int headerAt = loadWindow(position, LogRecord.HEADER_BYTES);
+    int payloadBytes = LogRecord.payloadBytes(window, headerAt);
     if (payloadBytes < 0
         || payloadBytes > LogRecord.MAX_PAYLOAD_BYTES
         || position + LogRecord.sizeBytes(payloadBytes) > fileSize) {
@@ -147,7 +150,7 @@ requireTornWrite(batchNumber, batchStart, at + LogRecord.BATCH_END_BYTES);
       byte[] bytes = window.array();
       int last = bytes.length;
       boolean hasNonZeroByte = Arrays.mismatch(bytes, start, last, ZEROS, 0, last - start) >= 0;
-if (hasNonZeroByte) {
+      if (hasNonZeroByte) {
         while (bytes[last - 1] == 0) {
           last--;
         }
@@ -159,8 +162,8 @@ if (hasNonZeroByte) {
 
   private void requireTornWrite(long batchNumber, long start, long end) throws IOException {
     boolean followsIntactPart = batchNumber == rebuilder.batchCount() + 1 && start == intactEnd;
-boolean isTorn = followsIntactPart && hasUnwrittenSector(end);
-if (!isTorn) {
+    boolean isTorn = followsIntactPart && hasUnwrittenSector(end);
+    if (!isTorn) {
       throw corrupted(position, "wrong checksum before the end of batch " + batchNumber);
     }
   }
@@ -170,7 +173,7 @@ if (!isTorn) {
     long from = intactEnd;
     while (from < end) {
       long sectorStart = from - from % VolatileDisk.SECTOR_BYTES;
-long to = Math.min(end, sectorStart + VolatileDisk.SECTOR_BYTES);
+      long to = Math.min(end, sectorStart + VolatileDisk.SECTOR_BYTES);
       // Skip the last sector: it may hold only the trailer, which is intact.
       if (to < end && isZero(from, (int) (to - from))) {
         return true;

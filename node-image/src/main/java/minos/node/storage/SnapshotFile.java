@@ -35,30 +35,34 @@ public final class SnapshotFile implements AutoCloseable {
     long magic = header.remaining() == SnapshotWriter.PREAMBLE_BYTES ? header.getLong() : 0;
     int version = version(magic);
     boolean isSnapshot = version > 0;
-if (isSnapshot && version < SUPPORTED_VERSION) {
+    if (isSnapshot && version < SUPPORTED_VERSION) {
       // An older header has no checksum that could rule out damage first.
-throw new UnsupportedFormatException(name, version, SUPPORTED_VERSION);
-}
-int length = isSnapshot ? header.getInt() : -1;
+      throw new UnsupportedFormatException(name, version, SUPPORTED_VERSION);
+    }
+    int length = isSnapshot ? header.getInt() : -1;
     this.stateOffset =
         SnapshotWriter.PREAMBLE_BYTES + (long) length + SnapshotWriter.HEADER_CRC_BYTES;
     if (length < 0 || stateOffset + SnapshotWriter.TRAILER_BYTES > size) {
-      throw new SnapshotCorruptedException(name, "damaged header", /* metadata= */ Optional.empty());
+      throw new SnapshotCorruptedException(
+          name, "damaged header", /* metadata= */ Optional.empty());
     }
     this.metadata = readMetadata(length, version);
   }
 
-  /** The format version, which is the last character of the magic number (2 in "MinosSn2"); 0 if the file is not a snapshot. */
+  /**
+   * The format version, which is the last character of the magic number (2 in "MinosSn2"); 0 if the
+   * file is not a snapshot.
+   */
   private static int version(long magic) {
     boolean isSnapshot = magic >>> Byte.SIZE == SnapshotWriter.MAGIC >>> Byte.SIZE;
     return isSnapshot ? Math.max(0, (int) (magic & 0xff) - '0') : 0;
   }
 
-  private SnapshotMetadata readMetadata(int length, int version) throws IOException {
+  private SnapshotMetadata readMetadata(int metadataBytes, int version) throws IOException {
     byte[] header = read(0, (int) stateOffset);
     int checksumOffset = header.length - SnapshotWriter.HEADER_CRC_BYTES;
     int storedChecksum = ByteBuffer.wrap(header).getInt(checksumOffset);
-if (VersionedBlock.checksum(header, checksumOffset) != storedChecksum) {
+    if (VersionedBlock.checksum(header, checksumOffset) != storedChecksum) {
       throw new SnapshotCorruptedException(name, "wrong checksum of the header", Optional.empty());
     }
     if (version > SUPPORTED_VERSION) {
@@ -66,7 +70,7 @@ if (VersionedBlock.checksum(header, checksumOffset) != storedChecksum) {
     }
     try {
       return MessageCodec.SNAPSHOT_METADATA.decode(
-          new Decoder(read(SnapshotWriter.PREAMBLE_BYTES, length)));
+          new Decoder(read(SnapshotWriter.PREAMBLE_BYTES, metadataBytes)));
     } catch (MalformedBytesException e) {
       throw new SnapshotCorruptedException(name, "its header " + e.getMessage(), Optional.empty());
     }
@@ -115,18 +119,18 @@ if (VersionedBlock.checksum(header, checksumOffset) != storedChecksum) {
    *     received
    */
   public void readState(Sink sink) throws IOException {
-    long end = size - SnapshotWriter.TRAILER_BYTES;
+    long trailerOffset = size - SnapshotWriter.TRAILER_BYTES;
     CRC32C checksum = new CRC32C();
     checksum.update(read(0, (int) stateOffset));
     long offset = stateOffset;
-    while (offset < end) {
-      byte[] chunk = read(offset, (int) Math.min(CHUNK_BYTES, end - offset));
+    while (offset < trailerOffset) {
+      byte[] chunk = read(offset, (int) Math.min(CHUNK_BYTES, trailerOffset - offset));
       checksum.update(chunk);
       sink.add(chunk);
       offset += chunk.length;
     }
-    byte[] trailer = read(end, SnapshotWriter.TRAILER_BYTES);
-    if (!Arrays.equals(trailer, SnapshotWriter.trailer((int) checksum.getValue(), end))) {
+    byte[] trailer = read(trailerOffset, SnapshotWriter.TRAILER_BYTES);
+    if (!Arrays.equals(trailer, SnapshotWriter.trailer((int) checksum.getValue(), trailerOffset))) {
       throw new SnapshotCorruptedException(name, "wrong checksum", Optional.of(metadata));
     }
   }

@@ -19,7 +19,8 @@ final class SnapshotWriter implements AutoCloseable {
   static final long MAGIC = 0x4d696e6f73536e32L; // "MinosSn2"
 
   /** The size of the magic number and of the metadata's length, with which the header begins. */
-static final int PREAMBLE_BYTES = 12;
+  static final int PREAMBLE_BYTES = 12;
+
   static final int HEADER_CRC_BYTES = 4;
   static final int TRAILER_BYTES = 16;
   private static final int TRAILER_MAGIC = 0x456e6421; // "End!"
@@ -41,7 +42,7 @@ static final int PREAMBLE_BYTES = 12;
             .putInt(bytes.length)
             .put(bytes);
     header.putInt(VersionedBlock.checksum(header.array(), header.position()));
-append(header.array());
+    append(header.array());
   }
 
   /**

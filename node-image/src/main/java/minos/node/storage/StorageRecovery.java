@@ -11,7 +11,9 @@ import minos.raft.SnapshotMetadata;
 
 /**
  * Reconciles the log and the newest snapshot at startup. Removes an obsolete log left by a power
- * failure during InstallSnapshot. Quarantines a damaged snapshot. Unless the log still has the snapshot's entries, the server may then not vote until it has received them again; see {@link minos.raft.StorageRules#mayVoteWith}.
+ * failure during InstallSnapshot. Quarantines a damaged snapshot. Unless the log still has the
+ * snapshot's entries, the server may then not vote until it has received them again; see {@link
+ * minos.raft.StorageRules#mayVoteWith}.
  *
  * @param log the log that was just opened
  * @param logState the state recovered from the log
@@ -43,11 +45,11 @@ record StorageRecovery(
               + ", but there is no snapshot of earlier entries",
           metadata);
     }
-    RecoveredState combined = logState.with(metadata, logState.log());
+    RecoveredState combined = logState.withSnapshot(metadata, logState.log());
     boolean isEmptyLogMisaligned = logState.log().isEmpty() && !log.base().equals(lastIncluded);
     if (combined.isLogSuperseded() || isEmptyLogMisaligned) {
       log.reset(lastIncluded);
-      return new ServerStorage(log, snapshots, logState.with(metadata, List.of()));
+      return new ServerStorage(log, snapshots, logState.withSnapshot(metadata, List.of()));
     }
     return new ServerStorage(log, snapshots, combined);
   }
@@ -77,16 +79,16 @@ record StorageRecovery(
   }
 
   /** Whether the log can replace a damaged snapshot, whose metadata may be unreadable. */
-private boolean logHoldsAllEntriesOf(Optional<SnapshotMetadata> snapshot) {
-boolean startsAtFirstIndex = log.base().equals(EntryId.NONE);
-if (!startsAtFirstIndex) {
-return false;
-}
+  private boolean logHoldsAllEntriesOf(Optional<SnapshotMetadata> snapshot) {
+    boolean startsAtFirstIndex = log.base().equals(EntryId.NONE);
+    if (!startsAtFirstIndex) {
+      return false;
+    }
     // A server without peers never receives a snapshot, so its snapshot came from its own log.
-return snapshot.isPresent() ? logContains(snapshot.get().last()) : !settings.hasPeers();
-}
+    return snapshot.isPresent() ? logContains(snapshot.get().last()) : !settings.hasPeers();
+  }
 
-private boolean logContains(EntryId last) {
+  private boolean logContains(EntryId last) {
     int position = Math.toIntExact(last.index() - 1);
     return position < logState.log().size() && logState.log().get(position).id().equals(last);
   }

@@ -47,7 +47,7 @@ public final class TermAndVoteFile implements AutoCloseable {
     }
 
     /** The next slot, which records that the log was found damaged in this slot's term. */
-Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
+    Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
       return new Slot(
           folderId, owner, sequence + 1, newTermAndVote, termAndVote.term(), remainingExtent);
     }
@@ -59,10 +59,11 @@ Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
    *
    * @param firstSegment first segment in use
    * @param lastSegment last segment; 0 if there is none yet
-   * @param batches number of batches in the log, one per fsync
+   * @param batchCount number of batches in the log, one per fsync
    */
-  record Extent(long firstSegment, long lastSegment, long batches) {
-    static final Extent EMPTY = new Extent(/* firstSegment= */ 1, /* lastSegment= */ 0, /* batches= */ 0);
+  record Extent(long firstSegment, long lastSegment, long batchCount) {
+    static final Extent EMPTY =
+        new Extent(/* firstSegment= */ 1, /* lastSegment= */ 0, /* batchCount= */ 0);
   }
 
   private TermAndVoteFile(Disk.File file, Slot latest, int latestSlotIndex) {
@@ -73,7 +74,14 @@ Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
 
   /** Creates the file; it is durable when this returns. */
   static TermAndVoteFile create(Disk disk, NodeId owner, long folderId) throws IOException {
-    Slot emptySlot = new Slot(folderId, owner, /* sequence= */ 1, TermAndVote.NONE, /* damagedInTerm= */ 0, Extent.EMPTY);
+    Slot emptySlot =
+        new Slot(
+            folderId,
+            owner,
+            /* sequence= */ 1,
+            TermAndVote.NONE,
+            /* damagedInTerm= */ 0,
+            Extent.EMPTY);
     disk.delete(TEMP_FILE);
     try (Disk.File file = disk.open(TEMP_FILE)) {
       file.write(0, encode(emptySlot));
@@ -101,8 +109,8 @@ Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
   }
 
   private static TermAndVoteFile open(Disk.File file, Consumer<String> logger) throws IOException {
-    Optional<Slot> first = read(file, 0);
-    Optional<Slot> second = read(file, 1);
+    Optional<Slot> first = readSlot(file, 0);
+    Optional<Slot> second = readSlot(file, 1);
     if (first.isEmpty() && second.isEmpty()) {
       throw new LogCorruptedException(FILE, 0, "both copies of term and vote are damaged");
     }
@@ -112,8 +120,8 @@ Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
     TermAndVoteFile voteFile = new TermAndVoteFile(file, latest, takeSecond ? 1 : 0);
     if (first.isEmpty() || second.isEmpty()) {
       int damagedSlotNumber = first.isEmpty() ? 1 : 2;
-logger.accept(
-FILE + ": slot " + damagedSlotNumber + " of two is damaged; using the other one");
+      logger.accept(
+          FILE + ": slot " + damagedSlotNumber + " of two is damaged; using the other one");
     }
     if (!first.equals(second)) {
       voteFile.write(latest); // repairs the outdated or damaged slot
@@ -130,11 +138,11 @@ FILE + ": slot " + damagedSlotNumber + " of two is damaged; using the other one"
   /** Writes a slot; it is durable when this returns. */
   void write(Slot slot) throws IOException {
     byte[] bytes = encode(slot);
-    int slotIndex = 1 - latestSlotIndex;
-    file.write((long) slotIndex * SLOT_DISTANCE, bytes);
+    int otherSlotIndex = 1 - latestSlotIndex;
+    file.write((long) otherSlotIndex * SLOT_DISTANCE, bytes);
     file.fsync();
     file.write((long) latestSlotIndex * SLOT_DISTANCE, bytes);
-    latestSlotIndex = slotIndex;
+    latestSlotIndex = otherSlotIndex;
     latest = slot;
   }
 
@@ -146,7 +154,9 @@ FILE + ": slot " + damagedSlotNumber + " of two is damaged; using the other one"
    */
   String recordDamage(Extent remainingExtent) throws IOException {
     long term = latest.termAndVote().term();
-    write(latest.withDamage(new TermAndVote(term + 1, /* votedFor= */ Optional.empty()), remainingExtent));
+    write(
+        latest.withDamage(
+            new TermAndVote(term + 1, /* votedFor= */ Optional.empty()), remainingExtent));
     fsync();
     return quarantinePrefix(term);
   }
@@ -171,7 +181,7 @@ FILE + ": slot " + damagedSlotNumber + " of two is damaged; using the other one"
     buffer.putLong(slot.folderId).putLong(slot.sequence);
     buffer.putLong(slot.termAndVote.term()).putLong(slot.damagedInTerm);
     buffer.putLong(slot.extent.firstSegment).putLong(slot.extent.lastSegment);
-    buffer.putLong(slot.extent.batches);
+    buffer.putLong(slot.extent.batchCount);
     VersionedBlock.putName(buffer, slot.owner.name());
     VersionedBlock.putName(buffer, slot.termAndVote.votedFor().map(NodeId::name).orElse(""));
     return VersionedBlock.finishWithChecksum(buffer);
@@ -183,7 +193,7 @@ FILE + ": slot " + damagedSlotNumber + " of two is damaged; using the other one"
    * @return empty if it is damaged
    * @throws UnsupportedFormatException if it is intact but has another version
    */
-  static Optional<Slot> read(Disk.File file, int slotIndex) throws IOException {
+  static Optional<Slot> readSlot(Disk.File file, int slotIndex) throws IOException {
     long position = (long) slotIndex * SLOT_DISTANCE;
     return file.size() < position + SLOT_BYTES
         ? Optional.empty()

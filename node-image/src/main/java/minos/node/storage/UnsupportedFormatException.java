@@ -3,7 +3,8 @@ package minos.node.storage;
 import java.io.IOException;
 
 /**
- * A file is intact, but its format is unknown to this build. Another build of the server can read the file, so recovery must not treat it as damaged or change it.
+ * A file is intact, but its format is unknown to this build. Another build of the server can read
+ * the file, so recovery must not treat it as damaged or change it.
  */
 public final class UnsupportedFormatException extends IOException {
   UnsupportedFormatException(String file, long version, long supported) {

@@ -25,8 +25,8 @@ final class VersionedBlock {
   static byte[] finishWithChecksum(ByteBuffer block) {
     byte[] bytes = new byte[block.capacity()];
     block.get(0, bytes);
-    int end = bytes.length - CHECKSUM_BYTES;
-    ByteBuffer.wrap(bytes).putInt(end, checksum(bytes, end));
+    int checksumOffset = bytes.length - CHECKSUM_BYTES;
+    ByteBuffer.wrap(bytes).putInt(checksumOffset, checksum(bytes, checksumOffset));
     return bytes;
   }
 
@@ -34,20 +34,22 @@ final class VersionedBlock {
    * Checks a block and returns its content.
    *
    * @param file the file name, for the message
-   * @param supported the version that this build reads
+   * @param supportedVersion the version that this build reads
    * @return the content; empty if the block is damaged or has another magic number
    * @throws UnsupportedFormatException if the block is intact but has another version
    */
-  static Optional<ByteBuffer> verifyAndRead(String file, byte[] bytes, long magic, int supported)
+  static Optional<ByteBuffer> verifyAndRead(
+      String file, byte[] bytes, long magic, int supportedVersion)
       throws UnsupportedFormatException {
     ByteBuffer block = ByteBuffer.wrap(bytes);
-    int end = bytes.length - CHECKSUM_BYTES;
-    if (block.getInt(end) != checksum(bytes, end) || block.getLong() != magic) {
+    int checksumOffset = bytes.length - CHECKSUM_BYTES;
+    if (block.getInt(checksumOffset) != checksum(bytes, checksumOffset)
+        || block.getLong() != magic) {
       return Optional.empty();
     }
     int version = block.getInt();
-    if (version != supported) {
-      throw new UnsupportedFormatException(file, version, supported);
+    if (version != supportedVersion) {
+      throw new UnsupportedFormatException(file, version, supportedVersion);
     }
     return Optional.of(block);
   }

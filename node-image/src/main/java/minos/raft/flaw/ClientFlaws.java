@@ -3,7 +3,9 @@ package minos.raft.flaw;
 import java.util.List;
 
 /**
- * Flaws in the handling of clients and their sessions. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ * Flaws in the handling of clients and their sessions. Each flaw has an id, a title, where the bug
+ * was seen, the violated property, how to trigger it, and who can observe it. Its comment states
+ * the correct rule, then what goes wrong here.
  */
 final class ClientFlaws {
   static final List<Flaw> ALL =

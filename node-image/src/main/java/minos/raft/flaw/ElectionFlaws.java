@@ -9,7 +9,9 @@ import minos.raft.Role;
 import minos.raft.TermAndVote;
 
 /**
- * Flaws in elections and the transfer of leadership. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ * Flaws in elections and the transfer of leadership. Each flaw has an id, a title, where the bug
+ * was seen, the violated property, how to trigger it, and who can observe it. Its comment states
+ * the correct rule, then what goes wrong here.
  */
 final class ElectionFlaws {
   static final List<Flaw> ALL =

@@ -20,9 +20,9 @@ public abstract class Flaw implements RaftRules {
       String title,
       String citation,
       ViolatedProperty violated,
-String howToTrigger,
-FlawVisibility... observers) {
-this(new Card(id, title, citation, violated, howToTrigger, Set.of(observers)));
+      String howToTrigger,
+      FlawVisibility... observers) {
+    this(new Card(id, title, citation, violated, howToTrigger, Set.of(observers)));
   }
 
   public final Card card() {

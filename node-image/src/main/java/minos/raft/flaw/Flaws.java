@@ -34,13 +34,14 @@ public final class Flaws {
    * path.
    */
   public static List<Flaw> all() {
-    Stream<Flaw> provided = ServiceLoader.load(Flaw.class).stream().map(ServiceLoader.Provider::get);
-return Stream.concat(BUILT_IN.stream(), provided.filter(flaw -> !hasBuiltInId(flaw))).toList();
-}
+    Stream<Flaw> provided =
+        ServiceLoader.load(Flaw.class).stream().map(ServiceLoader.Provider::get);
+    return Stream.concat(BUILT_IN.stream(), provided.filter(flaw -> !hasBuiltInId(flaw))).toList();
+  }
 
-private static boolean hasBuiltInId(Flaw provided) {
-return BUILT_IN.stream().anyMatch(flaw -> hasId(flaw, provided.card().id()));
-}
+  private static boolean hasBuiltInId(Flaw provided) {
+    return BUILT_IN.stream().anyMatch(flaw -> hasId(flaw, provided.card().id()));
+  }
 
   /**
    * Finds a flaw by its id; searches the class path only if no built-in flaw has the id.

@@ -5,7 +5,9 @@ import java.util.SortedSet;
 import minos.raft.NodeId;
 
 /**
- * Flaws in changes of membership. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ * Flaws in changes of membership. Each flaw has an id, a title, where the bug was seen, the
+ * violated property, how to trigger it, and who can observe it. Its comment states the correct
+ * rule, then what goes wrong here.
  */
 final class MembershipFlaws {
   static final List<Flaw> ALL =

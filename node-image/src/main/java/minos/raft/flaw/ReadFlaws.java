@@ -4,7 +4,9 @@ import java.util.List;
 import minos.raft.Role;
 
 /**
- * Flaws in linearizable reads. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ * Flaws in linearizable reads. Each flaw has an id, a title, where the bug was seen, the violated
+ * property, how to trigger it, and who can observe it. Its comment states the correct rule, then
+ * what goes wrong here.
  */
 final class ReadFlaws {
   static final List<Flaw> ALL =

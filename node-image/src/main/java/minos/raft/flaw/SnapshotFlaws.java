@@ -5,7 +5,9 @@ import minos.raft.EntryId;
 import minos.raft.Membership;
 
 /**
- * Flaws in snapshots and compaction. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ * Flaws in snapshots and compaction. Each flaw has an id, a title, where the bug was seen, the
+ * violated property, how to trigger it, and who can observe it. Its comment states the correct
+ * rule, then what goes wrong here.
  */
 final class SnapshotFlaws {
   static final List<Flaw> ALL =

@@ -5,7 +5,9 @@ import minos.raft.NodeId;
 import minos.raft.Payload;
 
 /**
- * Flaws in the execution of commands. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ * Flaws in the execution of commands. Each flaw has an id, a title, where the bug was seen, the
+ * violated property, how to trigger it, and who can observe it. Its comment states the correct
+ * rule, then what goes wrong here.
  */
 final class StateMachineFlaws {
   static final List<Flaw> ALL =
@@ -26,8 +28,8 @@ final class StateMachineFlaws {
               int last = bytes.length - 1;
               boolean isDigit = last >= 0 && bytes[last] >= '0' && bytes[last] <= '9';
               boolean isAffectedServer = server.name().hashCode() % 2 == 0; // about half of them
-if (isDigit && isAffectedServer) {
-bytes[last] ^= 1; // swaps the digits 0 and 1, 2 and 3, and so on
+              if (isDigit && isAffectedServer) {
+                bytes[last] ^= 1; // swaps the digits 0 and 1, 2 and 3, and so on
               }
               return new Payload(bytes);
             }

@@ -3,7 +3,9 @@ package minos.raft.flaw;
 import java.util.List;
 
 /**
- * Flaws in writing to the disk and recovering from it. Each flaw has an id, a title, where the bug was seen, the violated property, how to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong here.
+ * Flaws in writing to the disk and recovering from it. Each flaw has an id, a title, where the bug
+ * was seen, the violated property, how to trigger it, and who can observe it. Its comment states
+ * the correct rule, then what goes wrong here.
  */
 final class StorageFlaws {
   static final List<Flaw> ALL =

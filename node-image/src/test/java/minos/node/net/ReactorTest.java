@@ -204,7 +204,7 @@ class ReactorTest {
     private volatile Optional<RuntimeException> bug = Optional.empty();
 
     Owner(FrameStream stream, int silenceMillis) throws IOException {
-      this.transport = reactor.transportFor(stream, outbox, MAX_BYTES, silenceMillis, this);
+      this.transport = reactor.newTransport(stream, outbox, MAX_BYTES, silenceMillis, this);
     }
 
     @Override

@@ -94,7 +94,7 @@ class ReplicaTest {
     replica.onPersisted(writes.getLast().number());
     replica.onRequest(new ClientRequest.Read(8, new StateQuery.Get("x")), answers::add);
     List<ClientResponse> before = List.copyOf(answers);
-    assertTrue(replica.hasUnapplied());
+    assertTrue(replica.hasUnappliedEntries());
     busy = false;
     replica.runPostponed();
 

@@ -21,7 +21,7 @@ final class DiskReplacement {
   static boolean isSafe(
       RandomClusterServer server, List<RandomClusterServer> all, SafetyChecker oracle) {
     Optional<Membership> committed = oracle.membershipChecker().committedMembership();
-    Optional<EntryId> at = oracle.membershipChecker().committedEntry();
+    Optional<EntryId> at = oracle.membershipChecker().committedMembershipEntry();
     if (!server.isUp() || committed.isEmpty() || at.isEmpty()) {
       return false;
     }

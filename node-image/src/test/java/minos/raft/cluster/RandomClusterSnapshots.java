@@ -109,7 +109,7 @@ final class RandomClusterSnapshots {
     if (collected.size() == chunk.offset()) {
       collected.writeBytes(chunk.bytes().bytes());
     }
-    if (collected.size() != chunk.end() || !chunk.last()) {
+    if (collected.size() != chunk.endOffset() || !chunk.last()) {
       server.step(new Event.ChunkStored(effect.metadata().last(), collected.size()));
       return;
     }

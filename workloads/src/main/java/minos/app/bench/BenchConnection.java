@@ -35,13 +35,12 @@ final class BenchConnection implements AutoCloseable {
   private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final long session;
 
-  /**
-   * The start time of each outstanding request, by pipeline slot.
-   */
+  /** The start time of each outstanding request, by pipeline slot. */
   private long[] startNanos = {};
 
   /** The session's sequence number of each outstanding write, by slot; 0 if there is none. */
   private long[] sequences = {};
+
   private long lastSequence;
   private long requestCount;
   private int outstandingCount;
@@ -120,13 +119,13 @@ final class BenchConnection implements AutoCloseable {
 
   /** The highest sequence number up to which all requests have been answered. */
   private long ackedSequence() {
-    long lowest = lastSequence;
+    long lowestOutstanding = lastSequence;
     for (long sequence : sequences) {
       if (sequence > 0) {
-        lowest = Math.min(lowest, sequence);
+        lowestOutstanding = Math.min(lowestOutstanding, sequence);
       }
     }
-    return lowest - 1;
+    return lowestOutstanding - 1;
   }
 
   /**

@@ -27,8 +27,8 @@ final class BenchHistories {
         .withKeyCount(Math.max(1, operations / OPERATIONS_PER_KEY));
   }
 
-  static String displayName(String constant) {
-    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
+  static String displayName(String enumName) {
+    return enumName.toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   static String name(HistoryShape shape) {
@@ -54,7 +54,7 @@ final class BenchHistories {
   /** Reads a file that a benchmark has written. */
   static Columns read(Path file, FieldNames names) throws IOException {
     try {
-      return HistoryReader.load(file, false, names).columns();
+      return HistoryReader.load(file, /* lenient= */ false, names).columns();
     } catch (MalformedHistoryException e) {
       throw new IllegalStateException(e);
     }

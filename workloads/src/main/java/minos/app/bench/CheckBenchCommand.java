@@ -98,7 +98,7 @@ final class CheckBenchCommand implements Callable<Integer> {
       description =
           "Class path with Elle and Clojure, which are not part of Minos: also measures Elle on the"
               + " same transactions, in elapsed time.")
-  private String ellePath = "";
+  private String elleClassPath = "";
 
   CheckBenchCommand(Console console) {
     this.out = new BenchOutput(console);
@@ -126,14 +126,15 @@ final class CheckBenchCommand implements Callable<Integer> {
     }
     for (CrashedWritesGenerator.Kind kind : CrashedWritesGenerator.Kind.values()) {
       for (int crashCount : new int[] {24, 1000}) {
-        Columns history = Columns.of(CrashedWritesGenerator.of(crashCount, kind, false));
+        Columns history =
+            Columns.of(CrashedWritesGenerator.of(crashCount, kind, /* isValid= */ false));
         String name = "writes of crashed clients: " + crashCount + " " + displayName(kind.name());
         measure(name, Linearizability.ofRecorded(new Register()), history);
       }
     }
     for (HistoryShape shape : shapes()) {
       Linearizability checker = Linearizability.ofRecorded(shape.kind().model());
-      measure(name(shape), checker, HardHistoryGenerator.of(shape));
+      measure(name(shape), checker, HardHistoryGenerator.generate(shape));
     }
     measureSequential();
     measureTransactions();
@@ -197,16 +198,16 @@ final class CheckBenchCommand implements Callable<Integer> {
       measure(
           "sequential: " + name(shape),
           new SequentialConsistency(shape.kind().model()),
-          HardHistoryGenerator.of(shape));
+          HardHistoryGenerator.generate(shape));
     }
   }
 
   private void measureTransactions() throws IOException {
     for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
-      measureTransactions(kind, Math.min(ops, 100_000), false);
-      measureTransactions(kind, Math.min(ops, 100_000), true);
+      measureTransactions(kind, Math.min(ops, 100_000), /* hasStaleReads= */ false);
+      measureTransactions(kind, Math.min(ops, 100_000), /* hasStaleReads= */ true);
       if (ops > 100_000) {
-        measureTransactions(kind, Math.min(ops, 1_000_000), false);
+        measureTransactions(kind, Math.min(ops, 1_000_000), /* hasStaleReads= */ false);
       }
     }
     for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
@@ -229,14 +230,15 @@ final class CheckBenchCommand implements Callable<Integer> {
    */
   private void measureTransactions(
       HardTransactionGenerator.Kind kind, int count, boolean hasStaleReads) throws IOException {
-    Columns history = HardTransactionGenerator.of(kind, count, TRANSACTION_CLIENTS, hasStaleReads, SEED);
+    Columns history =
+        HardTransactionGenerator.of(kind, count, TRANSACTION_CLIENTS, hasStaleReads, SEED);
     String name = "transactions on %s, %,d, 20 clients".formatted(displayName(kind.name()), count);
     measure(
         hasStaleReads ? name + ", early reads" : name,
         new IsolationChecker(Isolation.STRICT_SERIALIZABLE),
         history);
-    if (!ellePath.isEmpty()) {
-      new ElleBenchmark(ellePath, out).measure(kind, history, ROUNDS);
+    if (!elleClassPath.isEmpty()) {
+      new ElleBenchmark(elleClassPath, out).measure(kind, history, ROUNDS);
     }
   }
 

@@ -136,7 +136,8 @@ final class ClosedLoopLoad implements AutoCloseable {
     }
   }
 
-  private void pollOnce(Optional<BenchLoad.Kind> nextRequests, LatencySamples samples) throws IOException {
+  private void pollOnce(Optional<BenchLoad.Kind> nextRequests, LatencySamples samples)
+      throws IOException {
     selector.select(SELECT_TIMEOUT_MILLIS);
     long now = systemNanos();
     for (SelectionKey key : selector.selectedKeys()) {

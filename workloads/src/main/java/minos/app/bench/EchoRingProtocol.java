@@ -46,7 +46,7 @@ final class EchoRingProtocol implements MessageProtocol {
   }
 
   /** Injects messages of a realistic size, which then circulate in the ring. */
-  void start(int count) {
+  void injectMessages(int count) {
     for (int number = 0; number < count; number++) {
       String node = nodes.get(number % nodes.size());
       ObjectNode message =
@@ -89,7 +89,7 @@ final class EchoRingProtocol implements MessageProtocol {
   }
 
   @Override
-  public Client open(int process, MessageNetwork network) {
+  public Client openClient(int process, MessageNetwork network) {
     throw new UnsupportedOperationException("the ring of programs has no clients");
   }
 

@@ -33,7 +33,7 @@ record ElleBenchmark(String classPath, BenchOutput out) {
     Path file = folder.resolve("history.edn");
     Path resultFile = folder.resolve("answer");
     try {
-      Files.writeString(script, BundledText.of(ElleBenchmark.class, SCRIPT));
+      Files.writeString(script, BundledText.read(ElleBenchmark.class, SCRIPT));
       try (Writer edn = Files.newBufferedWriter(file)) {
         var unused = HistoryConverter.writeForElle(history, edn);
       } catch (NotRepresentableException e) {
@@ -44,7 +44,10 @@ record ElleBenchmark(String classPath, BenchOutput out) {
               .withArguments("-cp", classPath, "clojure.main", script.toString())
               .withArguments(
                   kind.name().toLowerCase(Locale.ROOT), file.toString(), String.valueOf(rounds))
-              .runRedirected(Duration.ofDays(1), /* input= */ Optional.empty(), /* output= */ Optional.of(resultFile));
+              .runRedirected(
+                  Duration.ofDays(1),
+                  /* input= */ Optional.empty(),
+                  /* output= */ Optional.of(resultFile));
       // The script prints the verdict, and the first and best milliseconds: "true 812.5 640.1".
       String[] fields = Files.readString(resultFile).strip().split(" ", -1);
       if (fields.length != 3) {

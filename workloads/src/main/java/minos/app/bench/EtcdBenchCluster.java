@@ -50,8 +50,8 @@ final class EtcdBenchCluster extends BenchCluster {
               "etcd",
               "--name=e" + server,
               "--data-dir=" + folder.resolve("e" + server),
-              "--listen-client-urls=" + url(server),
-              "--advertise-client-urls=" + url(server),
+              "--listen-client-urls=" + clientUrl(server),
+              "--advertise-client-urls=" + clientUrl(server),
               "--listen-peer-urls=" + peerUrl(server),
               "--initial-advertise-peer-urls=" + peerUrl(server),
               "--initial-cluster=" + cluster,
@@ -59,7 +59,7 @@ final class EtcdBenchCluster extends BenchCluster {
     }
   }
 
-  private String url(int server) {
+  private String clientUrl(int server) {
     return "http://127.0.0.1:" + ports.get(server);
   }
 
@@ -85,8 +85,10 @@ final class EtcdBenchCluster extends BenchCluster {
   private String leaderUrl() throws IOException {
     requireRunning();
     for (int server = 0; server < SERVER_COUNT; server++) {
-      if (httpGet(url(server) + "/metrics").lines().anyMatch("etcd_server_is_leader 1"::equals)) {
-        return url(server);
+      if (httpGet(clientUrl(server) + "/metrics")
+          .lines()
+          .anyMatch("etcd_server_is_leader 1"::equals)) {
+        return clientUrl(server);
       }
     }
     throw new IOException("there is no leader");

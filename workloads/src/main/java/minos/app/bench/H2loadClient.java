@@ -109,9 +109,7 @@ final class H2loadClient {
     return BenchResult.of(samples, load.duration().toNanos() / 1e9, cpuNanos, failed);
   }
 
-  /**
-   * Encodes a PutRequest or RangeRequest of etcdserverpb.
-   */
+  /** Encodes a PutRequest or RangeRequest of etcdserverpb. */
   private static byte[] request(BenchLoad.Kind kind) {
     Encoder request = new Encoder().octet(KEY_TAG).string(BenchLoad.KEY);
     return switch (kind) {

@@ -76,23 +76,25 @@ final class HarnessBenchCommand implements Callable<Integer> {
     Files.writeString(file, "");
     RealTime time = new RealTime();
     long startNanos = time.nanos();
-    long heap;
+    long heapBytes;
     try (HistoryWriter writer = new HistoryWriter(file);
         Cluster cluster = cluster(time)) {
       Runner runner = new Runner(plan(ops), cluster, time, op -> append(writer, op), status -> {});
 
       runner.run();
-      heap = OnlineCheckBenchmark.heapAfterGc();
+      heapBytes = OnlineCheckBenchmark.heapAfterGc();
     }
     double seconds = (time.nanos() - startNanos) / NANOS_PER_SECOND;
     out.printLine(
         "harness alone: %,d ops recorded in %.1f s = %,.0f ops/s; heap then %d MB; file %d MB",
-        ops, seconds, ops / seconds, heap >> 20, Files.size(file) >> 20);
+        ops, seconds, ops / seconds, heapBytes >> 20, Files.size(file) >> 20);
   }
 
   private static Cluster cluster(RealTime time) {
     InMemoryRegisterSystem system = new InMemoryRegisterSystem();
-    Deployment deployment = new Deployment(system.name(), World.SIM, /* nodes= */ 1, /* flaws= */ List.of(), /* image= */ "");
+    Deployment deployment =
+        new Deployment(
+            system.name(), World.SIM, /* nodes= */ 1, /* flaws= */ List.of(), /* image= */ "");
     return system.start(new Setup("bench", deployment, SEED), time);
   }
 
@@ -109,15 +111,24 @@ final class HarnessBenchCommand implements Callable<Integer> {
                       : new Invocation("read", key, /* value= */ null);
                 }));
     return new RunPlan(
-        new RunPlan.Operations(load, /* script= */ Optional.empty(), /* finalReads= */ Generators.nothing(), /* nextAttempt= */ read -> read),
-        new RunPlan.Clients(CONCURRENCY, /* pipelineDepth= */ 1, /* surgeFactor= */ 1, false, /* adaptiveLoad= */ Optional.empty()),
+        new RunPlan.Operations(
+            load,
+            /* script= */ Optional.empty(),
+            /* finalReads= */ Generators.nothing(),
+            /* nextAttempt= */ read -> read),
+        new RunPlan.Clients(
+            CONCURRENCY,
+            /* pipelineDepth= */ 1,
+            /* surgeFactor= */ 1,
+            /* areRouted= */ false,
+            /* adaptiveLoad= */ Optional.empty()),
         new FaultPlan(
             /* kinds= */ List.of(),
             FaultSchedule.NONE,
             /* script= */ Optional.empty(),
             new Seed(SEED),
-            true,
-            true,
+            /* canTargetLeader= */ true,
+            /* isUserSelected= */ true,
             /* unscheduled= */ List.of(),
             new StoreMemory()),
         /* loadDuration= */ Duration.ofDays(1),

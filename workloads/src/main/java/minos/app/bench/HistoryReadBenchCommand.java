@@ -71,7 +71,7 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
   }
 
   private void writeFormats(Path folder) throws IOException {
-    Columns history = HardHistoryGenerator.of(multiKeyShape(Kind.REGISTER, ops, PROCESSES));
+    Columns history = HardHistoryGenerator.generate(multiKeyShape(Kind.REGISTER, ops, PROCESSES));
     BenchHistories.write(history, HistoryFormat.JSON_LINES, folder.resolve("events.jsonl"));
     BenchHistories.write(history, HistoryFormat.CSV, folder.resolve("events.csv"));
     try {

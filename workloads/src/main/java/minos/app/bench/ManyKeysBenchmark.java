@@ -11,7 +11,11 @@ import minos.raft.NodeId;
 record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
   private static final int OUTSTANDING = 64;
   private static final BenchLoad PUTS =
-      new BenchLoad(BenchLoad.Kind.PUT, OUTSTANDING, /* warmUp= */ Duration.ZERO, /* duration= */ Duration.ZERO);
+      new BenchLoad(
+          BenchLoad.Kind.PUT,
+          OUTSTANDING,
+          /* warmUp= */ Duration.ZERO,
+          /* duration= */ Duration.ZERO);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** The minimum sampling time, both during and between snapshots. */
@@ -69,7 +73,7 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
   }
 
   private void reportRestart(int keyCount) throws IOException {
-    long peak = servers.peakRssBytes();
+    long peakBytesBeforeKill = servers.peakRssBytes();
     NodeId leader = servers.leader();
     servers.kill(leader.name());
 
@@ -82,7 +86,7 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
             + " memory of a server %,d MB (maximum heap %s)",
         keyCount,
         secondsSince(startNanos),
-        Math.max(peak, servers.peakRssBytes()) >> 20,
+        Math.max(peakBytesBeforeKill, servers.peakRssBytes()) >> 20,
         RaftServers.MAX_HEAP);
     if (servers.term(newLeader) != term) {
       out.printLine(
@@ -90,7 +94,7 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
     }
   }
 
-  private static double secondsSince(long nanos) {
-    return (systemNanos() - nanos) / 1e9;
+  private static double secondsSince(long startNanos) {
+    return (systemNanos() - startNanos) / 1e9;
   }
 }

@@ -47,16 +47,25 @@ final class OnlineCheckBenchmark {
         "checked while operations arrive: milliseconds, most events held at once, heap used at "
             + "the end; then milliseconds to check the whole history afterwards");
     // Each shape takes the kind of object, the number of operations and the number of clients.
-    measure(multiKeyShape(Kind.REGISTER, ops, 20).withCrashRate(0.001), true);
-    measure(HistoryShape.of(Kind.REGISTER, ops, 20).withCrashRate(0.01), true);
-    measure(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01), true);
-    measure(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01), true);
-    measure(HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).withCrashRate(0.01), true);
+    measure(
+        multiKeyShape(Kind.REGISTER, ops, 20).withCrashRate(0.001), /* comparesOffline= */ true);
+    measure(
+        HistoryShape.of(Kind.REGISTER, ops, 20).withCrashRate(0.01), /* comparesOffline= */ true);
+    measure(
+        HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01), /* comparesOffline= */ true);
+    measure(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01), /* comparesOffline= */ true);
+    measure(
+        HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).withCrashRate(0.01),
+        /* comparesOffline= */ true);
     int soakOps = Math.multiplyExact(SOAK_FACTOR, ops);
-    measure(multiKeyShape(Kind.REGISTER, soakOps, 20).withCrashRate(0.001), false);
+    measure(
+        multiKeyShape(Kind.REGISTER, soakOps, 20).withCrashRate(0.001),
+        /* comparesOffline= */ false);
     for (Kind kind : List.of(Kind.COUNTER, Kind.GROWING_SET, Kind.LIST)) {
       int objects = Math.max(1, soakOps / OPERATIONS_PER_OBJECT);
-      measure(HistoryShape.of(kind, soakOps, 20).withCrashRate(0.001).withKeyCount(objects), false);
+      measure(
+          HistoryShape.of(kind, soakOps, 20).withCrashRate(0.001).withKeyCount(objects),
+          /* comparesOffline= */ false);
     }
   }
 
@@ -74,7 +83,7 @@ final class OnlineCheckBenchmark {
           }
         });
     feedBatch(monitor);
-    long bytes = heapAfterGc();
+    long heapBytes = heapAfterGc();
     long startNanos = clock.nanos();
     Validity validity = monitor.close().validity();
     checkNanos += clock.nanos() - startNanos;
@@ -84,7 +93,7 @@ final class OnlineCheckBenchmark {
         validity,
         checkNanos / NANOS_PER_MILLI,
         peakRetainedEvents,
-        bytes >> 20,
+        heapBytes >> 20,
         comparesOffline ? String.format(Locale.ROOT, "%9.1f", measureOfflineMillis(shape)) : "");
   }
 
@@ -107,7 +116,7 @@ final class OnlineCheckBenchmark {
   }
 
   private double measureOfflineMillis(HistoryShape shape) {
-    Columns history = HardHistoryGenerator.of(shape);
+    Columns history = HardHistoryGenerator.generate(shape);
     long startNanos = clock.nanos();
     var unused =
         Linearizability.ofRecorded(shape.kind().model())

@@ -74,7 +74,7 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
     Path file = Files.createTempFile("minos-bench-", ".jsonl");
     try {
       for (HistoryShape shape : shapes(operationsMax)) {
-        BenchHistories.write(HardHistoryGenerator.of(shape), HistoryFormat.JSON_LINES, file);
+        BenchHistories.write(HardHistoryGenerator.generate(shape), HistoryFormat.JSON_LINES, file);
         console.say(measureRow(BenchHistories.name(shape), shape.kind().model(), file));
       }
       for (SampleObject<?> object : SampleObject.all()) {
@@ -106,7 +106,12 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
     for (int timeoutPercent : new int[] {0, 2}) {
       for (boolean isFalsified : new boolean[] {false, true}) {
         History history =
-            new SampleClients(operations, /* clients= */ 8, timeoutPercent / 100.0, isFalsified, /* seed= */ 1)
+            new SampleClients(
+                    operations,
+                    /* clients= */ 8,
+                    timeoutPercent / 100.0,
+                    isFalsified,
+                    /* seed= */ 1)
                 .history(object);
         BenchHistories.write(Columns.of(history), HistoryFormat.JSON_LINES, file);
         String name =
@@ -161,7 +166,8 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
     String script = "exec 2>/dev/null; " + command.replace("{}", "\"$1\"");
     CommandResult result =
         LocalProgram.of("sh", "-c", script, "sh", file.toString())
-            .runRedirected(CHECK_TIME_LIMIT, /* input= */ Optional.empty(), /* output= */ Optional.empty());
+            .runRedirected(
+                CHECK_TIME_LIMIT, /* input= */ Optional.empty(), /* output= */ Optional.empty());
     BadArguments.unless(!result.isProgramMissing(), "--peer: the shell cannot start " + command);
     if (result.succeeded()) {
       return Validity.VALID;

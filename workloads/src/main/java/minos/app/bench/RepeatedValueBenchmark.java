@@ -82,11 +82,11 @@ final class RepeatedValueBenchmark {
   private static Columns history(HistoryShape shape) {
     if (shape.seed() % FALSIFY_EVERY_NTH == 0) {
       try {
-        return HardHistoryGenerator.of(shape.falsified());
+        return HardHistoryGenerator.generate(shape.falsified());
       } catch (IllegalArgumentException e) {
         // No read can be made invalid: with 100 clients, every value always has a pending write.
       }
     }
-    return HardHistoryGenerator.of(shape);
+    return HardHistoryGenerator.generate(shape);
   }
 }

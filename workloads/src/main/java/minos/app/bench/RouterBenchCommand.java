@@ -51,7 +51,8 @@ final class RouterBenchCommand implements Callable<Integer> {
     BadArguments.unless(!duration.isZero(), "--time 0s: must be longer than 0, such as 5s");
     RealTime clock = new RealTime();
     Deployment deployment =
-        new Deployment("cat", World.PROCESS, PROGRAMS, /* flaws= */ List.of(), /* image= */ "").running(List.of("cat"));
+        new Deployment("cat", World.PROCESS, PROGRAMS, /* flaws= */ List.of(), /* image= */ "")
+            .running(List.of("cat"));
     EchoRingProtocol ring = new EchoRingProtocol(deployment.nodeNames());
     MessagingProgramCluster cluster =
         MessagingProgramCluster.start(ring, new Setup("bench", deployment, /* seed= */ 1), clock);
@@ -62,7 +63,7 @@ final class RouterBenchCommand implements Callable<Integer> {
       out.printLine(
           "router: %d programs answer %s after they were started",
           PROGRAMS, Durations.readable(clock.nanos()));
-      ring.start(MESSAGES_IN_FLIGHT);
+      ring.injectMessages(MESSAGES_IN_FLIGHT);
       runEventLoop(clock); // warm-up
       measure(ring, clock);
     }

@@ -146,7 +146,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
       for (Workload workload : supportedWorkloads) {
         for (int seed = 1; seed <= seeds; seed++) {
           Test test = test(flaw, workload, faults, seed, system);
-          SimulatedRun run = SimulatedRun.of(test, workload, system);
+          SimulatedRun run = SimulatedRun.execute(test, workload, system);
           History history = new History(run.history());
           Optional<FailureReproducer.Reproduction> reproduction =
               FailureReproducer.reproduce(
@@ -166,13 +166,17 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   private void shrink(String flaw, String runLabel, FailureReproducer.Reproduction reproduction) {
     long startNanos = clock.nanos();
     RunSchedule original = reproduction.schedule();
-    SimulatedTrials trials = new SimulatedTrials(
-                    reproduction.reproducer(),
-                    /* isTimeUp= */ () -> clock.nanos() - startNanos > budget.toNanos(),
-                    Runtime.getRuntime().availableProcessors());
+    SimulatedTrials trials =
+        new SimulatedTrials(
+            reproduction.reproducer(),
+            /* isTimeUp= */ () -> clock.nanos() - startNanos > budget.toNanos(),
+            Runtime.getRuntime().availableProcessors());
     boolean reportsLeader = reproduction.reproducer().system().tellsWhoLeads();
     Shrinker.Listener ignoreReductions = (reduction, before, after, runs) -> {};
-    RunSchedule minimal = new Shrinker(original, trials, reportsLeader, false, ignoreReductions).run();
+    RunSchedule minimal =
+        new Shrinker(
+                original, trials, reportsLeader, /* isNodeCountFixed= */ false, ignoreReductions)
+            .run();
     shrunkRuns.add(minimal);
     console.say(
         TABLE.formatRow(
@@ -191,7 +195,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
     return Test.of(
         RunDescription.EMPTY
             .with(RunOptions.SYSTEM, system.name())
-            .with(RunOptions.IN, World.SIM)
+            .with(RunOptions.WORLD, World.SIM)
             .with(RunOptions.FLAW, List.of(flaw))
             .with(RunOptions.WORKLOAD, workload.name())
             .with(RunOptions.FAULTS, faults)

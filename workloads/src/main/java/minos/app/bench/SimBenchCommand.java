@@ -103,11 +103,11 @@ final class SimBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, IOException, FileAccessException, ClusterFailed {
-    RunDescription options = runOptions.values().withDefault(RunOptions.IN, World.SIM);
+    RunDescription options = runOptions.values().withDefault(RunOptions.WORLD, World.SIM);
     BadArguments.unless(
-        options.get(RunOptions.IN).hasVirtualTime(),
+        options.get(RunOptions.WORLD).hasVirtualTime(),
         "--in %s: this benchmark runs in the simulation only; drop --in"
-            .formatted(options.get(RunOptions.IN).label()));
+            .formatted(options.get(RunOptions.WORLD).label()));
     ResolvedRun run = ResolvedRun.of(options, extensions);
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
     BadArguments.unless(repeatedSeeds >= 1, "--twice " + repeatedSeeds + ": must be at least 1");
@@ -193,20 +193,21 @@ final class SimBenchCommand implements Callable<Integer> {
     try {
       // Count the messages that nodes receive, as a lower bound on protocol steps.
       List<String> nodes = test.nodeNames();
-      BitSet sentToNodes = new BitSet();
+      BitSet idsSentToNodes = new BitSet();
       LongAdder steps = new LongAdder();
-      Consumer<Traced> counter =
+      Consumer<Traced> stepCounter =
           event -> {
             if (event instanceof Traced.Sent sent) {
               int messageId = (int) sent.message();
-              sentToNodes.set(messageId, nodes.contains(sent.to()));
-            } else if (event instanceof Traced.Received received && sentToNodes.get((int) received.message())) {
+              idsSentToNodes.set(messageId, nodes.contains(sent.to()));
+            } else if (event instanceof Traced.Received received
+                && idsSentToNodes.get((int) received.message())) {
               steps.increment();
             }
           };
-      String firstDigest = digest(SimulatedRun.of(test, workload, system, counter));
+      String firstDigest = digest(SimulatedRun.execute(test, workload, system, stepCounter));
       long startNanos = clock.nanos();
-      SimulatedRun run = SimulatedRun.of(test, workload, system);
+      SimulatedRun run = SimulatedRun.execute(test, workload, system);
       long nanos = clock.nanos() - startNanos;
       boolean areEqual = digest(run).equals(firstDigest);
       Optional<String> digest = areEqual ? Optional.of(firstDigest) : Optional.empty();

@@ -44,24 +44,24 @@ final class SnapshotWatch implements AutoCloseable {
   }
 
   private void watch() {
-    long lastPoll = systemNanos();
+    long lastPollNanos = systemNanos();
     // Start as if the last snapshot had already settled.
-    long lastBusy = lastPoll - SETTLE_NANOS;
+    long lastSnapshotNanos = lastPollNanos - SETTLE_NANOS;
     while (!closed) {
       Polling.pause(POLL_INTERVAL);
       Attempt<Boolean> answer = Attempt.at(servers::isTakingSnapshot);
       long now = systemNanos();
       if (answer instanceof Attempt.Succeeded<Boolean>(Boolean isBusy) && isBusy) {
-        lastBusy = now;
-        snapshotNanos.addAndGet(now - lastPoll);
+        lastSnapshotNanos = now;
+        snapshotNanos.addAndGet(now - lastPollNanos);
         currentPhase = Phase.SNAPSHOT;
-      } else if (answer instanceof Attempt.Failed || now - lastBusy < SETTLE_NANOS) {
+      } else if (answer instanceof Attempt.Failed || now - lastSnapshotNanos < SETTLE_NANOS) {
         currentPhase = Phase.UNKNOWN;
       } else {
-        quietNanos.addAndGet(now - lastPoll);
+        quietNanos.addAndGet(now - lastPollNanos);
         currentPhase = Phase.QUIET;
       }
-      lastPoll = now;
+      lastPollNanos = now;
     }
   }
 

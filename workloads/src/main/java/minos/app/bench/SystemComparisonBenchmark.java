@@ -21,15 +21,18 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
     for (BenchLoad.Kind kind : BenchLoad.Kind.values()) {
       for (BenchCluster system : systems) {
         BenchResult ignored =
-            system.measure(new BenchLoad(kind, WARM_UP_OUTSTANDING, /* warmUp= */ Duration.ZERO, time));
+            system.measure(
+                new BenchLoad(kind, WARM_UP_OUTSTANDING, /* warmUp= */ Duration.ZERO, time));
       }
     }
   }
 
   void run(List<Integer> outstanding, Duration time, int rounds) throws IOException {
     for (BenchLoad.Kind kind : BenchLoad.Kind.values()) {
-      for (int level : outstanding) {
-        measure(new BenchLoad(kind, level, /* warmUp= */ time, /* duration= */ time), rounds);
+      for (int outstandingCount : outstanding) {
+        measure(
+            new BenchLoad(kind, outstandingCount, /* warmUp= */ time, /* duration= */ time),
+            rounds);
       }
     }
   }

@@ -110,7 +110,7 @@ public final class CourseCommand implements Callable<Integer> {
               .formatted(PARALLEL_MAX, seeds, parallel));
     }
     List<String> programCommand = programCommand();
-    List<PlannedTest> plannedTests = planTests(CourseTestLoader.of(tests));
+    List<PlannedTest> plannedTests = planTests(CourseTestLoader.load(tests));
     results.prepare(console);
     console.say(
         "course CS3700: %s, %d at a time"
@@ -121,7 +121,7 @@ public final class CourseCommand implements Callable<Integer> {
     ConsoleTestRun.handleCtrlC(status, "no further test begins", runs::stop, runs::removeClusters);
     CourseReport report = new CourseReport(console);
     report.printHeading();
-    List<FileAccessException> failures = new ArrayList<>();
+    List<FileAccessException> reportErrors = new ArrayList<>();
     runs.runAll(
         plannedTests,
         parallel,
@@ -131,15 +131,16 @@ public final class CourseCommand implements Callable<Integer> {
           try {
             report.print(result);
           } catch (FileAccessException e) {
-            failures.add(e);
+            reportErrors.add(e);
           }
-          boolean firstTestFailedToStart = result.scored().isEmpty() && result.planned().equals(plannedTests.getFirst());
-if (firstTestFailedToStart) {
+          boolean firstTestFailedToStart =
+              result.scored().isEmpty() && result.planned().equals(plannedTests.getFirst());
+          if (firstTestFailedToStart) {
             runs.stop(); // the program would fail to start in every test
           }
         });
-    if (!failures.isEmpty()) {
-      throw failures.getFirst();
+    if (!reportErrors.isEmpty()) {
+      throw reportErrors.getFirst();
     }
     report.printTotals(plannedTests.size());
     return ExitCode.of(report.worstValidity(plannedTests.size()));
@@ -154,7 +155,9 @@ if (firstTestFailedToStart) {
     try {
       FinishedRun finished = runs.execute(request, listener);
       return new TestOutcome(
-          planned, Optional.of(ScoredRun.of(planned.config(), planned.seed(), finished)), /* failure= */ "");
+          planned,
+          Optional.of(ScoredRun.scoreAndSave(planned.config(), planned.seed(), finished)),
+          /* failure= */ "");
     } catch (ClusterFailed e) {
       return new TestOutcome(planned, Optional.empty(), String.valueOf(e.getMessage()));
     }

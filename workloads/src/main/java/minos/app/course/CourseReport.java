@@ -21,7 +21,7 @@ import minos.text.TextTable;
 /** Prints a line for each test, a report of each failure, and the totals. */
 final class CourseReport {
   /** The column widths; a negative width means right-aligned. */
-private static final TextTable TABLE = new TextTable(14, -6, 16, -11, -11, -11, -14);
+  private static final TextTable TABLE = new TextTable(14, -6, 16, -11, -11, -11, -14);
 
   private final Console console;
   private final List<Validity> verdicts = new ArrayList<>();
@@ -70,22 +70,28 @@ private static final TextTable TABLE = new TextTable(14, -6, 16, -11, -11, -11, 
     run.shortfalls().forEach(line -> console.say("  why     " + line));
     RunReport report = RunReportWriter.write(run.finished());
     if (run.finished().verdict().validity() != Validity.VALID) {
-      console.print(TerminalReport.of(report, console.paint(), console.columns(), true));
+      console.print(
+          TerminalReport.of(report, console.paint(), console.columns(), /* isRepeatable= */ true));
     }
   }
 
   private static String cell(ScoredRun run, CourseMetric metric) {
     double value = run.scores().valueOf(metric);
-String formatted = metric == CourseMetric.MEDIAN_LATENCY ? formatLatency(value) : String.format(Locale.ROOT, "%,.0f", value);
+    String formatted =
+        metric == CourseMetric.MEDIAN_LATENCY
+            ? formatLatency(value)
+            : String.format(Locale.ROOT, "%,.0f", value);
     Grade grade = run.grades().get(metric);
     return grade == null ? formatted : formatted + " (" + grade.number() + ")";
   }
 
   private static String formatLatency(double seconds) {
-  return Double.isInfinite(seconds) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * seconds);
-}
+    return Double.isInfinite(seconds)
+        ? "none"
+        : String.format(Locale.ROOT, "%.2f ms", 1e3 * seconds);
+  }
 
-private void printRow(List<Object> cells) {
+  private void printRow(List<Object> cells) {
     console.say(TABLE.formatRow(cells.toArray()));
   }
 

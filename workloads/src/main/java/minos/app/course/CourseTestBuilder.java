@@ -53,7 +53,8 @@ final class CourseTestBuilder {
     Optional<FaultScript> script = faults(config);
     int keys = Math.clamp(config.load().requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
     return new Test(
-        new Deployment("cs3700", World.PROCESS, config.replicas(), /* flaws= */ List.of(), /* image= */ "")
+        new Deployment(
+                "cs3700", World.PROCESS, config.replicas(), /* flaws= */ List.of(), /* image= */ "")
             .running(program)
             .numberedFrom(Cs3700.FIRST_NODE),
         new ClientPlan("read-write", CLIENTS, /* rate= */ 0, keys)
@@ -78,19 +79,24 @@ final class CourseTestBuilder {
       boolean isNewKey = writtenKeys.add(key);
       boolean isRead =
           !isNewKey && requestSeed.child("mix").uniform() < configuredLoad.readFraction();
-      Invocation invocation = isRead ? new Invocation("read", key, null) : new Invocation("write", key, request + 1L);
-long startNanos = nanos(configuredLoad.startWait() + request * secondsPerRequest);
-load.add(invocation.op(request, startNanos, request % CLIENTS));
+      Invocation invocation =
+          isRead ? new Invocation("read", key, null) : new Invocation("write", key, request + 1L);
+      long startNanos = nanos(configuredLoad.startWait() + request * secondsPerRequest);
+      load.add(invocation.op(request, startNanos, request % CLIENTS));
       requestSeed = requestSeed.next();
     }
     // This unscored read keeps the test running until its end.
     load.add(read(configuredLoad.requests(), endNanos(configuredLoad), /* key= */ 0));
-    List<Op> finalReads = LongStream.range(0, keys).mapToObj(key -> read(/* index= */ 0, /* nanos= */ 0, key)).toList();
+    List<Op> finalReads =
+        LongStream.range(0, keys)
+            .mapToObj(key -> read(/* index= */ 0, /* nanos= */ 0, key))
+            .toList();
     return new OpScript(load, finalReads);
   }
 
   private static Op read(int index, long nanos, long key) {
-    return new Op(index, nanos, /* process= */ 0, Op.Type.INVOKE, "read", key, /* value= */ null, Map.of());
+    return new Op(
+        index, nanos, /* process= */ 0, Op.Type.INVOKE, "read", key, /* value= */ null, Map.of());
   }
 
   /** The time at which the test ends, in nanoseconds since its start; later events do not count. */
@@ -102,11 +108,12 @@ load.add(invocation.op(request, startNanos, request % CLIENTS));
     List<Entry> entries = new ArrayList<>();
     double dropRate = config.faults().dropRate();
     if (dropRate > 0) {
-      Map<String, Long> amounts = new TreeMap<>();
+      Map<String, Long> lossPermilleByNode = new TreeMap<>();
       Deployment.nodeNames(Cs3700.FIRST_NODE, config.replicas())
-          .forEach(node -> amounts.put(node, Math.round(PERMILLE * dropRate)));
+          .forEach(node -> lossPermilleByNode.put(node, Math.round(PERMILLE * dropRate)));
       Fault loss =
-          new Fault.Resolved(faultByLabel("packets-loss-all"), new FaultValue.Amounts(amounts));
+          new Fault.Resolved(
+              faultByLabel("packets-loss-all"), new FaultValue.Amounts(lossPermilleByNode));
       entries.add(new Entry(loss, /* startNanos= */ 0, /* endNanos= */ OptionalLong.empty()));
     }
     List<Event> events = config.faults().events();

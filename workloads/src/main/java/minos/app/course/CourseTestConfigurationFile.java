@@ -84,9 +84,8 @@ final class CourseTestConfigurationFile {
     int replicas = requiredInt("replicas", REPLICAS_MIN, REPLICAS_MAX);
     int requests = requiredInt("requests", 1, REQUESTS_MAX);
     double startWait =
-        root.has("wait")
-            ? secondsOrDefault("wait", 2) : secondsOrDefault("start_wait", 5);
-double endWait = secondsOrDefault("end_wait", 2);
+        root.has("wait") ? secondsOrDefault("wait", 2) : secondsOrDefault("start_wait", 5);
+    double endWait = secondsOrDefault("end_wait", 2);
     JsonNode tests = root.path("tests");
     CourseTestConfiguration configuration =
         new CourseTestConfiguration(
@@ -96,7 +95,9 @@ double endWait = secondsOrDefault("end_wait", 2);
             new Load(requests, fractionOrDefault(root, "mix", 0.8), startWait, lifetime, endWait),
             new Faults(fractionOrDefault(root, "drops", 0), events(lifetime, replicas)),
             new Tolerance(
-                fractionOrDefault(tests, "maximum_get_fail_fraction", 0.5), fractionOrDefault(tests, "maximum_put_fail_fraction", 0.5), fractionOrDefault(tests, "maximum_get_generation_fail_fraction", 0.1)),
+                fractionOrDefault(tests, "maximum_get_fail_fraction", 0.5),
+                fractionOrDefault(tests, "maximum_put_fail_fraction", 0.5),
+                fractionOrDefault(tests, "maximum_get_generation_fail_fraction", 0.1)),
             gradeLimits(tests.path("benchmarks")));
     BadArguments.unless(errors.isEmpty(), String.join("\n", errors));
     return configuration;
@@ -127,7 +128,7 @@ double endWait = secondsOrDefault("end_wait", 2);
     }
     long kills = events.stream().filter(event -> event.kind().isKill()).count();
     long survivors = replicas - kills;
-if (2 * survivors <= replicas) {
+    if (2 * survivors <= replicas) {
       addError("events", "%d kills of %d replicas leave no majority".formatted(kills, replicas));
     }
     return events.stream().sorted(Comparator.comparingDouble(Event::time)).toList();
@@ -162,15 +163,15 @@ if (2 * survivors <= replicas) {
       return max;
     }
     return number(root, field, /* defaultValue= */ max, min, max);
-}
+  }
 
-private double secondsOrDefault(String field, double defaultValue) {
-  return number(root, field, defaultValue, 0, DAY_SECONDS);
-}
+  private double secondsOrDefault(String field, double defaultValue) {
+    return number(root, field, defaultValue, 0, DAY_SECONDS);
+  }
 
-private double fractionOrDefault(JsonNode node, String field, double defaultValue) {
-  return number(node, field, defaultValue, 0, 1);
-}
+  private double fractionOrDefault(JsonNode node, String field, double defaultValue) {
+    return number(node, field, defaultValue, 0, 1);
+  }
 
   private int requiredInt(String field, double min, double max) {
     double number = requiredNumber(field, min, max);

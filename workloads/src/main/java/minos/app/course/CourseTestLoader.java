@@ -42,7 +42,7 @@ final class CourseTestLoader {
    * @param namesOrFiles names of tests, or files (default: all tests)
    * @throws BadArguments with all mistakes in all files, one line each
    */
-  static List<CourseTestConfiguration> of(List<String> namesOrFiles) throws BadArguments {
+  static List<CourseTestConfiguration> load(List<String> namesOrFiles) throws BadArguments {
     List<CourseTestConfiguration> configs = new ArrayList<>();
     List<String> mistakes = new ArrayList<>();
     for (String nameOrFile : namesOrFiles.isEmpty() ? NAMES : namesOrFiles) {
@@ -77,7 +77,7 @@ final class CourseTestLoader {
   /** Loads the configuration of a test that comes with Minos. */
   static Optional<String> readBundled(String name) {
     return NAMES.contains(name)
-        ? Optional.of(BundledText.of(CourseTestLoader.class, name + SUFFIX))
+        ? Optional.of(BundledText.read(CourseTestLoader.class, name + SUFFIX))
         : Optional.empty();
   }
 }

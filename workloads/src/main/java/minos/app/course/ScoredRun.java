@@ -39,7 +39,7 @@ record ScoredRun(
    *
    * @throws FileAccessException if the message log is missing, or the folder cannot be written
    */
-  static ScoredRun of(CourseTestConfiguration config, long seed, FinishedRun finished)
+  static ScoredRun scoreAndSave(CourseTestConfiguration config, long seed, FinishedRun finished)
       throws FileAccessException {
     Scores scores = computeScores(config, finished);
     Map<CourseMetric, Grade> grades = new EnumMap<>(CourseMetric.class);
@@ -76,7 +76,7 @@ record ScoredRun(
         JsonNode message = JSON.readTree(line);
         long time = message.path("time").asLong();
         long sinceFirstRequest = time - accumulator.firstRequestNanos().orElse(time);
-if (message.path("event").asText().equals("sent") && sinceFirstRequest < cutoffNanos) {
+        if (message.path("event").asText().equals("sent") && sinceFirstRequest < cutoffNanos) {
           accumulator.addMessage(
               time,
               message.path("source").asText(),
@@ -92,7 +92,9 @@ if (message.path("event").asText().equals("sent") && sinceFirstRequest < cutoffN
   }
 
   /**
-   * How long after the first request messages still count: until just before the final reads. If the first request is sent late, the final reads follow it sooner than the history suggests. So the cutoff leaves a margin of up to half the pause before those reads.
+   * How long after the first request messages still count: until just before the final reads. If
+   * the first request is sent late, the final reads follow it sooner than the history suggests. So
+   * the cutoff leaves a margin of up to half the pause before those reads.
    *
    * @param requestCount number of requests before the final reads
    */

@@ -49,8 +49,8 @@ record Scores(
   List<String> shortfalls(CourseTestConfiguration config) {
     List<String> lines = new ArrayList<>();
     Load load = config.load();
-    addShortfall("get", config.tolerance().maxGetFail(), lines);
-    addShortfall("put", config.tolerance().maxPutFail(), lines);
+    addShortfallIfTooManyUnanswered("get", config.tolerance().maxGetFail(), lines);
+    addShortfallIfTooManyUnanswered("put", config.tolerance().maxPutFail(), lines);
     long unsent = load.requests() - sentRequests;
     if (unsent > config.tolerance().maxUnsent() * load.requests()) {
       lines.add(
@@ -70,7 +70,8 @@ record Scores(
     return lines;
   }
 
-  private void addShortfall(String requestType, double maxFraction, List<String> lines) {
+  private void addShortfallIfTooManyUnanswered(
+      String requestType, double maxFraction, List<String> lines) {
     long requestCount = requests.getOrDefault(requestType, 0L);
     long unansweredCount = unanswered.getOrDefault(requestType, 0L);
     if (unansweredCount > maxFraction * requestCount) {
@@ -101,14 +102,15 @@ record Scores(
       return firstRequestNanos;
     }
 
-    void addMessage(long nanos, String source, String target, String type, String messageId) {
+    void addMessage(
+        long nanos, String source, String target, String messageType, String messageId) {
       boolean isFromClient = !nodes.contains(source);
-if (isFromClient) {
-  if (firstRequestNanos.isEmpty()) {
-    firstRequestNanos = OptionalLong.of(nanos);
-  }
-        requestsById.put(messageId, new SentRequest(type, nanos, false));
-        requests.merge(type, 1L, Long::sum);
+      if (isFromClient) {
+        if (firstRequestNanos.isEmpty()) {
+          firstRequestNanos = OptionalLong.of(nanos);
+        }
+        requestsById.put(messageId, new SentRequest(messageType, nanos, /* answered= */ false));
+        requests.merge(messageType, 1L, Long::sum);
         return;
       }
       SentRequest request = requestsById.get(messageId);
@@ -117,8 +119,9 @@ if (isFromClient) {
       } else if (request != null && request.answered) {
         duplicates++;
       } else if (request != null) {
-        requestsById.put(messageId, new SentRequest(request.requestType, request.nanos, true));
-        failReplies += type.equals("fail") ? 1 : 0;
+        requestsById.put(
+            messageId, new SentRequest(request.requestType, request.nanos, /* answered= */ true));
+        failReplies += messageType.equals("fail") ? 1 : 0;
         latencies.add(nanos - request.nanos);
       }
     }

@@ -96,8 +96,9 @@ public final class InitCommand implements Callable<Integer> {
     BadArguments.unless(
         !Files.exists(file), file + " exists and was not changed; rename it, or name another file");
     boolean hasNoExamples = writeCommand.isEmpty() && readCommand.isEmpty();
-boolean hasBothExamples = !writeCommand.isEmpty() && !readCommand.isEmpty();
-BadArguments.unless(hasNoExamples || (hasBothExamples && !startCommands.isEmpty()),
+    boolean hasBothExamples = !writeCommand.isEmpty() && !readCommand.isEmpty();
+    BadArguments.unless(
+        hasNoExamples || (hasBothExamples && !startCommands.isEmpty()),
         "--write and --read must be given together, and require --start");
     WatchedDescription.Result description;
     try {
@@ -119,7 +120,7 @@ BadArguments.unless(hasNoExamples || (hasBothExamples && !startCommands.isEmpty(
     long trialStartMillis = WallClock.now().toEpochMilli();
     int exitCode = new TryCommand(console).perform(file, RunDescription.EMPTY);
     // The trial gives each server a new data folder, so the original files should not change.
-Optional<Path> reusedDataFile =
+    Optional<Path> reusedDataFile =
         description.dataFiles().stream()
             .filter(it -> it.toFile().lastModified() > trialStartMillis)
             .findFirst();
@@ -141,14 +142,14 @@ Optional<Path> reusedDataFile =
           !isProcfile || Files.isRegularFile(folder.resolve(start)),
           "--start " + start + ": no such file in " + folder);
       commands.addAll(
-          isProcfile ? DocumentedCommands.ofProcfile(folder.resolve(start)) : List.of(start));
+          isProcfile ? DocumentedCommands.readProcfile(folder.resolve(start)) : List.of(start));
     }
     if (startCommands.isEmpty()) {
       return new WatchedDescription.Result(
-          DescriptionDraft.of(folder, console::complain), /* dataFiles= */ List.of());
+          DescriptionDraft.generate(folder, console::complain), /* dataFiles= */ List.of());
     }
     List<String> examples = readCommand.isEmpty() ? List.of() : List.of(writeCommand, readCommand);
-    return WatchedDescription.of(folder, commands, examples, console::say);
+    return WatchedDescription.observe(folder, commands, examples, console::say);
   }
 
   /**
@@ -178,7 +179,7 @@ Optional<Path> reusedDataFile =
   }
 
   /** Returns the command that the user types, or the suggestions whose numbers the user lists. */
-private List<String> ask(BufferedReader in, String question, List<String> suggestions)
+  private List<String> ask(BufferedReader in, String question, List<String> suggestions)
       throws IOException {
     console.print(question);
     String answer = Objects.requireNonNullElse(in.readLine(), "").strip();
@@ -186,8 +187,10 @@ private List<String> ask(BufferedReader in, String question, List<String> sugges
     return Stream.of(answer.split(isNumberList ? "[ ,]+" : "\n"))
         .filter(it -> !it.isEmpty())
         .map(word -> {
-  boolean isSuggestionNumber = word.matches("[1-9]\\d?") && Integer.parseInt(word) <= suggestions.size();
-  return isSuggestionNumber ? suggestions.get(Integer.parseInt(word) - 1) : word;
-})
-.toList(); }
+          boolean isSuggestionNumber =
+              word.matches("[1-9]\\d?") && Integer.parseInt(word) <= suggestions.size();
+          return isSuggestionNumber ? suggestions.get(Integer.parseInt(word) - 1) : word;
+        })
+        .toList();
+  }
 }

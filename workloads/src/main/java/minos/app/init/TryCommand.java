@@ -52,7 +52,7 @@ public final class TryCommand implements Callable<Integer> {
   @Mixin
   private RunOptionsMixin runOptions =
       new RunOptionsMixin(
-          RunOptions.IN.help("Where the servers run (default: as minos run)."), RunOptions.HOSTS,
+          RunOptions.WORLD.help("Where the servers run (default: as minos run)."), RunOptions.HOSTS,
           RunOptions.NODES.help("Number of servers (default: as minos run)."), RunOptions.VAR);
 
   public TryCommand(Console console) {
@@ -67,7 +67,8 @@ public final class TryCommand implements Callable<Integer> {
   /** Returns the exit code. */
   int perform(Path file, RunDescription options) throws BadArguments, ClusterFailed {
     StoreTrial trial =
-        ArgumentChecks.parseOrReject(/* prefix= */ "", () -> StoreTrial.of(file, options.storeChoices()));
+        ArgumentChecks.parseOrReject(
+            /* prefix= */ "", () -> StoreTrial.of(file, options.storeChoices()));
     World world = ArgumentChecks.parseOrReject("", () -> trial.chooseWorld(options.world()));
     int nodeCount = ArgumentChecks.parseOrReject("", () -> trial.nodeCount(options));
     console.say("starting " + trial.name() + " ...");
@@ -87,7 +88,7 @@ public final class TryCommand implements Callable<Integer> {
   private final class Printer implements StoreTrial.Listener {
     private static final int LABEL_WIDTH = 14;
 
-private String step = "";
+    private String step = "";
 
     /** Prints each step once, although it may be reported repeatedly. */
     @Override

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
 public final class MaelstromTestCommand implements Callable<Integer> {
   private static final int DEFAULT_NODE_COUNT = 5;
 
-private final Console console;
+  private final Console console;
 
   @SuppressWarnings("NullAway.Init") // set by picocli
   @Spec
@@ -174,7 +174,8 @@ private final Console console;
 
   private List<String> runArguments(List<String> notes) throws BadArguments {
     rejectUnicodeDashes();
-    int nodes = nodeCount == null ? ignoredOptions.nodeCount().orElse(DEFAULT_NODE_COUNT) : nodeCount;
+    int nodes =
+        nodeCount == null ? ignoredOptions.nodeCount().orElse(DEFAULT_NODE_COUNT) : nodeCount;
     List<String> runArguments = new ArrayList<>(List.of("run", "--system", "maelstrom"));
     addOption(runArguments, "--workload", workload);
     addOption(runArguments, "--program", program());
@@ -237,7 +238,10 @@ private final Console console;
     return latencyDistribution.equals("constant") ? mean : latencyDistribution + ":" + mean;
   }
 
-  /** Returns the value of {@code --program}. A bare file name gets {@code ./}, since Maelstrom's {@code --bin} does not search the PATH. */
+  /**
+   * Returns the value of {@code --program}. A bare file name gets {@code ./}, since Maelstrom's
+   * {@code --bin} does not search the PATH.
+   */
   private String program() throws BadArguments {
     Path program = Path.of(bin);
     BadArguments.unless(Files.isRegularFile(program), "--bin " + bin + ": there is no such file");
@@ -261,7 +265,7 @@ private final Console console;
   }
 
   /** Formats a duration for {@code minos run}: {@code 1500ms} for 1500, {@code 2s} for 2000. */
-private static String formatMillis(String option, double millis) throws BadArguments {
+  private static String formatMillis(String option, double millis) throws BadArguments {
     BadArguments.unless(
         millis >= 1 && Double.isFinite(millis), option + ": must be greater than 0");
     return String.format(Locale.ROOT, "%dms", Math.round(millis)).replaceFirst("000ms$", "s");

@@ -124,7 +124,7 @@ public final class ShellCommand implements Callable<Integer> {
         !seedAddresses.isEmpty() || !hasCredentials,
         "--tls-... and --client-token-file need --connect");
     // The launcher script sets minos.keyboard if the standard input is a terminal.
-boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
+    boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
     try (ShellCluster cluster = openCluster()) {
       Thread shutdownHook = new Thread(() -> closeQuietly(cluster), "end-of-shell");
       Runtime.getRuntime().addShutdownHook(shutdownHook);
@@ -156,7 +156,11 @@ boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
     }
     try {
       return new LogAndSecurityOptions(
-              /* eventFile= */ Optional.empty(), tls, Optional.ofNullable(tokenFile), /* notes= */ List.of(), false)
+              /* eventFile= */ Optional.empty(),
+              tls,
+              Optional.ofNullable(tokenFile),
+              /* notes= */ List.of(),
+              /* acceptsFaultCommands= */ false)
           .loadCredentials();
     } catch (IOException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
@@ -174,7 +178,8 @@ boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
 
   private int runInteractively(ShellCluster cluster) throws IOException {
     try (Prompt prompt = Prompt.open(cluster);
-        ShellSession session = new ShellSession(cluster, prompt::printLine, true)) {
+        ShellSession session =
+            new ShellSession(cluster, prompt::printLine, /* interactive= */ true)) {
       prompt.printLine(awaitLeaderForBanner(cluster));
       prompt.run(session);
     }
@@ -183,7 +188,7 @@ boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
 
   private int runScript(ShellCluster cluster) throws IOException {
     String unusedBanner = awaitLeaderForBanner(cluster); // a script needs only the wait
-    try (ShellSession session = new ShellSession(cluster, console::say, false)) {
+    try (ShellSession session = new ShellSession(cluster, console::say, /* interactive= */ false)) {
       ShellInterpreter interpreter = new ShellInterpreter(session, console::say);
       BufferedReader lines =
           new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));

@@ -27,7 +27,7 @@ record ShellInterpreter(ShellSession session, Consumer<String> out) {
       result = new VerbResult.Failed(String.valueOf(e.getMessage()));
     } catch (IllegalStateException e) {
       boolean wasCtrlC = Thread.interrupted();
-if (!wasCtrlC) {
+      if (!wasCtrlC) {
         throw e;
       }
       result = new VerbResult.Unknown("interrupted");
@@ -44,7 +44,7 @@ if (!wasCtrlC) {
                 new IllegalArgumentException(
                     "unknown command "
                         + ShellWords.quoted(name)
-                        + ClosestMatch.of(name, Verbs.allByName().keySet())
+                        + ClosestMatch.find(name, Verbs.allByName().keySet())
                             .map(match -> "; did you mean " + match + "?")
                             .orElse("; type help for a list")));
     List<String> arguments = words.subList(1, words.size());

@@ -12,7 +12,9 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Locks a folder of the cache against other threads and other processes. */
 final class CacheLock {
-  /** Makes other threads wait. A file lock is per process, and throws if a second thread takes it. */
+  /**
+   * Makes other threads wait. A file lock is per process, and throws if a second thread takes it.
+   */
   private static final ConcurrentMap<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
   private CacheLock() {}

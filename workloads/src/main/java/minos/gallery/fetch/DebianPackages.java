@@ -66,15 +66,17 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
     Files.writeString(aptFolder.resolve("sources.list"), aptSource());
     runApt(aptFolder, "update");
     List<String> downloadArgs = new ArrayList<>();
-    List<String> arguments = new ArrayList<>(List.of("--simulate", "install"));
-    arguments.addAll(packages);
-    for (String line : runApt(aptFolder, arguments.toArray(String[]::new))) {
+    List<String> simulateArgs = new ArrayList<>(List.of("--simulate", "install"));
+    simulateArgs.addAll(packages);
+    for (String line : runApt(aptFolder, simulateArgs.toArray(String[]::new))) {
       Matcher installLine = INSTALL_LINE.matcher(line);
       if (installLine.matches()) {
         String name = installLine.group(1);
-String offeredVersion = installLine.group(2);
-if (name.equals(packages.getFirst())) { requireVersion(name, offeredVersion, version); }
-downloadArgs.add(name + "=" + offeredVersion);
+        String offeredVersion = installLine.group(2);
+        if (name.equals(packages.getFirst())) {
+          requireVersion(name, offeredVersion, version);
+        }
+        downloadArgs.add(name + "=" + offeredVersion);
       }
     }
     downloadArgs.addFirst("download");

@@ -22,7 +22,7 @@ import minos.text.Sha256;
  */
 record FileChecksums(Map<String, String> files) {
 
-  static FileChecksums of(Path folder) throws IOException {
+  static FileChecksums compute(Path folder) throws IOException {
     Map<String, String> sums = new TreeMap<>();
     for (Path file : Folders.files(folder)) {
       if (isFile(file)) {

@@ -54,7 +54,7 @@ final class MavenPackages {
   }
 
   /** Converts {@code group:name:version}, with or without {@code @jar}, to XML. */
-private static String dependency(String artifact) {
+  private static String dependency(String artifact) {
     boolean isJarOnly = artifact.endsWith(JAR_ONLY_SUFFIX);
     String[] parts = artifact.replace(JAR_ONLY_SUFFIX, "").split(":", -1);
     return "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s</dependency>"

@@ -19,9 +19,9 @@ import minos.local.LocalProgram;
  * @param progress receives the names of the files that they fetch
  */
 record RegistryClientRunner(String searchPath, StartProgress progress) {
-  private static final Pattern ERROR =
+  private static final Pattern ERROR_LINE =
       Pattern.compile("(?i)(\\[error\\]|e:|npm err|\\w*error|critical|└─).*");
-  private static final Pattern COLORS = Pattern.compile("\\e\\[[0-9;]*m");
+  private static final Pattern ANSI_COLOR = Pattern.compile("\\e\\[[0-9;]*m");
 
   /**
    * Matches a progress line's prefix. The rest is a file name (apt-get, Maven), or a total size or
@@ -87,7 +87,7 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
       process.getOutputStream().close();
       for (String raw = output.readLine(); raw != null; raw = output.readLine()) {
-        String line = COLORS.matcher(raw).replaceAll("");
+        String line = ANSI_COLOR.matcher(raw).replaceAll("");
         lines.add(line);
         Matcher progressMatch = PROGRESS_PREFIX.matcher(line);
         if (progressMatch.lookingAt()) {
@@ -109,7 +109,7 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
         lines.stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
     for (int i = 0; i < nonBlankLines.size(); i++) {
       String line = nonBlankLines.get(i);
-      if (ERROR.matcher(line).matches() && !VAGUE_ERROR.matcher(line).matches()) {
+      if (ERROR_LINE.matcher(line).matches() && !VAGUE_ERROR.matcher(line).matches()) {
         boolean continuesOnNextLine = line.endsWith(":") && i + 1 < nonBlankLines.size();
         return cause(continuesOnNextLine ? line + " " + nonBlankLines.get(i + 1) : line);
       }

@@ -76,7 +76,8 @@ public record StoreCache(Path root, String searchPath) {
   public Path ensureFetched(
       String store, StorePackages packages, Path galleryFolder, StartProgress progress)
       throws PackagesUnavailableException {
-    return ensureFetched(store, packages, galleryFolder, /* minosClassPath= */ Optional.empty(), progress);
+    return ensureFetched(
+        store, packages, galleryFolder, /* minosClassPath= */ Optional.empty(), progress);
   }
 
   /**
@@ -116,9 +117,9 @@ public record StoreCache(Path root, String searchPath) {
       fetch(packages, folder, runner);
     }
     copy(galleryFolder, folder);
-    if (!sources(folder).isEmpty()) {
+    if (!javaSources(folder).isEmpty()) {
       boolean isStandaloneServer = minosClassPath.isEmpty();
-if (isStandaloneServer) {
+      if (isStandaloneServer) {
         copy(galleryFolder.resolveSibling(SHARED_SOURCES), folder);
       }
       compile(folder, minosClassPath, runner);
@@ -158,9 +159,10 @@ if (isStandaloneServer) {
       Folders.delete(folder);
       throw e;
     }
-    Path sums = folder.resolveSibling(folder.getFileName() + "." + CHECKSUM_FILE);
-    Files.writeString(sums, FileChecksums.of(folder).text());
-    Files.move(sums, folder.resolve(CHECKSUM_FILE), StandardCopyOption.ATOMIC_MOVE);
+    Path temporaryChecksumFile = folder.resolveSibling(folder.getFileName() + "." + CHECKSUM_FILE);
+    Files.writeString(temporaryChecksumFile, FileChecksums.compute(folder).text());
+    Files.move(
+        temporaryChecksumFile, folder.resolve(CHECKSUM_FILE), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private void fetchInto(Path folder, StorePackages packages, RegistryClientRunner runner)
@@ -185,7 +187,7 @@ if (isStandaloneServer) {
     for (Path file : Folders.files(galleryFolder)) {
       Path target = folder.resolve(galleryFolder.relativize(file).toString());
       boolean isUpToDate = Files.exists(target) && Files.mismatch(file, target) < 0;
-if (isUpToDate) {
+      if (isUpToDate) {
         continue;
       }
       Files.createDirectories(target.getParent());
@@ -201,7 +203,7 @@ if (isUpToDate) {
       Path folder, Optional<String> minosClassPath, RegistryClientRunner runner)
       throws IOException, PackagesUnavailableException {
     List<String> sources =
-        sources(folder).stream().filter(name -> !isCompiled(folder, name)).toList();
+        javaSources(folder).stream().filter(name -> !isCompiled(folder, name)).toList();
     if (sources.isEmpty()) {
       return;
     }
@@ -224,7 +226,7 @@ if (isUpToDate) {
     runner.run(COMPILER, folder, arguments);
   }
 
-  private static List<String> sources(Path folder) throws IOException {
+  private static List<String> javaSources(Path folder) throws IOException {
     return Folders.children(folder).stream()
         .map(file -> file.getFileName().toString())
         .filter(name -> name.endsWith(JAVA_SUFFIX))

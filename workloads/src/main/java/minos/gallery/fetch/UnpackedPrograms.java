@@ -18,12 +18,15 @@ import minos.store.request.StoreCommandFactory;
  */
 final class UnpackedPrograms {
   /** The folder of the unpacked packages, as a shell expression relative to the wrapper script. */
-private static final String ROOT_FROM_SCRIPT = "${0%/*}/../../root/";
+  private static final String ROOT_FROM_SCRIPT = "${0%/*}/../../root/";
+
   private static final int HEADER_BYTES = 1 << 14;
 
   private final Path root;
+
   /** The unpacked dynamic loader, relative to {@code root}; empty if there is none. */
-private final String loader;
+  private final String loader;
+
   private final String libraryPath;
 
   private UnpackedPrograms(Path root) throws IOException {
@@ -60,8 +63,12 @@ private final String loader;
 
   private String script(Path program) throws IOException {
     boolean usesLoader = !loader.isEmpty() && needsLoader(program);
-String loaderCommand = usesLoader ? "\"%s\" --library-path \"%s\" ".formatted(ROOT_FROM_SCRIPT + loader, libraryPath) : "";
-return "#!/bin/sh\nexec %s\"%s\" \"$@\"\n".formatted(loaderCommand, ROOT_FROM_SCRIPT + root.relativize(program));
+    String loaderCommand =
+        usesLoader
+            ? "\"%s\" --library-path \"%s\" ".formatted(ROOT_FROM_SCRIPT + loader, libraryPath)
+            : "";
+    return "#!/bin/sh\nexec %s\"%s\" \"$@\"\n"
+        .formatted(loaderCommand, ROOT_FROM_SCRIPT + root.relativize(program));
   }
 
   /** Whether the program is dynamically linked. */

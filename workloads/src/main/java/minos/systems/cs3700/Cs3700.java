@@ -39,7 +39,8 @@ public final class Cs3700 implements ProgramSystemUnderTest {
   }
 
   /**
-   * The default faults never restart a node. The course never restarts one, so most programs keep all data in memory.
+   * The default faults never restart a node. The course never restarts one, so most programs keep
+   * all data in memory.
    */
   @Override
   public Optional<String> faults() {

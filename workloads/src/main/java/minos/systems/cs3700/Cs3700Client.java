@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Like the course's own clients, it avoids replicas that have exited. A redirected {@code get}
  * is retried. A redirected or failed {@code put} has an unknown outcome, since a deposed leader may
- * redirect a request that other replicas commit later. Counting such a put as failed would cause false alarms for correct replicas.
+ * redirect a request that other replicas commit later. Counting such a put as failed would cause
+ * false alarms for correct replicas.
  */
 final class Cs3700Client implements Client {
   /** The maximum number of redirects that a read follows; reached only during an election. */
@@ -25,12 +26,12 @@ final class Cs3700Client implements Client {
   private final int process;
   private final Cs3700Protocol protocol;
   private final MessageNetwork network;
-  private @Nullable Asked pending;
+  private @Nullable RequestInFlight pending;
 
   /** The id of the leader according to the last response. */
   private String lastLeader = Cs3700Protocol.NO_LEADER;
 
-  private record Asked(
+  private record RequestInFlight(
       String messageId, Op op, String node, int redirects, Consumer<Completion> done) {
     boolean isRead() {
       return op.f().equals("read");
@@ -49,31 +50,36 @@ final class Cs3700Client implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    send(invocation, protocol.chooseReplica(process, lastLeader, network::hasReceiver), /* redirects= */ 0, done);
+    send(
+        invocation,
+        protocol.chooseReplica(process, lastLeader, network::hasReceiver),
+        /* redirects= */ 0,
+        done);
   }
 
   private void send(Op op, String node, int redirects, Consumer<Completion> done) {
-    Asked next = new Asked(protocol.newMessageId(), op, node, redirects, done);
-    pending = next;
+    RequestInFlight request =
+        new RequestInFlight(protocol.newMessageId(), op, node, redirects, done);
+    pending = request;
     ObjectNode message =
         protocol
-            .message(id, protocol.id(node), next.isRead() ? "get" : "put")
-            .put("MID", next.messageId)
+            .message(id, protocol.id(node), request.isRead() ? "get" : "put")
+            .put("MID", request.messageId)
             .put("key", String.valueOf(op.key()));
-    if (!next.isRead()) {
+    if (!request.isRead()) {
       message.put("value", String.valueOf(op.value()));
     }
     network.send(name, node, message);
   }
 
   private void receive(ObjectNode message) {
-    Asked request = pending;
+    RequestInFlight request = pending;
     if (request == null || !request.messageId.equals(message.path("MID").asText())) {
       return; // a late answer, or a duplicate
     }
     pending = null;
     lastLeader = message.path("leader").asText();
-    Optional<String> leader = protocol.node(lastLeader);
+    Optional<String> leader = protocol.replicaWithId(lastLeader);
     String type = message.path("type").asText();
     switch (type) {
       case "ok" -> {
@@ -108,7 +114,7 @@ final class Cs3700Client implements Client {
     }
   }
 
-  private void completeWithError(Asked request, String why) {
+  private void completeWithError(RequestInFlight request, String why) {
     request.done.accept(
         new Completion(
             request.isRead() ? Op.Type.FAIL : Op.Type.INFO,

@@ -37,7 +37,7 @@ final class Cs3700Protocol implements MessageProtocol {
   private final Map<String, String> namesById = new HashMap<>();
 
   /** The leader id that each node last reported, with the most recent sender last. */
-  private final Map<String, String> leaders = new LinkedHashMap<>();
+  private final Map<String, String> reportedLeaderByNode = new LinkedHashMap<>();
 
   private long nextMessageId;
 
@@ -60,7 +60,7 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   /** The replica with this id; empty if there is none. */
-  Optional<String> node(String id) {
+  Optional<String> replicaWithId(String id) {
     return Optional.ofNullable(namesById.get(id)).filter(nodes::contains);
   }
 
@@ -75,7 +75,7 @@ final class Cs3700Protocol implements MessageProtocol {
    */
   String chooseReplica(int process, String lastLeader, Predicate<String> isRunning) {
     return Stream.of(leaderId(), lastLeader)
-        .flatMap(id -> node(id).stream())
+        .flatMap(id -> replicaWithId(id).stream())
         .filter(isRunning)
         .findFirst()
         .orElseGet(() -> {
@@ -118,9 +118,9 @@ final class Cs3700Protocol implements MessageProtocol {
       }
     }
     sawWrongSrc |= !message.path("src").asText().equals(id(node));
-    synchronized (leaders) {
-      leaders.remove(node);
-      leaders.put(node, message.path("leader").asText());
+    synchronized (reportedLeaderByNode) {
+      reportedLeaderByNode.remove(node);
+      reportedLeaderByNode.put(node, message.path("leader").asText());
     }
     if (message.path("type").asText().equals("hello")) {
       return new Interpretation.Ready();
@@ -136,7 +136,7 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   @Override
-  public Client open(int process, MessageNetwork network) {
+  public Client openClient(int process, MessageNetwork network) {
     String name = "client-" + process;
     String id = "%04X".formatted(FIRST_CLIENT_ID + process % CLIENT_ID_COUNT);
     namesById.put(id, name);
@@ -191,8 +191,8 @@ final class Cs3700Protocol implements MessageProtocol {
 
   /** Returns a thread-safe snapshot of {@code leaders}. */
   private Map<String, String> reportedLeaders() {
-    synchronized (leaders) {
-      return new LinkedHashMap<>(leaders);
+    synchronized (reportedLeaderByNode) {
+      return new LinkedHashMap<>(reportedLeaderByNode);
     }
   }
 }

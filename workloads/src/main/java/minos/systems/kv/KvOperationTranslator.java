@@ -58,8 +58,8 @@ public record KvOperationTranslator(Op invocation, KvRequest request) {
    * @param readsAnywhere whether any server may answer a read, instead of only the leader
    */
   public ClientCall call(boolean readsAnywhere) {
-    return request.call() instanceof ClientCall.Read ask
-        ? new ClientCall.Read(ask.query(), readsAnywhere)
+    return request.call() instanceof ClientCall.Read read
+        ? new ClientCall.Read(read.query(), readsAnywhere)
         : request.call();
   }
 

@@ -31,14 +31,18 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
   static <R extends Reply> KvRequest query(
       StateQuery query, Class<R> replyType, Function<R, Answer> interpreter) {
     return new KvRequest(
-        new ClientCall.Read(query, false), false, withTypeCheck(replyType, interpreter));
+        new ClientCall.Read(query, /* allowsFollower= */ false),
+        /* mayTakeEffect= */ false,
+        withTypeCheck(replyType, interpreter));
   }
 
   /** Creates a request that changes state. */
   static <R extends Reply> KvRequest change(
       Change change, Class<R> replyType, Function<R, Answer> interpreter) {
     return new KvRequest(
-        new ClientCall.Change(change), true, withTypeCheck(replyType, interpreter));
+        new ClientCall.Change(change),
+        /* mayTakeEffect= */ true,
+        withTypeCheck(replyType, interpreter));
   }
 
   /**
@@ -46,7 +50,7 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
    * effect.
    */
   KvRequest asPreparation() {
-    return new KvRequest(call, false, interpreter);
+    return new KvRequest(call, /* mayTakeEffect= */ false, interpreter);
   }
 
   private static <R extends Reply> Function<Reply, Answer> withTypeCheck(

@@ -24,14 +24,14 @@ final class MembershipOperationTranslator {
 
   static KvRequest of(Op op) {
     return switch (op.f()) {
-      case "members" -> adminRequest(new ClusterAdminRequest.Members(), false);
+      case "members" -> adminRequest(new ClusterAdminRequest.Members(), /* mayTakeEffect= */ false);
       case "add" -> joinRequest(op, MembershipChange::add);
       case "add-learner" -> joinRequest(op, MembershipChange::addLearner);
       case "remove" -> changeRequest(op, name -> MembershipChange.remove(new NodeId(name)));
       case "transfer" ->
           adminRequest(
               new ClusterAdminRequest.Transfer(Optional.of(new NodeId(String.valueOf(op.value())))),
-              true);
+              /* mayTakeEffect= */ true);
       default ->
           throw OpArguments.unknown(op, "clusters", "members, add, add-learner, remove, transfer");
     };
@@ -55,7 +55,7 @@ final class MembershipOperationTranslator {
             .map(changeForServer)
             .reduce(MembershipChange::and)
             .orElseThrow();
-    return adminRequest(new ClusterAdminRequest.Change(combined), true);
+    return adminRequest(new ClusterAdminRequest.Change(combined), /* mayTakeEffect= */ true);
   }
 
   /** The names of the voters; during a change, only the new voters. */

@@ -42,11 +42,11 @@ public final class RaftKvMembers implements Members {
   }
 
   private record AdminRequest(String f, String value) {
-  /** {@code add n4} for {@code add n4=n4:7000}. */
-  String withoutAddresses() {
-    return f + " " + value.replaceAll("=[^,]*", "");
+    /** {@code add n4} for {@code add n4=n4:7000}. */
+    String withoutAddresses() {
+      return f + " " + value.replaceAll("=[^,]*", "");
+    }
   }
-}
 
   @Override
   public SortedSet<String> voters() throws FaultNotInjected {
@@ -116,6 +116,13 @@ public final class RaftKvMembers implements Members {
 
   private static Op operation(AdminRequest request) {
     return new Op(
-        /* index= */ 0, /* time= */ 0, /* process= */ 0, Op.Type.INVOKE, request.f(), /* key= */ null, request.value(), Map.of("object", "cluster"));
+        /* index= */ 0,
+        /* time= */ 0,
+        /* process= */ 0,
+        Op.Type.INVOKE,
+        request.f(),
+        /* key= */ null,
+        request.value(),
+        Map.of("object", "cluster"));
   }
 }

@@ -56,9 +56,9 @@ final class KafkaWorkloadClient {
     return switch (op.f()) {
       case "send" -> {
         String log = value.path(0).asText();
-logs.add(log);
-ObjectNode send = request("send").put("key", log);
-yield send.set("msg", value.path(1));
+        logs.add(log);
+        ObjectNode send = request("send").put("key", log);
+        yield send.set("msg", value.path(1));
       }
       case "assign" -> {
         ObjectNode list = request("list_committed_offsets");
@@ -104,7 +104,7 @@ yield send.set("msg", value.path(1));
       case "poll_ok" -> {
         Map<String, Long> lastOffsets = recordMessages(answer.path("msgs"));
         if (!lastOffsets.isEmpty()) {
-// A poll commits what it has read; poll-all polls again until nothing is new.
+          // A poll commits what it has read; poll-all polls again until nothing is new.
           return Optional.of(
               op.f().equals("poll")
                   ? offsetsRequest("commit_offsets", lastOffsets)
@@ -113,7 +113,7 @@ yield send.set("msg", value.path(1));
         result = Map.copyOf(messagesByLog);
       }
       default -> { // commit_offsets_ok
-positions.putAll(pendingPositions);
+        positions.putAll(pendingPositions);
         result = Map.copyOf(messagesByLog);
       }
     }
@@ -138,11 +138,11 @@ positions.putAll(pendingPositions);
   private Map<String, Long> recordMessages(JsonNode messages) {
     Map<String, Long> lastOffsets = new TreeMap<>();
     for (Map.Entry<String, JsonNode> log : messages.properties()) {
-      for (JsonNode pair : log.getValue()) {
+      for (JsonNode offsetAndMessage : log.getValue()) {
         messagesByLog
             .computeIfAbsent(log.getKey(), key -> new ArrayList<>())
-            .add(JSON.convertValue(pair, Object.class));
-        long offset = pair.path(0).asLong();
+            .add(JSON.convertValue(offsetAndMessage, Object.class));
+        long offset = offsetAndMessage.path(0).asLong();
         if (offset >= pendingPositions.getOrDefault(log.getKey(), 0L)) {
           pendingPositions.put(log.getKey(), offset + 1);
           lastOffsets.put(log.getKey(), offset);

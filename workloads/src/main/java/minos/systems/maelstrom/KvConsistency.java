@@ -48,8 +48,9 @@ sealed interface KvConsistency {
     private final RandomGenerator random;
     private final Map<JsonNode, NavigableMap<Long, JsonNode>> versions = new HashMap<>();
     private final Map<String, Long> lastSeenByClient = new HashMap<>();
+
     /** The number of the latest state; each write creates the next state. */
-private long latestState;
+    private long latestState;
 
     Sequential(RandomGenerator random) {
       this.random = random;
@@ -83,7 +84,7 @@ private long latestState;
           versions.computeIfAbsent(key, newKey -> new TreeMap<>());
       keyVersions.put(latestState, value);
       // Drop the versions that no retained state can see.
-Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
+      Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
       if (oldest != null) {
         keyVersions.headMap(oldest, false).clear();
       }
@@ -102,8 +103,9 @@ Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
     private final List<Map<JsonNode, TimestampedValue>> replicas =
         Stream.<Map<JsonNode, TimestampedValue>>generate(HashMap::new).limit(REPLICAS).toList();
     private final long[] clocks = new long[REPLICAS];
+
     /** The replica that serves the current request; {@link #visibleValue} picks it. */
-private int chosenReplica;
+    private int chosenReplica;
 
     private record TimestampedValue(long time, JsonNode value) {}
 
@@ -120,14 +122,14 @@ private int chosenReplica;
 
     @Override
     public @Nullable JsonNode latestValue(String client, JsonNode key) {
-      TimestampedValue found = replicas.get(chosenReplica).get(key);
-      return found == null ? null : found.value;
+      TimestampedValue stored = replicas.get(chosenReplica).get(key);
+      return stored == null ? null : stored.value;
     }
 
     @Override
     public void replace(String client, JsonNode key, JsonNode value) {
       clocks[chosenReplica]++;
-replicas.get(chosenReplica).put(key, new TimestampedValue(clocks[chosenReplica], value));
+      replicas.get(chosenReplica).put(key, new TimestampedValue(clocks[chosenReplica], value));
     }
 
     private void gossip(JsonNode key) {

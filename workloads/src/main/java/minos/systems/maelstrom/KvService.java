@@ -49,10 +49,10 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
     }
     ObjectNode errorOnLatest = casError(consistency.latestValue(client, key), key, request);
     if (errorOnLatest != null) {
-  return errorOnLatest;
-}
-consistency.replace(client, key, value(request, "to"));
-return ok("cas");
+      return errorOnLatest;
+    }
+    consistency.replace(client, key, value(request, "to"));
+    return ok("cas");
   }
 
   private static @Nullable ObjectNode casError(

@@ -49,9 +49,9 @@ final class MaelstromClient implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    PendingOperation next =
+    PendingOperation operation =
         new PendingOperation(invocation, new HashMap<>(), new TreeMap<>(), done);
-    pending = next;
+    pending = operation;
     nodeIndex = Client.position(invocation, protocol.nodes(), nodeIndex);
     List<String> targets =
         WorkloadRpcTranslator.isReadAll(invocation)
@@ -59,7 +59,7 @@ final class MaelstromClient implements Client {
             : List.of(protocol.nodes().get(nodeIndex));
     for (String target : targets) {
       send(
-          next,
+          operation,
           target,
           kafkaClient
               .map(each -> each.startOperation(invocation))
@@ -88,8 +88,11 @@ final class MaelstromClient implements Client {
     String type = body.path("type").asText();
     JsonNode id = body.path("in_reply_to");
     if (!id.isIntegralNumber()) {
-      boolean looksLikeReply = operation.openRequests.values().stream() .anyMatch(request -> request.node.equals(from) && type.equals(request.type + "_ok"));
-return looksLikeReply ? Optional.of("answered a client without 'in_reply_to'")
+      boolean looksLikeReply =
+          operation.openRequests.values().stream()
+              .anyMatch(request -> request.node.equals(from) && type.equals(request.type + "_ok"));
+      return looksLikeReply
+          ? Optional.of("answered a client without 'in_reply_to'")
           : Optional.empty();
     }
     OpenRequest request = operation.openRequests.get(id.asLong());
@@ -111,12 +114,12 @@ return looksLikeReply ? Optional.of("answered a client without 'in_reply_to'")
     JsonNode body = message.path("body");
     PendingOperation operation = pending;
     if (operation == null) {
-  return;
-}
-OpenRequest request = operation.openRequests.remove(body.path("in_reply_to").asLong());
-if (request == null) {
-  return; // a late answer, or a duplicate
-}
+      return;
+    }
+    OpenRequest request = operation.openRequests.remove(body.path("in_reply_to").asLong());
+    if (request == null) {
+      return; // a late answer, or a duplicate
+    }
     if (protocol.translator().hasZeroRead(body)) {
       protocol.addRemark(
           "the program returned 0 for keys that do not exist; Maelstrom's protocol asks for null");

@@ -70,7 +70,7 @@ final class MaelstromProtocol implements MessageProtocol {
 
   @Override
   public void beforeStart(MessageNetwork network) {
-    services.join(network, this);
+    services.registerWith(network, this);
   }
 
   @Override
@@ -176,7 +176,7 @@ final class MaelstromProtocol implements MessageProtocol {
   }
 
   @Override
-  public Client open(int process, MessageNetwork network) {
+  public Client openClient(int process, MessageNetwork network) {
     String name = "c" + (process + 1);
     MaelstromClient client = new MaelstromClient(name, process, this, network);
     clients.put(name, client);

@@ -51,7 +51,7 @@ final class MaelstromServices {
    *
    * @param protocol creates the answers
    */
-  void join(MessageNetwork network, MaelstromProtocol protocol) {
+  void registerWith(MessageNetwork network, MaelstromProtocol protocol) {
     for (String name : services.keySet()) {
       network.registerService(
           name,
@@ -71,7 +71,7 @@ final class MaelstromServices {
     Optional<ObjectNode> answer =
         Objects.requireNonNull(services.get(name)).answer(client, request);
     if (answer.isEmpty() && !reportedServices.contains(name)) {
-  reportedServices.add(name);
+      reportedServices.add(name);
       protocol.addRemark(
           "%s ignored messages of unknown type, first '%s' from %s"
               .formatted(name, request.path("type").asText(), client));

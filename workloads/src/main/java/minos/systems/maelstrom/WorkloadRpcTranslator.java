@@ -46,8 +46,8 @@ record WorkloadRpcTranslator(String workload) {
 
   private static final String READ = "read";
 
-/** The position of the value in a transaction step, such as {@code ["r", key, value]}. */
-private static final int VALUE_INDEX = 2;
+  /** The position of the value in a transaction step, such as {@code ["r", key, value]}. */
+  private static final int VALUE_INDEX = 2;
 
   /** Operations that change no data, so that any error counts as a definite failure. */
   private static final Set<String> READ_ONLY_OPS =
@@ -125,7 +125,8 @@ private static final int VALUE_INDEX = 2;
 
   private static boolean isReadOfZero(JsonNode step) {
     return step.path(0).asText().equals("r")
-        && step.path(VALUE_INDEX).isIntegralNumber() && step.path(VALUE_INDEX).asLong() == 0;
+        && step.path(VALUE_INDEX).isIntegralNumber()
+        && step.path(VALUE_INDEX).asLong() == 0;
   }
 
   private static JsonNode withNullForZero(JsonNode transaction) {

@@ -20,13 +20,13 @@ final class ConvergenceCheck {
       return Optional.of(leaders.size() + " of " + servers.size() + " nodes are leaders");
     }
     SimulatedKvServer leader = leaders.getFirst();
-    Membership members = leader.status().membership();
-    if (members.isJoint()) {
+    Membership membership = leader.status().membership();
+    if (membership.isJoint()) {
       return Optional.of("a membership change is not complete");
     }
     List<SimulatedKvServer> memberServers =
         servers.stream()
-            .filter(server -> members.members().containsKey(server.status().self()))
+            .filter(server -> membership.members().containsKey(server.status().self()))
             .toList();
     return memberServers.stream()
         .flatMap(server -> describeLag(server.status(), leader.status()).stream())
@@ -35,8 +35,9 @@ final class ConvergenceCheck {
   }
 
   private static Optional<String> describeLag(RaftCore.Status follower, RaftCore.Status leader) {
-    boolean hasCaughtUp = follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex();
-return hasCaughtUp
+    boolean hasCaughtUp =
+        follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex();
+    return hasCaughtUp
         ? Optional.empty()
         : Optional.of(
             "%s has commit index %d in term %d, but the leader's log ends at index %d in term %d"

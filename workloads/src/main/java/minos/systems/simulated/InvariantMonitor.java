@@ -25,17 +25,17 @@ final class InvariantMonitor {
   private final Map<NodeId, MonitoredServer> servers = new TreeMap<>();
   private final SafetyChecker safety = new SafetyChecker(servers, new StateMachineModel());
   private final LivenessChecker liveness;
-  private final LongSupplier nanos;
+  private final LongSupplier clusterClock;
   private Optional<Sighting> firstViolation = Optional.empty();
 
   /**
    * Creates the monitor for these servers.
    *
-   * @param nanos clock of the cluster
+   * @param clusterClock clock of the cluster
    */
-  InvariantMonitor(List<NodeId> ids, TimingAssumptions timing, LongSupplier nanos) {
+  InvariantMonitor(List<NodeId> ids, TimingAssumptions timing, LongSupplier clusterClock) {
     this.liveness = new LivenessChecker(safety, timing);
-    this.nanos = nanos;
+    this.clusterClock = clusterClock;
     ids.forEach(id -> servers.put(id, new MonitoredServer(id, Membership.of(ids), this)));
   }
 
@@ -63,9 +63,10 @@ final class InvariantMonitor {
     try {
       assertions.run();
     } catch (PropertyViolationError e) {
-      firstViolation = Optional.of(new Sighting(e.property(), e.details(), nanos.getAsLong()));
+      firstViolation =
+          Optional.of(new Sighting(e.property(), e.details(), clusterClock.getAsLong()));
     } catch (RuntimeException e) {
-      firstViolation = Optional.of(new Sighting("Sanity", e.toString(), nanos.getAsLong()));
+      firstViolation = Optional.of(new Sighting("Sanity", e.toString(), clusterClock.getAsLong()));
     }
   }
 }

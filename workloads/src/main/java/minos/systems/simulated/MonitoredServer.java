@@ -54,14 +54,14 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   private DiskSpace diskSpace = DiskSpace.ENOUGH;
 
   /** Whether a fault changed the files since the last start. */
-  private boolean changedWhileDown;
+  private boolean filesChangedWhileDown;
 
   /** Whether a fault ever changed the files. */
   private boolean filesEverChanged;
 
   private boolean startedWithDamage;
 
-/** Whether the core rejected a request in this step, although the disk had enough space. */
+  /** Whether the core rejected a request in this step, although the disk had enough space. */
   private boolean rejectedInStep;
 
   /** Number of client requests without a response. */
@@ -127,7 +127,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   /** Called when a fault has changed the server's files while it was down. */
   void onFilesChanged() {
-    changedWhileDown = true;
+    filesChangedWhileDown = true;
     filesEverChanged = true;
   }
 
@@ -151,8 +151,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     openRequests = 0;
     diskSpace = DiskSpace.ENOUGH;
     membership = startedReplica.status().membership();
-    startedWithDamage = changedWhileDown || recovered.damagedInTerm() != 0;
-    changedWhileDown = false;
+    startedWithDamage = filesChangedWhileDown || recovered.damagedInTerm() != 0;
+    filesChangedWhileDown = false;
     monitor.check(() -> {
       safety().membershipChecker().assertAllDurable();
       if (incarnationNumber != incarnation.number()) {
@@ -208,13 +208,16 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     openRequests--;
     lastResponse = Optional.of(response);
     monitor.check(() -> {
-      boolean isRejectedWithoutCore = currentEffect.isEmpty() && response instanceof ClientResponse.Rejected;
-if (isRejectedWithoutCore) {
-liveness().onOverloadRejection(openRequests);
-}
-boolean isAbandonedProposal = currentEffect.orElse(null) instanceof Effect.Abandon && request instanceof ClientRequest.Propose;
-PropertyViolationError.throwUnless(
-!isAbandonedProposal || response instanceof ClientResponse.Indeterminate,
+      boolean isRejectedWithoutCore =
+          currentEffect.isEmpty() && response instanceof ClientResponse.Rejected;
+      if (isRejectedWithoutCore) {
+        liveness().onOverloadRejection(openRequests);
+      }
+      boolean isAbandonedProposal =
+          currentEffect.orElse(null) instanceof Effect.Abandon
+              && request instanceof ClientRequest.Propose;
+      PropertyViolationError.throwUnless(
+          !isAbandonedProposal || response instanceof ClientResponse.Indeterminate,
           "An abandoned request has an unknown outcome",
           response,
           id);
@@ -236,14 +239,14 @@ PropertyViolationError.throwUnless(
         case Event.SnapshotTaken taken -> disk.onSnapshotDurable(taken.metadata());
         case Event.SnapshotReceived received -> disk.onSnapshotDurable(received.metadata());
         case Event.SpaceChanged changed -> diskSpace = changed.space();
-        case Event.Tick other -> {}
-        case Event.Received other -> {}
-        case Event.Persisted other -> {}
-        case Event.Proposed other -> {}
-        case Event.SnapshotFailed other -> {}
-        case Event.ChunksLost other -> {}
-        case Event.ChunkStored other -> {}
-        case Event.MembershipProposed other -> {}
+        case Event.Tick ignored -> {}
+        case Event.Received ignored -> {}
+        case Event.Persisted ignored -> {}
+        case Event.Proposed ignored -> {}
+        case Event.SnapshotFailed ignored -> {}
+        case Event.ChunksLost ignored -> {}
+        case Event.ChunkStored ignored -> {}
+        case Event.MembershipProposed ignored -> {}
       }
       liveness().beforeStep(this, event);
     });
@@ -253,27 +256,28 @@ PropertyViolationError.throwUnless(
   public void afterEvent(Event event) {
     monitor.check(() -> {
       RaftCore.Status after = raftStatus();
-      RaftCore.Status previous = statusBeforeEvent == null ? after : statusBeforeEvent;
+      RaftCore.Status before = statusBeforeEvent == null ? after : statusBeforeEvent;
       safety().onStep(after, disk);
-      if (loadingSnapshot.isEmpty() && !replica().hasUnapplied()) {
+      if (loadingSnapshot.isEmpty() && !replica().hasUnappliedEntries()) {
         safety().afterEffects(after, replica().appliedIndex());
       }
-      boolean remainedLeader = isLeader(previous) && isLeader(after);
-if (rejectedInStep && event instanceof Event.Proposed && remainedLeader) {
+      boolean remainedLeader = isLeader(before) && isLeader(after);
+      if (rejectedInStep && event instanceof Event.Proposed && remainedLeader) {
         liveness().leaderChecker().onCommandRejected(this);
       }
       boolean wasAppended =
-          event instanceof Event.Proposed && after.log().lastIndex() > previous.log().lastIndex();
+          event instanceof Event.Proposed && after.log().lastIndex() > before.log().lastIndex();
       PropertyViolationError.throwUnless(
           !wasAppended || diskSpace == DiskSpace.ENOUGH,
           "A full disk accepts no entries",
           diskSpace,
           after);
-      boolean isClientRequest = event instanceof Event.Proposed || event instanceof Event.ReadRequested;
-if (rejectedInStep && isClientRequest) {
-        liveness().onImmediateRejection(previous, openRequests);
+      boolean isClientRequest =
+          event instanceof Event.Proposed || event instanceof Event.ReadRequested;
+      if (rejectedInStep && isClientRequest) {
+        liveness().onImmediateRejection(before, openRequests);
       }
-      liveness().onStep(this, previous, event, after);
+      liveness().onStep(this, before, event, after);
     });
   }
 
@@ -313,7 +317,11 @@ if (rejectedInStep && isClientRequest) {
           liveness().leaderChecker().onReadServed(this, pendingRead.startNanos());
           safety()
               .commitChecker()
-              .onRead(id, pendingRead.minIndex(), read.readIndex(), /* appliedIndex= */ read.readIndex());
+              .onRead(
+                  id,
+                  pendingRead.minIndex(),
+                  read.readIndex(),
+                  /* appliedIndex= */ read.readIndex());
         }
       }
       case Effect.MembershipChanged changed -> membership = changed.membership();
@@ -343,11 +351,12 @@ if (rejectedInStep && isClientRequest) {
     monitor.check(() -> {
       reply.ifPresent(
           result -> safety().commitChecker().onReply(id, entry, result, () -> replica().digest()));
-      boolean answersClient = currentEffect.orElse(null)
-instanceof Effect.Apply(Entry appliedEntry, OptionalLong request)
-&& appliedEntry.equals(entry)
-&& request.isPresent();
-if (answersClient) {
+      boolean answersClient =
+          currentEffect.orElse(null)
+                  instanceof Effect.Apply(Entry appliedEntry, OptionalLong request)
+              && appliedEntry.equals(entry)
+              && request.isPresent();
+      if (answersClient) {
         safety().commitChecker().onAcknowledged(entry.index());
         assertAnswered(reply);
       }

@@ -32,7 +32,8 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(20).toNanos();
 
   /**
-   * The clock drift that leases tolerate: one clock may run almost twice as fast as another. No clock fault causes that much drift.
+   * The clock drift that leases tolerate: one clock may run almost twice as fast as another. No
+   * clock fault causes that much drift.
    */
   public static final double LEASE_DRIFT = 0.99;
 
@@ -48,14 +49,14 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
    * Creates the simulation of one run.
    *
    * @param readsAnywhere whether any server answers reads, instead of only the leader
-   * @param nanos clock of the cluster; present if invariants are to be checked
+   * @param clusterClock clock of the cluster; present if invariants are to be checked
    */
   public RaftKvSimulation(
       List<String> nodes,
       RaftRules rules,
       SimulatedKvSettings tuning,
       boolean readsAnywhere,
-      Optional<LongSupplier> nanos) {
+      Optional<LongSupplier> clusterClock) {
     this.readsAnywhere = readsAnywhere;
     this.servers = nodes.stream().map(NodeId::new).toList();
     this.deviationCounter =
@@ -64,7 +65,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     this.rulesText = rules instanceof Flaw flaw ? flaw.toString() : "of the paper";
     this.tuning = tuning;
     TimingAssumptions timing = new TimingAssumptions(LEASE_DRIFT, tuning.leases(), MAX_PAUSE_NANOS);
-    this.monitor = nanos.map(time -> new InvariantMonitor(servers, timing, time));
+    this.monitor = clusterClock.map(clock -> new InvariantMonitor(servers, timing, clock));
   }
 
   @Override
@@ -83,7 +84,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   }
 
   private Optional<MonitoredServer> monitoredServer(String node) {
-    return monitor.map(it -> it.server(node));
+    return monitor.map(invariants -> invariants.server(node));
   }
 
   @Override

@@ -25,7 +25,7 @@ final class SimulatedKvClient implements SimClient {
   private final ClientCore core;
   private final boolean readsAnywhere;
   private final SimAlarm alarm;
-  private final Map<Long, Open> pendingCalls = new HashMap<>();
+  private final Map<Long, OperationInProgress> pendingCalls = new HashMap<>();
   private long lastCallId;
   private Optional<String> answeredBy = Optional.empty();
 
@@ -56,7 +56,7 @@ final class SimulatedKvClient implements SimClient {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     if (invocation.extra().get(CONTINUE_AT) instanceof String nodeToSwitchTo) {
-step(new ClientCore.Event.SetReadServer(new NodeId(nodeToSwitchTo)));
+      step(new ClientCore.Event.SetReadServer(new NodeId(nodeToSwitchTo)));
     }
     startCall(KvOperationTranslator.of(invocation), done);
   }
@@ -64,7 +64,7 @@ step(new ClientCore.Event.SetReadServer(new NodeId(nodeToSwitchTo)));
   private void startCall(KvOperationTranslator translator, Consumer<Completion> done) {
     answeredBy = Optional.empty();
     long callId = ++lastCallId;
-    pendingCalls.put(callId, new Open(translator, done));
+    pendingCalls.put(callId, new OperationInProgress(translator, done));
     step(new ClientCore.Event.Call(callId, translator.call(readsAnywhere)));
   }
 
@@ -112,7 +112,7 @@ step(new ClientCore.Event.SetReadServer(new NodeId(nodeToSwitchTo)));
     switch (effect) {
       case ClientCore.Effect.Send send -> host.send(send.to().name(), send.request());
       case ClientCore.Effect.Finish finish -> {
-        Open finishedCall = pendingCalls.remove(finish.call());
+        OperationInProgress finishedCall = pendingCalls.remove(finish.call());
         if (finishedCall == null) {
           throw new IllegalStateException(host.name() + " completed twice: " + finish);
         }
@@ -130,6 +130,5 @@ step(new ClientCore.Event.SetReadServer(new NodeId(nodeToSwitchTo)));
   @Override
   public void close() {}
 
-  
-  private record Open(KvOperationTranslator translator, Consumer<Completion> done) {}
+  private record OperationInProgress(KvOperationTranslator translator, Consumer<Completion> done) {}
 }

@@ -42,13 +42,13 @@ public final class SimulatedKvServer implements SimProgram {
   private static final long DISK_RETRY_NANOS = 500_000_000;
 
   /** The maximum length of the state machine's alternating busy and idle periods. */
-  private static final long APPLY_PAUSE_NANOS = 400_000_000;
+  private static final long MAX_BUSY_OR_IDLE_NANOS = 400_000_000;
 
   /** The name of the file for events, which is the same as in containers. */
   private static final String EVENTS_FILE = "events.jsonl";
 
   private final SimProgramEnvironment host;
-  private final SimDiskThread disk;
+  private final SimDiskThread diskThread;
   private final SimAlarm alarm;
   private final RaftRules rules;
   private final DurableLog log;
@@ -62,7 +62,7 @@ public final class SimulatedKvServer implements SimProgram {
   private long lastStagedWrite;
   private long lastSubmittedWrite;
   private boolean retryScheduled;
-  private boolean busy;
+  private boolean isStateMachineBusy;
   private long lastTickNanos;
 
   SimulatedKvServer(
@@ -74,16 +74,20 @@ public final class SimulatedKvServer implements SimProgram {
       throws IOException {
     this.serverMonitor = serverMonitor;
     this.host = host;
-    this.disk = host.diskThread();
+    this.diskThread = host.diskThread();
     this.rules = rules;
     this.expirySpeedup = tuning.expirySpeedup();
     NodeId self = new NodeId(host.name());
 
-    this.incarnation = IdentityFile.readOrCreate(disk.files(), host.random().nextLong());
+    this.incarnation = IdentityFile.readOrCreate(diskThread.files(), host.random().nextLong());
     DurableLog.Settings settings =
         new DurableLog.Settings(
-            self, /* folderId= */ host.random().nextLong(), tuning.segmentBytes(), /* hasPeers= */ servers.size() > 1, rules);
-    ServerStorage storage = ServerStorage.open(disk.files(), settings, host::log);
+            self,
+            /* folderId= */ host.random().nextLong(),
+            tuning.segmentBytes(),
+            /* hasPeers= */ servers.size() > 1,
+            rules);
+    ServerStorage storage = ServerStorage.open(diskThread.files(), settings, host::log);
     this.log = storage.log();
     StateMachine machine = QueuedSnapshotOperations.restoreNewest(storage.snapshots(), rules);
 
@@ -94,8 +98,12 @@ public final class SimulatedKvServer implements SimProgram {
 
     this.snapshots =
         new QueuedSnapshotOperations(
-            storage.snapshots(), rules, step -> disk.queue(step::run), this::send, this::runStep);
-    RaftConfig config = tuning.config(self, servers, incarnation, host.random().nextLong());
+            storage.snapshots(),
+            rules,
+            step -> diskThread.queue(step::run),
+            this::send,
+            this::runStep);
+    RaftConfig config = tuning.raftConfig(self, servers, incarnation, host.random().nextLong());
     this.replica =
         new Replica(
             new RaftCore(config, storage.recovered(), rules, lastTickNanos),
@@ -106,17 +114,17 @@ public final class SimulatedKvServer implements SimProgram {
         server -> server.onStart(incarnation, storage.recovered(), replica, host::nanos));
     finishStep();
     if (tuning.slowToApply()) {
-      host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
+      host.after(host.random().nextLong(MAX_BUSY_OR_IDLE_NANOS), this::toggleBusy);
     }
   }
 
   /** Toggles the state machine between busy and idle. */
   private void toggleBusy() {
-    busy = !busy;
-    if (!busy) {
+    isStateMachineBusy = !isStateMachineBusy;
+    if (!isStateMachineBusy) {
       runStep(Replica::runPostponed);
     }
-    host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
+    host.after(host.random().nextLong(MAX_BUSY_OR_IDLE_NANOS), this::toggleBusy);
   }
 
   private void logEvent(NodeId self, NodeEvent event) {
@@ -192,16 +200,16 @@ public final class SimulatedKvServer implements SimProgram {
 
   /** Ends each step: starts an fsync and sets the alarm if needed. */
   private void finishStep() {
-    if (!disk.isCommitting() && lastStagedWrite > lastSubmittedWrite) {
+    if (!diskThread.isCommitting() && lastStagedWrite > lastSubmittedWrite) {
       lastSubmittedWrite = lastStagedWrite;
-      disk.commit(log::commit, this::onDurable);
+      diskThread.commit(log::commit, this::onDurable);
     }
     alarm.update();
   }
 
   private void onDurable() {
     tickIfNeeded();
-    disk.run(this::allocateSegment);
+    diskThread.run(this::allocateSegment);
     serverMonitor.ifPresent(server -> server.onFsynced(lastSubmittedWrite));
     replica.onPersisted(lastSubmittedWrite);
     finishStep();
@@ -210,13 +218,13 @@ public final class SimulatedKvServer implements SimProgram {
   /** Allocates the next segment, as the disk thread of a real server does. */
   private void allocateSegment() throws IOException {
     boolean isDiskFull = log.preallocate(/* betweenChunks= */ () -> {}).isPresent();
-if (isDiskFull && !retryScheduled) {
+    if (isDiskFull && !retryScheduled) {
       retryScheduled = true;
       host.after(
           DISK_RETRY_NANOS,
           () -> {
             retryScheduled = false;
-            runStep(any -> disk.run(this::allocateSegment));
+            runStep(any -> diskThread.run(this::allocateSegment));
           });
     }
     replica.diskSpaceChanged(log.space());
@@ -249,12 +257,12 @@ if (isDiskFull && !retryScheduled) {
 
     @Override
     public void compact(EntryId upTo) {
-      disk.run(() -> log.compact(upTo));
+      diskThread.run(() -> log.compact(upTo));
     }
 
     @Override
-    public void resetLog(EntryId at) {
-      disk.run(() -> log.reset(at));
+    public void resetLog(EntryId newBase) {
+      diskThread.run(() -> log.reset(newBase));
     }
 
     @Override
@@ -264,7 +272,7 @@ if (isDiskFull && !retryScheduled) {
 
     @Override
     public boolean isStateMachineBusy() {
-      return busy;
+      return isStateMachineBusy;
     }
 
     @Override

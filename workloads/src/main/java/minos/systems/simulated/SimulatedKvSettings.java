@@ -31,8 +31,8 @@ public record SimulatedKvSettings(
     boolean slowToApply,
     Duration serverTimeout) {
   private static final int KIB = 1 << 10;
-private static final int MIB = 1 << 20;
-private static final int MIN_WINDOW_BYTES = 512;
+  private static final int MIB = 1 << 20;
+  private static final int MIN_WINDOW_BYTES = 512;
 
   /** At this speedup, sessions expire within half a second, so some retries arrive too late. */
   private static final int FAST_EXPIRY_SPEEDUP = 150;
@@ -50,22 +50,27 @@ private static final int MIN_WINDOW_BYTES = 512;
    */
   public static final SimulatedKvSettings DEFAULT =
       new SimulatedKvSettings(
-          /* leases= */ false, /* segmentBytes= */ 64 * KIB, /* batchBytes= */ MIB,
-new CompactionSettings(/* thresholdBytes= */ 16 * KIB, /* retainedBytes= */ 4 * KIB, /* chunkBytes= */ KIB),
-/* expirySpeedup= */ 1, /* slowToApply= */ false,
+          /* leases= */ false,
+          /* segmentBytes= */ 64 * KIB,
+          /* batchBytes= */ MIB,
+          new CompactionSettings(
+              /* thresholdBytes= */ 16 * KIB, /* retainedBytes= */ 4 * KIB, /* chunkBytes= */ KIB),
+          /* expirySpeedup= */ 1,
+          /* slowToApply= */ false,
           SHORT_SERVER_TIMEOUT);
 
   /**
    * Draws random settings from a seed.
    *
-   * @param simSettings describes the network. If it often reorders messages, leaders are never limited to one entry per append request, since a lagging server would never catch up
+   * @param simSettings describes the network. If it often reorders messages, leaders are never
+   *     limited to one entry per append request, since a lagging server would never catch up
    */
   public static SimulatedKvSettings random(long seed, SimSettings simSettings) {
     Seed tuningSeed = new Seed(seed).child("tuning");
     boolean rarelyReorders =
         simSettings.extraDelay() == ExtraDelayRule.NONE
             && simSettings.networkDelay().maxNanos() <= LOW_LATENCY_NANOS;
-int smallestBatchBytes = rarelyReorders ? 1 : 4 * KIB;
+    int smallestBatchBytes = rarelyReorders ? 1 : 4 * KIB;
     return new SimulatedKvSettings(
         tuningSeed.child("leases").flip(),
         tuningSeed.child("segment").pick(List.of(4 * KIB, 16 * KIB, 64 * KIB)),
@@ -84,10 +89,13 @@ int smallestBatchBytes = rarelyReorders ? 1 : 4 * KIB;
   /** A copy with very small files, so that file faults and crash points take effect often. */
   public SimulatedKvSettings withSmallFiles() {
     return new SimulatedKvSettings(
-        leases, /* segmentBytes= */ 4 * KIB,
+        leases,
+        /* segmentBytes= */ 4 * KIB,
         batchBytes,
         new CompactionSettings(
-            /* thresholdBytes= */ KIB, Math.min(256, compaction.retainedBytes()), compaction.chunkBytes()),
+            /* thresholdBytes= */ KIB,
+            Math.min(256, compaction.retainedBytes()),
+            compaction.chunkBytes()),
         expirySpeedup,
         slowToApply,
         serverTimeout);
@@ -98,15 +106,14 @@ int smallestBatchBytes = rarelyReorders ? 1 : 4 * KIB;
         enabled, segmentBytes, batchBytes, compaction, expirySpeedup, slowToApply, serverTimeout);
   }
 
-  RaftConfig config(NodeId self, List<NodeId> servers, long incarnation, long seed) {
-int windowBytes = Math.clamp(4L * batchBytes, MIN_WINDOW_BYTES, MIB);
+  RaftConfig raftConfig(NodeId self, List<NodeId> servers, long incarnation, long seed) {
+    int windowBytes = Math.clamp(4L * batchBytes, MIN_WINDOW_BYTES, MIB);
     return new RaftConfig(
         self,
         incarnation,
         Membership.of(servers),
         RaftTimeouts.DEFAULT,
-        new RaftConfig.Batching(
-            batchBytes, windowBytes, false),
+        new RaftConfig.Batching(batchBytes, windowBytes, /* minimizesMessages= */ false),
         seed,
         leases ? OptionalDouble.of(RaftKvSimulation.LEASE_DRIFT) : OptionalDouble.empty(),
         compaction);

@@ -26,7 +26,7 @@ public enum BroadcastTopology {
   /** The name of the setting. */
   public static final String SETTING = "topology";
 
-private static final int NO_NEIGHBOR = -1;
+  private static final int NO_NEIGHBOR = -1;
 
   /**
    * The topology with this name, by default {@link #GRID}.
@@ -78,15 +78,16 @@ private static final int NO_NEIGHBOR = -1;
     int column = index % columns;
     return IntStream.of(
         column > 0 ? index - 1 : NO_NEIGHBOR,
-column < columns - 1 ? index + 1 : NO_NEIGHBOR,
+        column < columns - 1 ? index + 1 : NO_NEIGHBOR,
         index - columns,
         index + columns);
   }
 
   /** The parent, and the children. */
-  private static IntStream tree(int index, int children) {
-    int parent = index == 0 ? NO_NEIGHBOR : (index - 1) / children;
+  private static IntStream tree(int index, int childrenPerNode) {
+    int parent = index == 0 ? NO_NEIGHBOR : (index - 1) / childrenPerNode;
     return IntStream.concat(
-        IntStream.of(parent), IntStream.rangeClosed(index * children + 1, (index + 1) * children));
+        IntStream.of(parent),
+        IntStream.rangeClosed(index * childrenPerNode + 1, (index + 1) * childrenPerNode));
   }
 }

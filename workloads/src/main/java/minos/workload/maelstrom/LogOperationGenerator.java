@@ -8,7 +8,8 @@ import minos.workload.TransactionGenerator;
 
 /**
  * Derives Kafka-style operations from list-append transactions: appends become sends, and reads
- * become polls. Some reads become an {@code assign} instead, which selects the logs that the client polls. A step of a transaction is {@code [f, key, value]}; each key is a log.
+ * become polls. Some reads become an {@code assign} instead, which selects the logs that the client
+ * polls. A step of a transaction is {@code [f, key, value]}; each key is a log.
  *
  * @param transactions the source; each transaction's first step selects send or poll
  * @param isTransactional whether to send all of a transaction's appends together, and then commit
@@ -33,13 +34,13 @@ record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boole
     if (!(transactions.next(context)
             instanceof Next.Invoke(Invocation transaction, TransactionGenerator rest)
         && transaction.value() instanceof List<?> allSteps
-        && allSteps.getFirst() instanceof List<?> step)) {
+        && allSteps.getFirst() instanceof List<?> firstStep)) {
       throw new IllegalStateException(
           "the transaction generator ended, or made a transaction without steps");
     }
-    boolean sendsTransaction = isTransactional && step.getFirst().equals(APPEND);
-return new Next.Invoke(
-sendsTransaction ? transaction(allSteps) : operation(step),
+    boolean sendsTransaction = isTransactional && firstStep.getFirst().equals(APPEND);
+    return new Next.Invoke(
+        sendsTransaction ? transaction(allSteps) : operation(firstStep),
         new LogOperationGenerator(seed.next(), rest, isTransactional));
   }
 

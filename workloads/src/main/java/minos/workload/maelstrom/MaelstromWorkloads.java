@@ -50,7 +50,9 @@ public final class MaelstromWorkloads {
   public static final Workload BROADCAST =
       convergenceWorkload(
               "broadcast",
-              "messages sent to one node must reach all nodes (Maelstrom)", /* check= */ "broadcast", MaelstromWorkloads::broadcasts)
+              "messages sent to one node must reach all nodes (Maelstrom)",
+              /* check= */ "broadcast",
+              MaelstromWorkloads::broadcasts)
           .withSettings(
               Map.of(
                   BroadcastTopology.SETTING,
@@ -61,7 +63,8 @@ public final class MaelstromWorkloads {
       convergenceWorkload(
           "g-set",
           "set elements added at one node must reach all nodes (Maelstrom)",
-          /* check= */ "broadcast", randomOperations(readsAndUpdates("add")));
+          /* check= */ "broadcast",
+          randomOperations(readsAndUpdates("add")));
 
   public static final Workload G_COUNTER =
       convergenceWorkload(
@@ -79,11 +82,17 @@ public final class MaelstromWorkloads {
 
   /** The final reads poll all logs from offset 0. */
   public static final Workload KAFKA =
-      logWorkload("kafka", "append-only logs that clients read from an offset (Maelstrom)", false);
+      logWorkload(
+          "kafka",
+          "append-only logs that clients read from an offset (Maelstrom)",
+          /* isTransactional= */ false);
 
   /** Requires a store description, since Maelstrom's protocol lacks this workload. */
   public static final Workload KAFKA_TXN =
-      logWorkload("kafka-txn", "append-only logs, with transactions that commit or abort", true);
+      logWorkload(
+          "kafka-txn",
+          "append-only logs, with transactions that commit or abort",
+          /* isTransactional= */ true);
 
   private MaelstromWorkloads() {}
 
@@ -95,7 +104,7 @@ public final class MaelstromWorkloads {
             oncePerClient(new Invocation("poll-all", null, null)),
             aggregateCheck("kafka"))
         .withSettings(Map.of(TransactionGenerator.WRITES_SETTING, TransactionGenerator.WRITES_HELP))
-        .withPause(CONVERGENCE_PAUSE);
+        .withPauseBeforeFinalReads(CONVERGENCE_PAUSE);
   }
 
   /** A workload in which each update goes to one node, and must reach all nodes after a pause. */
@@ -104,10 +113,13 @@ public final class MaelstromWorkloads {
     Generator readAll = Generators.once(new Invocation("read-all", null, null));
     return new DeclaredWorkload(
             name, summary, operations, options -> readAll, aggregateCheck(check))
-        .withPause(CONVERGENCE_PAUSE);
+        .withPauseBeforeFinalReads(CONVERGENCE_PAUSE);
   }
 
-  /** Creates final operations, one for each client, to check that every node answers after the faults. */
+  /**
+   * Creates final operations, one for each client, to check that every node answers after the
+   * faults.
+   */
   private static Function<Options, Generator> oncePerClient(Invocation invocation) {
     return options -> Generators.each(Collections.nCopies(options.concurrency(), invocation));
   }
@@ -126,9 +138,9 @@ public final class MaelstromWorkloads {
   /** Draws reads, and {@code f} operations with unique values. */
   private static Generators.Draw readsAndUpdates(String f) {
     return (number, seed) -> {
-double readProbability = 0.5 / Math.max(1, number / READ_TAPER_START);
-return seed.uniform() < readProbability ? READ : new Invocation(f, null, number);
-};
+      double readProbability = 0.5 / Math.max(1, number / READ_TAPER_START);
+      return seed.uniform() < readProbability ? READ : new Invocation(f, null, number);
+    };
   }
 
   /** Reads of a counter, and additions of a random number from a half-open range. */

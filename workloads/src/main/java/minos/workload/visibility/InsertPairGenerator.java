@@ -6,7 +6,8 @@ import minos.generate.Generator;
 
 /**
  * For each key, issues a read, two concurrent inserts, and later a second read. The inserts come
- * from {@link #after}, because follow-up operations start simultaneously, while those from {@link #next} are spaced by the request rate.
+ * from {@link #after}, because follow-up operations start simultaneously, while those from {@link
+ * #next} are spaced by the request rate.
  */
 record InsertPairGenerator(long opIndex) implements Generator {
   private static final Map<String, Object> ROW_FIELDS = Map.of("object", "rows");
@@ -21,11 +22,11 @@ record InsertPairGenerator(long opIndex) implements Generator {
   @Override
   public Next next(Context context) {
     long newestKey = opIndex / 2;
-boolean isFirstRead = opIndex % 2 == 0;
-return new Next.Invoke(
-isFirstRead
-? new Invocation("read", newestKey, null, Map.of("object", "rows", "first", true))
-: read(Math.max(0, newestKey - REREAD_LAG)),
+    boolean isFirstRead = opIndex % 2 == 0;
+    return new Next.Invoke(
+        isFirstRead
+            ? new Invocation("read", newestKey, null, Map.of("object", "rows", "first", true))
+            : read(Math.max(0, newestKey - REREAD_LAG)),
         new InsertPairGenerator(opIndex + 1));
   }
 

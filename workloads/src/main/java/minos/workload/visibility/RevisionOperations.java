@@ -17,9 +17,11 @@ import minos.run.Workload;
  * revision. Watch 2 restarts at a future revision. Watch 3 resumes together with many other
  * watches, as when a client reconnects.
  *
- * <p>The field {@code back} of an operation is a number of revisions into the past; a negative number means the future.
+ * <p>The field {@code back} of an operation is a number of revisions into the past; a negative
+ * number means the future.
  *
- * @param compacts whether the run has compactions. Compactions cancel lagging watches, so only runs without them test a watch across a snapshot transfer
+ * @param compacts whether the run has compactions. Compactions cancel lagging watches, so only runs
+ *     without them test a watch across a snapshot transfer
  */
 record RevisionOperations(int keyCount, boolean compacts) implements Generators.Draw {
   private static final Map<String, Object> EXTRA_FIELDS = Map.of("object", "revisions");
@@ -27,12 +29,12 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
   private static final List<Long> FUTURE_REVISION_OFFSETS = List.of(-10L, -300L, -3_000L);
 
   private static final List<Long> COMPACTION_OFFSETS = PAST_REVISION_OFFSETS.subList(0, 4);
-private static final long OTHER_WATCHES = 500;
+  private static final long OTHER_WATCHES = 500;
 
-private static final int LONG_LIVED_WATCH = 0;
-private static final int PAST_WATCH = 1;
-private static final int FUTURE_WATCH = 2;
-private static final int RECONNECTING_WATCH = 3;
+  private static final int LONG_LIVED_WATCH = 0;
+  private static final int PAST_WATCH = 1;
+  private static final int FUTURE_WATCH = 2;
+  private static final int RECONNECTING_WATCH = 3;
 
   static final List<Invocation> FINAL_READS =
       List.of(invocation("range", Map.of()), invocation("watch-all", Map.of()));
@@ -58,7 +60,7 @@ private static final int RECONNECTING_WATCH = 3;
   private Map<String, Object> transaction(long number, Seed seed) {
     int index = seed.child("key").below(keyCount);
     String key = key(index);
-    String other = key(index + 1);
+    String nextKey = key(index + 1);
     // Operation n owns the unique values 2n + 1 and 2n + 2.
     List<?> put = List.of("put", key, 2 * number + 1);
     List<?> delete = List.of("delete", key);
@@ -72,8 +74,8 @@ private static final int RECONNECTING_WATCH = 3;
                     Map.of("then", List.of(put)),
                     Map.of("then", List.of(delete)),
                     Map.of("then", List.of(delete)),
-                    Map.of("then", List.of(put, List.of("put", other, 2 * number + 2), read)),
-                    Map.of("then", List.of(read, put, List.of("delete", other))),
+                    Map.of("then", List.of(put, List.of("put", nextKey, 2 * number + 2), read)),
+                    Map.of("then", List.of(read, put, List.of("delete", nextKey))),
                     Map.of(
                         "if", List.of(condition), "then", List.of(put), "else", List.of(read)))));
   }
@@ -100,10 +102,11 @@ private static final int RECONNECTING_WATCH = 3;
     int id = seed.child("id").below(4);
     Map<String, Object> watch = new TreeMap<>(Map.of("id", (long) id));
     int restartsOneIn = id == PAST_WATCH ? 6 : 30;
-boolean restarts = id != LONG_LIVED_WATCH && seed.child("anew").below(restartsOneIn) == 0;
-if (restarts) {
-watch.put("back", seed.pick(id == FUTURE_WATCH ? FUTURE_REVISION_OFFSETS : PAST_REVISION_OFFSETS));
-if (id == RECONNECTING_WATCH) {
+    boolean restarts = id != LONG_LIVED_WATCH && seed.child("anew").below(restartsOneIn) == 0;
+    if (restarts) {
+      watch.put(
+          "back", seed.pick(id == FUTURE_WATCH ? FUTURE_REVISION_OFFSETS : PAST_REVISION_OFFSETS));
+      if (id == RECONNECTING_WATCH) {
         watch.put("others", OTHER_WATCHES);
       }
     }

@@ -53,12 +53,12 @@ public final class VisibilityWorkloads {
       new DeclaredWorkload(
               "bank",
               "transfers between accounts keep the total, and none is lost",
-              randomOperations((number, seed) ->
-                  seed.child("read").flip() ? READ_BALANCES : transfer(number, seed)),
+              randomOperations((opIndex, seed) ->
+                  seed.child("read").flip() ? READ_BALANCES : transfer(opIndex, seed)),
               options -> Generators.once(READ_BALANCES),
               checkerForIsolation("transfers"))
-          .withPause(CATCH_UP_PAUSE)
-          .onlyFor(VisibilityWorkloads::hasSnapshots);
+          .withPauseBeforeFinalReads(CATCH_UP_PAUSE)
+          .onlyFor(VisibilityWorkloads::hasSnapshotIsolation);
 
   /**
    * Each key of a small group is written once, in a separate transaction, while other clients read
@@ -68,7 +68,7 @@ public final class VisibilityWorkloads {
       new DeclaredWorkload(
               "long-fork",
               "no two transactions see two writes in opposite orders",
-              randomOperations((number, seed) -> groupOperation(number)),
+              randomOperations((opIndex, seed) -> groupOperation(opIndex)),
               options -> Generators.once(groupRead(0)),
               VisibilityWorkloads::longForkChecker)
           .onlyFor(promised -> promised.level().isAtLeast(Isolation.Level.PREFIX));
@@ -79,12 +79,12 @@ public final class VisibilityWorkloads {
               "monotonic",
               "counters that only rise are never seen to fall",
               options ->
-                  randomOperations((number, seed) -> incrementOrRead(seed, options.keys()))
+                  randomOperations((opIndex, seed) -> incrementOrRead(seed, options.keys()))
                       .apply(options),
               options -> Generators.once(countersRead(options.keys())),
               aggregateCheck("monotonic"))
-          .onlyFor(
-              promised -> promised.order() == Isolation.Order.REALTIME && hasSnapshots(promised));
+          .onlyFor(promised ->
+              promised.order() == Isolation.Order.REALTIME && hasSnapshotIsolation(promised));
 
   /** Two concurrent transactions each check that a key has no row, and then insert one. */
   public static final Workload ADYA_G2 =
@@ -102,11 +102,11 @@ public final class VisibilityWorkloads {
               "watch",
               "every change arrives at each watch, once and in order, also after reconnecting",
               options ->
-                  randomOperations((number, seed) -> writeOrWatch(number, seed, options.keys()))
+                  randomOperations((opIndex, seed) -> writeOrWatch(opIndex, seed, options.keys()))
                       .apply(options),
               options -> Generators.each(Collections.nCopies(FINAL_WATCHES, watch("watch-all"))),
               aggregateCheck("watch"))
-          .withPause(CATCH_UP_PAUSE);
+          .withPauseBeforeFinalReads(CATCH_UP_PAUSE);
 
   public static final Workload REVISIONS =
       new DeclaredWorkload(
@@ -118,7 +118,7 @@ public final class VisibilityWorkloads {
 
   private VisibilityWorkloads() {}
 
-  private static boolean hasSnapshots(Isolation promised) {
+  private static boolean hasSnapshotIsolation(Isolation promised) {
     return promised.level().compareTo(Isolation.Level.SNAPSHOT_ISOLATION) >= 0;
   }
 
@@ -131,12 +131,14 @@ public final class VisibilityWorkloads {
   }
 
   /**
-   * Draws a transfer; half of them go to a receive-only account. Transfers with an unknown outcome could hide a lost transfer there. So that each such account gets only a few of them, it is replaced regularly.
+   * Draws a transfer; half of them go to a receive-only account. Transfers with an unknown outcome
+   * could hide a lost transfer there. So that each such account gets only a few of them, it is
+   * replaced regularly.
    */
-  private static Invocation transfer(long number, Seed seed) {
+  private static Invocation transfer(long opIndex, Seed seed) {
     long from = seed.child("from").below(PAYING_ACCOUNTS);
-    long receiveOnlyAccount = PAYING_ACCOUNTS + (long) Math.sqrt((double) number) / 2;
-long to = seed.child("receiver").flip() ? receiveOnlyAccount : otherPayingAccount(from, seed);
+    long receiveOnlyAccount = PAYING_ACCOUNTS + (long) Math.sqrt((double) opIndex) / 2;
+    long to = seed.child("receiver").flip() ? receiveOnlyAccount : otherPayingAccount(from, seed);
     return new Invocation(
         "transfer",
         null,
@@ -145,17 +147,17 @@ long to = seed.child("receiver").flip() ? receiveOnlyAccount : otherPayingAccoun
   }
 
   private static long otherPayingAccount(long account, Seed seed) {
-return (account + 1 + seed.child("to").below(PAYING_ACCOUNTS - 1)) % PAYING_ACCOUNTS;
-}
+    return (account + 1 + seed.child("to").below(PAYING_ACCOUNTS - 1)) % PAYING_ACCOUNTS;
+  }
 
-/** Interleaves a group's writes with reads, so that reads see the group partly written. */
-  private static Invocation groupOperation(long number) {
-    long group = number / OPERATIONS_PER_GROUP;
-    long step = number % OPERATIONS_PER_GROUP;
+  /** Interleaves a group's writes with reads, so that reads see the group partly written. */
+  private static Invocation groupOperation(long opIndex) {
+    long group = opIndex / OPERATIONS_PER_GROUP;
+    long step = opIndex % OPERATIONS_PER_GROUP;
     long keyInGroup = step / 2;
-boolean isWrite = step % 2 == 0 && keyInGroup < KEYS_PER_GROUP;
-List<?> write = List.of("w", group * KEYS_PER_GROUP + keyInGroup, 1L);
-return isWrite
+    boolean isWrite = step % 2 == 0 && keyInGroup < KEYS_PER_GROUP;
+    List<?> write = List.of("w", group * KEYS_PER_GROUP + keyInGroup, 1L);
+    return isWrite
         ? new Invocation("txn", null, List.of(write), REGISTER_FIELDS)
         : groupRead(group);
   }
@@ -191,11 +193,11 @@ return isWrite
         "read", null, LongStream.range(0, keyCount).boxed().toList(), COUNTER_FIELDS);
   }
 
-  private static Invocation writeOrWatch(long number, Seed seed, int keyCount) {
+  private static Invocation writeOrWatch(long opIndex, Seed seed, int keyCount) {
     return seed.child("watch").flip()
         ? watch("watch")
         : new Invocation(
-            "write", (long) seed.child("key").below(keyCount), number + 1, WATCH_FIELDS);
+            "write", (long) seed.child("key").below(keyCount), opIndex + 1, WATCH_FIELDS);
   }
 
   private static Invocation watch(String f) {

@@ -54,7 +54,7 @@ class Cs3700ClientTest {
       }
       List<Completion> completions = new ArrayList<>();
       Op read = new Invocation("read", 1L, null).op(0, 0, 0);
-      protocol.open(0, network).invoke(read, completions::add);
+      protocol.openClient(0, network).invoke(read, completions::add);
       AtomicBoolean over = new AtomicBoolean();
       time.after(Duration.ofSeconds(1).toNanos(), () -> over.set(true));
       time.runUntil(over::get);

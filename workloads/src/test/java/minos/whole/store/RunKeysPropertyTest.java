@@ -83,7 +83,7 @@ class RunKeysPropertyTest {
         RunKeys keys = new RunKeys(store);
         List<Op> sent = new ArrayList<>();
         try (Client client =
-            OffsetTrackingClient.of(workload.name(), new RealTime())
+            OffsetTrackingClient.wrapperForRun(workload.name(), new RealTime())
                 .apply(keys.wrap(new Recorder(sent)))) {
           operations(workload, seed).forEach(op -> client.invoke(op, completion -> {}));
         }
@@ -141,7 +141,7 @@ class RunKeysPropertyTest {
 
   /** A request is only as confined as the arguments that it has. */
   private static List<Long> keysIn(Op op, Style style) {
-    List<String> places = style.placeholders(StoreOperations.name(op));
+    List<String> places = style.placeholders(StoreOperations.operationName(op));
     boolean hasKeysInValue =
         List.of("txn", "send", "send-commit", "send-abort", "poll", "transfer").contains(op.f())
             || StoreOperations.objectKind(op).equals("monotonic");
@@ -197,7 +197,7 @@ class RunKeysPropertyTest {
     List<String> names =
         WORKLOADS.stream()
             .flatMap(workload -> any.sampleOps(workload.name()).stream())
-            .map(StoreOperations::name)
+            .map(StoreOperations::operationName)
             .distinct()
             .toList();
     return parse(

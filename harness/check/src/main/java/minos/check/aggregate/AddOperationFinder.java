@@ -63,7 +63,7 @@ final class AddOperationFinder {
               ? Optional.of(Reason.of(" twice"))
               : whyImpossible(element, read).map(why -> Reason.of(", ", why));
       if (problem.isPresent()) {
-        findings.addStrictViolation(
+        findings.addViolationIfStrict(
             Reason.of("%s found %s%s.").formatted(history.describe(read), element, problem.get()),
             read);
         return;

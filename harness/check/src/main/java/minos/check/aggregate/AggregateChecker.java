@@ -26,13 +26,13 @@ record AggregateChecker(
     if (!byKey) {
       return checkObject(name, ObjectHistory.whole(columns));
     }
-    List<Verdict> parts = new ArrayList<>();
+    List<Verdict> verdicts = new ArrayList<>();
     for (ObjectHistory history : ObjectHistory.byKey(columns)) {
-      int keyIndex = parts.size();
-Object key = columns.keyAt(keyIndex);
-      parts.add(checkObject(key == null ? name : name + " key " + key, history));
+      int keyIndex = verdicts.size();
+      Object key = columns.keyAt(keyIndex);
+      verdicts.add(checkObject(key == null ? name : name + " key " + key, history));
     }
-    return parts.size() == 1 ? parts.getFirst() : Verdict.of(name, parts);
+    return verdicts.size() == 1 ? verdicts.getFirst() : Verdict.of(name, verdicts);
   }
 
   private Verdict checkObject(String checkerName, ObjectHistory history) {

@@ -30,22 +30,22 @@ public final class AggregateChecks {
   /** The placeholder for a numeric option, such as the 100 in {@code bank:100}. */
   private static final String TOTAL_OPTION = "TOTAL";
 
-  private static final List<Entry> CHECKS =
+  private static final List<Definition> CHECKS =
       List.of(
           withStrictOption(
               "set",
               Scope.OBJECT,
-              SetCheck::of,
+              SetCheck::run,
               "the last read has every acknowledged element, and only elements that a client tried "
                   + "to add"),
-          new Entry(
+          new Definition(
               "set-full",
               Scope.OBJECT,
               "no element that was acknowledged or read is missing in the end; with"
                   + " set-full:linearizable, none is missing at any time",
               List.of(LINEARIZABLE, STRICT),
               (history, options) ->
-                  SetFullCheck.of(
+                  SetFullCheck.run(
                       history, options.contains(LINEARIZABLE), options.contains(STRICT))),
           withStrictOption(
               "queue",
@@ -67,57 +67,57 @@ public final class AggregateChecks {
           withoutOptions(
               "counter",
               Scope.OBJECT,
-              CounterCheck::of,
+              CounterCheck::run,
               "every read is between the sum of acknowledged additions and that of all additions"),
           // Maelstrom's checks follow. Of these, Jepsen has only unique-ids.
           withoutOptions(
-              "unique-ids", Scope.HISTORY, UniqueIdsCheck::of, "no generated id is repeated"),
-          withoutOptions("echo", Scope.HISTORY, EchoCheck::of, "every echo returns its payload"),
+              "unique-ids", Scope.HISTORY, UniqueIdsCheck::run, "no generated id is repeated"),
+          withoutOptions("echo", Scope.HISTORY, EchoCheck::run, "every echo returns its payload"),
           withoutOptions(
               "broadcast",
               Scope.HISTORY,
-              BroadcastCheck::of,
+              BroadcastCheck::run,
               "in the end every node has all added or broadcast elements, and no others"),
           withoutOptions(
               "eventual-counter",
               Scope.HISTORY,
-              EventualCounterCheck::of,
+              EventualCounterCheck::run,
               "in the end every node has the sum of all additions; those of unknown outcome may"
                   + " count"),
           withoutOptions(
               "kafka",
               Scope.HISTORY,
-              KafkaCheck::of,
+              KafkaCheck::run,
               "clients receive every message of a log, once and in the order of the offsets"),
-          new Entry(
+          new Definition(
               "bank",
               Scope.HISTORY,
               "transfers keep the total, and no balance is negative; bank:100 sets the total,"
                   + " bank:negative-balances allows negative balances",
               List.of(TOTAL_OPTION, NEGATIVE_BALANCES, STRICT),
               (history, options) ->
-                  BankCheck.of(
+                  BankCheck.run(
                       history,
                       total(options),
                       options.contains(NEGATIVE_BALANCES),
                       options.contains(STRICT))),
-          new Entry(
+          new Definition(
               "transfers",
               Scope.HISTORY,
               "like bank, with accounts that start at 0; a receive-only account must end up with"
                   + " every acknowledged transfer",
               List.of(LINEARIZABLE),
-              (history, options) -> TransfersCheck.of(history, options.contains(LINEARIZABLE))),
+              (history, options) -> TransfersCheck.run(history, options.contains(LINEARIZABLE))),
           withoutOptions(
               "watch",
               Scope.HISTORY,
-              WatchCheck::of,
+              WatchCheck::run,
               "every change arrives at each watch, once and in order, and results fit their"
                   + " revisions"),
           withStrictOption(
               "long-fork",
               Scope.HISTORY,
-              LongForkCheck::of,
+              LongForkCheck::run,
               "no two reads see two writes in opposite orders"),
           withoutOptions(
               "stats",
@@ -133,39 +133,39 @@ public final class AggregateChecks {
           withoutOptions(
               "monotonic",
               Scope.OBJECT,
-              MonotonicCheck::of,
+              MonotonicCheck::run,
               "values that only rise are never seen to fall"),
-          new Entry(
+          new Definition(
               "adya-g2",
               Scope.OBJECT,
               "of two inserts that each look for the other's row, at most one succeeds",
               List.of(LINEARIZABLE),
-              (history, options) -> AdyaG2Check.of(history, options.contains(LINEARIZABLE))),
+              (history, options) -> AdyaG2Check.run(history, options.contains(LINEARIZABLE))),
           withStrictOption(
               "upsert",
               Scope.OBJECT,
-              UpsertCheck::of,
+              UpsertCheck::run,
               "of several upserts of one record at most one succeeds, and no read finds two"
                   + " records"),
           withoutOptions(
               "causal",
               Scope.OBJECT,
-              CausalRegisterCheck::of,
+              CausalRegisterCheck::run,
               "each operation on a register sees the one that it is linked to"),
           withStrictOption(
               "causal-reverse",
               Scope.OBJECT,
-              CausalReverseCheck::of,
+              CausalReverseCheck::run,
               "a read that finds a write also finds those that completed before that write began"),
           withoutOptions(
               "sequential",
               Scope.HISTORY,
-              SubkeyOrderCheck::of,
+              SubkeyOrderCheck::run,
               "a read that finds a subkey also finds those that were written before it"),
           withStrictOption(
               "dirty-read",
               Scope.HISTORY,
-              DirtyReadCheck::of,
+              DirtyReadCheck::run,
               "no read finds a write that failed or is missing in the end"));
 
   private AggregateChecks() {}
@@ -181,7 +181,8 @@ public final class AggregateChecks {
    *
    * @param options all options that the check accepts
    */
-  private record Entry(String name, Scope scope, String summary, List<String> options, Rule rule) {}
+  private record Definition(
+      String name, Scope scope, String summary, List<String> options, Rule rule) {}
 
   private interface Rule {
     CheckFindings check(ObjectHistory history, Set<String> options);
@@ -202,7 +203,7 @@ public final class AggregateChecks {
    */
   public static Optional<Checker> named(String nameAndOptions) {
     List<String> tokens = List.of(nameAndOptions.split(":", -1));
-    Entry check = entry(tokens.getFirst()).orElse(null);
+    Definition check = findDefinition(tokens.getFirst()).orElse(null);
     List<String> options = tokens.subList(1, tokens.size());
     if (check == null || !areValidOptions(options, check.options())) {
       return Optional.empty();
@@ -217,34 +218,35 @@ public final class AggregateChecks {
 
   /** The possible options of a check; empty if there is no such check. */
   public static List<String> options(String name) {
-    return entry(name).map(Entry::options).orElse(List.of());
+    return findDefinition(name).map(Definition::options).orElse(List.of());
   }
 
   /** Whether all options are known and none occurs twice. */
   private static boolean areValidOptions(List<String> options, List<String> known) {
-    List<String> kinds = options.stream().map(AggregateChecks::optionName).toList();
-    boolean hasDuplicates = Set.copyOf(kinds).size() < kinds.size();
+    List<String> names = options.stream().map(AggregateChecks::optionName).toList();
+    boolean hasDuplicates = Set.copyOf(names).size() < names.size();
     boolean hasLiteralPlaceholder = options.contains(TOTAL_OPTION);
-    return known.containsAll(kinds) && !hasDuplicates && !hasLiteralPlaceholder;
+    return known.containsAll(names) && !hasDuplicates && !hasLiteralPlaceholder;
   }
 
   private static String optionName(String option) {
     boolean isInteger = option.matches("-?[0-9]{1,18}");
-return isInteger ? TOTAL_OPTION : option;
+    return isInteger ? TOTAL_OPTION : option;
   }
 
-  private static Entry withoutOptions(
+  private static Definition withoutOptions(
       String name, Scope scope, Function<ObjectHistory, CheckFindings> rule, String summary) {
-    return new Entry(name, scope, summary, List.of(), (history, options) -> rule.apply(history));
+    return new Definition(
+        name, scope, summary, List.of(), (history, options) -> rule.apply(history));
   }
 
   /** A check whose only option is {@code strict}. */
-  private static Entry withStrictOption(
+  private static Definition withStrictOption(
       String name,
       Scope scope,
       BiFunction<ObjectHistory, Boolean, CheckFindings> rule,
       String summary) {
-    return new Entry(
+    return new Definition(
         name,
         scope,
         summary,
@@ -252,7 +254,7 @@ return isInteger ? TOTAL_OPTION : option;
         (history, options) -> rule.apply(history, options.contains(STRICT)));
   }
 
-  private static Optional<Entry> entry(String name) {
+  private static Optional<Definition> findDefinition(String name) {
     return CHECKS.stream().filter(check -> check.name().equals(name)).findFirst();
   }
 

@@ -31,7 +31,7 @@ final class BankCheck {
    * @param allowsNegative whether balances may be negative
    * @param strict whether every read must have the same accounts
    */
-  static CheckFindings of(
+  static CheckFindings run(
       ObjectHistory history, Optional<Long> total, boolean allowsNegative, boolean strict) {
     BankCheck bank = new BankCheck(history, allowsNegative, strict);
     return bank.check(total, bank::checkSameAccounts);
@@ -45,7 +45,7 @@ final class BankCheck {
   CheckFindings check(Optional<Long> total, BiConsumer<Integer, Integer> accountCheck) {
     history.validateEach("bank", List.of("transfer", "read"), operation -> {});
     List<Integer> reads = history.okByCompletion("read");
-    Optional<Integer> first =
+    Optional<Integer> firstNumericRead =
         reads.stream().filter(this::hasNumericBalances).findFirst();
     if (reads.isEmpty()) {
       findings.addDoubt("Not checked: no read of the balances completed.");
@@ -55,12 +55,12 @@ final class BankCheck {
       if (areBalancesValid) {
         total.ifPresentOrElse(
             expected -> checkTotal(read, BigDecimal.valueOf(expected)),
-            () -> first.ifPresent(firstRead -> checkSameTotal(read, firstRead)));
+            () -> firstNumericRead.ifPresent(firstRead -> checkSameTotal(read, firstRead)));
       }
       if (balances(read).containsKey("nil")) {
         reportViolation(read, "an account has the id nil");
       }
-      first.ifPresent(firstRead -> accountCheck.accept(read, firstRead));
+      firstNumericRead.ifPresent(firstRead -> accountCheck.accept(read, firstRead));
     }
     return findings;
   }
@@ -78,7 +78,9 @@ final class BankCheck {
         throw history.badInput(read, "a balance must be a number, not the text " + text);
       }
       boolean isForbiddenNegative =
-          !allowsNegative && balance.getValue() instanceof Number number && number.doubleValue() < 0;
+          !allowsNegative
+              && balance.getValue() instanceof Number number
+              && number.doubleValue() < 0;
       if (!(balance.getValue() instanceof Number) || isForbiddenNegative) {
         reportViolation(
             read, "account %s holds %s".formatted(balance.getKey(), balance.getValue()));
@@ -112,7 +114,7 @@ final class BankCheck {
 
   private void checkSameAccounts(int read, int firstRead) {
     if (!balances(read).keySet().equals(balances(firstRead).keySet())) {
-      findings.addStrictViolation(
+      findings.addViolationIfStrict(
           Reason.of("%s found the accounts %s, but %s found %s.")
               .formatted(
                   history.describe(read),

@@ -36,7 +36,7 @@ final class BroadcastCheck {
     this.additions = new AddOperationFinder(history);
   }
 
-  static CheckFindings of(ObjectHistory history) {
+  static CheckFindings run(ObjectHistory history) {
     BroadcastCheck check = new BroadcastCheck(history);
     history.validateEach("broadcast", OPERATIONS, check::collect);
     check.checkDelivery();
@@ -55,7 +55,7 @@ final class BroadcastCheck {
 
   private void checkDelivery() {
     additions.acknowledgedAdds().forEach(this::recordProof);
-    List<FinalReads.FinalValue> finalValues = FinalReads.of(history);
+    List<FinalReads.FinalValue> finalValues = FinalReads.finalValues(history);
     // Minos records its final read as read-all; Maelstrom uses plain reads.
     boolean isFromMaelstrom = !finalValues.isEmpty() && !history.hasOperation(FinalReads.READ_ALL);
     for (int read : reads) {

@@ -30,8 +30,10 @@ public final class CheckFindings {
   private final List<Reason> violations = new ArrayList<>();
   private final List<Reason> doubts = new ArrayList<>();
   private final List<Reason> notes = new ArrayList<>();
+
   /** The first problem that would have been a violation in strict mode. */
   private Optional<Reason> firstTolerated = Optional.empty();
+
   private int toleratedCount;
 
   /** The first counterexample of each anomaly. */
@@ -39,13 +41,13 @@ public final class CheckFindings {
 
   /** Creates empty findings in strict mode. */
   public CheckFindings(ObjectHistory history) {
-    this(history, true);
+    this(history, /* strict= */ true);
   }
 
   /**
    * Creates empty findings.
    *
-   * @param strict whether {@link #addStrictViolation} adds a violation instead of a note
+   * @param strict whether {@link #addViolationIfStrict} adds a violation instead of a note
    */
   public CheckFindings(ObjectHistory history, boolean strict) {
     this.history = history;
@@ -79,15 +81,17 @@ public final class CheckFindings {
               .distinct()
               .mapToObj(history::operation)
               .toList();
-      Certificate certificate = new Certificate.Told(anomaly, operations, sentence, false);
+      Certificate certificate =
+          new Certificate.InProse(anomaly, operations, sentence, /* isTitled= */ false);
       counterexamples.put(
-          anomaly, new Counterexample(history.operation(offender), /* possible= */ List.of(), certificate));
+          anomaly,
+          new Counterexample(history.operation(offender), /* possible= */ List.of(), certificate));
     }
     violations.add(sentence);
   }
 
   /** Adds a violation in strict mode, and otherwise a note. */
-  public void addStrictViolation(Reason sentence, int offender, int... others) {
+  public void addViolationIfStrict(Reason sentence, int offender, int... others) {
     if (strict) {
       addViolation(sentence, offender, others);
     } else {
@@ -126,7 +130,13 @@ public final class CheckFindings {
     List<Verdict> otherAnomalies =
         counterexamples.values().stream()
             .skip(1)
-            .map(it -> new Verdict(Validity.INVALID, name, /* reasons= */ List.of(), /* parts= */ List.of(), Optional.of(it)))
+            .map(counterexample ->
+                new Verdict(
+                    Validity.INVALID,
+                    name,
+                    /* reasons= */ List.of(),
+                    /* parts= */ List.of(),
+                    Optional.of(counterexample)))
             .toList();
     return new Verdict(
         validity(),
@@ -152,13 +162,14 @@ public final class CheckFindings {
   public void checkAcyclic(
       String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {
     FilteredDependencyGraph graph =
-        new FilteredDependencyGraph(order.build(), DependencyGraph.WR, false);
+        new FilteredDependencyGraph(order.build(), DependencyGraph.WR, /* hasSnapshots= */ false);
     for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).findCycles(/* maxCycles= */ 1)) {
-      List<Integer> cycle = found.transactions();
+      List<Integer> operations = found.transactions();
       addViolation(
-          Reason.of(format).formatted(Reason.join(", ", cycle.stream().map(describe).toList())),
-          Collections.max(cycle),
-          cycle.stream().mapToInt(Integer::intValue).toArray());
+          Reason.of(format)
+              .formatted(Reason.join(", ", operations.stream().map(describe).toList())),
+          Collections.max(operations),
+          operations.stream().mapToInt(Integer::intValue).toArray());
     }
   }
 

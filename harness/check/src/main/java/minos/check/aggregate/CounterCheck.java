@@ -30,6 +30,7 @@ final class CounterCheck {
 
   /** For each pending read, the acknowledged sum when it was invoked. */
   private final Map<Integer, Sum> sumAtInvocation = new HashMap<>();
+
   private int checkedReads;
 
   private CounterCheck(ObjectHistory history) {
@@ -51,7 +52,7 @@ final class CounterCheck {
     }
   }
 
-  static CheckFindings of(ObjectHistory history) {
+  static CheckFindings run(ObjectHistory history) {
     history.validateEach("counter", OPERATIONS, operation -> {});
     CounterCheck check = new CounterCheck(history);
     for (int event : history.events()) {
@@ -74,20 +75,20 @@ final class CounterCheck {
     } else if (!isCompletion) {
       sumAtInvocation.put(operation, acknowledgedSum);
     } else {
-      Sum atStart = sumAtInvocation.remove(operation);
-      if (atStart != null && history.isOk(operation)) {
-        checkRead(operation, atStart);
+      Sum acknowledgedAtStart = sumAtInvocation.remove(operation);
+      if (acknowledgedAtStart != null && history.isOk(operation)) {
+        checkRead(operation, acknowledgedAtStart);
       }
     }
   }
 
-  private void checkRead(int read, Sum atStart) {
+  private void checkRead(int read, Sum acknowledgedAtStart) {
     long value = counterValue(history, read, history.result(read));
     checkedReads++;
     // The minimum has only the certain increments, but all possible decrements; the maximum has
     // the reverse.
-    long lowerBound = Math.addExact(atStart.positive(), attemptedSum.negative());
-    long upperBound = Math.addExact(atStart.negative(), attemptedSum.positive());
+    long lowerBound = Math.addExact(acknowledgedAtStart.positive(), attemptedSum.negative());
+    long upperBound = Math.addExact(acknowledgedAtStart.negative(), attemptedSum.positive());
     if (value < lowerBound || value > upperBound) {
       findings.addViolation(
           Reason.of("%s found %,d, but the additions by then sum up to between %,d and %,d.")

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class EchoCheck {
   private EchoCheck() {}
 
-  static CheckFindings of(ObjectHistory history) {
+  static CheckFindings run(ObjectHistory history) {
     history.validateEach("echo", List.of("echo"), operation -> {});
     CheckFindings findings = new CheckFindings(history);
     int[] answered = history.operations().filter(history::isOk).toArray();

@@ -22,14 +22,14 @@ final class EventualCounterCheck {
   private long lowerBound;
 
   /** The possible sums of the indeterminate additions. */
-  private final SubsetSums unknownSums = new SubsetSums();
+  private final SubsetSums indeterminateSums = new SubsetSums();
 
   private EventualCounterCheck(ObjectHistory history) {
     this.history = history;
     this.findings = new CheckFindings(history);
   }
 
-  static CheckFindings of(ObjectHistory history) {
+  static CheckFindings run(ObjectHistory history) {
     EventualCounterCheck counter = new EventualCounterCheck(history);
     history.validateEach("eventual-counter", OPERATIONS, counter::addToFinalSum);
 
@@ -42,7 +42,7 @@ final class EventualCounterCheck {
         counter.checkBounds(operation);
       }
     }
-    counter.checkFinalReads(FinalReads.of(history));
+    counter.checkFinalReads(FinalReads.finalValues(history));
     return counter.findings;
   }
 
@@ -58,7 +58,7 @@ final class EventualCounterCheck {
     if (history.isOk(operation)) {
       acknowledgedSum = Math.addExact(acknowledgedSum, change);
     } else {
-      unknownSums.add(change);
+      indeterminateSums.add(change);
     }
   }
 
@@ -90,7 +90,7 @@ final class EventualCounterCheck {
     for (FinalReads.FinalValue finalValue : finalValues) {
       long value = CounterCheck.counterValue(history, finalValue.read(), finalValue.value());
       long unacknowledgedPart = Math.subtractExact(value, acknowledgedSum);
-      Optional<Boolean> isPossible = unknownSums.contains(unacknowledgedPart);
+      Optional<Boolean> isPossible = indeterminateSums.contains(unacknowledgedPart);
       if (isPossible.isEmpty()) {
         findings.addDoubt("Not checked: too many large additions have an unknown outcome.");
       } else if (!isPossible.get()) {
@@ -103,10 +103,11 @@ final class EventualCounterCheck {
   }
 
   private String describeUnknownRange() {
-    return unknownSums.minSum() == unknownSums.maxSum()
+    return indeterminateSums.minSum() == indeterminateSums.maxSum()
         ? ""
         : ", and with those of unknown outcome to between %,d and %,d"
             .formatted(
-                acknowledgedSum + unknownSums.minSum(), acknowledgedSum + unknownSums.maxSum());
+                acknowledgedSum + indeterminateSums.minSum(),
+                acknowledgedSum + indeterminateSums.maxSum());
   }
 }

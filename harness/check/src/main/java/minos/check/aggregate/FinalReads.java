@@ -20,8 +20,8 @@ public final class FinalReads {
   public static final String FINAL_FIELD = "final?";
 
   /**
-   * If no read has {@link #FINAL_FIELD}, the reads after a pause this long count as final. Maelstrom pauses 10 s for the nodes to
-   * converge.
+   * If no read has {@link #FINAL_FIELD}, the reads after a pause this long count as final.
+   * Maelstrom pauses 10 s for the nodes to converge.
    */
   private static final long MIN_PAUSE_NANOS = 9_000_000_000L;
 
@@ -35,7 +35,7 @@ public final class FinalReads {
   record FinalValue(int read, String node, @Nullable Object value) {}
 
   /** What the final reads found; empty if none of them completed. */
-  static List<FinalValue> of(ObjectHistory history) {
+  static List<FinalValue> finalValues(ObjectHistory history) {
     List<FinalValue> finalValues = new ArrayList<>();
     if (history.hasOperation(READ_ALL)) {
       history
@@ -76,7 +76,7 @@ public final class FinalReads {
     for (int read = columns.size() - 1; read > 0 && history.f(read).equals("read"); read--) {
       int invocation = history.invokedAt(read);
       long pauseNanos = columns.time(invocation) - columns.time(invocation - 1);
-if (pauseNanos >= MIN_PAUSE_NANOS) {
+      if (pauseNanos >= MIN_PAUSE_NANOS) {
         return IntStream.range(read, columns.size()).toArray();
       }
     }

@@ -56,7 +56,7 @@ final class LongForkCheck {
    *
    * @param strict whether only written values may be read
    */
-  static CheckFindings of(ObjectHistory history, boolean strict) {
+  static CheckFindings run(ObjectHistory history, boolean strict) {
     LongForkCheck check = new LongForkCheck(history, strict);
     history.validateEach("long-fork", OPERATIONS, check::collectWrite);
     history.operations().filter(history::isOk).forEach(check::collectRead);
@@ -71,12 +71,12 @@ final class LongForkCheck {
       return;
     }
     Step write = steps.getFirst();
-    Write before = writes.putIfAbsent(write.key(), new Write(operation, write.value()));
-    if (before != null) {
+    Write earlierWrite = writes.putIfAbsent(write.key(), new Write(operation, write.value()));
+    if (earlierWrite != null) {
       throw history.badInput(
           operation,
           "key %s is written again after %s; write each key only once"
-              .formatted(write.key(), history.describe(before.operation())));
+              .formatted(write.key(), history.describe(earlierWrite.operation())));
     }
   }
 
@@ -100,7 +100,7 @@ final class LongForkCheck {
         .filter(step -> !isWritten(step.getKey(), step.getValue()))
         .findFirst()
         .ifPresent(step ->
-            findings.addStrictViolation(
+            findings.addViolationIfStrict(
                 Reason.of("%s read %s as %s, which nobody wrote.")
                     .formatted(history.describe(operation), step.getKey(), step.getValue()),
                 operation));
@@ -129,19 +129,20 @@ final class LongForkCheck {
             operation, "a txn has [\"r\", key, found] and [\"w\", key, value], not " + rawStep);
       }
       boolean isRead = String.valueOf(step.get(0)).startsWith("r");
-steps.add(new Step(isRead, /* key= */ step.get(1), /* value= */ step.get(2)));
+      steps.add(new Step(isRead, /* key= */ step.get(1), /* value= */ step.get(2)));
     }
     return steps;
   }
 
   private void checkReads() {
-    List<Integer> sizes = readsByKeys.keySet().stream().map(Set::size).distinct().sorted().toList();
-    if (sizes.isEmpty()) {
+    List<Integer> keyCounts =
+        readsByKeys.keySet().stream().map(Set::size).distinct().sorted().toList();
+    if (keyCounts.isEmpty()) {
       findings.addDoubt("Not checked: no read completed.");
-    } else if (sizes.size() > 1) {
+    } else if (keyCounts.size() > 1) {
       findings.addDoubt(
           "Not checked: some reads have %d keys and some %d, but all must have the same number."
-              .formatted(sizes.getFirst(), sizes.getLast()));
+              .formatted(keyCounts.getFirst(), keyCounts.getLast()));
     } else {
       readsByKeys.values().forEach(this::checkReadsOfSameKeys);
     }
@@ -172,21 +173,22 @@ steps.add(new Step(isRead, /* key= */ step.get(1), /* value= */ step.get(2)));
   }
 
   /**
-   * Adds a doubt if reads returned two different values for a key, since the order of those values is unknown.
+   * Adds a doubt if reads returned two different values for a key, since the order of those values
+   * is unknown.
    */
   private void checkOneValuePerKey(List<Read> reads) {
-    Map<Object, Read> first = new HashMap<>();
+    Map<Object, Read> firstReadByKey = new HashMap<>();
     for (Read read : reads) {
       for (Object key : read.seenKeys()) {
-        Read before = first.putIfAbsent(key, read);
-        if (before != null
-            && !Objects.equals(before.valuesByKey().get(key), read.valuesByKey().get(key))) {
+        Read firstRead = firstReadByKey.putIfAbsent(key, read);
+        if (firstRead != null
+            && !Objects.equals(firstRead.valuesByKey().get(key), read.valuesByKey().get(key))) {
           findings.addDoubt(
               Reason.of("%s read %s as %s, but %s read it as %s; write each key only once.")
                   .formatted(
-                      history.describe(before.operation()),
+                      history.describe(firstRead.operation()),
                       key,
-                      before.valuesByKey().get(key),
+                      firstRead.valuesByKey().get(key),
                       history.describe(read.operation()),
                       read.valuesByKey().get(key)));
           return;

@@ -62,7 +62,8 @@ public record ObjectHistory(Columns columns, int[] events) {
     Map<Object, Integer> writes = new HashMap<>();
     operationsNamed("write")
         .forEach(write ->
-            writes.merge(element(write), write, (earlier, later) -> isFailed(earlier) ? later : earlier));
+            writes.merge(
+                element(write), write, (earlier, later) -> isFailed(earlier) ? later : earlier));
     return writes;
   }
 
@@ -109,9 +110,11 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   /** Looks up an extra field in the completion, then in the invocation; null if both lack it. */
   public @Nullable Object extraField(int operation, String name) {
-    Object atEnd =
+    Object inCompletion =
         hasCompletion(operation) ? columns.furtherFields(completedAt(operation)).get(name) : null;
-    return atEnd != null ? atEnd : columns.furtherFields(invokedAt(operation)).get(name);
+    return inCompletion != null
+        ? inCompletion
+        : columns.furtherFields(invokedAt(operation)).get(name);
   }
 
   /** The position of the operation's invocation in the history. */

@@ -16,17 +16,17 @@ final class OutcomeChecks {
    * Runs Jepsen's check {@code stats}: each kind of operation must have succeeded at least once.
    */
   static CheckFindings stats(ObjectHistory history) {
-    Map<String, List<Integer>> byF =
+    Map<String, List<Integer>> operationsByName =
         history
             .operations()
             .filter(history::hasCompletion)
             .boxed()
             .collect(Collectors.groupingBy(history::f, TreeMap::new, Collectors.toList()));
     CheckFindings findings = new CheckFindings(history);
-    if (byF.isEmpty()) {
+    if (operationsByName.isEmpty()) {
       findings.addDoubt("Not checked: no operation ended.");
     }
-    byF.forEach((f, operations) -> {
+    operationsByName.forEach((f, operations) -> {
       if (operations.stream().noneMatch(history::isOk)) {
         long failed = operations.stream().filter(history::isFailed).count();
         findings.addViolation(
@@ -50,7 +50,9 @@ final class OutcomeChecks {
       Object exception =
           history.columns().furtherFields(history.completedAt(operation)).get("exception");
       if (exception != null) {
-        byType.computeIfAbsent(exceptionType(exception), none -> new ArrayList<>()).add(operation);
+        byType
+            .computeIfAbsent(exceptionType(exception), newType -> new ArrayList<>())
+            .add(operation);
       }
     }
     CheckFindings findings = new CheckFindings(history);

@@ -54,7 +54,7 @@ final class QueueChecks {
    * @param strict whether to ignore failed enqueues and to check drains, too
    */
   static CheckFindings checkQueue(ObjectHistory history, boolean strict) {
-    QueueChecks queues = new QueueChecks(history, false, strict);
+    QueueChecks queues = new QueueChecks(history, /* isTotalQueue= */ false, strict);
     queues.replayEvents();
     if (!queues.anyDequeueSucceeded) {
       queues.findings.addDoubt("Not checked: no dequeue completed.");
@@ -69,7 +69,7 @@ final class QueueChecks {
    * @param strict whether each dequeue also needs its own earlier enqueue
    */
   static CheckFindings checkTotalQueue(ObjectHistory history, boolean strict) {
-    QueueChecks queues = new QueueChecks(history, true, strict);
+    QueueChecks queues = new QueueChecks(history, /* isTotalQueue= */ true, strict);
     queues.replayEvents();
     queues.checkForLoss();
     return queues.findings;
@@ -77,7 +77,7 @@ final class QueueChecks {
 
   /** Like {@link #checkTotalQueue}, but never reports a violation for a correct queue. */
   static CheckFindings checkAtLeastOnce(ObjectHistory history) {
-    QueueChecks queues = new QueueChecks(history, true, false);
+    QueueChecks queues = new QueueChecks(history, /* isTotalQueue= */ true, /* strict= */ false);
     queues.provenLossOnly = true;
     queues.replayEvents();
     queues.checkForLoss();
@@ -135,18 +135,18 @@ final class QueueChecks {
         Reason.of("%s returned %s, %s.")
             .formatted(history.describe(operation), element, whyImpossible(element));
     if (isAllowedByJepsen) {
-      findings.addStrictViolation(sentence, operation);
+      findings.addViolationIfStrict(sentence, operation);
     } else {
       findings.addViolation(sentence, operation);
     }
   }
 
   private static boolean tryDecrement(Map<Object, Integer> counts, @Nullable Object element) {
-    Integer left = counts.get(element);
-    if (left == null || left == 0) {
+    Integer remaining = counts.get(element);
+    if (remaining == null || remaining == 0) {
       return false;
     }
-    counts.put(Objects.requireNonNull(element), left - 1);
+    counts.put(Objects.requireNonNull(element), remaining - 1);
     return true;
   }
 
@@ -160,38 +160,39 @@ final class QueueChecks {
   }
 
   private void checkForLoss() {
-    Map<Object, Integer> balance = new HashMap<>();
+    Map<Object, Integer> enqueuesMinusDequeues = new HashMap<>();
     Map<Object, Integer> lastEnqueue = new LinkedHashMap<>();
     int lastEmptyAt = NEVER;
     int unknownDequeues = 0;
-    boolean crashedDrain = false;
+    boolean hasIndeterminateDrain = false;
     for (int operation : history.operations().toArray()) {
       boolean ok = history.isOk(operation);
       if (history.f(operation).equals("enqueue")) {
         if (ok) {
-          balance.merge(history.element(operation), 1, Integer::sum);
+          enqueuesMinusDequeues.merge(history.element(operation), 1, Integer::sum);
           lastEnqueue.merge(history.element(operation), operation, this::lastCompleted);
         }
         continue;
       }
       if (ok) {
-        dequeuedElements(operation).forEach(element -> balance.merge(element, -1, Integer::sum));
+        dequeuedElements(operation)
+            .forEach(element -> enqueuesMinusDequeues.merge(element, -1, Integer::sum));
       }
       unknownDequeues += history.isUnknown(operation) ? 1 : 0;
-      crashedDrain |=
+      hasIndeterminateDrain |=
           history.f(operation).equals("drain")
               && history.isUnknown(operation)
               && history.hasCompletion(operation);
-      if (maySeeEmpty(operation)) {
+      if (mayHaveFoundEmpty(operation)) {
         lastEmptyAt = Math.max(lastEmptyAt, history.invokedAt(operation));
       }
     }
     List<Object> lost = new ArrayList<>();
     for (Object element : lastEnqueue.keySet()) {
-      int lostCopies = Math.max(0, balance.getOrDefault(element, 0));
+      int lostCopies = Math.max(0, enqueuesMinusDequeues.getOrDefault(element, 0));
       lost.addAll(Collections.nCopies(lostCopies, element));
     }
-    if (crashedDrain) {
+    if (hasIndeterminateDrain) {
       findings.addDoubt("A drain has an unknown outcome, so it is unknown which elements it took.");
     } else if (provenLossOnly && !lost.isEmpty()) {
       reportProvenLoss(lost, lastEnqueue, lastEmptyAt, unknownDequeues);
@@ -231,7 +232,7 @@ final class QueueChecks {
   }
 
   /** Whether the operation may have found the queue empty. */
-  private boolean maySeeEmpty(int operation) {
+  private boolean mayHaveFoundEmpty(int operation) {
     if (history.isOk(operation)) {
       return history.f(operation).equals("drain") || history.result(operation) == null;
     }

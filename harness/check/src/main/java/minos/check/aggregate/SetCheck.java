@@ -29,7 +29,7 @@ final class SetCheck {
    *
    * @param strict whether to also check every read against the adds so far
    */
-  static CheckFindings of(ObjectHistory history, boolean strict) {
+  static CheckFindings run(ObjectHistory history, boolean strict) {
     history.validateEach("set", OPERATIONS, operation -> {});
     SetCheck set = new SetCheck(history, strict);
     history.operationsNamed("add").forEach(set.additions::recordAdd);
@@ -63,7 +63,7 @@ final class SetCheck {
     if (lost.isEmpty()) {
       return;
     }
-    int first = lost.values().stream().min(Integer::compare).orElseThrow();
+    int firstLostAdd = lost.values().stream().min(Integer::compare).orElseThrow();
     boolean readTooEarly =
         lost.values().stream().allMatch(add -> history.completedAt(add) > history.invokedAt(read));
     findings.addViolation(
@@ -72,14 +72,14 @@ final class SetCheck {
                     + " element.%s")
             .formatted(
                 ObjectHistory.summarize(List.copyOf(lost.keySet())),
-                history.describe(first),
+                history.describe(firstLostAdd),
                 history.describe(read),
                 readTooEarly
                     ? " But that read began before the add was acknowledged, so the set may be"
                         + " right: end the test with a read that begins after all adds."
                     : ""),
         read,
-        first);
+        firstLostAdd);
   }
 
   /** Reports the elements that nobody tried to add. Returns whether there are any. */

@@ -15,9 +15,10 @@ import minos.history.Events;
 
 /**
  * Jepsen's {@code set-full} checker: checks that added elements appear in later reads. An element
- * is <em>known</em> once its add succeeds or a read returns it. Among the reads that overlap
- * or follow the add, the one invoked last classifies the element: it is <em>stable</em> if that read has it, <em>lost</em> if
- * the read lacks it although it was already known, and otherwise undecided.
+ * is <em>known</em> once its add succeeds or a read returns it. Among the reads that overlap or
+ * follow the add, the one invoked last classifies the element: it is <em>stable</em> if that read
+ * has it, <em>lost</em> if the read lacks it although it was already known, and otherwise
+ * undecided.
  *
  * <p>The verdict is invalid if an element is lost, and unknown if none is stable. A stable element
  * is <em>stale</em> if a read missed it after it became known. Only a linearizable set forbids
@@ -39,8 +40,9 @@ final class SetFullCheck {
   private final int[] readInvocations;
 
   /**
- * The reads by the position of their completion. Omits a read if another read was both invoked and completed later.
- */
+   * The reads by the position of their completion. Omits a read if another read was both invoked
+   * and completed later.
+   */
   private final TreeMap<Integer, Integer> readsByCompletion = new TreeMap<>();
 
   private final List<ElementTrace> lost = new ArrayList<>();
@@ -85,7 +87,7 @@ final class SetFullCheck {
    * @param linearizable whether each read must find the elements known before it began
    * @param strict whether to also check every read against the adds so far
    */
-  static CheckFindings of(ObjectHistory history, boolean linearizable, boolean strict) {
+  static CheckFindings run(ObjectHistory history, boolean linearizable, boolean strict) {
     history.validateEach("set-full", OPERATIONS, operation -> {});
     SetFullCheck set = new SetFullCheck(history, strict);
     for (int event : history.events()) {
@@ -134,11 +136,11 @@ final class SetFullCheck {
   }
 
   private void indexLatestReads() {
-    int end = NEVER;
+    int latestCompletion = NEVER;
     for (int read : reads.reversed()) {
-      if (history.completedAt(read) > end) {
-        end = history.completedAt(read);
-        readsByCompletion.put(end, read);
+      if (history.completedAt(read) > latestCompletion) {
+        latestCompletion = history.completedAt(read);
+        readsByCompletion.put(latestCompletion, read);
       }
     }
   }
@@ -190,7 +192,7 @@ final class SetFullCheck {
       findings.addNote(
           "Missing for a time, but found in the end: %s."
               .formatted(ObjectHistory.summarize(elements(stale))));
-      noteFinalReads();
+      noteIncompleteFinalRead();
     }
     if (!undecided.isEmpty()) {
       findings.addNote(
@@ -200,11 +202,12 @@ final class SetFullCheck {
   }
 
   /**
-   * Adds a note if one of the {@link FinalReads} still lacks a stale element. The verdict misses this, since it uses only the last invoked read.
+   * Adds a note if one of the {@link FinalReads} still lacks a stale element. The verdict misses
+   * this, since it uses only the last invoked read.
    */
-  private void noteFinalReads() {
+  private void noteIncompleteFinalRead() {
     List<FinalReads.FinalValue> finalValues =
-        history.columns().keys() == 1 ? FinalReads.of(history) : List.of();
+        history.columns().keys() == 1 ? FinalReads.finalValues(history) : List.of();
     finalValues.stream()
         .filter(finalValue ->
             !new HashSet<Object>(elementsRead(finalValue.read())).containsAll(elements(stale)))

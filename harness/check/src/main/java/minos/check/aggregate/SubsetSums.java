@@ -8,7 +8,8 @@ import java.util.Set;
 
 /**
  * The sums of all subsets of some numbers. A sum is stored as its distance from the minimum sum.
- * That distance is a sum of absolute values: it grows by including a positive number, or by omitting a negative one.
+ * That distance is a sum of absolute values: it grows by including a positive number, or by
+ * omitting a negative one.
  */
 final class SubsetSums {
   /** The largest number that goes into the bit set. */
@@ -51,11 +52,11 @@ final class SubsetSums {
     if (sum < minSum || sum > maxSum) {
       return Optional.of(false);
     }
-    long offset = Math.subtractExact(sum, minSum);
+    long distanceFromMin = Math.subtractExact(sum, minSum);
     boolean isFound =
         sum == 0
             || sum == maxSum
-            || largeSums.stream().anyMatch(largeSum -> isSmallSum(offset - largeSum));
+            || largeSums.stream().anyMatch(largeSum -> isSmallSum(distanceFromMin - largeSum));
     boolean isDecided = isFound || isComplete;
     return isDecided ? Optional.of(isFound) : Optional.empty();
   }

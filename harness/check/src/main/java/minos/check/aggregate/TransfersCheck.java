@@ -26,8 +26,9 @@ final class TransfersCheck {
 
   private TransfersCheck(ObjectHistory history) {
     this.history = history;
-    this.bank = new BankCheck(history, true, false);
-    this.findings = bank.check(/* total= */ Optional.of(0L), /* accountCheck= */ (read, first) -> {});
+    this.bank = new BankCheck(history, /* allowsNegative= */ true, /* strict= */ false);
+    this.findings =
+        bank.check(/* total= */ Optional.of(0L), /* accountCheck= */ (read, first) -> {});
   }
 
   /**
@@ -35,16 +36,16 @@ final class TransfersCheck {
    *
    * @param inRealTime whether each read must reflect the transfers that ended before it began
    */
-  static CheckFindings of(ObjectHistory history, boolean inRealTime) {
+  static CheckFindings run(ObjectHistory history, boolean inRealTime) {
     TransfersCheck check = new TransfersCheck(history);
     List<Integer> transfers = history.operationsNamed("transfer").boxed().toList();
     Map<Long, List<Integer>> depositsByAccount =
         transfers.stream()
             .collect(
                 Collectors.groupingBy(
-                    it -> check.field(it, "to"), TreeMap::new, Collectors.toList()));
+                    transfer -> check.field(transfer, "to"), TreeMap::new, Collectors.toList()));
     // Keep only the accounts that never send.
-    transfers.forEach(it -> depositsByAccount.remove(check.field(it, "from")));
+    transfers.forEach(transfer -> depositsByAccount.remove(check.field(transfer, "from")));
     List<Integer> finalReads =
         history.okByCompletion("read").stream()
             .filter(read -> check.isFinalRead(read, transfers, inRealTime))
@@ -76,7 +77,7 @@ final class TransfersCheck {
   }
 
   private void checkEachRead(Set<Long> receiveOnly) {
-    Map<Long, Long> acknowledged = new TreeMap<>();
+    Map<Long, Long> acknowledgedByAccount = new TreeMap<>();
     Map<Long, Integer> lastDeposit = new TreeMap<>();
     for (int event : history.events()) {
       int operation = Events.operationOf(event);
@@ -90,13 +91,13 @@ final class TransfersCheck {
       if (!isRead) {
         long account = field(operation, "to");
         if (receiveOnly.contains(account)) {
-          acknowledged.merge(account, field(operation, "amount"), Long::sum);
+          acknowledgedByAccount.merge(account, field(operation, "amount"), Long::sum);
           lastDeposit.put(account, operation);
         }
         continue;
       }
       Map<Long, Long> readBalances = balances(operation);
-      for (Map.Entry<Long, Long> lowerBound : acknowledged.entrySet()) {
+      for (Map.Entry<Long, Long> lowerBound : acknowledgedByAccount.entrySet()) {
         long balance = readBalances.getOrDefault(lowerBound.getKey(), 0L);
         if (balance < lowerBound.getValue()) {
           findings.addViolation(
@@ -117,22 +118,23 @@ final class TransfersCheck {
   }
 
   /**
- * Checks a receive-only account, and returns whether its balance is valid. Uses the highest balance among the final reads, since some servers may lag.
- */
+   * Checks a receive-only account, and returns whether its balance is valid. Uses the highest
+   * balance among the final reads, since some servers may lag.
+   */
   private boolean checkFinalBalance(
-      long account, List<Integer> transfers, List<Integer> finalReads) {
+      long account, List<Integer> deposits, List<Integer> finalReads) {
     int read =
         Collections.max(
             finalReads,
             Comparator.<Integer>comparingLong(it -> balance(it, account)).thenComparing(it -> it));
     List<Integer> acknowledged =
-        transfers.stream()
+        deposits.stream()
             .filter(it ->
                 history.isOk(it)
                     && history.completedAt(it) < history.invokedAt(Collections.max(finalReads)))
             .toList();
     long lowerBound = sum(acknowledged);
-    long upperBound = sum(transfers.stream().filter(it -> !history.isFailed(it)).toList());
+    long upperBound = sum(deposits.stream().filter(it -> !history.isFailed(it)).toList());
     long finalBalance = balance(read, account);
     if (finalBalance < 0 && acknowledged.isEmpty()) {
       findings.addViolation(

@@ -12,7 +12,7 @@ final class UniqueIdsCheck {
 
   private UniqueIdsCheck() {}
 
-  static CheckFindings of(ObjectHistory history) {
+  static CheckFindings run(ObjectHistory history) {
     history.validateEach("unique-ids", List.of("generate"), operation -> {});
     CheckFindings findings = new CheckFindings(history);
     Map<@Nullable Object, Integer> firstById = new HashMap<>();

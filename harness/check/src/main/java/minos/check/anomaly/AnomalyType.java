@@ -92,7 +92,7 @@ public record AnomalyType(Kind kind, Order order) {
   }
 
   /** The weakest consistency models that forbid the anomaly; all stronger ones forbid it, too. */
-  List<Isolation> weakestViolated() {
+  List<Isolation> weakestViolatedModels() {
     return Stream.of(Level.values())
         .filter(level -> level.isWeakestToForbid(kind.forbiddenBy))
         .map(level -> new Isolation(level, order))
@@ -100,12 +100,12 @@ public record AnomalyType(Kind kind, Order order) {
   }
 
   public boolean violates(Isolation isolation) {
-    return weakestViolated().stream().anyMatch(isolation::isAtLeast);
+    return weakestViolatedModels().stream().anyMatch(isolation::isAtLeast);
   }
 
   /** Whether this anomaly violates all models that the other one violates. */
   public boolean subsumes(AnomalyType other) {
-    return other.weakestViolated().stream().allMatch(this::violates);
+    return other.weakestViolatedModels().stream().allMatch(this::violates);
   }
 
   /**
@@ -114,7 +114,7 @@ public record AnomalyType(Kind kind, Order order) {
    */
   public String describeViolatedModels() {
     return "violates "
-        + weakestViolated().stream().map(Isolation::name).collect(Collectors.joining(", "))
+        + weakestViolatedModels().stream().map(Isolation::name).collect(Collectors.joining(", "))
         + " and all stronger models";
   }
 }

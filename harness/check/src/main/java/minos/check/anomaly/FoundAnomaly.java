@@ -21,7 +21,7 @@ public record FoundAnomaly(
         new AnomalyType(kind, Isolation.Order.NONE), all, offender, description);
   }
 
-  public FoundAnomaly withDescription(Reason other) {
-    return new FoundAnomaly(type, transactions, offender, other);
+  public FoundAnomaly withDescription(Reason newDescription) {
+    return new FoundAnomaly(type, transactions, offender, newDescription);
   }
 }

@@ -24,11 +24,13 @@ import org.jspecify.annotations.Nullable;
  * example, if a read returns "ab", append("b") becomes cas("a", "ab"). An unobserved append becomes
  * a write of a value that is never read.
  *
- * <p>A <em>part</em> is the argument of a write or append. Each part must be appended only once, and each observed string must split into parts in only one way.
+ * <p>A <em>part</em> is the argument of a write or append. Each part must be appended only once,
+ * and each observed string must split into parts in only one way.
  */
 final class AppendToCasConverter {
   /** The key of the empty string in {@link #stringIds}. Lower keys stand for fresh strings. */
   private static final long EMPTY_KEY = -1;
+
   private static final int NO_ID = -1;
 
   private final OneValue model;
@@ -72,9 +74,10 @@ final class AppendToCasConverter {
    * Converts the calls to calls on a register; empty if nothing is appended, or if it is uncertain
    * which appends produced a string.
    */
-  static Optional<RegisterCalls> of(OneValue model, List<Optional<Deed>> effects, Calls calls) {
+  static Optional<RegisterCalls> convert(
+      OneValue model, List<Optional<Deed>> effects, Calls calls) {
     AppendToCasConverter converter = new AppendToCasConverter(model, effects, calls);
-    return converter.collectDistinctParts() && converter.trySplitAll()
+    return converter.tryCollectParts() && converter.trySplitAll()
         ? Optional.of(converter.registerCalls())
         : Optional.empty();
   }
@@ -88,7 +91,7 @@ final class AppendToCasConverter {
   }
 
   /** Collects the parts; false if the calls cannot be converted. */
-  private boolean collectDistinctParts() {
+  private boolean tryCollectParts() {
     Set<String> written = new HashSet<>();
     boolean isConvertible = tryAddWrite(model.initial().orElse(null), written);
     for (int call = 0; call < calls.size() && isConvertible; call++) {
@@ -115,8 +118,8 @@ final class AppendToCasConverter {
   }
 
   private boolean tryAddCas(int pair, Set<String> written) {
-    int next = columns.values().second(pair);
-    return next != Values.NONE && tryAddWrite(columns.values().get(next), written);
+    int newValue = columns.values().second(pair);
+    return newValue != Values.NONE && tryAddWrite(columns.values().get(newValue), written);
   }
 
   private boolean tryAddWrite(@Nullable Object value, Set<String> written) {
@@ -129,11 +132,11 @@ final class AppendToCasConverter {
     return columns.values().get(value) instanceof String text ? text : null;
   }
 
-  private boolean tryAddPart(@Nullable Object value, Set<String> all) {
+  private boolean tryAddPart(@Nullable Object value, Set<String> parts) {
     if (!(value instanceof String text) || text.isEmpty()) {
       return false;
     }
-    all.add(text);
+    parts.add(text);
     partIds.putIfAbsent(text, partIds.size());
     partLengths.add(text.length());
     return true;
@@ -144,28 +147,28 @@ final class AppendToCasConverter {
    * to two strings.
    */
   private boolean trySplitAll() {
-    Set<Integer> values = new HashSet<>();
+    Set<Integer> observedValues = new HashSet<>();
     for (int call = 0; call < calls.size(); call++) {
       switch (effect(call).orElseThrow()) {
-        case READ -> values.add(columns.result(calls.op()[call]));
-        case SWAP -> values.add(columns.values().first(argument(call)));
+        case READ -> observedValues.add(columns.result(calls.op()[call]));
+        case SWAP -> observedValues.add(columns.values().first(argument(call)));
         case WRITE, DELETE, APPEND -> {}
       }
     }
-    List<Integer> inOrder = new ArrayList<>();
-    for (int value : values) {
+    List<Integer> valuesToSplit = new ArrayList<>();
+    for (int value : observedValues) {
       String text = asString(value);
       boolean isPossibleNil = mayBeNil && value == Values.NIL;
       boolean isPossibleEmpty = mayBeEmpty && "".equals(text);
       if (isPossibleNil || isPossibleEmpty) {
         observedIds.put(value, emptyId);
       } else if (text != null && !text.isEmpty()) {
-        inOrder.add(value);
+        valuesToSplit.add(value);
       }
     }
-    inOrder.sort(Comparator.comparing(value -> String.valueOf(asString(value))));
+    valuesToSplit.sort(Comparator.comparing(value -> String.valueOf(asString(value))));
     StringSplitter splitter = new StringSplitter();
-    return inOrder.stream().allMatch(value -> splitter.trySplit(value));
+    return valuesToSplit.stream().allMatch(value -> splitter.trySplit(value));
   }
 
   /**
@@ -196,7 +199,7 @@ final class AppendToCasConverter {
         prefixIds = Arrays.copyOf(prefixIds, splitCounts.length);
       }
       for (int end = commonPrefixLength(text) + 1; end <= text.length(); end++) {
-        findParts(text, end);
+        countSplitsEndingAt(text, end);
       }
       previousString = text;
       if (splitCounts[text.length()] == 0) {
@@ -225,7 +228,7 @@ final class AppendToCasConverter {
       return true;
     }
 
-    private void findParts(String text, int end) {
+    private void countSplitsEndingAt(String text, int end) {
       splitCounts[end] = 0;
       prefixIds[end] = NO_ID;
       for (int length : partLengths) {
@@ -252,8 +255,8 @@ final class AppendToCasConverter {
     }
   }
 
-  private int concatenatedId(int prefixId, int part) {
-    return stringIds.intern((long) prefixId << 32 | part);
+  private int concatenatedId(int prefixId, int partId) {
+    return stringIds.intern((long) prefixId << 32 | partId);
   }
 
   private RegisterCalls registerCalls() {
@@ -276,19 +279,19 @@ final class AppendToCasConverter {
           writtenValues[call] = writtenId(asString(columns.values().second(argument)));
         }
         case APPEND -> {
-          int part = partIds.getOrDefault(String.valueOf(asString(argument)), 0);
-          Integer prefixId = prefixByPart.get(part);
+          int partId = partIds.getOrDefault(String.valueOf(asString(argument)), 0);
+          Integer prefixId = prefixByPart.get(partId);
           readValues[call] = prefixId == null ? RegisterTransitions.ANY : prefixId;
-          writtenValues[call] = prefixId == null ? freshId(call) : concatenatedId(prefixId, part);
+          writtenValues[call] = prefixId == null ? freshId(call) : concatenatedId(prefixId, partId);
         }
       }
     }
     int initial = writtenId(model.initial().orElse(null));
     // The string ids have no counterparts in the columns, so nil is a placeholder.
-    int[] names = new int[stringIds.size()];
-    Arrays.fill(names, Values.NIL);
+    int[] columnValueIds = new int[stringIds.size()];
+    Arrays.fill(columnValueIds, Values.NIL);
     return new RegisterCalls(
-        calls, readValues, writtenValues, names, initial, model.describe(model.initial()));
+        calls, readValues, writtenValues, columnValueIds, initial, model.describe(model.initial()));
   }
 
   private int writtenId(@Nullable Object text) {

@@ -83,7 +83,7 @@ public record Calls(
     for (int i = 0; i < keptCalls.length; i++) {
       newNumbers[keptCalls[i]] = i;
     }
-    int[] remaining =
+    int[] keptEvents =
         Arrays.stream(events)
             .filter(event -> kept.get(callOf(event)))
             .map(event -> eventOf(newNumbers[callOf(event)], isReturn(event)))
@@ -95,7 +95,7 @@ public record Calls(
         kindCount,
         pick(invoked, keptCalls),
         pick(returned, keptCalls),
-        remaining);
+        keptEvents);
   }
 
   /** A copy whose ranks begin at 0 and have no gaps. */

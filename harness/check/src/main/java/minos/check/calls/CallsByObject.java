@@ -80,7 +80,7 @@ public final class CallsByObject {
    */
   public Optional<RegisterCalls> appendsAsRegisterCalls(int key) {
     return model instanceof OneValue oneValue
-        ? AppendToCasConverter.of(oneValue, effects, calls(key, op -> isCrashedRead(op)))
+        ? AppendToCasConverter.convert(oneValue, effects, calls(key, op -> isCrashedRead(op)))
         : Optional.empty();
   }
 
@@ -158,24 +158,28 @@ public final class CallsByObject {
     int to = byKey.starts()[key + 1];
     int[] op = new int[to - from + 1];
     int[] events = new int[to - from];
-    int size = 0;
-    int ranks = 0;
+    int callCount = 0;
+    int eventCount = 0;
     for (int at = from; at < to; at++) {
       int event = byKey.events()[at];
       int operation = Events.operationOf(event);
       if (Events.isInvocation(event)) {
         boolean dropped = columns.isFailed(operation) || isIgnorable.test(operation);
-        callOf[operation] = dropped ? DROPPED : size;
+        callOf[operation] = dropped ? DROPPED : callCount;
         if (!dropped) {
-          events[ranks++] = Calls.eventOf(size, false);
-          op[size++] = operation;
+          events[eventCount++] = Calls.eventOf(callCount, /* isReturn= */ false);
+          op[callCount++] = operation;
         }
       } else if (callOf[operation] != DROPPED && columns.isOk(operation)) {
-        events[ranks++] = Calls.eventOf(callOf[operation], true);
+        events[eventCount++] = Calls.eventOf(callOf[operation], /* isReturn= */ true);
       }
     }
     return Calls.ranked(
-        columns, Arrays.copyOf(op, size), /* kind= */ new int[0], /* kindCount= */ 0, Arrays.copyOf(events, ranks));
+        columns,
+        Arrays.copyOf(op, callCount),
+        /* kind= */ new int[0],
+        /* kindCount= */ 0,
+        Arrays.copyOf(events, eventCount));
   }
 
   /** Calls with kinds, and the state transitions of the model for these kinds. */
@@ -190,8 +194,8 @@ public final class CallsByObject {
 
   /** Groups identical calls into kinds, so that the model is queried once per kind. */
   private final class Kinds {
-    private final DenseNumbering values = new DenseNumbering();
-    private final DenseNumbering valuesByProcess = new DenseNumbering();
+    private final DenseNumbering argumentAndResultIds = new DenseNumbering();
+    private final DenseNumbering idsWithProcess = new DenseNumbering();
     private final DenseNumbering kindIds = new DenseNumbering();
     private final List<Call> callByKind = new ArrayList<>();
     private final List<Boolean> isIgnorable = new ArrayList<>();
@@ -212,13 +216,13 @@ public final class CallsByObject {
     private int kindOf(int op) {
       boolean isOk = columns.isOk(op);
       long result = isOk ? columns.result(op) : 0;
-      int value = values.intern((long) columns.argument(op) << 32 | result);
+      int id = argumentAndResultIds.intern((long) columns.argument(op) << 32 | result);
       if (model.needsProcess()) {
         long process = RecordedProcess.of(columns.operation(op).invocation());
-        value = valuesByProcess.intern(process << 32 | value);
+        id = idsWithProcess.intern(process << 32 | id);
       }
       long nameAndOutcome = 2L * columns.f(op) + (isOk ? 1 : 0);
-      return kindIds.intern((long) value << 32 | nameAndOutcome);
+      return kindIds.intern((long) id << 32 | nameAndOutcome);
     }
 
     Calls assignKinds(Calls calls) {

@@ -11,13 +11,14 @@ import minos.history.RecordFields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a state as a hash key and estimates its size. {@link #byContent} computes a hash of its own, since Java hashes a map or set by summing: bank
- * states such as {@code {a=1, b=9}} and {@code {a=2, b=8}} would collide.
+ * Wraps a state as a hash key and estimates its size. {@link #byContent} computes a hash of its
+ * own, since Java hashes a map or set by summing: bank states such as {@code {a=1, b=9}} and {@code
+ * {a=2, b=8}} would collide.
  */
 final class HashedState {
   /**
-   * Whether a record uses the generated {@code hashCode}, which is final. Only such a record is hashed by its components, since a custom {@code equals} may
-   * ignore some of them.
+   * Whether a record uses the generated {@code hashCode}, which is final. Only such a record is
+   * hashed by its components, since a custom {@code equals} may ignore some of them.
    */
   private static final ClassValue<Boolean> HAS_DEFAULT_HASH =
       new ClassValue<>() {
@@ -36,14 +37,14 @@ final class HashedState {
   private final int hash;
   private int elementCount;
 
-  private HashedState(Object state, int depth) {
+  private HashedState(Object state, int remainingDepth) {
     this.state = state;
-    this.hash = Long.hashCode(hashOf(state, depth));
+    this.hash = Long.hashCode(hashOf(state, remainingDepth));
   }
 
   /** Wraps a state, using its own {@code hashCode}. */
   static HashedState of(Object state) {
-    return new HashedState(state, /* depth= */ 0);
+    return new HashedState(state, /* remainingDepth= */ 0);
   }
 
   static HashedState byContent(Object state) {
@@ -54,34 +55,38 @@ final class HashedState {
     return elementCount;
   }
 
-  private long hashOf(@Nullable Object part, int depth) {
+  private long hashOf(@Nullable Object part, int remainingDepth) {
     if (part == null) {
       return 0;
     }
     elementCount += elementsOf(part);
-    boolean isPlain = depth == 0 || part instanceof Number || part instanceof String;
-    return mix(isPlain ? part.hashCode() : hashOfParts(part, depth - 1));
+    boolean usesOwnHashCode =
+        remainingDepth == 0 || part instanceof Number || part instanceof String;
+    return mix(usesOwnHashCode ? part.hashCode() : hashOfParts(part, remainingDepth - 1));
   }
 
-  private long hashOfParts(Object whole, int depth) {
+  private long hashOfParts(Object whole, int remainingDepth) {
     long sum = 0;
     if (whole instanceof Map<?, ?> map) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        sum += mix(31 * hashOf(entry.getKey(), depth) + hashOf(entry.getValue(), depth));
+        sum +=
+            mix(
+                31 * hashOf(entry.getKey(), remainingDepth)
+                    + hashOf(entry.getValue(), remainingDepth));
       }
     } else if (whole instanceof Set<?> set) {
       for (Object element : set) {
-        sum += hashOf(element, depth);
+        sum += hashOf(element, remainingDepth);
       }
     } else if (whole instanceof List<?> list) {
       for (Object element : list) {
-        sum = 31 * sum + hashOf(element, depth);
+        sum = 31 * sum + hashOf(element, remainingDepth);
       }
     } else if (whole instanceof Record recordValue
         && HAS_DEFAULT_HASH.get(recordValue.getClass())) {
       sum =
           RecordFields.of(recordValue)
-              .map(fields -> hashOfParts(fields, depth))
+              .map(fields -> hashOfParts(fields, remainingDepth))
               .orElseGet(() -> (long) recordValue.hashCode());
     } else {
       sum = whole.hashCode();

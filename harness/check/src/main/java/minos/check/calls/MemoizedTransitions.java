@@ -41,7 +41,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private static final long ELEMENT_BYTES = 16;
 
   private final Model<S> model;
-  private final List<Call> kinds;
+  private final List<Call> callByKind;
   private final boolean[] onlyReads;
   private final boolean[] overwrites;
 
@@ -54,12 +54,12 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   private int nextFreeId;
 
-  private final boolean isOpaque;
+  private final boolean isCustomModel;
   private final ReadLikelihood readLikelihood;
   private DenseNumbering transitionIds = new DenseNumbering();
 
   /** The resulting state of each cached transition. */
-  private int[] targets = new int[16];
+  private int[] nextStates = new int[16];
 
   private final int initial;
   private long bytes;
@@ -74,17 +74,17 @@ final class MemoizedTransitions<S> implements StateTransitions {
    *
    * @param observedStrings all observed strings, including those of future calls
    */
-  MemoizedTransitions(Model<S> model, List<Call> kinds, ObservedStrings observedStrings) {
+  MemoizedTransitions(Model<S> model, List<Call> callByKind, ObservedStrings observedStrings) {
     this.model = model;
-    this.kinds = kinds;
+    this.callByKind = callByKind;
     this.observedStrings = observedStrings;
-    this.isOpaque = !Models.isBuiltIn(model);
-    this.readLikelihood = new ReadLikelihood(isOpaque ? kinds : List.of());
-    this.onlyReads = new boolean[kinds.size()];
-    this.overwrites = new boolean[kinds.size()];
+    this.isCustomModel = !Models.isBuiltIn(model);
+    this.readLikelihood = new ReadLikelihood(isCustomModel ? callByKind : List.of());
+    this.onlyReads = new boolean[callByKind.size()];
+    this.overwrites = new boolean[callByKind.size()];
     for (int kind = 0; kind < onlyReads.length; kind++) {
-      onlyReads[kind] = model.onlyReads(kinds.get(kind));
-      overwrites[kind] = overwrites(model, kinds.get(kind));
+      onlyReads[kind] = model.onlyReads(callByKind.get(kind));
+      overwrites[kind] = overwrites(model, callByKind.get(kind));
     }
     this.initial = intern(model.initial());
   }
@@ -107,24 +107,24 @@ final class MemoizedTransitions<S> implements StateTransitions {
   public int step(int state, int kind) {
     int transitionId = transitionIds.find(transitionKey(state, kind));
     if (transitionId >= 0) {
-      return targets[transitionId];
+      return nextStates[transitionId];
     }
-    if (isOpaque && Thread.currentThread().isInterrupted()) {
+    if (isCustomModel && Thread.currentThread().isInterrupted()) {
       throw new IllegalStateException("interrupted while checking");
     }
     S before = state(state);
-    S after = model.step(before, kinds.get(kind)).orElse(null);
+    S after = model.step(before, callByKind.get(kind)).orElse(null);
     int next = ILLEGAL;
     if (after != null) {
       next = after.equals(before) ? state : intern(after); // avoids hashing for most reads
-      if (isOpaque) {
+      if (isCustomModel) {
         readLikelihood.recordLegalStep(kind, next != state);
       }
     }
-    if (transitionIds.size() == targets.length) {
-      targets = Arrays.copyOf(targets, 2 * targets.length);
+    if (transitionIds.size() == nextStates.length) {
+      nextStates = Arrays.copyOf(nextStates, 2 * nextStates.length);
     }
-    targets[transitionIds.intern(transitionKey(state, kind))] = next;
+    nextStates[transitionIds.intern(transitionKey(state, kind))] = next;
     bytes += TRANSITION_BYTES;
     return next;
   }
@@ -135,12 +135,12 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public boolean isCustomModel() {
-    return isOpaque;
+    return isCustomModel;
   }
 
   @Override
   public boolean isLikelyRead(int kind) {
-    return onlyReads[kind] || (isOpaque && readLikelihood.isLikelyRead(kind));
+    return onlyReads[kind] || (isCustomModel && readLikelihood.isLikelyRead(kind));
   }
 
   @Override
@@ -150,7 +150,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
       for (int i = 0; i < count; i++) {
         int kind = kindAt.applyAsInt(i);
         if (kind >= 0 && transitionIds.find(transitionKey(state, kind)) < 0) {
-          uncached.add(kinds.get(kind));
+          uncached.add(callByKind.get(kind));
         }
       }
       if (uncached.size() > 1) {
@@ -161,7 +161,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public Optional<String> whyImpossible(int state, int kind) {
-    return model.whyImpossible(state(state), kinds.get(kind));
+    return model.whyImpossible(state(state), callByKind.get(kind));
   }
 
   @Override
@@ -176,7 +176,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public boolean observesState(int kind) {
-    Call call = kinds.get(kind);
+    Call call = callByKind.get(kind);
     return call.known()
         && switch (model) {
           case OneValue value -> value.access(call).filter(Access::finds).isPresent();
@@ -192,7 +192,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   /** In counters, grow-only sets and lists, only such a call depends on the state. */
   private boolean isReadWithResult(int kind) {
-    return onlyReads[kind] && kinds.get(kind).result() != null;
+    return onlyReads[kind] && callByKind.get(kind).result() != null;
   }
 
   @Override
@@ -204,7 +204,8 @@ final class MemoizedTransitions<S> implements StateTransitions {
   @SuppressWarnings("unchecked") // the states of such a model are sets
   public Stream<String> describeAlternatives(int state) {
     return model instanceof NondeterministicModel<?> && state(state) instanceof Set<?> alternatives
-        ? alternatives.stream().map(one -> model.describe((S) Collections.singleton(one)))
+        ? alternatives.stream()
+            .map(alternative -> model.describe((S) Collections.singleton(alternative)))
         : Stream.of(describe(state));
   }
 
@@ -214,7 +215,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   }
 
   @Override
-  public long bytes() {
+  public long estimatedBytes() {
     return bytes;
   }
 
@@ -255,7 +256,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   private int internExact(S state) {
     return stateIds.computeIfAbsent(
-        isOpaque ? HashedState.byContent(state) : HashedState.of(state),
+        isCustomModel ? HashedState.byContent(state) : HashedState.of(state),
         hashed -> {
           nextFreeId = inUse.nextClearBit(nextFreeId);
           inUse.set(nextFreeId);

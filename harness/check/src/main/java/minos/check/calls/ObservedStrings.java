@@ -22,21 +22,21 @@ final class ObservedStrings {
   /**
    * Collects the observed strings.
    *
-   * @param kinds all calls that the search may consider, later ones included
+   * @param calls all calls that the search may consider, later ones included
    */
-  ObservedStrings(Model<?> model, List<Call> kinds) {
-    boolean appends = false;
+  ObservedStrings(Model<?> model, List<Call> calls) {
+    boolean sawAppend = false;
     if (model instanceof OneValue) {
-      for (Call call : kinds) {
+      for (Call call : calls) {
         Optional<Access> access = model.access(call);
         if (access.isEmpty()) { // Only an append is neither a read, a write nor a cas.
-          appends = true;
+          sawAppend = true;
         } else if (access.get().found() instanceof String text) {
           observed.add(text);
         }
       }
     }
-    hasAppends = appends;
+    hasAppends = sawAppend;
   }
 
   /** Whether the state is a string that is not a prefix of any observed string. */

@@ -8,8 +8,8 @@ import minos.model.Call;
 
 /**
  * Learns which calls of a user's model tend to leave the state unchanged. It groups calls by their
- * name and, if it is a boolean, by their result, since a transfer that returns {@code false} usually acts as a
- * read.
+ * name and, if it is a boolean, by their result, since a transfer that returns {@code false}
+ * usually acts as a read.
  */
 final class ReadLikelihood {
   /** One step that leaves the state unchanged outweighs this many steps that change it. */

@@ -1,8 +1,8 @@
 package minos.check.calls;
 
-import java.util.Objects;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import minos.history.Columns;
 import minos.history.DenseNumbering;

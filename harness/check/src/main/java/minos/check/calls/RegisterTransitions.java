@@ -88,7 +88,7 @@ public record RegisterTransitions(
 
   /** Always 0, because the states are numbers. */
   @Override
-  public long bytes() {
+  public long estimatedBytes() {
     return 0;
   }
 
@@ -98,11 +98,12 @@ public record RegisterTransitions(
   }
 
   /**
-   * For each value, the last event rank at which a call may read it; -1 if never. A crashed {@code cas(x, y)} may take effect at any time, so {@code x} is needed for as long as {@code y} is.
+   * For each value, the last event rank at which a call may read it; -1 if never. A crashed {@code
+   * cas(x, y)} may take effect at any time, so {@code x} is needed for as long as {@code y} is.
    */
   public int[] lastNeededRanks(Calls calls) {
-    int[] last = new int[valueCount()];
-    Arrays.fill(last, -1);
+    int[] lastRankByValue = new int[valueCount()];
+    Arrays.fill(lastRankByValue, -1);
     List<Integer> crashedCasKinds = new ArrayList<>();
     for (int call = 0; call < calls.size(); call++) {
       int kind = calls.kind()[call];
@@ -110,7 +111,8 @@ public record RegisterTransitions(
         continue;
       }
       if (!calls.isCrashed(call)) {
-        last[expected[kind]] = Math.max(last[expected[kind]], calls.returned()[call]);
+        lastRankByValue[expected[kind]] =
+            Math.max(lastRankByValue[expected[kind]], calls.returned()[call]);
       } else if (written[kind] != ANY) {
         crashedCasKinds.add(kind);
       }
@@ -118,12 +120,12 @@ public record RegisterTransitions(
     for (boolean changed = true; changed; ) {
       changed = false;
       for (int kind : crashedCasKinds) {
-        if (last[written[kind]] > last[expected[kind]]) {
-          last[expected[kind]] = last[written[kind]];
+        if (lastRankByValue[written[kind]] > lastRankByValue[expected[kind]]) {
+          lastRankByValue[expected[kind]] = lastRankByValue[written[kind]];
           changed = true;
         }
       }
     }
-    return last;
+    return lastRankByValue;
   }
 }

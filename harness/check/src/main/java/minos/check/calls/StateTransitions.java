@@ -69,7 +69,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   boolean mergesStates();
 
   /** The estimated memory of all states so far. */
-  long bytes();
+  long estimatedBytes();
 
   /**
    * Frees all states except the given ones and the initial one; callers must not use the freed
@@ -97,10 +97,10 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
       }
     }
     // Future calls may observe any string, so pass no calls: then no strings are merged.
-    ObservedStrings anyText = new ObservedStrings(model, List.of());
-    MemoizedTransitions<S> transitions = new MemoizedTransitions<>(model, kinds, anyText);
-    List<Integer> numbers = starts.stream().map(transitions::intern).toList();
-    return new CallsAfterPrefix<>(calls, transitions, numbers, transitions::state);
+    ObservedStrings withoutMerging = new ObservedStrings(model, List.of());
+    MemoizedTransitions<S> transitions = new MemoizedTransitions<>(model, kinds, withoutMerging);
+    List<Integer> startIds = starts.stream().map(transitions::intern).toList();
+    return new CallsAfterPrefix<>(calls, transitions, startIds, transitions::state);
   }
 
   private static <S> boolean areRegisterCalls(Model<S> model, List<Call> kinds) {

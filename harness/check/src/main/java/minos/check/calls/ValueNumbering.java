@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueNumbering<S> {
   private final Model<S> model;
-  private final List<Call> kinds;
+  private final List<Call> callByKind;
   private final List<S> startStates;
   private final int[] expected;
   private final int[] written;
@@ -28,24 +28,24 @@ final class ValueNumbering<S> {
   /**
    * Numbers the values.
    *
-   * @param kinds calls for which the model reports the values read and written
+   * @param callByKind calls for which the model reports the values read and written
    * @param startStates the possible start states; at least one
    */
-  ValueNumbering(Model<S> model, List<Call> kinds, List<S> startStates) {
+  ValueNumbering(Model<S> model, List<Call> callByKind, List<S> startStates) {
     this.model = model;
-    this.kinds = kinds;
+    this.callByKind = callByKind;
     this.startStates = startStates;
-    expected = new int[kinds.size()];
-    written = new int[kinds.size()];
+    expected = new int[callByKind.size()];
+    written = new int[callByKind.size()];
     for (int kind = 0; kind < expected.length; kind++) {
-      Access access = model.access(kinds.get(kind)).orElseThrow();
-      expected[kind] = access.finds() ? number(access.found()) : RegisterTransitions.ANY;
-      written[kind] = access.leaves() ? number(access.left()) : RegisterTransitions.ANY;
+      Access access = model.access(callByKind.get(kind)).orElseThrow();
+      expected[kind] = access.finds() ? numberOf(access.found()) : RegisterTransitions.ANY;
+      written[kind] = access.leaves() ? numberOf(access.left()) : RegisterTransitions.ANY;
     }
     startStates.forEach(start -> startNumbers.add(numberOfStart(start)));
   }
 
-  private int number(@Nullable Object value) {
+  private int numberOf(@Nullable Object value) {
     return numbers.computeIfAbsent(
         Optional.ofNullable(value),
         key -> {
@@ -58,7 +58,7 @@ final class ValueNumbering<S> {
   private int numberOfStart(S start) {
     for (int kind = 0; kind < expected.length; kind++) {
       if (expected[kind] != RegisterTransitions.ANY
-          && model.step(start, kinds.get(kind)).isPresent()) {
+          && model.step(start, callByKind.get(kind)).isPresent()) {
         return expected[kind];
       }
     }
@@ -83,7 +83,7 @@ final class ValueNumbering<S> {
         continue;
       }
       for (S start : startStates) {
-        Optional<S> after = model.step(start, kinds.get(kind));
+        Optional<S> after = model.step(start, callByKind.get(kind));
         if (after.isEmpty()) {
           continue;
         }
@@ -123,7 +123,7 @@ final class ValueNumbering<S> {
         boolean writesNewValue =
             written[kind] != RegisterTransitions.ANY && !states.containsKey(written[kind]);
         if (before != null && writesNewValue) {
-          states.put(written[kind], model.step(before, kinds.get(kind)).orElseThrow());
+          states.put(written[kind], model.step(before, callByKind.get(kind)).orElseThrow());
           changed = true;
         }
       }

@@ -68,7 +68,9 @@ public final class CrashedWritesGenerator {
   }
 
   private static long crashedValue(Kind kind, int index) {
-    return kind == Kind.SAME || kind == Kind.SAME_OBSERVED ? SHARED_VALUE : FIRST_UNIQUE_VALUE + index;
+    return kind == Kind.SAME || kind == Kind.SAME_OBSERVED
+        ? SHARED_VALUE
+        : FIRST_UNIQUE_VALUE + index;
   }
 
   private void write(int process, long value) {
@@ -83,6 +85,8 @@ public final class CrashedWritesGenerator {
 
   private void addOp(int process, Op.Type type, String f, @Nullable Object value) {
     long timeNanos = ops.size() * 1000L;
-    ops.add(new Op(ops.size(), timeNanos, process, type, f, /* key= */ 0L, value, /* extra= */ Map.of()));
+    ops.add(
+        new Op(
+            ops.size(), timeNanos, process, type, f, /* key= */ 0L, value, /* extra= */ Map.of()));
   }
 }

@@ -25,7 +25,7 @@ public final class HardHistoryGenerator {
   private static final double SLOW_FACTOR = 10;
   private static final double TIMEOUT_MILLIS = 5;
   private static final int[] LATE_EFFECT_FACTORS = {1, 1, 3, 10, 30};
-  private static final int PARTS = 10;
+  private static final int START_POINTS = 10;
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final HistoryShape shape;
@@ -69,7 +69,7 @@ public final class HardHistoryGenerator {
   }
 
   /** Returns the whole history; the same shape gives the same history. */
-  public static Columns of(HistoryShape shape) {
+  public static Columns generate(HistoryShape shape) {
     ColumnsBuilder columns = new ColumnsBuilder();
     record(shape, columns::addOrThrow);
     return columns.columns();
@@ -77,7 +77,7 @@ public final class HardHistoryGenerator {
 
   /** Streams the history's events to the sink without storing them. */
   public static void record(HistoryShape shape, Consumer<Op> sink) {
-    long firstFalsifiable = shape.isFalsified() ? firstFalsifiable(shape) : Long.MAX_VALUE;
+    long firstFalsifiable = shape.isFalsified() ? findFirstFalsifiable(shape) : Long.MAX_VALUE;
     new HardHistoryGenerator(shape, sink, firstFalsifiable).run();
   }
 
@@ -85,9 +85,9 @@ public final class HardHistoryGenerator {
    * Returns the latest start point (90%, 80%, ... of the operations) after which a result can be
    * falsified.
    */
-  private static long firstFalsifiable(HistoryShape shape) {
-    for (int part = PARTS - 1; part >= 0; part--) {
-      long from = (long) shape.operations() * part / PARTS;
+  private static long findFirstFalsifiable(HistoryShape shape) {
+    for (int startPoint = START_POINTS - 1; startPoint >= 0; startPoint--) {
+      long from = (long) shape.operations() * startPoint / START_POINTS;
       HardHistoryGenerator trial = new HardHistoryGenerator(shape, /* sink= */ op -> {}, from);
       trial.run();
       if (trial.hasFalsified) {
@@ -127,7 +127,8 @@ public final class HardHistoryGenerator {
 
   /** Only the worker matters here, since {@link #begin} chooses the operation and its object. */
   private void scheduleBegin(double time, int worker) {
-    OpenOperation placeholder = new OpenOperation(worker, /* process= */ worker, false, /* invokedAt= */ 0);
+    OpenOperation placeholder =
+        new OpenOperation(worker, /* process= */ worker, /* crashes= */ false, /* invokedAt= */ 0);
     schedule(time, Stage.BEGIN, placeholder, /* object= */ 0);
   }
 
@@ -183,7 +184,15 @@ public final class HardHistoryGenerator {
     lastTime = Math.max(lastTime + 1, (long) (time * NANOS_PER_MILLI));
     Long key = (long) object;
     sink.accept(
-        new Op(eventCount++, lastTime, operation.process, type, operation.f, key, value, /* extra= */ Map.of()));
+        new Op(
+            eventCount++,
+            lastTime,
+            operation.process,
+            type,
+            operation.f,
+            key,
+            value,
+            /* extra= */ Map.of()));
   }
 
   private void schedule(double time, Stage stage, OpenOperation operation, int object) {

@@ -56,7 +56,7 @@ public final class HardTransactionGenerator {
     private Map<String, List<Object>> snapshot = Map.of();
 
     /** The steps with their results; empty until the transaction takes effect. */
-    private List<List<?>> steps = List.of();
+    private List<List<?>> executedSteps = List.of();
 
     private Worker(int process) {
       this.process = process;
@@ -91,16 +91,16 @@ public final class HardTransactionGenerator {
         .generate(transactions, processes);
   }
 
-  private Columns generate(int transactions, int workers) {
-    List<Worker> all = new ArrayList<>();
-    for (nextProcess = 0; nextProcess < workers; nextProcess++) {
-      all.add(new Worker(nextProcess));
+  private Columns generate(int transactions, int workerCount) {
+    List<Worker> allWorkers = new ArrayList<>();
+    for (nextProcess = 0; nextProcess < workerCount; nextProcess++) {
+      allWorkers.add(new Worker(nextProcess));
     }
     int begun = 0;
     int ended = 0;
     while (ended < transactions) {
-      Worker worker = all.get(random.nextInt(workers));
-      if (!worker.steps.isEmpty()) {
+      Worker worker = allWorkers.get(random.nextInt(workerCount));
+      if (!worker.executedSteps.isEmpty()) {
         end(worker);
         ended++;
       } else if (!worker.invokedSteps.isEmpty()) {
@@ -153,7 +153,7 @@ public final class HardTransactionGenerator {
         steps.add(step);
       }
     }
-    worker.steps = steps;
+    worker.executedSteps = steps;
   }
 
   private static boolean isRead(List<?> step) {
@@ -180,17 +180,27 @@ public final class HardTransactionGenerator {
   private void end(Worker worker) {
     boolean crashes = random.nextDouble() < CRASH_PROBABILITY;
     addEvent(
-        worker, crashes ? Op.Type.INFO : Op.Type.OK, crashes ? worker.invokedSteps : worker.steps);
+        worker,
+        crashes ? Op.Type.INFO : Op.Type.OK,
+        crashes ? worker.invokedSteps : worker.executedSteps);
     if (crashes) {
       worker.process = nextProcess++;
     }
     worker.invokedSteps = List.of();
-    worker.steps = List.of();
+    worker.executedSteps = List.of();
   }
 
   private void addEvent(Worker worker, Op.Type type, List<List<?>> steps) {
     history.addOrThrow(
-        new Op(eventCount, /* time= */ eventCount, worker.process, type, "txn", /* key= */ null, steps, /* extra= */ Map.of()));
+        new Op(
+            eventCount,
+            /* time= */ eventCount,
+            worker.process,
+            type,
+            "txn",
+            /* key= */ null,
+            steps,
+            /* extra= */ Map.of()));
     eventCount++;
   }
 }

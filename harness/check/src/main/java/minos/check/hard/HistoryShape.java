@@ -79,7 +79,15 @@ public record HistoryShape(
 
   /** The shape of a valid history with one object, unique values and no unknown outcomes. */
   public static HistoryShape of(Kind kind, int operations, int processes) {
-    return new HistoryShape(kind, operations, processes, /* keyCount= */ 1, /* crashRate= */ 0, /* distinctValues= */ 0, false, /* seed= */ 1);
+    return new HistoryShape(
+        kind,
+        operations,
+        processes,
+        /* keyCount= */ 1,
+        /* crashRate= */ 0,
+        /* distinctValues= */ 0,
+        /* isFalsified= */ false,
+        /* seed= */ 1);
   }
 
   public HistoryShape withKeyCount(int number) {
@@ -99,7 +107,14 @@ public record HistoryShape(
 
   public HistoryShape falsified() {
     return new HistoryShape(
-        kind, operations, processes, keyCount, crashRate, distinctValues, true, seed);
+        kind,
+        operations,
+        processes,
+        keyCount,
+        crashRate,
+        distinctValues,
+        /* isFalsified= */ true,
+        seed);
   }
 
   public HistoryShape seed(long number) {

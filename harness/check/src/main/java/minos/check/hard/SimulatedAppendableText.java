@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
  */
 final class SimulatedAppendableText extends SimulatedObject {
   private final boolean hasPuts = shape.kind() == HistoryShape.Kind.TEXT;
-  private final List<String> acknowledged = new ArrayList<>();
+  private final List<String> acknowledgedAppends = new ArrayList<>();
   private String content = "";
 
   SimulatedAppendableText(HistoryShape shape, SplittableRandom random) {
@@ -20,7 +20,7 @@ final class SimulatedAppendableText extends SimulatedObject {
   @Override
   void begin(OpenOperation op) {
     int choice = random.nextInt(10); // 0-4: get; 5-8: append; 9: put or append
-    op.stateAtInvocation = acknowledged.size();
+    op.stateAtInvocation = acknowledgedAppends.size();
     if (choice < 5) {
       op.f = "get";
     } else {
@@ -42,7 +42,7 @@ final class SimulatedAppendableText extends SimulatedObject {
   @Override
   void end(OpenOperation op, long event) {
     if (op.f.equals("append")) {
-      acknowledged.add(String.valueOf(op.argument));
+      acknowledgedAppends.add(String.valueOf(op.argument));
     }
   }
 
@@ -62,7 +62,7 @@ final class SimulatedAppendableText extends SimulatedObject {
     if (op.stateAtInvocation == 0) {
       return false;
     }
-    String missedAppend = acknowledged.get((int) op.stateAtInvocation - 1);
+    String missedAppend = acknowledgedAppends.get((int) op.stateAtInvocation - 1);
     op.result = text.replace(missedAppend, "");
     return true;
   }

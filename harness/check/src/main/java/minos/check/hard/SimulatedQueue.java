@@ -14,7 +14,7 @@ final class SimulatedQueue extends SimulatedObject {
   /** An odd factor, so that different numbers give different priorities. */
   private static final long PRIORITY_MULTIPLIER = 2_654_435_761L;
 
-  private static final long PRIORITIES = 1L << 32;
+  private static final long PRIORITY_COUNT = 1L << 32;
   private static final long NEVER = Long.MAX_VALUE;
 
   private final boolean isStack = shape.kind() == HistoryShape.Kind.STACK;
@@ -33,12 +33,12 @@ final class SimulatedQueue extends SimulatedObject {
 
   /** A value, and when its addition began and ended. */
   private static final class Item {
-    final long invoked;
+    final long addInvokedAt;
     Object value;
-    long returned = NEVER;
+    long addReturnedAt = NEVER;
 
-    Item(long invoked, Object value) {
-      this.invoked = invoked;
+    Item(long addInvokedAt, Object value) {
+      this.addInvokedAt = addInvokedAt;
       this.value = value;
     }
   }
@@ -58,7 +58,7 @@ final class SimulatedQueue extends SimulatedObject {
     } else {
       op.f = isStack ? "push" : "enqueue";
       long value = nextValue();
-      op.argument = hasPriorities ? (value * PRIORITY_MULTIPLIER) % PRIORITIES : value;
+      op.argument = hasPriorities ? (value * PRIORITY_MULTIPLIER) % PRIORITY_COUNT : value;
     }
   }
 
@@ -88,7 +88,7 @@ final class SimulatedQueue extends SimulatedObject {
   void end(OpenOperation op, long event) {
     Item item = itemByOperation.remove(op);
     if (item != null && op.argument != null) {
-      item.returned = event;
+      item.addReturnedAt = event;
     } else if (item != null) {
       lastRemoved = op.result;
     }
@@ -126,18 +126,19 @@ final class SimulatedQueue extends SimulatedObject {
    * null.
    */
   private @Nullable Item muchLaterItem(Item removed) {
-    Item other = content.values().stream().skip(2L * shape.processes()).findFirst().orElseThrow();
-    return removed.returned < other.invoked && other.returned != NEVER ? other : null;
+    Item candidate =
+        content.values().stream().skip(2L * shape.processes()).findFirst().orElseThrow();
+    return removed.addReturnedAt < candidate.addInvokedAt && candidate.addReturnedAt != NEVER
+        ? candidate
+        : null;
   }
 
   /** The item to be removed last; null unless another item provably precedes it. */
   private @Nullable Item lastItem(OpenOperation removal) {
     Map.Entry<Long, Item> last = content.lastEntry();
-    Item other = content.lowerEntry(last.getKey()).getValue();
-    boolean wasAddedFirst = last.getValue().returned < other.invoked;
-    boolean wereBothPresent = other.returned < removal.invokedAt;
-    return wasAddedFirst && wereBothPresent
-        ? last.getValue()
-        : null;
+    Item secondLast = content.lowerEntry(last.getKey()).getValue();
+    boolean wasAddedFirst = last.getValue().addReturnedAt < secondLast.addInvokedAt;
+    boolean wereBothPresent = secondLast.addReturnedAt < removal.invokedAt;
+    return wasAddedFirst && wereBothPresent ? last.getValue() : null;
   }
 }

@@ -21,6 +21,7 @@ final class SimulatedRegister extends SimulatedObject {
 
   /** For each value, the number of its writes that have not returned. */
   private final Map<Object, Integer> openWrites = new HashMap<>();
+
   private @Nullable Object content;
   private @Nullable Object lastRead;
 
@@ -34,16 +35,16 @@ final class SimulatedRegister extends SimulatedObject {
   @Override
   void begin(OpenOperation op) {
     int choice = random.nextInt(10); // 0-4: read; 5-7: write; 8-9: cas
-    Object old = random.nextInt(10) < 6 ? content : lastRead;
+    Object casExpected = random.nextInt(10) < 6 ? content : lastRead;
     op.stateAtInvocation = lastWriteInvocation;
     if (choice < 5) {
       op.f = "read";
       return;
     }
     Object value = nextValue();
-    boolean isCas = choice >= 8 && old != null;
+    boolean isCas = choice >= 8 && casExpected != null;
     op.f = isCas ? "cas" : "write";
-    op.argument = isCas ? List.of(Objects.requireNonNull(old), value) : value;
+    op.argument = isCas ? List.of(Objects.requireNonNull(casExpected), value) : value;
     openWrites.merge(value, 1, Integer::sum);
   }
 

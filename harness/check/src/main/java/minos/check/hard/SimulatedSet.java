@@ -14,7 +14,7 @@ final class SimulatedSet extends SimulatedObject {
   private static final long UNSURE = -1;
   private static final int OPERATIONS_PER_ELEMENT = 50;
 
-  private final int elements =
+  private final int elementCount =
       Math.max(4, shape.operations() / shape.keyCount() / OPERATIONS_PER_ELEMENT);
   private final Map<Object, Element> stateByElement = new HashMap<>();
 
@@ -22,9 +22,9 @@ final class SimulatedSet extends SimulatedObject {
   private static final class Element {
     boolean isPresent;
     int openUpdates;
-    boolean overlapped;
+    boolean didLastUpdateOverlap;
     boolean everCrashed;
-    long updates;
+    long updateCount;
   }
 
   SimulatedSet(HistoryShape shape, SplittableRandom random) {
@@ -38,7 +38,7 @@ final class SimulatedSet extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.argument = (long) random.nextInt(elements);
+    op.argument = (long) random.nextInt(elementCount);
     op.f =
         switch (random.nextInt(3)) {
           case 0 -> "contains";
@@ -48,13 +48,13 @@ final class SimulatedSet extends SimulatedObject {
     Element element = element(op);
     if (op.f.equals("contains")) {
       boolean isStateKnown =
-          element.openUpdates == 0 && !element.overlapped && !element.everCrashed;
-      op.stateAtInvocation = isStateKnown ? element.updates : UNSURE;
+          element.openUpdates == 0 && !element.didLastUpdateOverlap && !element.everCrashed;
+      op.stateAtInvocation = isStateKnown ? element.updateCount : UNSURE;
       return;
     }
-    element.overlapped = element.openUpdates > 0;
+    element.didLastUpdateOverlap = element.openUpdates > 0;
     element.openUpdates++;
-    element.updates++;
+    element.updateCount++;
     element.everCrashed |= op.crashes;
   }
 
@@ -83,7 +83,7 @@ final class SimulatedSet extends SimulatedObject {
   boolean falsify(OpenOperation op) {
     Element element = element(op);
     long updatesAtInvocation = op.stateAtInvocation;
-    boolean isStateCertain = updatesAtInvocation > 0 && updatesAtInvocation == element.updates;
+    boolean isStateCertain = updatesAtInvocation > 0 && updatesAtInvocation == element.updateCount;
     if (!op.f.equals("contains") || !isStateCertain) {
       return false;
     }

@@ -31,14 +31,18 @@ public final class Linearizability implements Checker {
    * How each object is checked.
    *
    * @param name the verdict's name; an object's verdict appends its key
-   * @param acceptsUnread whether an object whose state no operation observed is valid instead of unknown
+   * @param acceptsUnread whether an object whose state no operation observed is valid instead of
+   *     unknown
    * @param onlySearch whether to skip the specialized algorithms
    * @param brief whether to omit the counterexample
    */
   record Options(String name, boolean acceptsUnread, boolean onlySearch, boolean brief) {}
 
   public Linearizability(Model<?> model) {
-    this(model, new Options(NAME, false, false, false), /* threads= */ 1);
+    this(
+        model,
+        new Options(NAME, /* acceptsUnread= */ false, /* onlySearch= */ false, /* brief= */ false),
+        /* threads= */ 1);
   }
 
   private Linearizability(Model<?> model, Options options, int threads) {
@@ -52,7 +56,10 @@ public final class Linearizability implements Checker {
    * of unknown. An empty history is still unknown.
    */
   public static Linearizability ofRecorded(Model<?> model) {
-    return new Linearizability(model, new Options(NAME, true, false, false), /* threads= */ 1);
+    return new Linearizability(
+        model,
+        new Options(NAME, /* acceptsUnread= */ true, /* onlySearch= */ false, /* brief= */ false),
+        /* threads= */ 1);
   }
 
   /**
@@ -60,7 +67,9 @@ public final class Linearizability implements Checker {
    */
   public Linearizability acceptingUnread() {
     return new Linearizability(
-        model, new Options(name(), true, options.onlySearch(), options.brief()), threads);
+        model,
+        new Options(name(), /* acceptsUnread= */ true, options.onlySearch(), options.brief()),
+        threads);
   }
 
   /** Whether an object is valid even if no operation observed its state. */
@@ -71,18 +80,22 @@ public final class Linearizability implements Checker {
   /** A copy that skips the specialized algorithms, as a cross-check. */
   public Linearizability onlySearching() {
     return new Linearizability(
-        model, new Options(name(), options.acceptsUnread(), true, options.brief()), threads);
+        model,
+        new Options(name(), options.acceptsUnread(), /* onlySearch= */ true, options.brief()),
+        threads);
   }
 
   @Override
   public Linearizability brief() {
     return new Linearizability(
-        model, new Options(name(), options.acceptsUnread(), options.onlySearch(), true), threads);
+        model,
+        new Options(name(), options.acceptsUnread(), options.onlySearch(), /* brief= */ true),
+        threads);
   }
 
   /** A copy that checks several objects at the same time; the result is the same. */
-  public Linearizability onThreads(int number) {
-    return new Linearizability(model, options, number);
+  public Linearizability onThreads(int threadCount) {
+    return new Linearizability(model, options, threadCount);
   }
 
   /** A copy whose verdicts have another name, for a checker that is built on this one. */
@@ -94,8 +107,8 @@ public final class Linearizability implements Checker {
   }
 
   /** A copy for another model. */
-  public Linearizability of(Model<?> other) {
-    return new Linearizability(other, options, threads);
+  public Linearizability of(Model<?> otherModel) {
+    return new Linearizability(otherModel, options, threads);
   }
 
   public Model<?> model() {
@@ -119,7 +132,7 @@ public final class Linearizability implements Checker {
         new ObjectCheckScheduler(callsByObject, budget, threads, options);
     Verdict verdict = Verdict.of(name(), scheduler.check());
     // Do not query a model that is still busy: it would block.
-    return scheduler.isAbandoned() && verdict.validity() == Validity.UNKNOWN
+    return scheduler.isModelStillBusy() && verdict.validity() == Validity.UNKNOWN
         ? verdict
         : Verdicts.unknownIfModelFailed(model, verdict);
   }

@@ -36,7 +36,7 @@ sealed interface ObjectAlgorithm {
    * For fenced locks and for registers with repeated values. Finds a linearization, but cannot
    * explain a violation.
    */
-  record Scheduling(OrderFinder finder, SearchInput input) implements ObjectAlgorithm {}
+  record OrderOnly(OrderFinder finder, SearchInput input) implements ObjectAlgorithm {}
 
   /** For a set: a search for each element. */
   record Elementwise(Calls calls, ElementwiseSetSearch search) implements ObjectAlgorithm {}
@@ -50,7 +50,7 @@ sealed interface ObjectAlgorithm {
   /** The general search. */
   record Search(SearchInput input) implements ObjectAlgorithm {}
 
-  static ObjectAlgorithm of(CallsByObject callsByObject, int key, boolean onlySearch) {
+  static ObjectAlgorithm choose(CallsByObject callsByObject, int key, boolean onlySearch) {
     Optional<ObjectAlgorithm> fastAlgorithm =
         onlySearch ? Optional.empty() : fastAlgorithm(callsByObject, key);
     return fastAlgorithm.orElseGet(() -> new Search(callsByObject.searchInput(key)));
@@ -61,7 +61,7 @@ sealed interface ObjectAlgorithm {
       case OneValue register ->
           callsByObject
               .registerCalls(key)
-              .map(ObjectAlgorithm::ofRegister)
+              .map(ObjectAlgorithm::chooseForRegister)
               .or(() ->
                   callsByObject
                       .appendsAsRegisterCalls(key)
@@ -73,19 +73,19 @@ sealed interface ObjectAlgorithm {
       case EtcdStore store -> Optional.of(new Revisions(guidedInput(callsByObject, key)));
       case FencedLock lock ->
           FencedLockAlgorithm.of(callsByObject.withoutCrashedReads(key, /* readName= */ "read"))
-              .map(finder -> new Scheduling(finder, callsByObject.searchInput(key)));
+              .map(finder -> new OrderOnly(finder, callsByObject.searchInput(key)));
       default -> SpecializedAlgorithms.of(callsByObject, key).map(Specialized::new);
     };
   }
 
-  private static ObjectAlgorithm ofRegister(RegisterCalls registerCalls) {
+  private static ObjectAlgorithm chooseForRegister(RegisterCalls registerCalls) {
     Optional<ZoneCheck> zones = ZoneCheck.of(registerCalls);
     if (zones.isPresent()) {
       return new Zones(registerCalls, zones.get());
     }
     Optional<OrderFinder> finder = RepeatedValueAlgorithm.of(registerCalls);
     return finder.isPresent()
-        ? new Scheduling(finder.get(), registerCalls.searchInput())
+        ? new OrderOnly(finder.get(), registerCalls.searchInput())
         : new Search(registerCalls.searchInput());
   }
 
@@ -102,7 +102,7 @@ sealed interface ObjectAlgorithm {
     return switch (this) {
       case Zones it -> it.registerCalls().observesState();
       case Appends it -> it.registerCalls().observesState();
-      case Scheduling it -> it.input().observesState();
+      case OrderOnly it -> it.input().observesState();
       case Elementwise it -> it.search().observesState();
       case Revisions it -> it.guidedInput().observesState();
       case Specialized it -> it.algorithm().observesState();

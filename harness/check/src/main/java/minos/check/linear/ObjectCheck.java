@@ -15,7 +15,7 @@ import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.RegisterCalls;
 import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
-import minos.check.refute.OpaqueRefutation;
+import minos.check.refute.CustomModelRefutation;
 import minos.check.refute.RefutationFinder;
 import minos.check.refute.ValueOriginFinder;
 import minos.check.search.LinearizationSearch;
@@ -42,12 +42,12 @@ record ObjectCheck(
     int key,
     SearchBudget budget,
     Linearizability.Options options) {
-  private static final int SHORT_HISTORY_CALLS = 256;
-  private static final int STEPS_TO_EXPLAIN = 1_000;
+  private static final int SHORT_HISTORY_CALLS_MAX = 256;
+  private static final int BASE_CONFIGURATIONS_TO_EXPLAIN = 1_000;
 
   Verdict check() {
     try {
-      ObjectAlgorithm algorithm = ObjectAlgorithm.of(callsByObject, key, options.onlySearch());
+      ObjectAlgorithm algorithm = ObjectAlgorithm.choose(callsByObject, key, options.onlySearch());
       Verdict verdict = checkWith(algorithm);
       boolean isVacuouslyValid =
           verdict.validity() == Validity.VALID
@@ -65,7 +65,7 @@ record ObjectCheck(
     return switch (algorithm) {
       case ObjectAlgorithm.Zones it -> byZones(it.registerCalls(), it.zones());
       case ObjectAlgorithm.Appends it -> byAppends(it.registerCalls(), it.zones());
-      case ObjectAlgorithm.Scheduling it -> byOrderFinder(it.finder(), it.input());
+      case ObjectAlgorithm.OrderOnly it -> byOrderFinder(it.finder(), it.input());
       case ObjectAlgorithm.Elementwise it -> byElements(it.search());
       case ObjectAlgorithm.Revisions it -> byRevisions(it.guidedInput());
       case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
@@ -81,11 +81,11 @@ record ObjectCheck(
     Columns columns = callsByObject.columns();
     // If a read returned a value that nobody wrote, add the value's likely origin.
     Counterexample withOrigin =
-        counterexample.certificate() instanceof Certificate.Unfounded finding
+        counterexample.certificate() instanceof Certificate.UnwrittenValue unwritten
             ? new Counterexample(
                 counterexample.refused(),
                 counterexample.possible(),
-                ValueOriginFinder.withOrigin(columns, callsByObject.operations(key), finding))
+                ValueOriginFinder.withOrigin(columns, callsByObject.operations(key), unwritten))
             : counterexample;
     return Verdict.invalid(
         name,
@@ -100,22 +100,23 @@ record ObjectCheck(
    * violating event.
    */
   private Verdict byOrderFinder(OrderFinder finder, SearchInput input) {
-    int last = finder.calls().events().length - 1;
-    if (finder.order(last).isPresent()) {
+    int lastRank = finder.calls().events().length - 1;
+    if (finder.order(lastRank).isPresent()) {
       return Verdict.valid(name);
     }
     if (options.brief()) {
       return invalid();
     }
-    if (input.calls().size() <= SHORT_HISTORY_CALLS) {
+    if (input.calls().size() <= SHORT_HISTORY_CALLS_MAX) {
       return search(input);
     }
-    int event = FirstContradictionFinder.firstWhere(last, probe -> finder.order(probe).isEmpty());
-    int op = finder.calls().op()[finder.calls().callAt(event)];
+    int violatingRank =
+        FirstContradictionFinder.firstWhere(lastRank, probe -> finder.order(probe).isEmpty());
+    int op = finder.calls().op()[finder.calls().callAt(violatingRank)];
     int violatingCall = Arrays.binarySearch(input.calls().op(), op);
-    SearchResult.Refused refused =
-        new SearchResult.Refused(violatingCall, /* possibleStates= */ List.of());
-    return invalid(refutation(input, refused).explain(budget));
+    SearchResult.NotLinearizable violation =
+        new SearchResult.NotLinearizable(violatingCall, /* possibleStates= */ List.of());
+    return invalid(refutationFinder(input, violation).explain(budget));
   }
 
   /**
@@ -133,18 +134,18 @@ record ObjectCheck(
       return Verdict.valid(name);
     }
     if (zones.isEmpty()) {
-      return bySearch();
+      return byGeneralSearch();
     }
     return explainOrFallBack(input.calls().size(), () -> appendCounterexample(input, zones.get()));
   }
 
   private Counterexample appendCounterexample(SearchInput input, ZoneCheck zones) {
-    ZoneRefutation.Refuted refuted =
+    ZoneRefutation.EarliestViolation earliest =
         ZoneRefutation.findEarliest(input, zones, zones.contradiction().orElseThrow(), budget);
-    return noOrderExample(
-        input.calls().operation(refuted.refused().call()),
+    return noOrderCounterexample(
+        input.calls().operation(earliest.violation().call()),
         "the strings that were read show the order of the appends",
-        input.calls().operations(refuted.core()));
+        input.calls().operations(earliest.core()));
   }
 
   /**
@@ -154,16 +155,16 @@ record ObjectCheck(
   private Verdict byRevisions(SearchInput input) {
     return switch (LinearizationSearch.search(input.calls(), input.transitions(), budget)) {
       case SearchResult.Linearizable() -> Verdict.valid(name);
-      case SearchResult.Exhausted exhausted ->
-          Verdict.unknown(name, exhausted.reason(input.calls(), budget));
-      case SearchResult.Refused refused ->
+      case SearchResult.OutOfBudget outOfBudget ->
+          Verdict.unknown(name, outOfBudget.reason(input.calls(), budget));
+      case SearchResult.NotLinearizable violation ->
           explainOrFallBack(
               input.calls().size(),
               () ->
-                  noOrderExample(
-                      input.calls().operation(refused.call()),
+                  noOrderCounterexample(
+                      input.calls().operation(violation.call()),
                       "the revisions show the order of the changes",
-                      List.of(input.calls().operation(refused.call()))));
+                      List.of(input.calls().operation(violation.call()))));
     };
   }
 
@@ -171,12 +172,13 @@ record ObjectCheck(
    * Explains a known violation with a short search; uses the fallback if the search runs out of
    * budget.
    */
-  private Verdict explainOrFallBack(int calls, Supplier<Counterexample> fallback) {
+  private Verdict explainOrFallBack(int callCount, Supplier<Counterexample> fallback) {
     if (options.brief()) {
       return invalid();
     }
-    SearchBudget smallBudget = budget.limitedTo(STEPS_TO_EXPLAIN + 2L * calls);
-    Verdict searched = new ObjectCheck(name, callsByObject, key, smallBudget, options).bySearch();
+    SearchBudget smallBudget = budget.limitedTo(BASE_CONFIGURATIONS_TO_EXPLAIN + 2L * callCount);
+    Verdict searched =
+        new ObjectCheck(name, callsByObject, key, smallBudget, options).byGeneralSearch();
     return searched.validity() == Validity.INVALID
         ? searched
         : Verdict.invalid(name, fallback.get());
@@ -185,23 +187,25 @@ record ObjectCheck(
   /**
    * @param orderSource how the order is known, as the beginning of a sentence
    */
-  private static Counterexample noOrderExample(
+  private static Counterexample noOrderCounterexample(
       Operation refused, String orderSource, List<Operation> core) {
-    Reason evidence =
+    Reason explanation =
         Reason.of("%s, and %s does not fit it.")
             .formatted(orderSource, Reason.ofOperation(refused, refused.f(), /* remark= */ ""));
     return new Counterexample(
-        refused, /* possible= */ List.of(), new Certificate.Told("no order", core, evidence, true));
+        refused,
+        /* possible= */ List.of(),
+        new Certificate.InProse("no order", core, explanation, /* isTitled= */ true));
   }
 
   private Verdict byElements(ElementwiseSetSearch search) {
 
-    ElementwiseSetSearch.Result answer = search.check(budget);
-    if (answer.counterexample().isPresent()) {
-      return invalid(answer.counterexample().get());
+    ElementwiseSetSearch.Result result = search.check(budget);
+    if (result.counterexample().isPresent()) {
+      return invalid(result.counterexample().get());
     }
-    return answer.unknownReason().isPresent()
-        ? Verdict.unknown(name, answer.unknownReason().get())
+    return result.unknownReason().isPresent()
+        ? Verdict.unknown(name, result.unknownReason().get())
         : Verdict.valid(name);
   }
 
@@ -216,12 +220,16 @@ record ObjectCheck(
     if (options.brief()) {
       return invalid();
     }
-    int event = firstViolatingEvent(calls, algorithm, contradiction.get());
-    SpecializedAlgorithm.Contradiction first = algorithm.contradiction(event).orElseThrow();
-    List<String> possible =
-        List.of(ObjectStateText.after(callsByObject.model(), calls, algorithm.order(event - 1)));
+    int violatingRank = firstViolatingEvent(calls, algorithm, contradiction.get());
+    SpecializedAlgorithm.Contradiction earliest =
+        algorithm.contradiction(violatingRank).orElseThrow();
+    List<String> statesBefore =
+        List.of(
+            ObjectStateText.after(
+                callsByObject.model(), calls, algorithm.order(violatingRank - 1)));
     return invalid(
-        new Counterexample(calls.operation(calls.callAt(event)), possible, first.certificate()));
+        new Counterexample(
+            calls.operation(calls.callAt(violatingRank)), statesBefore, earliest.certificate()));
   }
 
   /**
@@ -232,17 +240,18 @@ record ObjectCheck(
       Calls calls,
       SpecializedAlgorithm algorithm,
       SpecializedAlgorithm.Contradiction contradiction) {
-    int end = calls.events().length - 1;
-    int guess = FirstContradictionFinder.lastReturn(calls, contradiction.core(), end);
+    int lastRank = calls.events().length - 1;
+    int guess = FirstContradictionFinder.lastReturn(calls, contradiction.core(), lastRank);
     IntPredicate contradicts = probe -> algorithm.contradiction(probe).isPresent();
-    return FirstContradictionFinder.firstWhere(contradicts.test(guess) ? guess : end, contradicts);
+    return FirstContradictionFinder.firstWhere(
+        contradicts.test(guess) ? guess : lastRank, contradicts);
   }
 
-  private Verdict bySearch() {
+  private Verdict byGeneralSearch() {
     return search(callsByObject.searchInput(key));
   }
 
-  private Verdict byZones(RegisterCalls values, ZoneCheck zones) {
+  private Verdict byZones(RegisterCalls registerCalls, ZoneCheck zones) {
     Optional<BitSet> contradiction = zones.contradiction();
     if (contradiction.isEmpty()) {
       return Verdict.valid(name);
@@ -250,25 +259,28 @@ record ObjectCheck(
     if (options.brief()) {
       return invalid();
     }
-    SearchInput input = values.searchInput();
-    ZoneRefutation.Refuted refuted =
+    SearchInput input = registerCalls.searchInput();
+    ZoneRefutation.EarliestViolation earliest =
         ZoneRefutation.findEarliest(input, zones, contradiction.get(), budget);
-    return invalid(refutation(input, refuted.refused()).explain(refuted.core()));
+    return invalid(refutationFinder(input, earliest.violation()).explain(earliest.core()));
   }
 
   private Verdict search(SearchInput input) {
     return switch (LinearizationSearch.search(input.calls(), input.transitions(), budget)) {
       case SearchResult.Linearizable() -> Verdict.valid(name);
-      case SearchResult.Exhausted exhausted ->
-          Verdict.unknown(name, exhausted.reason(input.calls(), budget));
-      case SearchResult.Refused refused when options.brief() -> invalid();
-      case SearchResult.Refused refused when input.transitions().isCustomModel() ->
-          Verdict.invalid(name, new OpaqueRefutation(input, refused, budget).explain());
-      case SearchResult.Refused refused -> invalid(refutation(input, refused).explain(budget));
+      case SearchResult.OutOfBudget outOfBudget ->
+          Verdict.unknown(name, outOfBudget.reason(input.calls(), budget));
+      case SearchResult.NotLinearizable violation when options.brief() -> invalid();
+      case SearchResult.NotLinearizable violation when input.transitions().isCustomModel() ->
+          Verdict.invalid(name, new CustomModelRefutation(input, violation, budget).explain());
+      case SearchResult.NotLinearizable violation ->
+          invalid(refutationFinder(input, violation).explain(budget));
     };
   }
 
-  private RefutationFinder refutation(SearchInput input, SearchResult.Refused refused) {
-    return new RefutationFinder(callsByObject.model(), input.calls(), input.transitions(), refused);
+  private RefutationFinder refutationFinder(
+      SearchInput input, SearchResult.NotLinearizable violation) {
+    return new RefutationFinder(
+        callsByObject.model(), input.calls(), input.transitions(), violation);
   }
 }

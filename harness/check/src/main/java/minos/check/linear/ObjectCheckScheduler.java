@@ -25,8 +25,8 @@ final class ObjectCheckScheduler {
   private static final int MEMORY_SHARES = 8;
 
   /**
-   * Searches may use only {@code heap / HEAP_DIVISOR}, since a hash table needs extra memory of twice
-   * its size while it grows.
+   * Searches may use only {@code heap / HEAP_DIVISOR}, since a hash table needs extra memory of
+   * twice its size while it grows.
    */
   private static final int HEAP_DIVISOR = 4;
 
@@ -69,25 +69,26 @@ final class ObjectCheckScheduler {
   }
 
   /** Whether the time limit expired while the model was still executing a step. */
-  boolean isAbandoned() {
+  boolean isModelStillBusy() {
     return isAbandoned;
   }
 
   private Verdict timeoutVerdict(int object) {
     return Verdict.unknown(
-        name(object),
+        verdictName(object),
         "The check ran out of time (%s s) in a step of the model; make its steps faster, or raise --check-budget."
             .formatted(budget.time().toMillis() / 1000.0));
   }
 
-  private String name(int object) {
+  private String verdictName(int object) {
     Object key = columns.keyAt(object);
     return key == null ? options.name() : options.name() + " key " + key;
   }
 
   /**
    * Checks the shortest histories first. Each object gets a share of the remaining time, so that a
-   * hard object cannot starve the rest. Objects that exceed their share are retried with the time left.
+   * hard object cannot starve the rest. Objects that exceed their share are retried with the time
+   * left.
    */
   private void checkAll() {
     if (columns.keys() == 1) {
@@ -119,7 +120,7 @@ final class ObjectCheckScheduler {
     if (isAbandoned) {
       return;
     }
-    String name = name(object);
+    String name = verdictName(object);
     SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
     try {
       Verdict verdict = new ObjectCheck(name, callsByObject, object, searchBudget, options).check();

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
-import minos.model.PriorityQueue;
 import java.util.stream.Stream;
 import minos.check.calls.Calls;
 import minos.history.Columns;
@@ -12,8 +11,12 @@ import minos.model.Counter;
 import minos.model.FifoQueue;
 import minos.model.GrowOnlySet;
 import minos.model.Model;
+import minos.model.PriorityQueue;
 
-/** Formats an object's state after some calls as its model would, but without copying the state for each call. */
+/**
+ * Formats an object's state after some calls as its model would, but without copying the state for
+ * each call.
+ */
 final class ObjectStateText {
   private static final int SHOWN_MAX = 24;
 
@@ -30,7 +33,7 @@ final class ObjectStateText {
     }
     Columns columns = calls.columns();
     ArrayDeque<Object> elements = new ArrayDeque<>();
-    long count = model instanceof Counter counter ? counter.initialCount() : 0;
+    long counterValue = model instanceof Counter counter ? counter.initialCount() : 0;
     for (int call : order) {
       int op = calls.op()[call];
       Object argument = columns.values().get(columns.argument(op));
@@ -40,14 +43,16 @@ final class ObjectStateText {
         case "read" -> {}
         default -> { // The call adds to the counter or collection.
           if (model instanceof Counter) {
-            count += Counter.added(calls.f(call), argument).orElse(0L);
+            counterValue += Counter.added(calls.f(call), argument).orElse(0L);
           } else if (argument != null) {
             elements.addLast(argument);
           }
         }
       }
     }
-    return model instanceof Counter ? Long.toString(count) : describeElements(model, elements);
+    return model instanceof Counter
+        ? Long.toString(counterValue)
+        : describeElements(model, elements);
   }
 
   /** Returns the elements with the smallest first. */
@@ -67,15 +72,15 @@ final class ObjectStateText {
   private static String describeElements(Model<?> model, Collection<?> elements) {
     Stream<String> all = elements.stream().map(String::valueOf);
     List<String> names = (model instanceof GrowOnlySet ? all.distinct().sorted() : all).toList();
-    int omitted = names.size() - SHOWN_MAX;
-    if (omitted <= 0) {
+    int omittedCount = names.size() - SHOWN_MAX;
+    if (omittedCount <= 0) {
       return names.toString();
     }
     boolean showsHead = model instanceof FifoQueue || model instanceof PriorityQueue;
     List<String> shown =
-        showsHead ? names.subList(0, SHOWN_MAX) : names.subList(omitted, names.size());
+        showsHead ? names.subList(0, SHOWN_MAX) : names.subList(omittedCount, names.size());
     return showsHead
-        ? "[%s, ... %d more]".formatted(String.join(", ", shown), omitted)
-        : "[%d others, %s]".formatted(omitted, String.join(", ", shown));
+        ? "[%s, ... %d more]".formatted(String.join(", ", shown), omittedCount)
+        : "[%d others, %s]".formatted(omittedCount, String.join(", ", shown));
   }
 }

@@ -26,23 +26,24 @@ public final class SpecializedAlgorithms {
 
   /** Returns the algorithm; empty if there is none, or if the calls do not meet its conditions. */
   public static Optional<SpecializedAlgorithm> of(CallsByObject callsByObject, int key) {
-    return factory(callsByObject.model()).flatMap(factory -> factory.create(callsByObject, key));
+    return factoryFor(callsByObject.model()).flatMap(factory -> factory.create(callsByObject, key));
   }
 
   /** Whether the model has a specialized algorithm; it may not apply to every history. */
   public static boolean existsFor(Model<?> model) {
-    return factory(model).isPresent();
+    return factoryFor(model).isPresent();
   }
 
   private interface Factory {
     Optional<SpecializedAlgorithm> create(CallsByObject callsByObject, int key);
   }
 
-  private static Optional<Factory> factory(Model<?> model) {
+  private static Optional<Factory> factoryFor(Model<?> model) {
     return switch (model) {
       case FifoQueue queue -> withoutCrashedReads(NO_READ_OPERATION, FifoQueueAlgorithm::of);
       case Stack stack -> withoutCrashedReads(NO_READ_OPERATION, StackAlgorithm::of);
-      case PriorityQueue queue -> withoutCrashedReads(NO_READ_OPERATION, PriorityQueueAlgorithm::of);
+      case PriorityQueue queue ->
+          withoutCrashedReads(NO_READ_OPERATION, PriorityQueueAlgorithm::of);
       case GrowOnlySet set -> withoutCrashedReads("read", GrowingCollectionAlgorithm::ofSet);
       case ListAppend list -> withoutCrashedReads("read", GrowingCollectionAlgorithm::ofList);
       case Counter counter ->

@@ -22,17 +22,17 @@ final class TimeLimitedTask {
     Thread.ofPlatform().daemon().name("check with a model of the user").start(task);
     try {
       while (!timeIsUp.getAsBoolean()) {
-        if (awaitBriefly(task)) {
+        if (finishesWithinPollInterval(task)) {
           return true;
         }
       }
-      return awaitBriefly(task);
+      return finishesWithinPollInterval(task);
     } finally {
       task.cancel(true);
     }
   }
 
-  private static boolean awaitBriefly(FutureTask<Boolean> task) {
+  private static boolean finishesWithinPollInterval(FutureTask<Boolean> task) {
     try {
       return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

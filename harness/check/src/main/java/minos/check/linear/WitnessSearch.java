@@ -29,7 +29,7 @@ public record WitnessSearch(
     CallsByObject callsByObject, int key, SearchBudget budget, boolean onlySearch) {
 
   /** Merges the linearizations of all objects into one order; empty if time or memory ran out. */
-  public static Optional<List<Operation>> ofHistory(
+  public static Optional<List<Operation>> linearizeHistory(
       Linearizability checker, Columns columns, Budget budget) {
     CallsByObject callsByObject = new CallsByObject(checker.model(), columns);
     SearchBudget sharedBudget =
@@ -37,7 +37,8 @@ public record WitnessSearch(
     SortedMap<Integer, List<Operation>> byEffectPoint = new TreeMap<>();
     for (int key = 0; key < columns.keys(); key++) {
       Optional<Witness> witness =
-          new WitnessSearch(callsByObject, key, sharedBudget, false).findAndVerify();
+          new WitnessSearch(callsByObject, key, sharedBudget, /* onlySearch= */ false)
+              .findAndVerify();
       if (witness.isEmpty()) {
         return Optional.empty();
       }
@@ -56,7 +57,7 @@ public record WitnessSearch(
 
   /** Finds an order and verifies it; empty if time or memory ran out. */
   Optional<Witness> findAndVerify() {
-    Optional<Witness> witness = order().map(order -> new Witness(key, order));
+    Optional<Witness> witness = findOrder().map(order -> new Witness(key, order));
     Optional<String> error =
         witness.flatMap(
             new WitnessCheck(callsByObject.model(), callsByObject.columns())::findError);
@@ -67,16 +68,16 @@ public record WitnessSearch(
     return witness;
   }
 
-  private Optional<int[]> order() {
-    return switch (ObjectAlgorithm.of(callsByObject, key, onlySearch)) {
+  private Optional<int[]> findOrder() {
+    return switch (ObjectAlgorithm.choose(callsByObject, key, onlySearch)) {
       case ObjectAlgorithm.Zones it -> byZones(it.registerCalls().calls(), it.zones());
       case ObjectAlgorithm.Appends it ->
           it.zones().isPresent()
               ? byZones(it.registerCalls().calls(), it.zones().get())
               : bySearch(it.registerCalls().searchInput());
-      case ObjectAlgorithm.Scheduling it -> byOrderFinder(it.finder());
+      case ObjectAlgorithm.OrderOnly it -> byOrderFinder(it.finder());
       case ObjectAlgorithm.Elementwise it ->
-          it.search().order(budget).map(order -> operations(it.calls(), order));
+          it.search().order(budget).map(order -> toOperationNumbers(it.calls(), order));
       case ObjectAlgorithm.Revisions it -> bySearch(it.guidedInput());
       case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
       case ObjectAlgorithm.Search it -> bySearch(it.input());
@@ -85,24 +86,24 @@ public record WitnessSearch(
 
   private static Optional<int[]> bySpecialized(SpecializedAlgorithm algorithm) {
     Calls calls = algorithm.calls();
-    return Optional.of(operations(calls, algorithm.order(calls.events().length - 1)));
+    return Optional.of(toOperationNumbers(calls, algorithm.order(calls.events().length - 1)));
   }
 
   private static Optional<int[]> byZones(Calls calls, ZoneCheck zones) {
-    return Optional.of(operations(calls, zones.order(calls.events().length - 1)));
+    return Optional.of(toOperationNumbers(calls, zones.order(calls.events().length - 1)));
   }
 
   private static Optional<int[]> byOrderFinder(OrderFinder finder) {
     Calls calls = finder.calls();
-    return finder.order(calls.events().length - 1).map(order -> operations(calls, order));
+    return finder.order(calls.events().length - 1).map(order -> toOperationNumbers(calls, order));
   }
 
   private Optional<int[]> bySearch(CallsByObject.SearchInput input) {
     return LinearizationSearch.findOrder(input.calls(), input.transitions(), budget)
-        .map(order -> operations(input.calls(), order));
+        .map(order -> toOperationNumbers(input.calls(), order));
   }
 
-  private static int[] operations(Calls calls, int[] order) {
+  private static int[] toOperationNumbers(Calls calls, int[] order) {
     return IntStream.of(order).map(call -> calls.op()[call]).toArray();
   }
 }

@@ -24,7 +24,7 @@ import minos.model.OneValue;
  * delegate's event count. Each getter combines its field with the delegate's result.
  */
 final class AdaptiveObjectMonitor extends ObjectMonitor {
-  private static final int HIGH_CONCURRENCY = 40;
+  private static final int SEGMENTED_CONCURRENCY_MAX = 40;
 
   /** Estimated memory for an object without its elements. */
   private static final long OBJECT_BYTES = 4_000;
@@ -35,7 +35,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   private boolean maySwitchToRechecking;
 
   private boolean isEvicted;
-  private long lastIndex;
+  private long lastEventIndex;
 
   AdaptiveObjectMonitor(Model<?> model, MonitorLimits limits) {
     super(limits);
@@ -50,7 +50,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   @Override
   void accept(Op op) {
     Op invocation = trackInvocation(op);
-    lastIndex = op.index();
+    lastEventIndex = op.index();
     if (isEvicted && uncheckedReason.isEmpty()) {
       String why = "the object had been idle for a long time, so its state was removed from memory";
       uncheckedReason = Optional.of(notCheckedMessage(op.index(), why));
@@ -62,14 +62,14 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
       checkedEvents++;
       return;
     }
-    Optional<Op> stripped = discardedEffects.stripKnown(op);
+    Optional<Op> stripped = discardedEffects.stripElements(op);
     if (stripped.isEmpty()) { // The read lacks an element that an earlier read returned.
       reportViolation(new Operation(invocation, Optional.of(op)));
       return;
     }
     delegate.accept(stripped.get());
     if (maySwitchToRechecking
-        && openInvocations.size() > HIGH_CONCURRENCY
+        && openInvocations.size() > SEGMENTED_CONCURRENCY_MAX
         && delegate instanceof SegmentedObjectMonitor<?> segmented) {
       maySwitchToRechecking = false;
       segmented
@@ -94,7 +94,10 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   private void reportViolation(Operation read) {
     close();
     if (violation().isEmpty()) {
-      violation = Optional.of(new LinearizabilityViolation(read, /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
+      violation =
+          Optional.of(
+              new LinearizabilityViolation(
+                  read, /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
     }
   }
 
@@ -136,8 +139,8 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   @Override
-  boolean isIdle() {
-    return delegate.isIdle();
+  boolean isCaughtUp() {
+    return delegate.isCaughtUp();
   }
 
   /** The estimated memory of the elements kept from discarded operations. */
@@ -151,7 +154,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   /** Stops checking the object if it holds a postponed segment, to free that memory. */
-  void giveUp() {
+  void giveUpIfPostponed() {
     if (delegate instanceof SegmentedObjectMonitor<?> segmented && segmented.postponedBytes() > 0) {
       segmented.giveUp();
     }
@@ -160,7 +163,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   /** Whether all events have been checked and no operation is open. */
   boolean isFullyChecked() {
     return openInvocations.isEmpty()
-        && isIdle()
+        && isCaughtUp()
         && violation().isEmpty()
         && uncheckedReason().isEmpty();
   }
@@ -172,8 +175,8 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     switchTo(new RecheckingObjectMonitor(discardedEffects, limits), /* events= */ List.of());
   }
 
-  long lastIndex() {
-    return lastIndex;
+  long lastEventIndex() {
+    return lastEventIndex;
   }
 
   @Override
@@ -191,7 +194,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
         ? stripped
         : new LinearizabilityViolation(
             new Operation(
-                refused.invocation(), refused.completion().map(discardedEffects::restoreKnown)),
+                refused.invocation(), refused.completion().map(discardedEffects::restoreElements)),
             /* possibleStates= */ List.of(),
             stripped.detectedNanos());
   }

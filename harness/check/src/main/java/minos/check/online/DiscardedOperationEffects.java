@@ -61,15 +61,16 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
    * Strips {@link #elements} from a read's result, so that the check can start from an empty
    * object. Returns empty if the read lacks one of them.
    */
-  Optional<Op> stripKnown(Op op) {
-    if (elements.length == 0 || !(readResult(op) instanceof List<?> all)) {
+  Optional<Op> stripElements(Op op) {
+    if (elements.length == 0 || !(readResult(op) instanceof List<?> readElements)) {
       return Optional.of(op);
     }
-    return (isSet() ? stripFromSet(all) : stripFromList(all)).map(rest -> withValue(op, rest));
+    return (isSet() ? stripFromSet(readElements) : stripFromList(readElements))
+        .map(rest -> withValue(op, rest));
   }
 
-  /** The inverse of {@link #stripKnown}. */
-  Op restoreKnown(Op op) {
+  /** The inverse of {@link #stripElements}. */
+  Op restoreElements(Op op) {
     return elements.length > 0 && readResult(op) instanceof List<?> newElements
         ? withValue(
             op, Stream.concat(Arrays.stream(elements).boxed(), newElements.stream()).toList())
@@ -85,21 +86,24 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
     return model instanceof GrowOnlySet;
   }
 
-  private Optional<List<?>> stripFromList(List<?> all) {
+  private Optional<List<?>> stripFromList(List<?> readElements) {
     for (int at = 0; at < elements.length; at++) {
-      boolean matches = at < all.size() && all.get(at) instanceof Long value && value == elements[at];
+      boolean matches =
+          at < readElements.size()
+              && readElements.get(at) instanceof Long value
+              && value == elements[at];
       if (!matches) {
         return Optional.empty();
       }
     }
-    return Optional.of(all.subList(elements.length, all.size()));
+    return Optional.of(readElements.subList(elements.length, readElements.size()));
   }
 
   /** Strips each known element only once, so that the check still reports duplicates. */
-  private Optional<List<?>> stripFromSet(List<?> all) {
+  private Optional<List<?>> stripFromSet(List<?> readElements) {
     BitSet seen = new BitSet();
     List<Object> newElements = new ArrayList<>();
-    for (Object element : all) {
+    for (Object element : readElements) {
       int index = indexInSet(element);
       if (index < 0 || seen.get(index)) {
         newElements.add(element);

@@ -34,7 +34,6 @@ final class HistorySegment<S> {
 
   /** The columns hold a single object. */
   private static final int ONLY_OBJECT = 0;
-  
 
   private final Model<S> model;
   private final Columns columns;
@@ -57,25 +56,25 @@ final class HistorySegment<S> {
     this.model = model;
     // A builder needs a capacity of at least 2.
     ColumnsBuilder builder = new ColumnsBuilder(2 + carriedOver.size() + events.size());
-    Set<Integer> open = new HashSet<>();
-    carriedOver.forEach(op -> add(builder, op, open));
-    events.subList(0, length).forEach(op -> add(builder, op, open));
+    Set<Integer> openProcesses = new HashSet<>();
+    carriedOver.forEach(op -> add(builder, op, openProcesses));
+    events.subList(0, length).forEach(op -> add(builder, op, openProcesses));
     eventCount = carriedOver.size() + length;
     for (Op op : events.subList(length, events.size())) {
-      if (op.type() != Op.Type.INVOKE && open.contains(op.process())) {
-        add(builder, op, open);
+      if (op.type() != Op.Type.INVOKE && openProcesses.contains(op.process())) {
+        add(builder, op, openProcesses);
       }
     }
     columns = builder.columns();
   }
 
-  private void add(ColumnsBuilder builder, Op op, Set<Integer> open) {
+  private void add(ColumnsBuilder builder, Op op, Set<Integer> openProcesses) {
     builder.addOrThrow(op);
     if (op.type() == Op.Type.INVOKE) {
       invocationIndices.add(op.index());
-      open.add(op.process());
+      openProcesses.add(op.process());
     } else {
-      open.remove(op.process());
+      openProcesses.remove(op.process());
     }
   }
 
@@ -90,8 +89,9 @@ final class HistorySegment<S> {
   }
 
   /**
-   * Checks the segment in linear time. Requires a register, unique written values, and no open operations at
-   * either end. Returns empty otherwise, and also on a violation, which a search must then locate.
+   * Checks the segment in linear time. Requires a register, unique written values, and no open
+   * operations at either end. Returns empty otherwise, and also on a violation, which a search must
+   * then locate.
    */
   private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> startStates) {
     if (!allowsZoneCheck(startStates) || !(model instanceof OneValue registerModel)) {
@@ -100,7 +100,8 @@ final class HistorySegment<S> {
     Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
     boolean observesState = false;
     for (SegmentBoundaryState<S> start : startStates) {
-      Optional<RegisterCalls> calls = callsStartingAt(start, registerModel).registerCalls(ONLY_OBJECT);
+      Optional<RegisterCalls> calls =
+          callsStartingAt(start, registerModel).registerCalls(ONLY_OBJECT);
       Optional<ZoneCheck> zones = calls.flatMap(ZoneCheck::of);
       if (zones.isEmpty()) {
         return Optional.empty();
@@ -108,12 +109,14 @@ final class HistorySegment<S> {
       if (zones.get().contradiction().isEmpty()) {
         RegisterCalls registerCalls = calls.get();
         observesState |= registerCalls.observesState();
-        Set<Long> appliedCrashed =
-            invocationIndices(registerCalls.calls(), zones.get().observedCrashedCalls());
-        for (int last : zones.get().possibleFinalValues().stream().toArray()) {
+        Set<Long> appliedIndeterminate =
+            invocationIndicesOf(registerCalls.calls(), zones.get().observedCrashedCalls());
+        for (int finalValue : zones.get().possibleFinalValues().stream().toArray()) {
           ends.add(
               new SegmentBoundaryState<>(
-                  state(registerCalls, last, start), /* settled= */ Set.of(), appliedCrashed));
+                  toModelState(registerCalls, finalValue, start),
+                  /* settled= */ Set.of(),
+                  appliedIndeterminate));
         }
       }
     }
@@ -143,7 +146,8 @@ final class HistorySegment<S> {
       return Optional.empty();
     }
     return startStates.stream()
-        .flatMap(start -> callsStartingAt(start, registerModel).appendsAsRegisterCalls(ONLY_OBJECT).stream())
+        .flatMap(start ->
+            callsStartingAt(start, registerModel).appendsAsRegisterCalls(ONLY_OBJECT).stream())
         .filter(calls ->
             ZoneCheck.of(calls).filter(zones -> zones.contradiction().isEmpty()).isPresent())
         .findFirst()
@@ -157,7 +161,7 @@ final class HistorySegment<S> {
 
   /** Converts a value id to the register model's state, an Optional. */
   @SuppressWarnings("unchecked")
-  private S state(RegisterCalls calls, int value, SegmentBoundaryState<S> start) {
+  private S toModelState(RegisterCalls calls, int value, SegmentBoundaryState<S> start) {
     return value == calls.initial()
         ? start.state()
         : (S) Optional.ofNullable(columns.values().get(calls.columnValueIds()[value]));
@@ -167,7 +171,7 @@ final class HistorySegment<S> {
    * Checks the last segment. It needs only one linearization, which is usually much faster to find
    * than all end states.
    */
-  SegmentResult<S> checkLast(List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
+  SegmentResult<S> checkAsLast(List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
     return byZones(startStates)
         .or(() -> byAppends(startStates))
         .orElseGet(() -> {
@@ -175,28 +179,29 @@ final class HistorySegment<S> {
           SearchResult result =
               LinearizationSearch.searchLastSegment(
                   segmentCalls.calls,
-                  segmentCalls.resumed.transitions(),
+                  segmentCalls.afterPrefix.transitions(),
                   budget,
                   segmentCalls.resumeStates());
-          return segmentCalls.outcome(new SegmentSearchResult(result, /* endStates= */ List.of()), budget);
+          return segmentCalls.toSegmentResult(
+              new SegmentSearchResult(result, /* endStates= */ List.of()), budget);
         });
   }
 
   private SegmentResult<S> bySearch(
       List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
     SegmentCalls segmentCalls = new SegmentCalls(startStates);
-    return segmentCalls.outcome(
+    return segmentCalls.toSegmentResult(
         LinearizationSearch.searchSegment(
             segmentCalls.calls,
-            segmentCalls.resumed.transitions(),
+            segmentCalls.afterPrefix.transitions(),
             budget,
             segmentCalls.resumeStates()),
         budget);
   }
 
   /**
-   * Creates the result of a valid segment. An indeterminate call that took effect in every end state
-   * is removed from those states and reported as applied.
+   * Creates the result of a valid segment. An indeterminate call that took effect in every end
+   * state is removed from those states and reported as applied.
    */
   private SegmentResult<S> passedResult(Set<SegmentBoundaryState<S>> ends, boolean observesState) {
     Set<Long> applied = new HashSet<>(ends.iterator().next().linearized());
@@ -221,7 +226,7 @@ final class HistorySegment<S> {
     return all.stream().filter(index -> !excluded.contains(index)).collect(Collectors.toSet());
   }
 
-  private Set<Long> invocationIndices(Calls calls, BitSet selected) {
+  private Set<Long> invocationIndicesOf(Calls calls, BitSet selected) {
     return selected.stream()
         .mapToObj(call -> invocationIndices.get(calls.op()[call]))
         .collect(Collectors.toSet());
@@ -231,17 +236,17 @@ final class HistorySegment<S> {
   private final class SegmentCalls {
     private final List<SegmentBoundaryState<S>> startStates;
     private final List<S> states;
-    private final CallsAfterPrefix<S> resumed;
+    private final CallsAfterPrefix<S> afterPrefix;
     private final Calls calls;
-    private final Map<Long, Integer> callOf = new HashMap<>();
+    private final Map<Long, Integer> callByInvocationIndex = new HashMap<>();
 
     SegmentCalls(List<SegmentBoundaryState<S>> startStates) {
       this.startStates = startStates;
       states = startStates.stream().map(SegmentBoundaryState::state).distinct().toList();
-      resumed = new CallsByObject(model, columns).callsAfterPrefix(model, ONLY_OBJECT, states);
-      calls = resumed.calls().upToEvent(eventCount);
+      afterPrefix = new CallsByObject(model, columns).callsAfterPrefix(model, ONLY_OBJECT, states);
+      calls = afterPrefix.calls().upToEvent(eventCount);
       for (int call = 0; call < calls.size(); call++) {
-        callOf.put(invocationIndices.get(calls.op()[call]), call);
+        callByInvocationIndex.put(invocationIndices.get(calls.op()[call]), call);
       }
     }
 
@@ -249,7 +254,7 @@ final class HistorySegment<S> {
       return startStates.stream()
           .map(boundary ->
               new ResumeState(
-                  resumed.startStates().get(states.indexOf(boundary.state())),
+                  afterPrefix.startStates().get(states.indexOf(boundary.state())),
                   callNumbers(boundary.settled()),
                   callNumbers(boundary.linearized())))
           .toList();
@@ -258,7 +263,7 @@ final class HistorySegment<S> {
     private BitSet callNumbers(Set<Long> selected) {
       BitSet callNumbers = new BitSet();
       for (Long index : selected) {
-        Integer call = callOf.get(index);
+        Integer call = callByInvocationIndex.get(index);
         if (call == null) {
           throw new IllegalStateException(
               "the segment lacks the operation begun at index " + index);
@@ -268,37 +273,39 @@ final class HistorySegment<S> {
       return callNumbers;
     }
 
-    SegmentResult<S> outcome(SegmentSearchResult searchResult, SearchBudget budget) {
+    SegmentResult<S> toSegmentResult(SegmentSearchResult searchResult, SearchBudget budget) {
       return switch (searchResult.result()) {
         case SearchResult.Linearizable() -> {
           boolean observesState =
-              new CallsByObject.SearchInput(calls, resumed.transitions()).observesState();
+              new CallsByObject.SearchInput(calls, afterPrefix.transitions()).observesState();
           yield searchResult.endStates().isEmpty()
               ? passedWithoutEndStates(observesState)
-              : passedResult(ends(searchResult), observesState);
+              : passedResult(endStatesOf(searchResult), observesState);
         }
-        case SearchResult.Refused refused ->
+        case SearchResult.NotLinearizable violation ->
             new SegmentResult.Violated<>(
                 new LinearizabilityViolation(
-                    calls.operation(refused.call()), refused.possibleStates(), /* detectedNanos= */ 0));
-        case SearchResult.Exhausted exhausted ->
+                    calls.operation(violation.call()),
+                    violation.possibleStates(),
+                    /* detectedNanos= */ 0));
+        case SearchResult.OutOfBudget outOfBudget ->
             new SegmentResult.TooHard<>(
                 ObjectMonitor.notCheckedMessage(
-                    calls.operation(exhausted.call()).completion().orElseThrow().index(),
+                    calls.operation(outOfBudget.call()).completion().orElseThrow().index(),
                     "a few concurrent operations have too many possible orders (%,d tried)"
-                        .formatted(budget.configurations())));
+                        .formatted(budget.configurationsTried())));
       };
     }
 
-    private Set<SegmentBoundaryState<S>> ends(SegmentSearchResult searchResult) {
+    private Set<SegmentBoundaryState<S>> endStatesOf(SegmentSearchResult searchResult) {
       Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
       for (ResumeState boundary : searchResult.endStates()) {
-        S state = resumed.states().apply(boundary.state());
+        S state = afterPrefix.states().apply(boundary.state());
         ends.add(
             new SegmentBoundaryState<>(
                 state,
-                invocationIndices(calls, boundary.settled()),
-                invocationIndices(calls, boundary.linearized())));
+                invocationIndicesOf(calls, boundary.settled()),
+                invocationIndicesOf(calls, boundary.linearized())));
       }
       return ends;
     }

@@ -36,11 +36,11 @@ public final class LinearizabilityMonitor {
   private static final long CHECK_INTERVAL_NANOS = 250_000_000;
 
   /** The minimum batch size at which a specialized algorithm pays off. */
-  private static final int EVENTS_MIN = 256;
+  private static final int BATCH_EVENTS_MIN = 256;
 
   /**
-   * Searches may use only {@code heap / HEAP_DIVISOR}, since a hash table needs extra memory of twice
-   * its size while it grows.
+   * Searches may use only {@code heap / HEAP_DIVISOR}, since a hash table needs extra memory of
+   * twice its size while it grows.
    */
   private static final int HEAP_DIVISOR = 8;
 
@@ -52,13 +52,13 @@ public final class LinearizabilityMonitor {
   private final long memoryBytes;
   private final Map<Optional<Object>, AdaptiveObjectMonitor> objects = new LinkedHashMap<>();
   private final Set<AdaptiveObjectMonitor> pendingObjects = new LinkedHashSet<>();
-  private long now;
+  private long lastEventNanos;
   private long receivedEvents;
   private long checkedEvents;
-  private long effectBytes;
+  private long discardedEffectBytes;
   private long postponedBytes;
   private long nextCheckNanos = CHECK_INTERVAL_NANOS;
-  private boolean isEmpty = true;
+  private boolean isHistoryEmpty = true;
   private Optional<LinearizabilityViolation> violation = Optional.empty();
   private volatile boolean stopped;
 
@@ -80,7 +80,7 @@ public final class LinearizabilityMonitor {
    * @param memoryBytes memory for the search on one object
    */
   public static LinearizabilityMonitor ofRecorded(Model<?> model, long memoryBytes) {
-    return new LinearizabilityMonitor(model, true, memoryBytes);
+    return new LinearizabilityMonitor(model, /* acceptsUnreadObjects= */ true, memoryBytes);
   }
 
   /**
@@ -91,7 +91,7 @@ public final class LinearizabilityMonitor {
    * @param refuted whether a violation was found
    */
   public record Progress(long events, long checkedEvents, int objects, boolean refuted) {
-    public static final Progress NONE = new Progress(0, 0, 0, false);
+    public static final Progress NONE = new Progress(0, 0, 0, /* refuted= */ false);
   }
 
   /**
@@ -100,20 +100,20 @@ public final class LinearizabilityMonitor {
    * @return the first violation, if this event reveals it
    */
   public Optional<LinearizabilityViolation> accept(Op op) {
-    isEmpty = false;
+    isHistoryEmpty = false;
     if (op.isByNemesis()) {
       return Optional.empty();
     }
     receivedEvents++;
-    now = op.time();
+    lastEventNanos = op.time();
     boolean wasValid = violation.isEmpty();
     AdaptiveObjectMonitor object =
         objects.computeIfAbsent(
             Optional.ofNullable(op.key()),
             key ->
                 new AdaptiveObjectMonitor(
-                    model, new MonitorLimits(this::budget, memoryBytes, EVENTS_MIN)));
-    runAndAccount(object, () -> object.accept(op));
+                    model, new MonitorLimits(this::budget, memoryBytes, BATCH_EVENTS_MIN)));
+    runAndUpdateTotals(object, () -> object.accept(op));
     pendingObjects.add(object);
     if (op.time() >= nextCheckNanos) {
       nextCheckNanos = op.time() + CHECK_INTERVAL_NANOS;
@@ -125,10 +125,10 @@ public final class LinearizabilityMonitor {
   /** Checks all events that can be checked now, even if there are few. */
   private void checkPending() {
     for (AdaptiveObjectMonitor object : List.copyOf(pendingObjects)) {
-      runAndAccount(object, object::checkPending);
+      runAndUpdateTotals(object, object::checkPending);
     }
-    pendingObjects.removeIf(AdaptiveObjectMonitor::isIdle);
-    if (effectBytes > EFFECT_MEMORY_FACTOR * memoryBytes) {
+    pendingObjects.removeIf(AdaptiveObjectMonitor::isCaughtUp);
+    if (discardedEffectBytes > EFFECT_MEMORY_FACTOR * memoryBytes) {
       evictOldest();
     }
   }
@@ -138,32 +138,33 @@ public final class LinearizabilityMonitor {
     List<AdaptiveObjectMonitor> oldest =
         objects.values().stream()
             .filter(object -> object.isFullyChecked() && object.discardedEffectBytes() > 0)
-            .sorted(Comparator.comparingLong(AdaptiveObjectMonitor::lastIndex))
+            .sorted(Comparator.comparingLong(AdaptiveObjectMonitor::lastEventIndex))
             .toList();
     for (AdaptiveObjectMonitor object : oldest) {
-      if (effectBytes > EFFECT_MEMORY_FACTOR * memoryBytes / 2) {
-        effectBytes -= object.discardedEffectBytes();
+      if (discardedEffectBytes > EFFECT_MEMORY_FACTOR * memoryBytes / 2) {
+        discardedEffectBytes -= object.discardedEffectBytes();
         object.evict();
       }
     }
   }
 
-  private void runAndAccount(AdaptiveObjectMonitor object, Runnable step) {
-    long before = object.checkedEvents();
+  private void runAndUpdateTotals(AdaptiveObjectMonitor object, Runnable step) {
+    long checkedEventsBefore = object.checkedEvents();
     long effectBytesBefore = object.discardedEffectBytes();
     long postponedBefore = object.postponedBytes();
     step.run();
     long postponedGrowth = object.postponedBytes() - postponedBefore;
     if (postponedBytes + postponedGrowth > memoryBytes) {
-      object.giveUp();
+      object.giveUpIfPostponed();
     }
-    checkedEvents += object.checkedEvents() - before;
-    effectBytes += object.discardedEffectBytes() - effectBytesBefore;
+    checkedEvents += object.checkedEvents() - checkedEventsBefore;
+    discardedEffectBytes += object.discardedEffectBytes() - effectBytesBefore;
     postponedBytes += object.postponedBytes() - postponedBefore;
     if (violation.isEmpty()
         && object.violation().isPresent()
         && ExternalModel.failureOf(model).isEmpty()) {
-      violation = object.violation().map(found -> found.withDetectionTime(now, model));
+      violation =
+          object.violation().map(detected -> detected.withDetectionTime(lastEventNanos, model));
     }
   }
 
@@ -194,15 +195,15 @@ public final class LinearizabilityMonitor {
 
   /** Checks all remaining operations, and returns one result for each object. */
   public Verdict close() {
-    List<Verdict> parts = new ArrayList<>();
+    List<Verdict> objectVerdicts = new ArrayList<>();
     objects.forEach((key, object) -> {
-      runAndAccount(object, object::close);
-      parts.add(verdict(NAME + key.map(name -> " key " + name).orElse(""), object));
+      runAndUpdateTotals(object, object::close);
+      objectVerdicts.add(verdict(NAME + key.map(name -> " key " + name).orElse(""), object));
     });
-    boolean hasOnlyNemesisEvents = parts.isEmpty() && !isEmpty;
+    boolean hasOnlyNemesisEvents = objectVerdicts.isEmpty() && !isHistoryEmpty;
     return hasOnlyNemesisEvents && acceptsUnread
         ? Verdict.valid(NAME)
-        : Verdicts.unknownIfModelFailed(model, Verdict.of(NAME, parts));
+        : Verdicts.unknownIfModelFailed(model, Verdict.of(NAME, objectVerdicts));
   }
 
   private Verdict verdict(String name, AdaptiveObjectMonitor object) {

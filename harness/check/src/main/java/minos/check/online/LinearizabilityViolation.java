@@ -22,7 +22,7 @@ public record LinearizabilityViolation(
   private static final double NANOS_PER_SECOND = 1e9;
 
   LinearizabilityViolation(Operation refused, List<String> possibleStates, long detectedNanos) {
-    this(refused, possibleStates, detectedNanos, false);
+    this(refused, possibleStates, detectedNanos, /* hasCustomModel= */ false);
   }
 
   LinearizabilityViolation withDetectionTime(long now, Model<?> model) {

@@ -9,10 +9,10 @@ import minos.check.search.SearchBudget;
  *
  * @param budgetFactory creates a budget that allows the given number of search configurations
  * @param memoryBytes the limit for retained events, and separately for a search
- * @param eventsMin how many new events a specialized algorithm waits for; {@link
+ * @param batchEventsMin how many new events a specialized algorithm waits for; {@link
  *     ObjectMonitor#checkPending} does not wait
  */
-record MonitorLimits(LongFunction<Budget> budgetFactory, long memoryBytes, int eventsMin) {
+record MonitorLimits(LongFunction<Budget> budgetFactory, long memoryBytes, int batchEventsMin) {
   SearchBudget searchBudget(long configurations) {
     Budget budget = budgetFactory.apply(configurations);
     return new SearchBudget(budget.time().toNanos(), budget, memoryBytes);

@@ -27,7 +27,7 @@ abstract class ObjectMonitor {
   abstract void close();
 
   /** Whether all events so far were checked. */
-  abstract boolean isIdle();
+  abstract boolean isCaughtUp();
 
   Optional<LinearizabilityViolation> violation() {
     return violation;

@@ -35,7 +35,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
    * Discarding calls whose effects cannot be summarized means that no other monitor can take over.
    * Such calls are therefore kept until the kept events fill this many batches.
    */
-  private static final int RETENTION_FACTOR = 4;
+  private static final int RETAINED_BATCHES = 4;
 
   private static final long BASE_CONFIGURATIONS = 200_000;
   private static final long CONFIGURATIONS_PER_EVENT = 50;
@@ -47,9 +47,9 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   /** Open operations by process. */
   private final Map<Integer, Op> openInvocations = new HashMap<>();
 
-  private long bytes;
+  private long keptBytes;
   private int sizeAtLastCheck;
-  private boolean isUnsupported;
+  private boolean needsHandOver;
 
   /** Whether {@link #discardedEffects} contains all effects of the discarded operations. */
   private boolean hasAllEffects = true;
@@ -70,10 +70,10 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       return;
     }
     add(op);
-    if (newEventCount() >= Math.max(limits.eventsMin(), keptEvents.size() / GROWTH_DIVISOR)) {
+    if (newEventCount() >= Math.max(limits.batchEventsMin(), keptEvents.size() / GROWTH_DIVISOR)) {
       recheck();
     }
-    if (bytes > limits.memoryBytes()) {
+    if (keptBytes > limits.memoryBytes()) {
       String why =
           "the check would have to keep more than %,d operations in memory"
               .formatted(keptEvents.size() / 2);
@@ -88,7 +88,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
 
   private void add(Op op) {
     keptEvents.add(op);
-    bytes += bytes(op);
+    keptBytes += estimateBytes(op);
     if (op.type() == Op.Type.INVOKE) {
       openInvocations.put(op.process(), op);
     } else {
@@ -96,9 +96,9 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     }
   }
 
-  private static long bytes(Op op) {
+  private static long estimateBytes(Op op) {
     return BYTES_PER_EVENT
-        + (op.value() instanceof Collection<?> all ? all.size() * BYTES_PER_ELEMENT : 0);
+        + (op.value() instanceof Collection<?> elements ? elements.size() * BYTES_PER_ELEMENT : 0);
   }
 
   @Override
@@ -113,7 +113,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     if (!isFinished()) {
       recheck();
       checkedEvents += keptEvents.size();
-      if (!isUnsupported) {
+      if (!needsHandOver) {
         keptEvents = List.of();
       }
     }
@@ -128,12 +128,12 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
    * discarded effect was lost.
    */
   Optional<List<Op>> eventsToHandOver() {
-    return isUnsupported ? Optional.of(keptEvents) : Optional.empty();
+    return needsHandOver ? Optional.of(keptEvents) : Optional.empty();
   }
 
   @Override
   boolean isFinished() {
-    return super.isFinished() || isUnsupported;
+    return super.isFinished() || needsHandOver;
   }
 
   private void recheck() {
@@ -146,7 +146,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     Optional<SpecializedAlgorithmResult> result = runAlgorithm(callsByObject);
     if (result.isEmpty()) {
       // The algorithm does not apply. Another monitor can take over unless effects were lost.
-      isUnsupported = hasAllEffects;
+      needsHandOver = hasAllEffects;
       String why = "a value was written again, which only a check of the whole history supports";
       uncheckedReason =
           hasAllEffects
@@ -164,7 +164,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
 
   private Optional<SpecializedAlgorithmResult> runAlgorithm(CallsByObject callsByObject) {
     try {
-      return SpecializedAlgorithmResult.of(
+      return SpecializedAlgorithmResult.compute(
           callsByObject,
           limits.searchBudget(BASE_CONFIGURATIONS + CONFIGURATIONS_PER_EVENT * keptEvents.size()));
     } catch (IllegalArgumentException | ArithmeticException e) {
@@ -190,18 +190,18 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       firstOpenEvent++;
     }
     // Translate that position to a rank: a position among only the events of the calls.
-    int rank = 0;
-    while (rank < calls.events().length
-        && calls.positionInColumns(calls.events()[rank]) < firstOpenEvent) {
-      rank++;
+    int firstOpenRank = 0;
+    while (firstOpenRank < calls.events().length
+        && calls.positionInColumns(calls.events()[firstOpenRank]) < firstOpenEvent) {
+      firstOpenRank++;
     }
-    SpecializedAlgorithm.Discardable discardable = result.discardable().apply(rank);
+    SpecializedAlgorithm.Discardable discardable = result.discardableAtRank().apply(firstOpenRank);
     Optional<DiscardedOperationEffects> newEffects =
         discardable.resultingState().flatMap(discardedEffects::plusReadResult);
     boolean losesEffects = newEffects.isEmpty();
     boolean mustKeepEffects =
         discardable.resultingState().isPresent()
-            || keptEvents.size() < RETENTION_FACTOR * limits.eventsMin();
+            || keptEvents.size() < RETAINED_BATCHES * limits.batchEventsMin();
     if (discardable.calls().isEmpty() || (losesEffects && mustKeepEffects)) {
       return;
     }
@@ -224,14 +224,15 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     for (int at = 0; at < keptEvents.size(); at++) {
       int operation = Events.operationOf(columns.event(at));
       Op op = keptEvents.get(at);
-      boolean isOpen = columns.outcome(operation) == Columns.OPEN && !newEffects.isRedundantAdd(op);
-      if (retained.get(operation) || isOpen) {
-        rest.add(newEffects.stripKnown(discardedEffects.restoreKnown(op)).orElseThrow());
+      boolean isOpenAndNeeded =
+          columns.outcome(operation) == Columns.OPEN && !newEffects.isRedundantAdd(op);
+      if (retained.get(operation) || isOpenAndNeeded) {
+        rest.add(newEffects.stripElements(discardedEffects.restoreElements(op)).orElseThrow());
       }
     }
     openInvocations.values().removeIf(newEffects::isRedundantAdd);
     checkedEvents += keptEvents.size() - rest.size();
-    bytes = rest.stream().mapToLong(RecheckingObjectMonitor::bytes).sum();
+    keptBytes = rest.stream().mapToLong(RecheckingObjectMonitor::estimateBytes).sum();
     keptEvents = rest;
     discardedEffects = newEffects;
   }
@@ -248,8 +249,12 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
         .parts()
         .getFirst()
         .counterexample()
-        .map(found -> new LinearizabilityViolation(found.refused(), found.possible(), /* detectedNanos= */ 0))
-        .orElseGet(() -> new LinearizabilityViolation(lastSuccessful(columns), /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
+        .map(counterexample ->
+            new LinearizabilityViolation(
+                counterexample.refused(), counterexample.possible(), /* detectedNanos= */ 0))
+        .orElseGet(() ->
+            new LinearizabilityViolation(
+                lastSuccessful(columns), /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
   }
 
   private static Operation lastSuccessful(Columns columns) {
@@ -262,7 +267,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   @Override
-  boolean isIdle() {
+  boolean isCaughtUp() {
     return isFinished() || sizeAtLastCheck == keptEvents.size();
   }
 }

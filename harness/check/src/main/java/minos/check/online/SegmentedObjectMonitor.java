@@ -60,16 +60,16 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   private long searchCredit = SEARCH_CREDIT_INITIAL;
 
   private int openCount;
-  private int cutAtSize = EVENTS_MAX;
+  private int forcedCutAtSize = EVENTS_MAX;
 
   /** The number of events at the last provisional {@link #checkAsLastSegment}. */
-  private int provisionallyChecked;
+  private int sizeAtProvisionalCheck;
 
   /** The event count at which to retry an over-budget segment; 0 if none is waiting. */
   private int retryAtSize;
 
   /** Whether the last retry ran out of budget before finding even one linearization. */
-  private boolean wasTooHard;
+  private boolean wasRetryTooHard;
 
   SegmentedObjectMonitor(Model<S> model, MonitorLimits limits) {
     super(limits);
@@ -91,7 +91,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
       return;
     } else if (openCount == 0 && events.size() >= EVENTS_MIN) {
       checkAndCut(events.size());
-    } else if (events.size() >= cutAtSize) {
+    } else if (events.size() >= forcedCutAtSize) {
       checkCompletedPrefix();
     }
   }
@@ -107,21 +107,21 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
     checkCompletedPrefix();
     // Check the remaining events provisionally, without cutting, to report a violation sooner.
-    boolean hasNewEvents = events.size() > provisionallyChecked;
+    boolean hasNewEvents = events.size() > sizeAtProvisionalCheck;
     if (!isFinished() && hasNewEvents && events.size() < EVENTS_MAX) {
-      provisionallyChecked = events.size();
-      recordOutcome(checkAsLastSegment());
+      sizeAtProvisionalCheck = events.size();
+      recordIfFinal(checkAsLastSegment());
     }
   }
 
   @Override
   void close() {
     if (!isFinished() && !events.isEmpty()) {
-      if (!wasTooHard) {
+      if (!wasRetryTooHard) {
         searchCredit = Math.max(searchCredit, SEARCH_CREDIT_INITIAL);
       }
       SegmentResult<S> outcome = checkAsLastSegment();
-      recordOutcome(outcome);
+      recordIfFinal(outcome);
       if (outcome instanceof SegmentResult.Passed<S> passed) {
         observesState |= passed.observesState();
         checkedEvents += events.size();
@@ -138,7 +138,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   @Override
-  boolean isIdle() {
+  boolean isCaughtUp() {
     return isFinished() || events.isEmpty();
   }
 
@@ -149,19 +149,19 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
    */
   private void checkCompletedPrefix() {
     Map<Integer, Integer> openByProcess = new LinkedHashMap<>();
-    Set<Integer> carried = new HashSet<>(openAtCut.stream().map(Op::process).toList());
+    Set<Integer> processesOpenAtCut = new HashSet<>(openAtCut.stream().map(Op::process).toList());
     int lastQuiescent = 0;
     for (int at = 0; at < events.size(); at++) {
       Op op = events.get(at);
       if (op.type() == Op.Type.INVOKE) {
-        if (openByProcess.isEmpty() && carried.isEmpty()) {
+        if (openByProcess.isEmpty() && processesOpenAtCut.isEmpty()) {
           lastQuiescent = at;
         }
         openByProcess.put(op.process(), at);
       } else if (openByProcess.containsKey(op.process())) {
         openByProcess.remove(op.process());
       } else {
-        carried.remove(op.process());
+        processesOpenAtCut.remove(op.process());
       }
     }
     int firstOpenIndex =
@@ -169,19 +169,19 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     int length = 2 * lastQuiescent >= firstOpenIndex ? lastQuiescent : firstOpenIndex;
     if (length > 0) {
       checkAndCut(length);
-      provisionallyChecked = 0;
+      sizeAtProvisionalCheck = 0;
     }
-    cutAtSize = Math.max(EVENTS_MAX, 2 * events.size());
+    forcedCutAtSize = Math.max(EVENTS_MAX, 2 * events.size());
   }
 
   private void checkAndCut(int length) {
     // A retry first looks for one linearization, and only then for all end states.
     SegmentResult<S> outcome = isPostponed() ? checkAsLastSegment() : checkSegment(length);
-    wasTooHard = isPostponed() && outcome instanceof SegmentResult.TooHard;
+    wasRetryTooHard = isPostponed() && outcome instanceof SegmentResult.TooHard;
     if (isPostponed() && outcome instanceof SegmentResult.Passed) {
       outcome = checkSegment(length);
     }
-    recordOutcome(outcome);
+    recordIfFinal(outcome);
     switch (outcome) {
       case SegmentResult.Passed<S> passed -> {
         observesState |= passed.observesState();
@@ -191,10 +191,10 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
         retryAtSize = 0;
       }
       case SegmentResult.TooHard<S> hard -> {
-        int backoffFactor = wasTooHard ? 4 : 2;
+        int backoffFactor = wasRetryTooHard ? 4 : 2;
         retryAtSize = backoffFactor * events.size();
       }
-      case SegmentResult.Violated<S> refused -> events = List.of();
+      case SegmentResult.Violated<S> violated -> events = List.of();
       case SegmentResult.NotChecked<S> notChecked -> events = List.of();
     }
   }
@@ -209,30 +209,31 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
    * events cannot undo it.
    */
   private SegmentResult<S> checkAsLastSegment() {
-    return checkSegment(events.size(), (segment, budget) -> segment.checkLast(startStates, budget));
+    return checkSegment(
+        events.size(), (segment, budget) -> segment.checkAsLast(startStates, budget));
   }
 
   private SegmentResult<S> checkSegment(
       int length, BiFunction<HistorySegment<S>, SearchBudget, SegmentResult<S>> check) {
     SearchBudget budget = limits.searchBudget(searchCredit);
     try {
-      return check.apply(segment(length), budget);
+      return check.apply(buildSegment(length), budget);
     } catch (IllegalArgumentException | ArithmeticException e) {
       return new SegmentResult.NotChecked<>("Not checked: %s.".formatted(e.getMessage()));
     } finally {
       long earned =
           length * (isPostponed() ? CONFIGURATIONS_PER_EVENT_IF_HARD : CONFIGURATIONS_PER_EVENT);
-      long left = Math.max(0, searchCredit - budget.configurations());
-      searchCredit = Math.min(SEARCH_CREDIT_MAX, left + earned);
+      long unspent = Math.max(0, searchCredit - budget.configurationsTried());
+      searchCredit = Math.min(SEARCH_CREDIT_MAX, unspent + earned);
     }
   }
 
-  private void recordOutcome(SegmentResult<S> outcome) {
+  private void recordIfFinal(SegmentResult<S> outcome) {
     switch (outcome) {
       case SegmentResult.Passed<S> passed -> {}
       case SegmentResult.TooHard<S> hard -> {}
-      case SegmentResult.Violated<S>(LinearizabilityViolation found) ->
-          violation = Optional.of(found);
+      case SegmentResult.Violated<S>(LinearizabilityViolation detected) ->
+          violation = Optional.of(detected);
       case SegmentResult.NotChecked<S>(String why) -> uncheckedReason = Optional.of(why);
     }
   }
@@ -258,13 +259,15 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     events = List.of();
   }
 
-  private HistorySegment<S> segment(int length) {
+  private HistorySegment<S> buildSegment(int length) {
     // Indeterminate operations that have taken effect in some start state must be carried over.
-    Set<Long> ambiguous = new HashSet<>();
-    startStates.forEach(start -> ambiguous.addAll(start.linearized()));
-    ambiguous.retainAll(unresolved.indices());
+    Set<Long> linearizedAtStart = new HashSet<>();
+    startStates.forEach(start -> linearizedAtStart.addAll(start.linearized()));
+    linearizedAtStart.retainAll(unresolved.indices());
     Collection<Op> needed =
-        unresolved.indices().isEmpty() ? List.of() : unresolved.relevantTo(calls(), ambiguous);
+        unresolved.indices().isEmpty()
+            ? List.of()
+            : unresolved.relevantTo(callsSinceCut(), linearizedAtStart);
     List<Op> carriedOver = new ArrayList<>(needed);
     carriedOver.addAll(openAtCut);
     carriedOver.sort(Comparator.comparingLong(Op::index));
@@ -272,7 +275,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   /** All calls on the object since the last cut. */
-  private List<Call> calls() {
+  private List<Call> callsSinceCut() {
     List<Call> calls = new ArrayList<>();
     Map<Integer, Op> openByProcess = new HashMap<>();
     openAtCut.forEach(op -> openByProcess.put(op.process(), op));
@@ -284,14 +287,18 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
       Op invocation = openByProcess.remove(op.process());
       if (invocation != null && op.type() == Op.Type.OK) {
         calls.add(
-            new Call(op.f(), invocation.value(), true, op.value()).forModel(model, invocation));
+            new Call(op.f(), invocation.value(), /* known= */ true, op.value())
+                .forModel(model, invocation));
       } else if (invocation != null && op.type() == Op.Type.INFO) {
         openByProcess.put(op.process(), invocation); // An indeterminate call stays open.
       }
     }
     openByProcess
         .values()
-        .forEach(op -> calls.add(new Call(op.f(), op.value(), false, /* result= */ null).forModel(model, op)));
+        .forEach(op ->
+            calls.add(
+                new Call(op.f(), op.value(), /* known= */ false, /* result= */ null)
+                    .forModel(model, op)));
     return calls;
   }
 
@@ -307,14 +314,14 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
       if (op.type() == Op.Type.INVOKE) {
         openByProcess.put(op.process(), op);
       } else {
-        keepIfUnknown(op, openByProcess.remove(op.process()));
+        keepIfIndeterminate(op, openByProcess.remove(op.process()));
       }
     }
     List<Op> rest = new ArrayList<>();
     openAtCut.clear();
     for (Op op : events.subList(length, events.size())) {
       Op invocation = op.type() == Op.Type.INVOKE ? null : openByProcess.remove(op.process());
-      keepIfUnknown(op, invocation);
+      keepIfIndeterminate(op, invocation);
       if (invocation == null) { // The operation began after the cut.
         rest.add(op);
       } else if (op.type() == Op.Type.OK) {
@@ -327,7 +334,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     applied.forEach(unresolved::remove);
   }
 
-  private void keepIfUnknown(Op op, @Nullable Op invocation) {
+  private void keepIfIndeterminate(Op op, @Nullable Op invocation) {
     if (invocation != null && op.type() == Op.Type.INFO) {
       unresolved.add(invocation);
     }

@@ -19,19 +19,20 @@ import minos.model.OneValue;
  *
  * @param hasContradiction whether the calls are non-linearizable, regardless of later events
  * @param observesState whether some call observed the state
- * @param discardable maps an event rank to the calls that no longer matter from that event on
+ * @param discardableAtRank maps an event rank to the calls that no longer matter from that event on
  */
 record SpecializedAlgorithmResult(
     Calls calls,
     boolean hasContradiction,
     boolean observesState,
-    IntFunction<SpecializedAlgorithm.Discardable> discardable) {
+    IntFunction<SpecializedAlgorithm.Discardable> discardableAtRank) {
 
   /** The columns hold a single object. */
   private static final int ONLY_OBJECT = 0;
 
   /** Runs the algorithm; empty if there is none for this object and its operations. */
-  static Optional<SpecializedAlgorithmResult> of(CallsByObject callsByObject, SearchBudget budget) {
+  static Optional<SpecializedAlgorithmResult> compute(
+      CallsByObject callsByObject, SearchBudget budget) {
     return switch (callsByObject.model()) {
       case OneValue register ->
           callsByObject.registerCalls(ONLY_OBJECT).flatMap(SpecializedAlgorithmResult::byZones);
@@ -40,17 +41,18 @@ record SpecializedAlgorithmResult(
         yield ElementwiseSetSearch.of(calls).flatMap(search -> byElements(calls, search, budget));
       }
       default ->
-          SpecializedAlgorithms.of(callsByObject, ONLY_OBJECT).map(SpecializedAlgorithmResult::bySpecialized);
+          SpecializedAlgorithms.of(callsByObject, ONLY_OBJECT)
+              .map(SpecializedAlgorithmResult::bySpecialized);
     };
   }
 
-  private static Optional<SpecializedAlgorithmResult> byZones(RegisterCalls values) {
-    return ZoneCheck.of(values)
+  private static Optional<SpecializedAlgorithmResult> byZones(RegisterCalls registerCalls) {
+    return ZoneCheck.of(registerCalls)
         .map(zones ->
             new SpecializedAlgorithmResult(
-                values.calls(),
+                registerCalls.calls(),
                 zones.contradiction().isPresent(),
-                values.observesState(),
+                registerCalls.observesState(),
                 rank ->
                     new SpecializedAlgorithm.Discardable(
                         zones.discardable(rank), /* resultingState= */ Optional.empty())));
@@ -58,14 +60,14 @@ record SpecializedAlgorithmResult(
 
   private static Optional<SpecializedAlgorithmResult> byElements(
       Calls calls, ElementwiseSetSearch search, SearchBudget budget) {
-    ElementwiseSetSearch.Result answer = search.check(budget);
-    boolean isUndecided = answer.counterexample().isEmpty() && answer.unknownReason().isPresent();
+    ElementwiseSetSearch.Result result = search.check(budget);
+    boolean isUndecided = result.counterexample().isEmpty() && result.unknownReason().isPresent();
     return isUndecided
         ? Optional.empty()
         : Optional.of(
             new SpecializedAlgorithmResult(
                 calls,
-                answer.counterexample().isPresent(),
+                result.counterexample().isPresent(),
                 search.observesState(),
                 rank -> SpecializedAlgorithm.Discardable.NONE));
   }

@@ -28,7 +28,7 @@ final class UnresolvedOperations {
   /** The invocation indices of each value's writers, if the model reports written values. */
   private final Map<Optional<Object>, TreeSet<Long>> byWrittenValue = new HashMap<>();
 
-  private int unindexedCount;
+  private int countWithoutAccess;
 
   UnresolvedOperations(Model<?> model) {
     this.model = model;
@@ -36,7 +36,7 @@ final class UnresolvedOperations {
 
   /** Adds an operation; ignores reads, since they have no effect. */
   void add(Op invocation) {
-    Call call = call(invocation);
+    Call call = toCall(invocation);
     if (model.onlyReads(call)) {
       return;
     }
@@ -44,10 +44,10 @@ final class UnresolvedOperations {
     Optional<Access> access = model.access(call);
     if (access.isPresent()) {
       byWrittenValue
-          .computeIfAbsent(writtenValue(access.get()), none -> new TreeSet<>())
+          .computeIfAbsent(writtenValue(access.get()), any -> new TreeSet<>())
           .add(invocation.index());
     } else {
-      unindexedCount++;
+      countWithoutAccess++;
     }
   }
 
@@ -56,9 +56,9 @@ final class UnresolvedOperations {
     if (invocation == null) {
       return;
     }
-    Optional<Access> access = model.access(call(invocation));
+    Optional<Access> access = model.access(toCall(invocation));
     if (access.isEmpty()) {
-      unindexedCount--;
+      countWithoutAccess--;
       return;
     }
     Optional<Object> writtenValue = writtenValue(access.get());
@@ -89,13 +89,13 @@ final class UnresolvedOperations {
       return List.of();
     }
     List<Call> all = new ArrayList<>(calls);
-    required.forEach(index -> all.add(call(invocationAt(index))));
-    if (unindexedCount > 0 || all.stream().anyMatch(call -> model.access(call).isEmpty())) {
+    required.forEach(index -> all.add(toCall(invocationAt(index))));
+    if (countWithoutAccess > 0 || all.stream().anyMatch(call -> model.access(call).isEmpty())) {
       return invocations.values();
     }
     // A needed writer may itself expect a value, as a compare-and-set does, so follow the chain.
     Deque<Optional<Object>> pendingValues = new ArrayDeque<>();
-    all.forEach(call -> addReadValue(call, pendingValues));
+    all.forEach(call -> addExpectedValue(call, pendingValues));
     TreeSet<Long> needed = new TreeSet<>(required);
     Set<Optional<Object>> visited = new HashSet<>();
     while (!pendingValues.isEmpty()) {
@@ -103,14 +103,14 @@ final class UnresolvedOperations {
       if (visited.add(value)) {
         for (long index : byWrittenValue.getOrDefault(value, new TreeSet<>())) {
           needed.add(index);
-          addReadValue(call(invocationAt(index)), pendingValues);
+          addExpectedValue(toCall(invocationAt(index)), pendingValues);
         }
       }
     }
     return needed.stream().map(this::invocationAt).toList();
   }
 
-  private void addReadValue(Call call, Deque<Optional<Object>> pendingValues) {
+  private void addExpectedValue(Call call, Deque<Optional<Object>> pendingValues) {
     model
         .access(call)
         .filter(Access::finds)
@@ -125,7 +125,8 @@ final class UnresolvedOperations {
     return invocation;
   }
 
-  private Call call(Op invocation) {
-    return new Call(invocation.f(), invocation.value(), false, /* result= */ null).forModel(model, invocation);
+  private Call toCall(Op invocation) {
+    return new Call(invocation.f(), invocation.value(), /* known= */ false, /* result= */ null)
+        .forModel(model, invocation);
   }
 }

@@ -28,14 +28,14 @@ public sealed interface Certificate {
    * An operation read a value that no operation had written by then.
    *
    * @param value the value or element read; null is nil
-   * @param puts the likely source, if any: a failed write, a later write, or a write of a similar value, such as
-   *     "1" for 1
+   * @param writes the likely source, if any: a failed write, a later write, or a write of a similar
+   *     value, such as "1" for 1
    */
-  record Unfounded(Operation finder, @Nullable Object value, List<Operation> puts)
+  record UnwrittenValue(Operation reader, @Nullable Object value, List<Operation> writes)
       implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(puts, finder);
+      return concat(writes, reader);
     }
   }
 
@@ -43,13 +43,14 @@ public sealed interface Certificate {
    * An operation read a value that had definitely been overwritten.
    *
    * @param sources all possible writers of the value; empty for the initial value
-   * @param since a write or read of another value, after all sources and before the stale read
+   * @param intervening a write or read of another value, after all sources and before the stale
+   *     read
    */
   record Overwritten(
-      Operation finder,
+      Operation reader,
       @Nullable Object value,
       List<Operation> sources,
-      Operation since,
+      Operation intervening,
       Evidence evidence)
       implements Certificate {
     /** What proves that the value had been replaced. */
@@ -68,7 +69,7 @@ public sealed interface Certificate {
 
     @Override
     public List<Operation> operations() {
-      return joined(sources, since, finder);
+      return concat(sources, intervening, reader);
     }
 
     /**
@@ -78,9 +79,9 @@ public sealed interface Certificate {
      * @param history all operations on the object; their completions name the node that answered
      */
     Overwritten markedIfLost(List<Operation> history) {
-      long writeCompletion = since.completion().map(Op::index).orElse(Long.MAX_VALUE);
-      long readCompletion = finder.completion().map(Op::index).orElse(Long.MAX_VALUE);
-      boolean isConfirmed = false;
+      long writeCompletion = intervening.completion().map(Op::index).orElse(Long.MAX_VALUE);
+      long readCompletion = reader.completion().map(Op::index).orElse(Long.MAX_VALUE);
+      boolean hasLaterRead = false;
       // Whether each node's last read is stale; null if it served no read after the write.
       Map<Object, @Nullable Boolean> isStaleByNode = new HashMap<>();
       for (Operation operation : history) {
@@ -88,11 +89,11 @@ public sealed interface Certificate {
         if (node == null || !operation.isOk()) {
           continue;
         }
-        boolean isRead = operation.f().equals(finder.f());
+        boolean isRead = operation.f().equals(reader.f());
         if (isRead && operation.invocation().index() > writeCompletion) {
           isStaleByNode.put(
               node, Objects.equals(operation.completion().orElseThrow().value(), value));
-          isConfirmed |= operation.invocation().index() > readCompletion;
+          hasLaterRead |= operation.invocation().index() > readCompletion;
         } else {
           isStaleByNode.putIfAbsent(node, null);
         }
@@ -103,8 +104,10 @@ public sealed interface Certificate {
       // If only the leader answers, the node that accepted the write may never answer again.
       // So a read after the stale one is accepted in place of a read from every node.
       boolean isLost =
-          evidence != Evidence.READ && allLastReadsAreStale && (everyNodeWasRead || isConfirmed);
-      return isLost ? new Overwritten(finder, value, sources, since, Evidence.LOST_WRITE) : this;
+          evidence != Evidence.READ && allLastReadsAreStale && (everyNodeWasRead || hasLaterRead);
+      return isLost
+          ? new Overwritten(reader, value, sources, intervening, Evidence.LOST_WRITE)
+          : this;
     }
   }
 
@@ -112,19 +115,20 @@ public sealed interface Certificate {
    * A value reappeared: it was read, replaced, and read again, but written only once.
    *
    * @param source the only possible writer; empty for the initial value
-   * @param seen a read of the value before {@code intervening} began, or {@code intervening} itself
-   * @param since a write or read of another value before the stale read began
+   * @param earlierRead a read of the value before {@code intervening} began, or {@code intervening}
+   *     itself
+   * @param intervening a write or read of another value before the stale read began
    */
-  record CameBack(
-      Operation finder,
+  record Reappeared(
+      Operation reader,
       @Nullable Object value,
       List<Operation> source,
-      Operation seen,
-      Operation since)
+      Operation earlierRead,
+      Operation intervening)
       implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(source, seen, since, finder).stream().distinct().toList();
+      return concat(source, earlierRead, intervening, reader).stream().distinct().toList();
     }
   }
 
@@ -132,12 +136,13 @@ public sealed interface Certificate {
    * Two reads found different values, although each value had been written before the other read
    * began.
    *
-   * @param puts all operations that may have written either value
+   * @param writes all operations that may have written either value
    */
-  record Disagreement(Operation one, Operation other, List<Operation> puts) implements Certificate {
+  record Disagreement(Operation one, Operation other, List<Operation> writes)
+      implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(puts, one, other);
+      return concat(writes, one, other);
     }
   }
 
@@ -145,23 +150,23 @@ public sealed interface Certificate {
    * A value was removed more often than it was added.
    *
    * @param sources all operations that may have added it
-   * @param receivers operations that certainly removed it
+   * @param removals operations that certainly removed it
    */
-  record TakenTwice(@Nullable Object value, List<Operation> sources, List<Operation> receivers)
+  record RemovedTooOften(@Nullable Object value, List<Operation> sources, List<Operation> removals)
       implements Certificate {
     /** The removal that is one too many. */
-    Operation last() {
-      return receivers.getLast();
+    Operation excessRemoval() {
+      return removals.getLast();
     }
 
     /** How often the value had been added. */
     int timesAdded() {
-      return receivers.size() - 1;
+      return removals.size() - 1;
     }
 
     @Override
     public List<Operation> operations() {
-      return joined(sources, receivers.toArray(Operation[]::new));
+      return concat(sources, removals.toArray(Operation[]::new));
     }
   }
 
@@ -170,34 +175,36 @@ public sealed interface Certificate {
    *
    * @param enqueue the value's enqueue
    * @param dequeue the value's dequeue
-   * @param ahead earlier enqueues whose values had no known dequeue when {@code dequeue} returned
-   * @param open dequeues that may have removed some, but not all, of the earlier values
-   * @param later the eventual dequeue of the overtaken value, if known
+   * @param earlierEnqueues earlier enqueues whose values had no known dequeue when {@code dequeue}
+   *     returned
+   * @param openDequeues dequeues that may have removed some, but not all, of the earlier values
+   * @param eventualDequeue the eventual dequeue of the overtaken value, if known
    */
   record Overtaken(
       Operation enqueue,
       Operation dequeue,
-      List<Operation> ahead,
-      List<Operation> open,
-      Optional<Operation> later)
+      List<Operation> earlierEnqueues,
+      List<Operation> openDequeues,
+      Optional<Operation> eventualDequeue)
       implements Certificate {
     @Override
     public List<Operation> operations() {
-      List<Operation> others = new ArrayList<>(joined(ahead, open.toArray(Operation[]::new)));
-      later.ifPresent(others::add);
-      return joined(others, enqueue, dequeue);
+      List<Operation> involved =
+          new ArrayList<>(concat(earlierEnqueues, openDequeues.toArray(Operation[]::new)));
+      eventualDequeue.ifPresent(involved::add);
+      return concat(involved, enqueue, dequeue);
     }
   }
 
   /**
    * A dequeue or pop found the object empty, although it was non-empty throughout that operation.
    *
-   * @param inside the operations that added or removed the values present
+   * @param addsAndRemovals the operations that added or removed the values present
    */
-  record NeverEmpty(Operation dequeue, List<Operation> inside) implements Certificate {
+  record NeverEmpty(Operation dequeue, List<Operation> addsAndRemovals) implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(inside, dequeue);
+      return concat(addsAndRemovals, dequeue);
     }
   }
 
@@ -212,19 +219,19 @@ public sealed interface Certificate {
   record PoppedFromBelow(List<Operation> pushes, List<Operation> pops) implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(pushes, pops.toArray(Operation[]::new));
+      return concat(pushes, pops.toArray(Operation[]::new));
     }
   }
 
   /**
    * A priority queue returned a value although it held a smaller value throughout the dequeue.
    *
-   * @param inside the enqueues and dequeues of the smaller values
+   * @param addsAndRemovals the enqueues and dequeues of the smaller values
    */
-  record NotSmallest(Operation dequeue, List<Operation> inside) implements Certificate {
+  record NotSmallest(Operation dequeue, List<Operation> addsAndRemovals) implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(inside, dequeue);
+      return concat(addsAndRemovals, dequeue);
     }
   }
 
@@ -237,7 +244,7 @@ public sealed interface Certificate {
   }
 
   /** A fencing token is not greater than an earlier one. */
-  record TokenFell(Operation earlier, Operation later) implements Certificate {
+  record TokenDidNotIncrease(Operation earlier, Operation later) implements Certificate {
     @Override
     public List<Operation> operations() {
       return List.of(earlier, later);
@@ -252,15 +259,16 @@ public sealed interface Certificate {
   record Lost(Operation add, Operation read) implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(List.of(add), read);
+      return concat(List.of(add), read);
     }
   }
 
   /** Two reads of a grow-only set or list each lack an element that the other found. */
-  record Apart(Operation one, Operation other, List<Operation> puts) implements Certificate {
+  record IncompatibleReads(Operation one, Operation other, List<Operation> writes)
+      implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(puts, one, other);
+      return concat(writes, one, other);
     }
   }
 
@@ -268,7 +276,7 @@ public sealed interface Certificate {
   record Shrunk(Operation earlier, Operation later) implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(List.of(earlier), later);
+      return concat(List.of(earlier), later);
     }
   }
 
@@ -278,31 +286,32 @@ public sealed interface Certificate {
   record Misordered(Operation first, Operation second, Operation read) implements Certificate {
     @Override
     public List<Operation> operations() {
-      return joined(List.of(first), second, read);
+      return concat(List.of(first), second, read);
     }
   }
 
   /**
    * A counter read is outside the bounds that the additions allow.
    *
-   * @param since an earlier read from which the additions are counted; empty to count from the initial value
-   * @param count the violated lower or upper bound on the number of additions; -1 if no number of
+   * @param baseline an earlier read from which the additions are counted; empty to count from the
+   *     initial value
+   * @param bound the violated lower or upper bound on the number of additions; -1 if no number of
    *     additions gives the result
-   * @param isTooMany whether the read is too high rather than too low
+   * @param isTooHigh whether the read is too high rather than too low
    * @param additions some of the additions
    */
   record Miscounted(
       Operation read,
-      Optional<Operation> since,
-      long count,
-      boolean isTooMany,
+      Optional<Operation> baseline,
+      long bound,
+      boolean isTooHigh,
       List<Operation> additions)
       implements Certificate {
     @Override
     public List<Operation> operations() {
       List<Operation> others = new ArrayList<>(additions);
-      since.ifPresent(others::add);
-      return joined(others, read);
+      baseline.ifPresent(others::add);
+      return concat(others, read);
     }
   }
 
@@ -311,35 +320,38 @@ public sealed interface Certificate {
    *
    * @param refused the non-linearizable operation; operations still open at its return may or may
    *     not have happened
-   * @param possible the object's possible states at that point
-   * @param moreIsPossible whether that list is incomplete; the operation is illegal in the unlisted
-   *     states too
+   * @param possibleStates the object's possible states at that point
+   * @param hasUnlistedStates whether that list is incomplete; the operation is illegal in the
+   *     unlisted states too
    */
   record NoOrder(
-      List<Operation> operations, Operation refused, List<String> possible, boolean moreIsPossible)
+      List<Operation> operations,
+      Operation refused,
+      List<String> possibleStates,
+      boolean hasUnlistedStates)
       implements Certificate {
 
     /** Whether the object was certainly in one of the named states. */
     boolean listsAllStates() {
-      return !possible.isEmpty() && !moreIsPossible;
+      return !possibleStates.isEmpty() && !hasUnlistedStates;
     }
   }
 
   /**
    * A contradiction described only in prose, such as a cycle of transactions.
    *
-   * @param evidence the explaining sentence
+   * @param explanation the explaining sentence
    * @param isTitled whether to prefix the sentence with the rule's name
    */
-  record Told(String rule, List<Operation> operations, Reason evidence, boolean isTitled)
+  record InProse(String rule, List<Operation> operations, Reason explanation, boolean isTitled)
       implements Certificate {
     /** Creates a certificate from a whole sentence. */
-    public Told(String rule, List<Operation> operations, String sentence) {
-      this(rule, operations, Reason.of(sentence), false);
+    public InProse(String rule, List<Operation> operations, String sentence) {
+      this(rule, operations, Reason.of(sentence), /* isTitled= */ false);
     }
   }
 
-  private static List<Operation> joined(List<Operation> some, Operation... more) {
+  private static List<Operation> concat(List<Operation> some, Operation... more) {
     List<Operation> all = new ArrayList<>(some);
     all.addAll(List.of(more));
     return all;

@@ -22,24 +22,25 @@ public record CertificateCheck(Model<?> model, List<Operation> history) {
     }
     OperationEffects effects = new OperationEffects(model);
     return switch (certificate) {
-      case Certificate.Unfounded it -> new ValueCertificateCheck(effects, history).check(it);
+      case Certificate.UnwrittenValue it -> new ValueCertificateCheck(effects, history).check(it);
       case Certificate.Overwritten it -> new ValueCertificateCheck(effects, history).check(it);
-      case Certificate.CameBack it -> new ValueCertificateCheck(effects, history).check(it);
+      case Certificate.Reappeared it -> new ValueCertificateCheck(effects, history).check(it);
       case Certificate.Disagreement it -> new ValueCertificateCheck(effects, history).check(it);
-      case Certificate.TakenTwice it -> new ValueCertificateCheck(effects, history).check(it);
+      case Certificate.RemovedTooOften it -> new ValueCertificateCheck(effects, history).check(it);
       case Certificate.Overtaken it -> new QueueCertificateCheck(effects, history).check(it);
       case Certificate.NeverEmpty it -> new QueueCertificateCheck(effects, history).check(it);
       case Certificate.PoppedFromBelow it -> new QueueCertificateCheck(effects, history).check(it);
       case Certificate.NotSmallest it -> new QueueCertificateCheck(effects, history).check(it);
       case Certificate.HeldTwice it -> new LockCertificateCheck(model, history).check(it);
-      case Certificate.TokenFell it -> new LockCertificateCheck(model, history).check(it);
+      case Certificate.TokenDidNotIncrease it -> new LockCertificateCheck(model, history).check(it);
       case Certificate.Lost it -> new CollectionCertificateCheck(effects, history).check(it);
-      case Certificate.Apart it -> new CollectionCertificateCheck(effects, history).check(it);
+      case Certificate.IncompatibleReads it ->
+          new CollectionCertificateCheck(effects, history).check(it);
       case Certificate.Shrunk it -> new CollectionCertificateCheck(effects, history).check(it);
       case Certificate.Misordered it -> new CollectionCertificateCheck(effects, history).check(it);
       case Certificate.Miscounted it -> new CounterCertificateCheck(model, history).check(it);
       case Certificate.NoOrder it -> new NoOrderCertificateCheck(model, history).check(it);
-      case Certificate.Told it -> Optional.of("The explanation is not about a single object.");
+      case Certificate.InProse it -> Optional.of("The explanation is not about a single object.");
     };
   }
 

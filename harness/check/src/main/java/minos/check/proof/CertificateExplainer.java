@@ -20,32 +20,32 @@ final class CertificateExplainer {
 
   private CertificateExplainer() {}
 
-  static List<Reason> of(Certificate certificate) {
+  static List<Reason> explain(Certificate certificate) {
     return switch (certificate) {
-      case Certificate.Unfounded it -> unwrittenValue(it);
+      case Certificate.UnwrittenValue it -> unwrittenValue(it);
       case Certificate.Overwritten it -> overwritten(it);
-      case Certificate.CameBack it -> cameBack(it);
+      case Certificate.Reappeared it -> reappeared(it);
       case Certificate.Disagreement it -> disagreement(it);
-      case Certificate.TakenTwice it -> takenTwice(it);
+      case Certificate.RemovedTooOften it -> removedTooOften(it);
       case Certificate.Overtaken it -> overtaken(it);
       case Certificate.NeverEmpty it -> neverEmpty(it);
       case Certificate.PoppedFromBelow it -> poppedFromBelow(it);
       case Certificate.NotSmallest it -> notSmallest(it);
       case Certificate.HeldTwice it -> heldTwice(it);
-      case Certificate.TokenFell it -> tokenFell(it);
+      case Certificate.TokenDidNotIncrease it -> tokenDidNotIncrease(it);
       case Certificate.Lost it -> lost(it);
-      case Certificate.Apart it -> incompatibleReads(it);
+      case Certificate.IncompatibleReads it -> incompatibleReads(it);
       case Certificate.Shrunk it -> shrunk(it);
       case Certificate.Misordered it -> misordered(it);
       case Certificate.Miscounted it -> miscounted(it);
       case Certificate.NoOrder it -> noOrder(it);
-      case Certificate.Told it -> List.of(ViolationExplainer.sentence(it));
+      case Certificate.InProse it -> List.of(ViolationExplainer.sentence(it));
     };
   }
 
-  private static List<Reason> unwrittenValue(Certificate.Unfounded certificate) {
-    List<Reason> lines = new ArrayList<>(List.of(describe(certificate.finder())));
-    certificate.puts().forEach(put -> lines.add(describe(put)));
+  private static List<Reason> unwrittenValue(Certificate.UnwrittenValue certificate) {
+    List<Reason> lines = new ArrayList<>(List.of(describe(certificate.reader())));
+    certificate.writes().forEach(write -> lines.add(describe(write)));
     lines.add(
         Reason.of(
                 "No operation, not even one of unknown outcome, had %s %s by then, and the object"
@@ -55,7 +55,7 @@ final class CertificateExplainer {
   }
 
   private static List<Reason> overwritten(Certificate.Overwritten certificate) {
-    String noun = certificate.finder().f();
+    String readName = certificate.reader().f();
     Reason origin =
         certificate.sources().isEmpty()
             ? Reason.of("The object began with %s, and no operation restored it.")
@@ -70,23 +70,23 @@ final class CertificateExplainer {
         origin,
         Reason.of(replacedFormat)
             .formatted(
-                phrase(certificate.since()),
+                phrase(certificate.intervening()),
                 value(certificate.value()),
-                at(completedAt(certificate.since()))),
+                at(completedAt(certificate.intervening()))),
         Reason.of("The %s began only at %s. It must find that value or a newer one, but found %s.")
-            .formatted(noun, at(invokedAt(certificate.finder())), value(certificate.value())));
+            .formatted(readName, at(invokedAt(certificate.reader())), value(certificate.value())));
   }
 
-  private static List<Reason> cameBack(Certificate.CameBack certificate) {
+  private static List<Reason> reappeared(Certificate.Reappeared certificate) {
     List<Reason> lines = new ArrayList<>();
     lines.add(
         Reason.of("%s, so by %s somebody had written %s.")
             .formatted(
-                capitalize(phrase(certificate.seen())),
-                at(completedAt(certificate.seen())),
+                capitalize(phrase(certificate.earlierRead())),
+                at(completedAt(certificate.earlierRead())),
                 value(certificate.value())));
-    if (!certificate.seen().equals(certificate.since())) {
-      lines.add(Reason.of("Then ", phrase(certificate.since()), "."));
+    if (!certificate.earlierRead().equals(certificate.intervening())) {
+      lines.add(Reason.of("Then ", phrase(certificate.intervening()), "."));
     }
     lines.add(
         Reason.of(
@@ -94,9 +94,9 @@ final class CertificateExplainer {
                     + " %s, found it: %s. Nothing can have written it again.")
             .formatted(
                 value(certificate.value()),
-                at(completedAt(certificate.since())),
-                at(invokedAt(certificate.finder())),
-                phrase(certificate.finder())));
+                at(completedAt(certificate.intervening())),
+                at(invokedAt(certificate.reader())),
+                phrase(certificate.reader())));
     return lines;
   }
 
@@ -108,12 +108,12 @@ final class CertificateExplainer {
             "Whichever read came first, nobody can have written the other value in between."));
   }
 
-  private static List<Reason> takenTwice(Certificate.TakenTwice certificate) {
-    boolean isAboutLock = certificate.receivers().getLast().f().equals("acquire");
+  private static List<Reason> removedTooOften(Certificate.RemovedTooOften certificate) {
+    boolean isAboutLock = certificate.removals().getLast().f().equals("acquire");
     if (isAboutLock) {
       return List.of(
           Reason.of("The lock was acquired %d times: %s.")
-              .formatted(certificate.receivers().size(), list(certificate.receivers())),
+              .formatted(certificate.removals().size(), list(certificate.removals())),
           certificate.sources().isEmpty()
               ? Reason.of("Nobody ever released it.")
               : Reason.of("It was released less often in between: %s.")
@@ -125,30 +125,34 @@ final class CertificateExplainer {
         Reason.of("%s was there %s%s.")
             .formatted(value(certificate.value()), times(certificate.timesAdded()), sources),
         Reason.of("But %d operations took it: %s.")
-            .formatted(certificate.receivers().size(), list(certificate.receivers())));
+            .formatted(certificate.removals().size(), list(certificate.removals())));
   }
 
   private static List<Reason> overtaken(Certificate.Overtaken certificate) {
-    Reason ahead;
-    if (certificate.later().isPresent()) {
-      ahead =
+    Reason fateOfValuesAhead;
+    if (certificate.eventualDequeue().isPresent()) {
+      fateOfValuesAhead =
           Reason.of(
               "the value ahead was still in the queue, and came out only when ",
-              phrase(certificate.later().get()));
-    } else if (certificate.open().isEmpty()) {
-      ahead = Reason.of("nobody had dequeued the value ahead");
+              phrase(certificate.eventualDequeue().get()));
+    } else if (certificate.openDequeues().isEmpty()) {
+      fateOfValuesAhead = Reason.of("nobody had dequeued the value ahead");
     } else {
-      ahead =
+      fateOfValuesAhead =
           Reason.of("at most %d of the %d values ahead can have been dequeued: %s")
               .formatted(
-                  certificate.open().size(), certificate.ahead().size(), list(certificate.open()));
+                  certificate.openDequeues().size(),
+                  certificate.earlierEnqueues().size(),
+                  list(certificate.openDequeues()));
     }
     return List.of(
         Reason.of("Acknowledged first: %s. Only then did another enqueue begin: %s.")
-            .formatted(list(certificate.ahead()), phrase(certificate.enqueue())),
+            .formatted(list(certificate.earlierEnqueues()), phrase(certificate.enqueue())),
         Reason.of("But %s. By then, at %s, %s.")
             .formatted(
-                phrase(certificate.dequeue()), at(completedAt(certificate.dequeue())), ahead));
+                phrase(certificate.dequeue()),
+                at(completedAt(certificate.dequeue())),
+                fateOfValuesAhead));
   }
 
   private static List<Reason> neverEmpty(Certificate.NeverEmpty certificate) {
@@ -163,7 +167,7 @@ final class CertificateExplainer {
         Reason.of(
                 "But it always held some value that had been put in before and was taken out later"
                     + " or never: %s.")
-            .formatted(list(certificate.inside())));
+            .formatted(list(certificate.addsAndRemovals())));
   }
 
   private static List<Reason> poppedFromBelow(Certificate.PoppedFromBelow certificate) {
@@ -180,7 +184,7 @@ final class CertificateExplainer {
 
   private static List<Reason> notSmallest(Certificate.NotSmallest certificate) {
     List<Reason> lines = new ArrayList<>();
-    certificate.inside().forEach(operation -> lines.add(describe(operation)));
+    certificate.addsAndRemovals().forEach(operation -> lines.add(describe(operation)));
     lines.add(describe(certificate.dequeue()));
     lines.add(Reason.of("A smaller value was in the queue at every moment of that dequeue."));
     return lines;
@@ -193,7 +197,7 @@ final class CertificateExplainer {
         Reason.of("Whichever came first, nobody can have released the lock before the other."));
   }
 
-  private static List<Reason> tokenFell(Certificate.TokenFell certificate) {
+  private static List<Reason> tokenDidNotIncrease(Certificate.TokenDidNotIncrease certificate) {
     return precedes(certificate.earlier(), certificate.later())
         ? List.of(
             describeAcknowledged(certificate.earlier()),
@@ -229,7 +233,7 @@ final class CertificateExplainer {
                 value(certificate.read().result())));
   }
 
-  private static List<Reason> incompatibleReads(Certificate.Apart certificate) {
+  private static List<Reason> incompatibleReads(Certificate.IncompatibleReads certificate) {
     return List.of(
         describe(certificate.one()),
         describe(certificate.other()),
@@ -259,23 +263,23 @@ final class CertificateExplainer {
 
   private static List<Reason> miscounted(Certificate.Miscounted certificate) {
     List<Reason> lines = new ArrayList<>();
-    certificate.since().map(CertificateExplainer::describe).ifPresent(lines::add);
+    certificate.baseline().map(CertificateExplainer::describe).ifPresent(lines::add);
     lines.add(describe(certificate.read()));
-    String since = certificate.since().isPresent() ? " since that read" : "";
-    boolean isUnreachableCount = certificate.count() < 0;
+    String sinceBaseline = certificate.baseline().isPresent() ? " since that read" : "";
+    boolean isUnreachableCount = certificate.bound() < 0;
     if (isUnreachableCount) {
       lines.add(Reason.of("No number of additions gives that count."));
-    } else if (certificate.isTooMany()) {
+    } else if (certificate.isTooHigh()) {
       lines.add(
           Reason.of("But only %d additions had begun by then%s, so the count cannot be higher.")
-              .formatted(certificate.count(), since));
-    } else if (certificate.since().isPresent()) {
+              .formatted(certificate.bound(), sinceBaseline));
+    } else if (certificate.baseline().isPresent()) {
       lines.add(
           Reason.of("The second read began after the first returned, so it must not find less."));
     } else {
       lines.add(
           Reason.of("But at least %d additions were acknowledged before it began.")
-              .formatted(certificate.count()));
+              .formatted(certificate.bound()));
     }
     return lines;
   }

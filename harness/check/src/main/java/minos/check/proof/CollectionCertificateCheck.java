@@ -12,15 +12,18 @@ import minos.model.GrowOnlySet;
 import minos.model.ListAppend;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies certificates about sets and lists. Each check returns why the certificate is wrong, or empty. */
+/**
+ * Verifies certificates about sets and lists. Each check returns why the certificate is wrong, or
+ * empty.
+ */
 record CollectionCertificateCheck(OperationEffects effects, List<Operation> history) {
 
   Optional<String> check(Certificate.Lost certificate) {
     return errorUnless(
-        (isRead(certificate.read()) || effects.model() instanceof Elements)
+        (isReadOfAllElements(certificate.read()) || effects.model() instanceof Elements)
             && isAdd(certificate.add())
             && RealTimeOrder.precedes(certificate.add(), certificate.read())
-            && effects.observedAbsent(certificate.read(), value(certificate.add()))
+            && effects.observedAbsent(certificate.read(), addedValue(certificate.add()))
             && history.stream().noneMatch(operation -> mayRemoveBetween(operation, certificate)),
         "The read found the element, or the element may have been removed.");
   }
@@ -30,15 +33,15 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
     return operation.f().equals("remove")
         && !operation.isFailed()
         && !operation.equals(certificate.read())
-        && value(certificate.add()).equals(operation.invocation().value())
+        && addedValue(certificate.add()).equals(operation.invocation().value())
         && RealTimeOrder.invokedAt(operation) < RealTimeOrder.completedAt(certificate.read())
         && !RealTimeOrder.precedes(operation, certificate.add());
   }
 
-  Optional<String> check(Certificate.Apart certificate) {
+  Optional<String> check(Certificate.IncompatibleReads certificate) {
     return errorUnless(
-        isRead(certificate.one())
-            && isRead(certificate.other())
+        isReadOfAllElements(certificate.one())
+            && isReadOfAllElements(certificate.other())
             && !includes(certificate.one(), certificate.other())
             && !includes(certificate.other(), certificate.one()),
         "One of the reads found everything that the other one found.");
@@ -46,35 +49,36 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
 
   Optional<String> check(Certificate.Shrunk certificate) {
     return errorUnless(
-        isRead(certificate.earlier())
-            && isRead(certificate.later())
+        isReadOfAllElements(certificate.earlier())
+            && isReadOfAllElements(certificate.later())
             && RealTimeOrder.precedes(certificate.earlier(), certificate.later())
             && !includes(certificate.later(), certificate.earlier()),
         "The later read found everything that the earlier one found.");
   }
 
   Optional<String> check(Certificate.Misordered certificate) {
-    Object first = value(certificate.first());
-    Object second = value(certificate.second());
+    Object first = addedValue(certificate.first());
+    Object second = addedValue(certificate.second());
     boolean readShowsMisorder =
-        isRead(certificate.read())
+        isReadOfAllElements(certificate.read())
             && isAdd(certificate.first())
             && isAdd(certificate.second())
             && OperationEffects.resultList(certificate.read()).contains(second)
-            && isMissingBefore(certificate.read(), first, second);
+            && isMissingOrLate(certificate.read(), first, second);
     boolean addsAreOrdered =
         history.stream()
             .filter(operation -> effects.mayHaveAdded(operation, second))
-            .allMatch(put -> RealTimeOrder.precedes(certificate.first(), put));
+            .allMatch(add -> RealTimeOrder.precedes(certificate.first(), add));
     return errorUnless(
         readShowsMisorder && addsAreOrdered, "The read may have the elements in the right order.");
   }
 
   /** Whether the read lacks {@code first} or, in a list, has it after {@code second}. */
-  private boolean isMissingBefore(Operation read, @Nullable Object first, Object second) {
-    List<?> found = OperationEffects.resultList(read);
-    return !found.contains(first)
-        || (effects.model() instanceof ListAppend && found.indexOf(second) < found.indexOf(first));
+  private boolean isMissingOrLate(Operation read, @Nullable Object first, Object second) {
+    List<?> readElements = OperationEffects.resultList(read);
+    return !readElements.contains(first)
+        || (effects.model() instanceof ListAppend
+            && readElements.indexOf(second) < readElements.indexOf(first));
   }
 
   /** Whether the smaller read is a subset of the larger read (for lists, a prefix). */
@@ -86,7 +90,7 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
         : new HashSet<>(larger).containsAll(smaller);
   }
 
-  private boolean isRead(Operation operation) {
+  private boolean isReadOfAllElements(Operation operation) {
     return operation.f().equals("read")
         && operation.isOk()
         && operation.result() instanceof List<?>
@@ -94,11 +98,11 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
   }
 
   private boolean isAdd(Operation operation) {
-    return effects.mayHaveAdded(operation, value(operation));
+    return effects.mayHaveAdded(operation, addedValue(operation));
   }
 
   /** The element that an operation adds. */
-  static Object value(Operation operation) {
+  static Object addedValue(Operation operation) {
     return Objects.requireNonNull(operation.invocation().value());
   }
 }

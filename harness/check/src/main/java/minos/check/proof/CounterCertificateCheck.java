@@ -11,35 +11,38 @@ import minos.history.Operation;
 import minos.model.Counter;
 import minos.model.Model;
 
-/** Verifies certificates about counters that only increase, or only decrease. Returns why a certificate is wrong, or empty. */
+/**
+ * Verifies certificates about counters that only increase, or only decrease. Returns why a
+ * certificate is wrong, or empty.
+ */
 record CounterCertificateCheck(Model<?> model, List<Operation> history) {
 
   Optional<String> check(Certificate.Miscounted certificate) {
     if (!(model instanceof Counter counter) || (hasIncrements() && hasDecrements())) {
       return Optional.of("The counter both increases and decreases.");
     }
-    OptionalLong count = count(certificate.read());
-    OptionalLong base =
-        certificate.since().isPresent()
-            ? count(certificate.since().get())
+    OptionalLong count = countReadBy(certificate.read());
+    OptionalLong baselineCount =
+        certificate.baseline().isPresent()
+            ? countReadBy(certificate.baseline().get())
             : OptionalLong.of(counter.initialCount());
-    if (count.isEmpty() || base.isEmpty()) {
+    if (count.isEmpty() || baselineCount.isEmpty()) {
       return Optional.of("The read found no count.");
     }
-    if (certificate.since().isPresent()
-        && !certificate.isTooMany()
-        && !precedes(certificate.since().get(), certificate.read())) {
+    if (certificate.baseline().isPresent()
+        && !certificate.isTooHigh()
+        && !precedes(certificate.baseline().get(), certificate.read())) {
       return Optional.of("The reads may have happened the other way round.");
     }
     // The sign turns a decreasing counter into an increasing one.
     long sign = hasDecrements() ? -1 : 1;
-    long observedChange = sign * Math.subtractExact(count.getAsLong(), base.getAsLong());
+    long observedChange = sign * Math.subtractExact(count.getAsLong(), baselineCount.getAsLong());
     boolean isImpossible;
-    if (certificate.isTooMany()) {
+    if (certificate.isTooHigh()) {
       long maxChange = sign * sum(possibleAdditions(certificate));
-      boolean isBelowInitialCount = certificate.since().isEmpty() && observedChange < 0;
+      boolean isBelowInitialCount = certificate.baseline().isEmpty() && observedChange < 0;
       isImpossible =
-          observedChange > maxChange || isBelowInitialCount || isNotMultiple(observedChange);
+          observedChange > maxChange || isBelowInitialCount || isNotMultipleOfDelta(observedChange);
     } else {
       long minChange = sign * sum(certainAdditions(certificate));
       isImpossible = observedChange < minChange;
@@ -50,17 +53,19 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
   private Stream<Operation> certainAdditions(Certificate.Miscounted certificate) {
     return additions()
         .filter(add -> precedes(add, certificate.read()))
-        .filter(add -> certificate.since().map(since -> precedes(since, add)).orElse(true));
+        .filter(
+            add -> certificate.baseline().map(baseline -> precedes(baseline, add)).orElse(true));
   }
 
   private Stream<Operation> possibleAdditions(Certificate.Miscounted certificate) {
     return additions()
         .filter(add -> RealTimeOrder.invokedAt(add) < RealTimeOrder.completedAt(certificate.read()))
-        .filter(add -> certificate.since().map(since -> !precedes(add, since)).orElse(true));
+        .filter(
+            add -> certificate.baseline().map(baseline -> !precedes(add, baseline)).orElse(true));
   }
 
   /** Whether all additions have the same delta, and {@code difference % delta != 0}. */
-  private boolean isNotMultiple(long difference) {
+  private boolean isNotMultipleOfDelta(long difference) {
     List<Long> deltas = additions().map(CounterCertificateCheck::delta).distinct().toList();
     return deltas.size() == 1 && deltas.getFirst() != 0 && difference % deltas.getFirst() != 0;
   }
@@ -86,7 +91,7 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
     return Counter.added(operation.f(), operation.invocation().value()).orElse(0L);
   }
 
-  private static OptionalLong count(Operation read) {
+  private static OptionalLong countReadBy(Operation read) {
     return read.f().equals("read") && read.isOk() && read.result() instanceof Long count
         ? OptionalLong.of(count)
         : OptionalLong.empty();

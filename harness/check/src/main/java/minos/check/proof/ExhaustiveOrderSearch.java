@@ -12,7 +12,7 @@ import minos.model.Model;
 
 /** Tries all orders of a few operations that real time allows (Wing and Gong 1993). */
 final class ExhaustiveOrderSearch<S> {
-  private static final int DEPTH_MAX = 1_000;
+  private static final int OPERATIONS_MAX = 1_000;
   private static final int PREFIXES_MAX = 3;
 
   private final Model<S> model;
@@ -48,7 +48,7 @@ final class ExhaustiveOrderSearch<S> {
       Optional<Boolean> hasLegalOrder, int configurations, List<List<Step>> longestPrefixes) {}
 
   private ExhaustiveOrderSearch(
-      Model<S> model, List<Operation> operations, long until, long maxConfigurations) {
+      Model<S> model, List<Operation> operations, long violationIndex, long maxConfigurations) {
     this.model = model;
     this.operations = operations;
     this.maxConfigurations = maxConfigurations;
@@ -56,8 +56,8 @@ final class ExhaustiveOrderSearch<S> {
     isCounted = new boolean[operations.size()];
     for (int i = 0; i < completionIndices.length; i++) {
       long end = RealTimeOrder.completedAt(operations.get(i));
-      completionIndices[i] = end <= until ? end : RealTimeOrder.NEVER;
-      isCounted[i] = end < until;
+      completionIndices[i] = end <= violationIndex ? end : RealTimeOrder.NEVER;
+      isCounted[i] = end < violationIndex;
       calls.add(Call.forModel(model, operations.get(i)));
     }
   }
@@ -65,23 +65,27 @@ final class ExhaustiveOrderSearch<S> {
   /**
    * Runs the search.
    *
-   * @param until the completion index of the non-linearizable operation; operations that complete
-   *     later are optional
+   * @param violationIndex the completion index of the non-linearizable operation; operations that
+   *     complete later are optional
    * @param maxConfigurations the maximum number of configurations to try
    */
-  static Outcome of(
-      Model<?> model, List<Operation> operations, long until, long maxConfigurations) {
-    return new ExhaustiveOrderSearch<>(model, operations, until, maxConfigurations).outcome();
+  static Outcome run(
+      Model<?> model, List<Operation> operations, long violationIndex, long maxConfigurations) {
+    return new ExhaustiveOrderSearch<>(model, operations, violationIndex, maxConfigurations)
+        .search();
   }
 
-  private Outcome outcome() {
-    if (operations.size() > DEPTH_MAX) {
-      return new Outcome(/* hasLegalOrder= */ Optional.empty(), /* configurations= */ 0, /* longestPrefixes= */ List.of());
+  private Outcome search() {
+    if (operations.size() > OPERATIONS_MAX) {
+      return new Outcome(
+          /* hasLegalOrder= */ Optional.empty(),
+          /* configurations= */ 0,
+          /* longestPrefixes= */ List.of());
     }
-    boolean found = searchFrom(model.initial());
-    boolean isDecided = found || tried.size() < maxConfigurations;
+    boolean foundOrder = searchFrom(model.initial());
+    boolean isDecided = foundOrder || tried.size() < maxConfigurations;
     return new Outcome(
-        isDecided ? Optional.of(found) : Optional.empty(),
+        isDecided ? Optional.of(foundOrder) : Optional.empty(),
         tried.size(),
         longestPrefixes.stream().map(this::toSteps).toList());
   }
@@ -94,22 +98,22 @@ final class ExhaustiveOrderSearch<S> {
     if (!isNew) {
       return false;
     }
-    long firstEnd = RealTimeOrder.NEVER;
+    long earliestUnplacedCompletion = RealTimeOrder.NEVER;
     for (int i = placed.nextClearBit(0);
         i < completionIndices.length;
         i = placed.nextClearBit(i + 1)) {
-      firstEnd = Math.min(firstEnd, completionIndices[i]);
+      earliestUnplacedCompletion = Math.min(earliestUnplacedCompletion, completionIndices[i]);
     }
-    if (firstEnd == RealTimeOrder.NEVER) {
+    if (earliestUnplacedCompletion == RealTimeOrder.NEVER) {
       return true; // Only optional operations are left.
     }
     recordIfLongest(state);
     for (int i = placed.nextClearBit(0);
         i < completionIndices.length;
         i = placed.nextClearBit(i + 1)) {
-      if (RealTimeOrder.invokedAt(operations.get(i)) < firstEnd) {
-        Optional<S> next = model.step(state, calls.get(i));
-        if (next.isPresent() && placeAndSearch(i, next.get())) {
+      if (RealTimeOrder.invokedAt(operations.get(i)) < earliestUnplacedCompletion) {
+        Optional<S> nextState = model.step(state, calls.get(i));
+        if (nextState.isPresent() && placeAndSearch(i, nextState.get())) {
           return true;
         }
       }
@@ -122,11 +126,11 @@ final class ExhaustiveOrderSearch<S> {
     placed.set(next);
     order.add(next);
     prefixLength += increment;
-    boolean found = searchFrom(state);
+    boolean foundOrder = searchFrom(state);
     prefixLength -= increment;
     order.removeLast();
     placed.clear(next);
-    return found;
+    return foundOrder;
   }
 
   private void recordIfLongest(S state) {
@@ -138,12 +142,12 @@ final class ExhaustiveOrderSearch<S> {
       maxPrefixLength = prefixLength;
     }
     if (longestPrefixes.size() < PREFIXES_MAX
-        && longestPrefixes.stream().noneMatch(other -> looksAlike(other.state(), state))) {
+        && longestPrefixes.stream().noneMatch(other -> haveSameDescription(other.state(), state))) {
       longestPrefixes.add(new Prefix<>(List.copyOf(order), state));
     }
   }
 
-  private boolean looksAlike(S one, S other) {
+  private boolean haveSameDescription(S one, S other) {
     return model.describe(one).equals(model.describe(other));
   }
 

@@ -10,7 +10,10 @@ import minos.history.Operation;
 import minos.model.FencedLock;
 import minos.model.Model;
 
-/** Verifies certificates about locks with fencing tokens. Each check returns why the certificate is wrong, or empty. */
+/**
+ * Verifies certificates about locks with fencing tokens. Each check returns why the certificate is
+ * wrong, or empty.
+ */
 record LockCertificateCheck(Model<?> model, List<Operation> history) {
 
   Optional<String> check(Certificate.HeldTwice certificate) {
@@ -19,20 +22,20 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
         || certificate.first().equals(certificate.second())) {
       return Optional.of("The operations are not two successful acquires.");
     }
-    long end =
+    long lastCompletion =
         Math.max(
             RealTimeOrder.completedAt(certificate.first()),
             RealTimeOrder.completedAt(certificate.second()));
     return errorUnless(
         history.stream()
             .filter(operation -> operation.f().equals("release") && !operation.isFailed())
-            .filter(release -> RealTimeOrder.invokedAt(release) < end)
+            .filter(release -> RealTimeOrder.invokedAt(release) < lastCompletion)
             .allMatch(release ->
                 precedes(release, certificate.first()) && precedes(release, certificate.second())),
         "The lock may have been released in between.");
   }
 
-  Optional<String> check(Certificate.TokenFell certificate) {
+  Optional<String> check(Certificate.TokenDidNotIncrease certificate) {
     OptionalLong earlier = token(certificate.earlier());
     OptionalLong later = token(certificate.later());
     if (earlier.isEmpty() || later.isEmpty() || certificate.earlier().equals(certificate.later())) {

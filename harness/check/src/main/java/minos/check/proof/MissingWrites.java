@@ -18,7 +18,8 @@ public final class MissingWrites {
   private MissingWrites() {}
 
   /**
-   * Returns the core plus the writes that it read from, directly or through a chain of compare-and-sets, in invocation order.
+   * Returns the core plus the writes that it read from, directly or through a chain of
+   * compare-and-sets, in invocation order.
    *
    * @param core the operations that contradict each other
    * @param objectHistory all operations on the same object
@@ -27,13 +28,15 @@ public final class MissingWrites {
     Set<Operation> all = new LinkedHashSet<>(core);
     List<Operation> newlyAdded = core;
     while (!newlyAdded.isEmpty()) {
-      Set<Object> readValues =
-          newlyAdded.stream().flatMap(MissingWrites::values).collect(Collectors.toSet());
-      all.forEach(operation -> readValues.remove(OperationEffects.writtenValue(operation)));
+      Set<Object> valuesWithoutWriter =
+          newlyAdded.stream().flatMap(MissingWrites::mentionedValues).collect(Collectors.toSet());
+      all.forEach(
+          operation -> valuesWithoutWriter.remove(OperationEffects.writtenValue(operation)));
       newlyAdded =
           objectHistory.stream()
               .filter(operation -> !operation.isFailed() && !all.contains(operation))
-              .filter(operation -> readValues.contains(OperationEffects.writtenValue(operation)))
+              .filter(operation ->
+                  valuesWithoutWriter.contains(OperationEffects.writtenValue(operation)))
               .toList();
       all.addAll(newlyAdded);
     }
@@ -46,7 +49,7 @@ public final class MissingWrites {
    * The values in the operation's result and argument; a compare-and-set has both its values in the
    * argument.
    */
-  private static Stream<Object> values(Operation operation) {
+  private static Stream<Object> mentionedValues(Operation operation) {
     if (operation.isFailed()) {
       return Stream.empty();
     }
@@ -54,7 +57,7 @@ public final class MissingWrites {
             Optional.ofNullable(operation.invocation().value()),
             Optional.ofNullable(operation.result()))
         .flatMap(Optional::stream)
-        .flatMap(value -> value instanceof List<?> many ? many.stream() : Stream.of(value))
+        .flatMap(value -> value instanceof List<?> elements ? elements.stream() : Stream.of(value))
         .filter(Objects::nonNull)
         .map(Object.class::cast);
   }

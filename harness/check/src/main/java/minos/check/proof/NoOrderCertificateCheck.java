@@ -1,6 +1,5 @@
 package minos.check.proof;
 
-import java.util.stream.Stream;
 import static minos.check.proof.RealTimeOrder.completedAt;
 import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import minos.history.Operation;
 import minos.model.Access;
 import minos.model.Call;
@@ -39,24 +39,26 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private record LocatedAccess(Object location, Access access) {}
 
   Optional<String> check(Certificate.NoOrder certificate) {
-    long until = completedAt(certificate.refused());
-    if (until == RealTimeOrder.NEVER || !certificate.operations().contains(certificate.refused())) {
+    long violationIndex = completedAt(certificate.refused());
+    if (violationIndex == RealTimeOrder.NEVER
+        || !certificate.operations().contains(certificate.refused())) {
       return Optional.of("The operation that no order explains may have had no effect.");
     }
     Set<Operation> listed = Set.copyOf(certificate.operations());
-    Optional<Operation> missingOp =
+    Optional<Operation> relevantUnlisted =
         history.stream()
-            .filter(operation -> !operation.isFailed() && invokedAt(operation) < until)
+            .filter(operation -> !operation.isFailed() && invokedAt(operation) < violationIndex)
             .filter(operation -> !listed.contains(operation))
-            .filter(operation -> !canBeLeftOut(operation, certificate.operations(), until))
+            .filter(operation -> !canBeLeftOut(operation, certificate.operations(), violationIndex))
             .findFirst();
-    if (missingOp.isPresent()) {
+    if (relevantUnlisted.isPresent()) {
       return Optional.of(
           "The %s at index %d may explain the listed operations."
-              .formatted(missingOp.get().f(), invokedAt(missingOp.get())));
+              .formatted(relevantUnlisted.get().f(), invokedAt(relevantUnlisted.get())));
     }
     Optional<Boolean> hasLegalOrder =
-        ExhaustiveOrderSearch.of(model, certificate.operations(), until, CONFIGURATIONS_MAX)
+        ExhaustiveOrderSearch.run(
+                model, certificate.operations(), violationIndex, CONFIGURATIONS_MAX)
             .hasLegalOrder();
     if (hasLegalOrder.isEmpty()) {
       return Optional.of("The listed operations have too many orders to try them all again.");
@@ -66,42 +68,45 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
         : CertificateCheck.CONFIRMED;
   }
 
-  private boolean canBeLeftOut(Operation operation, List<Operation> listed, long until) {
+  private boolean canBeLeftOut(Operation operation, List<Operation> listed, long violationIndex) {
     if (model.onlyReads(Call.forModel(model, operation))) {
       return true;
     }
     if (model instanceof Elements || model.access(Call.forModel(model, operation)).isPresent()) {
-      return cannotBeSource(operation, listed, until);
+      return cannotBeSource(operation, listed, violationIndex);
     }
     return switch (model) {
-      case FifoQueue queue -> usesOtherValues(operation, listed, until);
-      case PriorityQueue queue -> usesOtherValues(operation, listed, until);
-      case Stack stack -> usesOtherValues(operation, listed, until);
+      case FifoQueue queue -> usesOnlyOtherValues(operation, listed, violationIndex);
+      case PriorityQueue queue -> usesOnlyOtherValues(operation, listed, violationIndex);
+      case Stack stack -> usesOnlyOtherValues(operation, listed, violationIndex);
       default -> false;
     };
   }
 
   /** Whether a queue or stack operation cannot have added or removed a value of the listed ones. */
-  private static boolean usesOtherValues(Operation operation, List<Operation> listed, long until) {
-    if (!isAddition(operation) && completedAt(operation) > until && areAllRemoved(listed, until)) {
+  private static boolean usesOnlyOtherValues(
+      Operation operation, List<Operation> listed, long violationIndex) {
+    if (!isAddition(operation)
+        && completedAt(operation) > violationIndex
+        && areAllRemoved(listed, violationIndex)) {
       return true;
     }
     Object value = value(operation);
     return value != null
         && listed.stream()
-            .filter(other -> completedAt(other) <= until || other.isUnknown())
+            .filter(other -> completedAt(other) <= violationIndex || other.isUnknown())
             .noneMatch(other -> Objects.equals(value(other), value));
   }
 
   /** Whether the listed operations had removed all their added values by the violation. */
-  private static boolean areAllRemoved(List<Operation> listed, long until) {
+  private static boolean areAllRemoved(List<Operation> listed, long violationIndex) {
     return listed.stream()
         .filter(NoOrderCertificateCheck::isAddition)
         .allMatch(add -> {
           long additions = withSameValue(listed, add).filter(other -> isAddition(other)).count();
           long removals =
               withSameValue(listed, add)
-                  .filter(other -> !isAddition(other) && completedAt(other) <= until)
+                  .filter(other -> !isAddition(other) && completedAt(other) <= violationIndex)
                   .count();
           return additions <= removals;
         });
@@ -123,13 +128,13 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   /** Whether no listed operation can have read what this operation wrote. */
-  private boolean cannotBeSource(Operation operation, List<Operation> listed, long until) {
+  private boolean cannotBeSource(Operation operation, List<Operation> listed, long violationIndex) {
     Optional<LocatedAccess> write = locatedAccess(operation);
     if (write.isEmpty()) {
       return false;
     }
     for (Operation reader : listed) {
-      if (completedAt(reader) > until && model.onlyReads(Call.forModel(model, reader))) {
+      if (completedAt(reader) > violationIndex && model.onlyReads(Call.forModel(model, reader))) {
         continue;
       }
       Optional<LocatedAccess> read = locatedAccess(reader);

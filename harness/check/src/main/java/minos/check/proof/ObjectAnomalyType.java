@@ -23,53 +23,53 @@ import org.jspecify.annotations.Nullable;
 enum ObjectAnomalyType {
   DIRTY_READ(
       "dirty read",
-      Certificate.Unfounded.class,
-      it -> it.puts().stream().anyMatch(Operation::isFailed),
+      Certificate.UnwrittenValue.class,
+      it -> it.writes().stream().anyMatch(Operation::isFailed),
       it ->
           Reason.of("%s, but %s was %s only by an operation that failed: %s")
               .formatted(
-                  phrase(it.finder()),
+                  phrase(it.reader()),
                   value(it.value()),
                   OperationFormatter.verbForWrite(it),
-                  OperationFormatter.processAndPosition(it.puts().getFirst()))),
+                  OperationFormatter.processAndPosition(it.writes().getFirst()))),
   WRONG_TYPE(
       "wrong type",
-      Certificate.Unfounded.class,
+      Certificate.UnwrittenValue.class,
       it ->
-          it.puts().stream()
-              .anyMatch(put -> !Objects.equals(OperationEffects.writtenValue(put), it.value())),
+          it.writes().stream()
+              .anyMatch(write -> !Objects.equals(OperationEffects.writtenValue(write), it.value())),
       it ->
           Reason.of("%s, %s is %s, but %s, which is %s")
               .formatted(
-                  phrase(it.finder()),
+                  phrase(it.reader()),
                   OperationFormatter.whichClause(it),
                   OperationFormatter.typeName(it.value()),
-                  list(it.puts()),
+                  list(it.writes()),
                   OperationFormatter.typeName(
-                      OperationEffects.writtenValue(it.puts().getFirst())))),
+                      OperationEffects.writtenValue(it.writes().getFirst())))),
   READ_TOO_EARLY(
       "read from the future",
-      Certificate.Unfounded.class,
-      it -> !it.puts().isEmpty(),
+      Certificate.UnwrittenValue.class,
+      it -> !it.writes().isEmpty(),
       it ->
           Reason.of("%s, but %s was %s only later: %s")
               .formatted(
-                  phrase(it.finder()),
+                  phrase(it.reader()),
                   value(it.value()),
                   OperationFormatter.verbForWrite(it),
-                  list(it.puts()))),
+                  list(it.writes()))),
   LOCK_NEVER_ACQUIRED(
       "a lock released that was free",
-      Certificate.Unfounded.class,
-      it -> it.finder().f().equals("release"),
-      it -> Reason.of("%s, but nobody had acquired it before").formatted(phrase(it.finder()))),
+      Certificate.UnwrittenValue.class,
+      it -> it.reader().f().equals("release"),
+      it -> Reason.of("%s, but nobody had acquired it before").formatted(phrase(it.reader()))),
   NEVER_WRITTEN(
       "a value out of nowhere",
-      Certificate.Unfounded.class,
+      Certificate.UnwrittenValue.class,
       it ->
           Reason.of("%s, but nobody had %s %s before")
               .formatted(
-                  phrase(it.finder()), OperationFormatter.verbForWrite(it), value(it.value()))),
+                  phrase(it.reader()), OperationFormatter.verbForWrite(it), value(it.value()))),
 
   LOST_WRITE(
       "lost write",
@@ -79,14 +79,14 @@ enum ObjectAnomalyType {
           Reason.of(
                   "%s, although %s, before that %s began. The last read on every node that answered"
                       + " found the old value")
-              .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
+              .formatted(phrase(it.reader()), phrase(it.intervening()), it.reader().f())),
   STALE_READ(
       "stale read",
       Certificate.Overwritten.class,
       it -> it.evidence() == Evidence.SEEN_WRITE,
       it ->
           Reason.of("%s, although %s, before that %s began")
-              .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
+              .formatted(phrase(it.reader()), phrase(it.intervening()), it.reader().f())),
   STALE_READ_OR_LOST_WRITE(
       "stale read",
       Certificate.Overwritten.class,
@@ -95,23 +95,23 @@ enum ObjectAnomalyType {
           Reason.of(
                   "%s, although %s, before that %s began. Nobody read that value, so the"
                       + " write may also be lost")
-              .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
+              .formatted(phrase(it.reader()), phrase(it.intervening()), it.reader().f())),
   OLDER_THAN_SEEN(
       "stale read",
       Certificate.Overwritten.class,
       it ->
           Reason.of("%s, although a newer value had been read before that %s began: %s")
-              .formatted(phrase(it.finder()), it.finder().f(), phrase(it.since()))),
+              .formatted(phrase(it.reader()), it.reader().f(), phrase(it.intervening()))),
   SEEN_BEFORE(
       "stale read",
-      Certificate.CameBack.class,
+      Certificate.Reappeared.class,
       it ->
           Reason.of("%s, although %s had been seen and overwritten before that %s began: %s")
               .formatted(
-                  phrase(it.finder()),
+                  phrase(it.reader()),
                   value(it.value()),
-                  it.finder().f(),
-                  OperationFormatter.joinWithThen(it.seen(), it.since()))),
+                  it.reader().f(),
+                  OperationFormatter.joinWithThen(it.earlierRead(), it.intervening()))),
   READS_DISAGREE(
       "reads that exclude each other",
       Certificate.Disagreement.class,
@@ -121,44 +121,44 @@ enum ObjectAnomalyType {
 
   LOST_UPDATE(
       "lost update",
-      Certificate.TakenTwice.class,
-      it -> it.last().f().equals("cas"),
+      Certificate.RemovedTooOften.class,
+      it -> it.excessRemoval().f().equals("cas"),
       it ->
           Reason.of("%s, but %s was there only %s: one of them overwrote the other")
-              .formatted(list(it.receivers()), value(it.value()), times(it.timesAdded()))),
+              .formatted(list(it.removals()), value(it.value()), times(it.timesAdded()))),
   LOCK_HELD_TWICE(
       "a lock held twice",
-      Certificate.TakenTwice.class,
-      it -> it.last().f().equals("acquire"),
+      Certificate.RemovedTooOften.class,
+      it -> it.excessRemoval().f().equals("acquire"),
       it ->
           Reason.of("%s, but %s in between")
               .formatted(
-                  list(it.receivers()),
+                  list(it.removals()),
                   it.timesAdded() == 1
                       ? "nobody released it"
                       : "it was released only " + times(it.timesAdded() - 1))),
   LOCK_RELEASED_TWICE(
       "a lock released that was free",
-      Certificate.TakenTwice.class,
-      it -> it.last().f().equals("release"),
+      Certificate.RemovedTooOften.class,
+      it -> it.excessRemoval().f().equals("release"),
       it ->
           Reason.of("%s, but it was acquired only %s")
-              .formatted(list(it.receivers()), times(it.timesAdded()))),
+              .formatted(list(it.removals()), times(it.timesAdded()))),
   TAKEN_TWICE(
       "taken twice",
-      Certificate.TakenTwice.class,
+      Certificate.RemovedTooOften.class,
       it ->
           Reason.of("%s, but %s was added only %s")
-              .formatted(list(it.receivers()), value(it.value()), times(it.timesAdded()))),
+              .formatted(list(it.removals()), value(it.value()), times(it.timesAdded()))),
   HELD_BY_TWO(
       "a lock held twice",
       Certificate.HeldTwice.class,
       it ->
           Reason.of("%s and %s, but nobody released it in between")
               .formatted(phrase(it.first()), phrase(it.second()))),
-  TOKEN_FELL(
+  TOKEN_DID_NOT_INCREASE(
       "a token that does not grow",
-      Certificate.TokenFell.class,
+      Certificate.TokenDidNotIncrease.class,
       it ->
           Reason.of("%s, although an earlier token was not smaller: %s")
               .formatted(phrase(it.later()), phrase(it.earlier()))),
@@ -170,8 +170,8 @@ enum ObjectAnomalyType {
           Reason.of("%s, although %s was ahead of it in the queue: %s, then %s")
               .formatted(
                   phrase(it.dequeue()),
-                  value(it.ahead().getLast().invocation().value()),
-                  phrase(it.ahead().getLast()),
+                  value(it.earlierEnqueues().getLast().invocation().value()),
+                  phrase(it.earlierEnqueues().getLast()),
                   phrase(it.enqueue()))),
   EMPTY_STACK_THAT_WAS_NOT(
       "an empty stack that was not",
@@ -187,7 +187,7 @@ enum ObjectAnomalyType {
       Certificate.NotSmallest.class,
       it ->
           Reason.of("%s, although a smaller value was in the queue all the time: %s")
-              .formatted(phrase(it.dequeue()), list(it.inside()))),
+              .formatted(phrase(it.dequeue()), list(it.addsAndRemovals()))),
   UNDER_ANOTHER(
       "wrong order",
       Certificate.PoppedFromBelow.class,
@@ -211,7 +211,7 @@ enum ObjectAnomalyType {
       it -> it.refused().f().equals("pop") && it.listsAllStates(),
       it ->
           Reason.of("%s, but the stack was %s (bottom to top)")
-              .formatted(phrase(it.refused()), joinWithOr(it.possible()))),
+              .formatted(phrase(it.refused()), joinWithOr(it.possibleStates()))),
 
   LOST_ELEMENT(
       "lost element",
@@ -236,14 +236,14 @@ enum ObjectAnomalyType {
               .formatted(phrase(it.later()), phrase(it.earlier()))),
   TWO_ORDERS(
       "reads that exclude each other",
-      Certificate.Apart.class,
+      Certificate.IncompatibleReads.class,
       it -> OperationEffects.haveSameElements(it.one(), it.other()),
       it ->
           Reason.of("%s and %s: the same elements in different orders")
               .formatted(phrase(it.one()), phrase(it.other()))),
-  APART(
+  INCOMPATIBLE_READS(
       "reads that exclude each other",
-      Certificate.Apart.class,
+      Certificate.IncompatibleReads.class,
       it ->
           Reason.of(
                   "%s and %s: each lacks something that the other found, but nothing is ever"
@@ -266,32 +266,32 @@ enum ObjectAnomalyType {
   NO_SUCH_COUNT(
       "impossible count",
       Certificate.Miscounted.class,
-      it -> it.count() < 0,
+      it -> it.bound() < 0,
       it ->
           Reason.of("%s, but no number of additions gives that count")
               .formatted(phrase(it.read()))),
   COUNT_FELL(
       "lost additions",
       Certificate.Miscounted.class,
-      it -> it.since().isPresent() && !it.isTooMany(),
+      it -> it.baseline().isPresent() && !it.isTooHigh(),
       it ->
           Reason.of("%s, although an earlier read found more and nothing was subtracted: %s")
-              .formatted(phrase(it.read()), list(it.since().stream().toList()))),
+              .formatted(phrase(it.read()), list(it.baseline().stream().toList()))),
   TOO_MANY(
       "more than was added",
       Certificate.Miscounted.class,
-      Certificate.Miscounted::isTooMany,
+      Certificate.Miscounted::isTooHigh,
       it ->
           Reason.of("%s, but %s had begun by then")
               .formatted(
                   phrase(it.read()),
-                  it.count() == 0 ? "no addition" : "only " + additions(it.count()))),
+                  it.bound() == 0 ? "no addition" : "only " + additions(it.bound()))),
   LOST_ADDITIONS(
       "lost additions",
       Certificate.Miscounted.class,
       it ->
           Reason.of("%s, although at least %s had completed before that read began")
-              .formatted(phrase(it.read()), additions(it.count()))),
+              .formatted(phrase(it.read()), additions(it.bound()))),
 
   REPEATED_ELEMENT(
       "duplicate element",
@@ -310,7 +310,7 @@ enum ObjectAnomalyType {
       Certificate.NoOrder::listsAllStates,
       it ->
           Reason.of("%s, but the state was %s in every possible order")
-              .formatted(phrase(it.refused()), joinWithOr(it.possible()))),
+              .formatted(phrase(it.refused()), joinWithOr(it.possibleStates()))),
   NO_ORDER(
       "no order",
       Certificate.NoOrder.class,
@@ -318,32 +318,32 @@ enum ObjectAnomalyType {
           Reason.of("%s, but no possible order of the operations gives that result%s")
               .formatted(
                   phrase(it.refused()),
-                  it.possible().isEmpty()
+                  it.possibleStates().isEmpty()
                       ? ""
                       : ": the state could be %s, or one left by an operation of unknown outcome"
-                          .formatted(joinWithOr(it.possible())))),
+                          .formatted(joinWithOr(it.possibleStates())))),
 
   /** An anomaly whose certificate contains the sentence, such as a cycle of transactions. */
-  TOLD("", Certificate.Told.class, Certificate.Told::evidence);
+  IN_PROSE("", Certificate.InProse.class, Certificate.InProse::explanation);
 
   private final String title;
   private final Predicate<Certificate> applies;
-  private final Function<Certificate, Reason> evidence;
+  private final Function<Certificate, Reason> explainer;
 
   /** Creates the fallback type for a certificate class, used if no earlier constant matches. */
   <C extends Certificate> ObjectAnomalyType(
-      String title, Class<C> certificateType, Function<C, Reason> evidence) {
-    this(title, certificateType, it -> true, evidence);
+      String title, Class<C> certificateType, Function<C, Reason> explainer) {
+    this(title, certificateType, it -> true, explainer);
   }
 
   <C extends Certificate> ObjectAnomalyType(
       String title,
       Class<C> certificateType,
       Predicate<C> condition,
-      Function<C, Reason> evidence) {
+      Function<C, Reason> explainer) {
     this.title = title;
     this.applies = it -> certificateType.isInstance(it) && condition.test(certificateType.cast(it));
-    this.evidence = it -> evidence.apply(certificateType.cast(it));
+    this.explainer = it -> explainer.apply(certificateType.cast(it));
   }
 
   static ObjectAnomalyType of(Certificate certificate) {
@@ -369,8 +369,8 @@ enum ObjectAnomalyType {
    * @param key the object's key; null to leave it out
    */
   Reason sentence(Certificate certificate, @Nullable Object key) {
-    Reason description = Reason.of(evidence.apply(certificate), this == TOLD ? "" : ".");
-    if (certificate instanceof Certificate.Told told && !told.isTitled()) {
+    Reason description = Reason.of(explainer.apply(certificate), this == IN_PROSE ? "" : ".");
+    if (certificate instanceof Certificate.InProse inProse && !inProse.isTitled()) {
       return Reason.of(key == null ? "" : "key " + key + ": ", description);
     }
     return Reason.of(certificate.rule(), key == null ? "" : " on key " + key, ": ", description);

@@ -54,7 +54,7 @@ record OperationEffects(Model<?> model) {
   }
 
   /** Whether the object contains a single value, so that each write replaces it. */
-  boolean isOneValue() {
+  boolean holdsSingleValue() {
     return model instanceof OneValue || model instanceof Mutex;
   }
 
@@ -63,15 +63,15 @@ record OperationEffects(Model<?> model) {
     List<?> elements = read.f().equals("read") ? resultList(read) : List.of();
     return elements.stream()
         .filter(Objects::nonNull)
-        .filter(each -> Collections.frequency(elements, each) > 1)
-        .filter(each -> Collections.frequency(elements, each) > timesAdded(each, all))
+        .filter(element -> Collections.frequency(elements, element) > 1)
+        .filter(element -> Collections.frequency(elements, element) > timesAdded(element, all))
         .map(Object.class::cast)
         .findFirst();
   }
 
   private static long timesAdded(Object element, List<Operation> all) {
     return all.stream()
-        .filter(put -> ADD_NAMES.contains(put.f()) && element.equals(writtenValue(put)))
+        .filter(add -> ADD_NAMES.contains(add.f()) && element.equals(writtenValue(add)))
         .count();
   }
 
@@ -133,7 +133,7 @@ record OperationEffects(Model<?> model) {
   }
 
   /** Whether the object certainly held another value just after the operation took effect. */
-  boolean replaces(Operation operation, @Nullable Object value) {
+  boolean provesReplaced(Operation operation, @Nullable Object value) {
     return operation.isOk()
         && access(operation).map(access -> showsOtherValue(access, value)).orElse(false);
   }

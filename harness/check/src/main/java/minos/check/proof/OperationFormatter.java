@@ -27,7 +27,10 @@ public final class OperationFormatter {
     String failure = operation.isFailed() ? ", which failed" : "";
     return Reason.of("process %d %s%s%s")
         .formatted(
-            operation.process(), describeAction(operation), failure, position(operation, true));
+            operation.process(),
+            describeAction(operation),
+            failure,
+            position(operation, /* inParentheses= */ true));
   }
 
   /**
@@ -42,12 +45,13 @@ public final class OperationFormatter {
             operation.f(),
             argument == null ? "" : value(argument),
             operation.isOk() ? " and got " + value(operation.result()) : "",
-            position(operation, true));
+            position(operation, /* inParentheses= */ true));
   }
 
   /** Formats the process and position of an operation: {@code process 3, ops 1801-1807}. */
   static Reason processAndPosition(Operation operation) {
-    return Reason.of("process ", operation.process(), position(operation, false));
+    return Reason.of(
+        "process ", operation.process(), position(operation, /* inParentheses= */ false));
   }
 
   /** Joins two operations by "then"; formats only one if both are the same. */
@@ -58,11 +62,11 @@ public final class OperationFormatter {
   }
 
   /** Joins values by "or": {@code 3, 5 or nil}. */
-  static String joinWithOr(List<String> states) {
-    return joined(states.stream().map(Reason::of).toList(), " or ").toString();
+  static String joinWithOr(List<String> values) {
+    return joinWithCommas(values.stream().map(Reason::of).toList(), " or ").toString();
   }
 
-  private static Reason joined(List<Reason> items, String lastSeparator) {
+  private static Reason joinWithCommas(List<Reason> items, String lastSeparator) {
     return items.size() < 2
         ? Reason.join("", items)
         : Reason.of(
@@ -76,10 +80,10 @@ public final class OperationFormatter {
   static Reason list(List<Operation> operations) {
     List<Reason> named =
         operations.stream().limit(LISTED_MAX).map(OperationFormatter::phrase).toList();
-    int omitted = operations.size() - named.size();
-    return omitted > 0
-        ? Reason.of(Reason.join(", ", named), " and ", omitted, " more")
-        : joined(named, " and ");
+    int omittedCount = operations.size() - named.size();
+    return omittedCount > 0
+        ? Reason.of(Reason.join(", ", named), " and ", omittedCount, " more")
+        : joinWithCommas(named, " and ");
   }
 
   /** "stack" for a pop, otherwise "queue". */
@@ -88,11 +92,13 @@ public final class OperationFormatter {
   }
 
   /** Describes why the object was not empty during a removal. */
-  static Reason explainNeverEmpty(Certificate.NeverEmpty it) {
-    List<Operation> puts =
-        it.inside().stream().filter(operation -> operation.invocation().value() != null).toList();
+  static Reason explainNeverEmpty(Certificate.NeverEmpty certificate) {
+    List<Operation> additions =
+        certificate.addsAndRemovals().stream()
+            .filter(operation -> operation.invocation().value() != null)
+            .toList();
     return Reason.of("%s, although it was never empty during that %s: %s")
-        .formatted(phrase(it.dequeue()), it.dequeue().f(), list(puts));
+        .formatted(phrase(certificate.dequeue()), certificate.dequeue().f(), list(additions));
   }
 
   private static String describeAction(Operation operation) {
@@ -184,22 +190,24 @@ public final class OperationFormatter {
   }
 
   /** The verb for adding a value to the object, such as {@code written}. */
-  static String verbForWrite(Certificate.Unfounded it) {
-    Operation example = it.puts().isEmpty() ? it.finder() : it.puts().getFirst();
+  static String verbForWrite(Certificate.UnwrittenValue certificate) {
+    Operation example =
+        certificate.writes().isEmpty() ? certificate.reader() : certificate.writes().getFirst();
     return switch (example.f()) {
       case "dequeue", "enqueue" -> "enqueued";
       case "pop", "push" -> "pushed";
       case "append" -> "appended";
       case "add", "remove", "contains" -> "added";
-      case "read" -> it.finder().result() instanceof List<?> ? "added" : "written";
+      case "read" -> certificate.reader().result() instanceof List<?> ? "added" : "written";
       default -> "written";
     };
   }
 
   /** "in which 3" if the value is one element of the read's result, otherwise "which". */
-  static String whichClause(Certificate.Unfounded it) {
-    return it.finder().result() instanceof List<?> elements && elements.contains(it.value())
-        ? "in which " + value(it.value())
+  static String whichClause(Certificate.UnwrittenValue certificate) {
+    return certificate.reader().result() instanceof List<?> elements
+            && elements.contains(certificate.value())
+        ? "in which " + value(certificate.value())
         : "which";
   }
 
@@ -219,22 +227,22 @@ public final class OperationFormatter {
     return truncate(formatValue(value, DEPTH_MAX));
   }
 
-  private static String formatValue(@Nullable Object value, int depth) {
+  private static String formatValue(@Nullable Object value, int remainingDepth) {
     return switch (value) {
       case null -> "nil";
       case String text ->
           UNQUOTED_STRING.matcher(text).matches() && !RESERVED_WORDS.contains(text)
               ? text
               : '"' + text + '"';
-      case List<?> elements when depth == 0 -> "[...]";
+      case List<?> elements when remainingDepth == 0 -> "[...]";
       case List<?> elements -> {
         String shown =
             elements.stream()
                 .limit(ELEMENTS_MAX)
-                .map(element -> formatValue(element, depth - 1))
+                .map(element -> formatValue(element, remainingDepth - 1))
                 .collect(Collectors.joining(", "));
-        int omitted = elements.size() - ELEMENTS_MAX;
-        yield "[" + shown + (omitted > 0 ? ", ... %d more]".formatted(omitted) : "]");
+        int omittedCount = elements.size() - ELEMENTS_MAX;
+        yield "[" + shown + (omittedCount > 0 ? ", ... %d more]".formatted(omittedCount) : "]");
       }
       default -> value.toString();
     };

@@ -2,7 +2,7 @@ package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.CONFIRMED;
 import static minos.check.proof.CertificateCheck.errorUnless;
-import static minos.check.proof.CollectionCertificateCheck.value;
+import static minos.check.proof.CollectionCertificateCheck.addedValue;
 import static minos.check.proof.RealTimeOrder.completedAt;
 import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
@@ -18,37 +18,41 @@ import minos.model.PriorityQueue;
 import minos.model.Stack;
 
 /**
- * Verifies certificates about queues and stacks with unique values. Each check returns why the certificate is wrong, or empty. A value is definitely present
- * from the return of its add until its earliest possible removal begins.
+ * Verifies certificates about queues and stacks with unique values. Each check returns why the
+ * certificate is wrong, or empty. A value is definitely present from the return of its add until
+ * its earliest possible removal begins.
  */
 record QueueCertificateCheck(OperationEffects effects, List<Operation> history) {
   private static final Set<String> REMOVALS = Set.of("dequeue", "pop");
 
   Optional<String> check(Certificate.Overtaken certificate) {
-    Object value = value(certificate.enqueue());
+    Object value = addedValue(certificate.enqueue());
     if (!(effects.model() instanceof FifoQueue)
-        || !isOnlyPut(certificate.enqueue())
+        || !isOnlyAddOfItsValue(certificate.enqueue())
         || !effects.observed(certificate.dequeue(), value)) {
       return Optional.of("The value may have been enqueued or dequeued by another operation.");
     }
-    long end = completedAt(certificate.dequeue());
-    long neverDequeued = 0;
-    for (Operation enqueue : Set.copyOf(certificate.ahead())) {
-      if (!isOnlyPut(enqueue) || !precedes(enqueue, certificate.enqueue())) {
+    long dequeueCompletion = completedAt(certificate.dequeue());
+    long aheadWithoutDequeue = 0;
+    for (Operation enqueue : Set.copyOf(certificate.earlierEnqueues())) {
+      if (!isOnlyAddOfItsValue(enqueue) || !precedes(enqueue, certificate.enqueue())) {
         return Optional.of("The values ahead may not have been enqueued earlier.");
       }
-      Optional<Operation> remover = remover(value(enqueue));
-      if (remover.isPresent() && invokedAt(remover.get()) > end) {
+      Optional<Operation> removal = removalOf(addedValue(enqueue));
+      if (removal.isPresent() && invokedAt(removal.get()) > dequeueCompletion) {
         return CONFIRMED;
       }
-      if (remover.isEmpty()) {
-        neverDequeued++;
+      if (removal.isEmpty()) {
+        aheadWithoutDequeue++;
       }
     }
-    long unknownDequeues =
-        removals().filter(dequeue -> !dequeue.isOk() && invokedAt(dequeue) < end).count();
+    long indeterminateDequeues =
+        removals()
+            .filter(dequeue -> !dequeue.isOk() && invokedAt(dequeue) < dequeueCompletion)
+            .count();
     return errorUnless(
-        neverDequeued > unknownDequeues, "All values ahead may have been dequeued in time.");
+        aheadWithoutDequeue > indeterminateDequeues,
+        "All values ahead may have been dequeued in time.");
   }
 
   Optional<String> check(Certificate.NeverEmpty certificate) {
@@ -57,12 +61,12 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
         || certificate.dequeue().result() != null) {
       return Optional.of("The operation did not find the object empty.");
     }
-    List<Operation> puts =
-        certificate.inside().stream()
+    List<Operation> adds =
+        certificate.addsAndRemovals().stream()
             .filter(operation -> operation.invocation().value() != null)
             .toList();
     return errorUnless(
-        isNeverEmpty(puts, invokedAt(certificate.dequeue()), completedAt(certificate.dequeue())),
+        isNeverEmpty(adds, invokedAt(certificate.dequeue()), completedAt(certificate.dequeue())),
         "The object may have been empty for a moment.");
   }
 
@@ -72,8 +76,8 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
       return Optional.of("The dequeue returned no number.");
     }
     List<Operation> smaller =
-        certificate.inside().stream()
-            .filter(put -> put.invocation().value() instanceof Long value && value < dequeued)
+        certificate.addsAndRemovals().stream()
+            .filter(add -> add.invocation().value() instanceof Long value && value < dequeued)
             .toList();
     long enqueuedAt =
         history.stream()
@@ -90,7 +94,8 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
   Optional<String> check(Certificate.PoppedFromBelow certificate) {
     if (!(effects.model() instanceof Stack)
         || certificate.pushes().isEmpty()
-        || !certificate.pushes().stream().allMatch(push -> push.isOk() && isOnlyPut(push))) {
+        || !certificate.pushes().stream()
+            .allMatch(push -> push.isOk() && isOnlyAddOfItsValue(push))) {
       return Optional.of("The values may have been pushed by other operations.");
     }
     long from =
@@ -106,7 +111,7 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
 
   private boolean mayBePresentThroughout(Operation push, long from, long to) {
     return invokedAt(push) < from
-        && remover(value(push)).map(pop -> completedAt(pop) > to).orElse(true);
+        && removalOf(addedValue(push)).map(pop -> completedAt(pop) > to).orElse(true);
   }
 
   /** All removals that did not fail. */
@@ -116,22 +121,24 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
   }
 
   /** The first completed removal that returned the value. */
-  private Optional<Operation> remover(Object value) {
+  private Optional<Operation> removalOf(Object value) {
     return removals()
         .filter(removal -> effects.observed(removal, value))
         .min(Comparator.comparingLong(RealTimeOrder::completedAt));
   }
 
   /** Whether no other operation can have added the same value. */
-  private boolean isOnlyPut(Operation put) {
-    long putCount =
-        history.stream().filter(operation -> effects.mayHaveAdded(operation, value(put))).count();
-    return putCount == 1 && effects.mayHaveAdded(put, value(put));
+  private boolean isOnlyAddOfItsValue(Operation add) {
+    long addCount =
+        history.stream()
+            .filter(operation -> effects.mayHaveAdded(operation, addedValue(add)))
+            .count();
+    return addCount == 1 && effects.mayHaveAdded(add, addedValue(add));
   }
 
   /** The earliest event at which the value may have been removed. */
-  private long earliestRemoval(Operation put) {
-    return remover(value(put))
+  private long earliestRemoval(Operation add) {
+    return removalOf(addedValue(add))
         .map(RealTimeOrder::invokedAt)
         .orElseGet(() ->
             removals()
@@ -144,12 +151,12 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
   /**
    * Whether at least one of the values was certainly present at every moment between two events.
    */
-  private boolean isNeverEmpty(List<Operation> puts, long from, long to) {
+  private boolean isNeverEmpty(List<Operation> adds, long from, long to) {
     long coveredUntil = from;
-    for (Operation put :
-        puts.stream().sorted(Comparator.comparingLong(RealTimeOrder::completedAt)).toList()) {
-      if (completedAt(put) <= coveredUntil && isOnlyPut(put)) {
-        coveredUntil = Math.max(coveredUntil, earliestRemoval(put));
+    for (Operation add :
+        adds.stream().sorted(Comparator.comparingLong(RealTimeOrder::completedAt)).toList()) {
+      if (completedAt(add) <= coveredUntil && isOnlyAddOfItsValue(add)) {
+        coveredUntil = Math.max(coveredUntil, earliestRemoval(add));
       }
     }
     return coveredUntil >= to;

@@ -32,18 +32,18 @@ public final class Reason {
     String format = toString();
     Reason reason = new Reason();
     Matcher specifier = SPECIFIER.matcher(format);
-    int end = 0;
+    int literalStart = 0;
     int nextArgument = 0;
     while (specifier.find()) {
       Object argument = specifier.group().equals("%%") ? null : arguments[nextArgument++];
-      reason.add(format.substring(end, specifier.start()));
+      reason.add(format.substring(literalStart, specifier.start()));
       reason.add(
           argument instanceof Reason || argument instanceof Reference
               ? argument
               : specifier.group().formatted(argument));
-      end = specifier.end();
+      literalStart = specifier.end();
     }
-    reason.add(format.substring(end));
+    reason.add(format.substring(literalStart));
     return reason;
   }
 
@@ -65,7 +65,10 @@ public final class Reason {
   /** Names an operation: {@code process 3's read (ops 12-17)}. */
   public static Reason ofOperation(Operation operation, String noun, String remark) {
     return of("process %d's %s%s")
-        .formatted(operation.process(), noun, Reference.Position.of(operation, remark, true));
+        .formatted(
+            operation.process(),
+            noun,
+            Reference.Position.of(operation, remark, /* inParentheses= */ true));
   }
 
   private void add(Object part) {

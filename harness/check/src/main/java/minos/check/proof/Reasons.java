@@ -40,8 +40,8 @@ public final class Reasons extends AbstractList<String> {
     return of(unwrap(sentences).stream().map(change).toList());
   }
 
-  public static List<String> without(List<String> sentences, List<String> others) {
-    return of(unwrap(sentences).stream().filter(it -> !others.contains(it.toString())).toList());
+  public static List<String> without(List<String> sentences, List<String> excluded) {
+    return of(unwrap(sentences).stream().filter(it -> !excluded.contains(it.toString())).toList());
   }
 
   @Override

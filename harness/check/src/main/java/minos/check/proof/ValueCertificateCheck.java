@@ -12,45 +12,48 @@ import java.util.Optional;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies certificates about values that one operation writes and another reads. Each check returns why the certificate is wrong, or empty. */
+/**
+ * Verifies certificates about values that one operation writes and another reads. Each check
+ * returns why the certificate is wrong, or empty.
+ */
 record ValueCertificateCheck(OperationEffects effects, List<Operation> history) {
 
-  Optional<String> check(Certificate.Unfounded certificate) {
-    if (!effects.observed(certificate.finder(), certificate.value())) {
+  Optional<String> check(Certificate.UnwrittenValue certificate) {
+    if (!effects.observed(certificate.reader(), certificate.value())) {
       return Optional.of("The operation did not find the value.");
     }
     return errorUnless(
-        !effects.fitsInitialState(certificate.finder())
-            && sources(certificate.value(), certificate.finder()).isEmpty(),
+        !effects.fitsInitialState(certificate.reader())
+            && sources(certificate.value(), certificate.reader()).isEmpty(),
         "The value was the initial one, or may have been written in time.");
   }
 
   Optional<String> check(Certificate.Overwritten certificate) {
-    if (!effects.observed(certificate.finder(), certificate.value())) {
+    if (!effects.observed(certificate.reader(), certificate.value())) {
       return Optional.of("The operation did not find the value.");
     }
-    if (!effects.replaces(certificate.since(), certificate.value())
-        || !precedes(certificate.since(), certificate.finder())) {
+    if (!effects.provesReplaced(certificate.intervening(), certificate.value())
+        || !precedes(certificate.intervening(), certificate.reader())) {
       return Optional.of(
           "The value may have been replaced only after the operation that found it had begun.");
     }
     return errorUnless(
-        sourcesPrecede(certificate.value(), certificate.finder(), certificate.since()),
+        sourcesPrecede(certificate.value(), certificate.reader(), certificate.intervening()),
         "The value may have been written again after it was replaced.");
   }
 
-  Optional<String> check(Certificate.CameBack certificate) {
-    int writeCount = sources(certificate.value(), certificate.finder()).size();
-    boolean isInitialValue = effects.fitsInitialState(certificate.finder());
-    boolean hasOneSource = writeCount + (isInitialValue ? 1 : 0) <= 1;
+  Optional<String> check(Certificate.Reappeared certificate) {
+    int writeCount = sources(certificate.value(), certificate.reader()).size();
+    boolean isInitialValue = effects.fitsInitialState(certificate.reader());
+    boolean hasAtMostOneSource = writeCount + (isInitialValue ? 1 : 0) <= 1;
     return errorUnless(
-        effects.observed(certificate.finder(), certificate.value())
-            && effects.observed(certificate.seen(), certificate.value())
-            && effects.replaces(certificate.since(), certificate.value())
-            && (certificate.seen().equals(certificate.since())
-                || precedes(certificate.seen(), certificate.since()))
-            && precedes(certificate.since(), certificate.finder())
-            && hasOneSource,
+        effects.observed(certificate.reader(), certificate.value())
+            && effects.observed(certificate.earlierRead(), certificate.value())
+            && effects.provesReplaced(certificate.intervening(), certificate.value())
+            && (certificate.earlierRead().equals(certificate.intervening())
+                || precedes(certificate.earlierRead(), certificate.intervening()))
+            && precedes(certificate.intervening(), certificate.reader())
+            && hasAtMostOneSource,
         "The value may have been written again.");
   }
 
@@ -71,25 +74,27 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
     return sources(value, reader).stream().allMatch(source -> precedes(source, other));
   }
 
-  Optional<String> check(Certificate.TakenTwice certificate) {
+  Optional<String> check(Certificate.RemovedTooOften certificate) {
     List<Operation> removals =
-        certificate.receivers().stream()
+        certificate.removals().stream()
             .distinct()
             .filter(op -> effects.removes(op, certificate.value()))
             .toList();
-    long end = removals.stream().mapToLong(RealTimeOrder::completedAt).max().orElse(0);
-    List<Operation> puts =
+    long lastRemovalCompletion =
+        removals.stream().mapToLong(RealTimeOrder::completedAt).max().orElse(0);
+    List<Operation> adds =
         history.stream()
             .filter(operation -> effects.mayHaveAdded(operation, certificate.value()))
-            .filter(operation -> invokedAt(operation) < end)
+            .filter(operation -> invokedAt(operation) < lastRemovalCompletion)
             .toList();
-    boolean isInitialValue = certificate.receivers().stream().anyMatch(effects::fitsInitialState);
-    int timesAdded = puts.size() + (isInitialValue ? 1 : 0);
-    boolean wasPutBefore =
-        puts.stream()
-            .allMatch(put -> removals.stream().allMatch(removal -> precedes(put, removal)));
+    boolean isInitialValue = certificate.removals().stream().anyMatch(effects::fitsInitialState);
+    int timesAdded = adds.size() + (isInitialValue ? 1 : 0);
+    boolean allAddsPrecedeRemovals =
+        adds.stream()
+            .allMatch(add -> removals.stream().allMatch(removal -> precedes(add, removal)));
     // A register holds one copy of a value, however often it was written before the removals.
-    boolean removesOneCopyTwice = removals.size() > 1 && wasPutBefore && effects.isOneValue();
+    boolean removesOneCopyTwice =
+        removals.size() > 1 && allAddsPrecedeRemovals && effects.holdsSingleValue();
     return removals.size() > timesAdded || removesOneCopyTwice
         ? CONFIRMED
         : Optional.of(

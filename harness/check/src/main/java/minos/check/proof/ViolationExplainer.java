@@ -36,7 +36,7 @@ public final class ViolationExplainer {
       Model<?> model, Certificate certificate, Operation refused, List<Operation> history) {
     List<Reason> lines = new ArrayList<>();
     lines.add(Reason.of("Cause: " + certificate.rule() + "."));
-    lines.addAll(CertificateExplainer.of(certificate));
+    lines.addAll(CertificateExplainer.explain(certificate));
     lines.addAll(describeTriedOrders(model, certificate, refused));
     describeUnknownOutcomes(refused, history).ifPresent(lines::add);
     lines.add(
@@ -103,7 +103,7 @@ public final class ViolationExplainer {
       return Optional.empty();
     }
     ExhaustiveOrderSearch.Outcome outcome =
-        ExhaustiveOrderSearch.of(
+        ExhaustiveOrderSearch.run(
             model, operations, RealTimeOrder.completedAt(refused), CONFIGURATIONS_MAX);
     boolean mayHaveLegalOrder = outcome.hasLegalOrder().orElse(true);
     return mayHaveLegalOrder ? Optional.empty() : Optional.of(outcome);
@@ -117,7 +117,7 @@ public final class ViolationExplainer {
   }
 
   private static Reason describePrefix(
-      List<Step> prefix, List<Operation> operations, boolean first) {
+      List<Step> prefix, List<Operation> operations, boolean isFirst) {
     List<Operation> placed = prefix.stream().map(Step::operation).toList();
     List<Operation> unplaced =
         operations.stream().filter(op -> op.isOk() && !placed.contains(op)).toList();
@@ -129,12 +129,13 @@ public final class ViolationExplainer {
                     " -> ",
                     OperationFormatter.truncate(step.state())))
             .toList();
-    Reason then =
+    Reason deadEnd =
         unplaced.size() == 1
             ? Reason.of("this is not possible: ", OperationFormatter.phrase(unplaced.getFirst()))
             : Reason.of("no other operation is possible");
     return Reason.of("%s: %s. Then %s.")
-        .formatted(first ? "A longest legal order" : "Another one", Reason.join("; ", steps), then);
+        .formatted(
+            isFirst ? "A longest legal order" : "Another one", Reason.join("; ", steps), deadEnd);
   }
 
   private static Optional<Reason> describeUnknownOutcomes(

@@ -9,8 +9,8 @@ import minos.model.Call;
 import minos.model.Model;
 
 /**
- * Replays a witness (a claimed linearization) against the model and the history, by the definition of linearizability
- * (Herlihy and Wing 1990).
+ * Replays a witness (a claimed linearization) against the model and the history, by the definition
+ * of linearizability (Herlihy and Wing 1990).
  */
 public record WitnessCheck(Model<?> model, Columns columns) {
 
@@ -22,14 +22,14 @@ public record WitnessCheck(Model<?> model, Columns columns) {
   private <S> Optional<String> findError(Model<S> model, Witness witness) {
     BitSet placed = new BitSet();
     S state = model.initial();
-    int lastInvocation = -1;
+    int latestInvocationSoFar = -1;
     for (int op : witness.order()) {
       if (placed.get(op) || columns.isFailed(op) || columns.key(op) != witness.object()) {
         return Optional.of(describe(op) + " cannot be in an order of this object's operations.");
       }
       placed.set(op);
-      lastInvocation = Math.max(lastInvocation, columns.invoked(op));
-      if (columns.isOk(op) && columns.completed(op) < lastInvocation) {
+      latestInvocationSoFar = Math.max(latestInvocationSoFar, columns.invoked(op));
+      if (columns.isOk(op) && columns.completed(op) < latestInvocationSoFar) {
         return Optional.of(
             describe(op) + " had returned before an earlier operation in the order began.");
       }

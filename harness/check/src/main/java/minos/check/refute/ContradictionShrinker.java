@@ -13,7 +13,8 @@ import minos.check.search.SearchResult;
 
 /**
  * Shrinks a non-linearizable set of calls to a small core. Removes halves, then quarters, and so on
- * (Zeller's delta debugging). The refused call, the first one that cannot be linearized, always stays.
+ * (Zeller's delta debugging). The refused call, the first one that cannot be linearized, always
+ * stays.
  *
  * <p>Removal must not create a false contradiction, such as a read of 2 without the write of 2. For
  * registers, a reader is therefore kept only with all its possible writers. A writer is ruled out
@@ -26,16 +27,16 @@ import minos.check.search.SearchResult;
 public final class ContradictionShrinker {
   private final Calls calls;
   private final StateTransitions transitions;
-  private final int refused;
+  private final int refusedCall;
   private final SearchBudget budget;
   private final int[][] writersByValue;
   private BitSet core;
 
   private ContradictionShrinker(
-      Calls calls, StateTransitions transitions, int refused, SearchBudget budget) {
+      Calls calls, StateTransitions transitions, int refusedCall, SearchBudget budget) {
     this.calls = calls;
     this.transitions = transitions;
-    this.refused = refused;
+    this.refusedCall = refusedCall;
     this.budget = budget;
     this.writersByValue =
         transitions instanceof RegisterTransitions register
@@ -50,20 +51,20 @@ public final class ContradictionShrinker {
    * the result is not minimal.
    */
   public static BitSet findCore(
-      Calls calls, StateTransitions transitions, int refused, SearchBudget budget) {
-    return new ContradictionShrinker(calls, transitions, refused, budget).shrink();
+      Calls calls, StateTransitions transitions, int refusedCall, SearchBudget budget) {
+    return new ContradictionShrinker(calls, transitions, refusedCall, budget).shrink();
   }
 
   private BitSet shrink() {
-    int[] later =
+    int[] invokedAfterRefusal =
         IntStream.range(0, calls.size())
-            .filter(call -> calls.invoked()[call] > calls.returned()[refused])
+            .filter(call -> calls.invoked()[call] > calls.returned()[refusedCall])
             .toArray();
     if (transitions instanceof RegisterTransitions) {
-      tryWithout(later);
+      tryWithout(invokedAfterRefusal);
     } else {
       // These calls began after the refused call had returned, so they cannot explain it.
-      IntStream.of(later).forEach(core::clear);
+      IntStream.of(invokedAfterRefusal).forEach(core::clear);
     }
     tryStaleRead();
     for (int chunkSize = Math.max(1, core.cardinality() / 2); chunkSize > 1; chunkSize /= 2) {
@@ -80,18 +81,18 @@ public final class ContradictionShrinker {
     if (!(transitions instanceof RegisterTransitions register)) {
       return;
     }
-    int value = register.expected(calls.kind()[refused]);
+    int readValue = register.expected(calls.kind()[refusedCall]);
     // Keep only the last preceding write of another value, and the writers of the value read.
     BitSet kept = new BitSet();
     core.stream()
         .filter(call -> register.written(calls.kind()[call]) != RegisterTransitions.ANY)
-        .filter(
-            call -> register.written(calls.kind()[call]) != value && calls.precedes(call, refused))
+        .filter(call ->
+            register.written(calls.kind()[call]) != readValue && calls.precedes(call, refusedCall))
         .boxed()
         .max(Comparator.comparingInt(call -> calls.returned()[call]))
         .ifPresent(kept::set);
-    if (value != RegisterTransitions.ANY) {
-      IntStream.of(writersByValue[value]).forEach(kept::set);
+    if (readValue != RegisterTransitions.ANY) {
+      IntStream.of(writersByValue[readValue]).forEach(kept::set);
     }
     tryWithout(core.stream().filter(call -> !kept.get(call)).toArray());
   }
@@ -117,7 +118,7 @@ public final class ContradictionShrinker {
     if (transitions instanceof RegisterTransitions register) {
       dropOrphanedReads(candidate, register);
     }
-    if (candidate.equals(core) || !candidate.get(refused) || !isContradictory(candidate)) {
+    if (candidate.equals(core) || !candidate.get(refusedCall) || !isContradictory(candidate)) {
       return false;
     }
     core = candidate;
@@ -125,15 +126,16 @@ public final class ContradictionShrinker {
   }
 
   private boolean isRemovable(int call) {
-    return call != refused
-        && (transitions instanceof RegisterTransitions || transitions.onlyReads(calls.kind()[call]));
+    return call != refusedCall
+        && (transitions instanceof RegisterTransitions
+            || transitions.onlyReads(calls.kind()[call]));
   }
 
   private boolean isContradictory(BitSet candidate) {
-    int refusedIndex = candidate.get(0, refused).cardinality();
-    Calls keptCalls = calls.subset(candidate).upToReturnOf(refusedIndex);
+    int refusedCallInSubset = candidate.get(0, refusedCall).cardinality();
+    Calls keptCalls = calls.subset(candidate).upToReturnOf(refusedCallInSubset);
     return LinearizationSearch.search(keptCalls, transitions, budget)
-        instanceof SearchResult.Refused;
+        instanceof SearchResult.NotLinearizable;
   }
 
   /** Repeatedly removes calls that may have read from a removed call. */

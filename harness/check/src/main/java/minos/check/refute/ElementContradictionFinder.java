@@ -10,7 +10,10 @@ import minos.check.proof.Certificate;
 import minos.history.Operation;
 import minos.model.Elements;
 
-/** Looks for common contradictions in sets, queues and stacks, such as a lost element, around the refused (non-linearizable) call. */
+/**
+ * Looks for common contradictions in sets, queues and stacks, such as a lost element, around the
+ * refused (non-linearizable) call.
+ */
 final class ElementContradictionFinder {
   private static final Set<String> ADD_NAMES = Set.of("add", "push", "enqueue");
 
@@ -21,28 +24,29 @@ final class ElementContradictionFinder {
 
   ElementContradictionFinder(RefutationFinder refutation) {
     calls = refutation.calls();
-    refusedCall = refutation.refused().call();
+    refusedCall = refutation.violation().call();
     refused = calls.operation(refusedCall);
     isSet = refutation.model() instanceof Elements;
   }
 
   /** Returns a certificate; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
-    return unwrittenValue().or(this::takenTwice).or(this::lostElement);
+    return unwrittenValue().or(this::removedTooOften).or(this::lostElement);
   }
 
   private Optional<Certificate> unwrittenValue() {
     for (Object element : observedElements()) {
-      int[] puts = puts(element).filter(put -> put != refusedCall).toArray();
-      if (IntStream.of(puts)
-          .allMatch(put -> calls.invoked()[put] > calls.returned()[refusedCall])) {
-        return Optional.of(new Certificate.Unfounded(refused, element, /* puts= */ List.of()));
+      int[] adds = addsOf(element).filter(add -> add != refusedCall).toArray();
+      if (IntStream.of(adds)
+          .allMatch(add -> calls.invoked()[add] > calls.returned()[refusedCall])) {
+        return Optional.of(
+            new Certificate.UnwrittenValue(refused, element, /* writes= */ List.of()));
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Certificate> takenTwice() {
+  private Optional<Certificate> removedTooOften() {
     Object element = refused.result();
     if (isSet || element == null || ADD_NAMES.contains(refused.f())) {
       return Optional.empty();
@@ -56,13 +60,13 @@ final class ElementContradictionFinder {
             operation -> !ADD_NAMES.contains(operation.f()) && element.equals(operation.result()))
         .forEach(removals::add);
     removals.add(refused);
-    List<Operation> puts =
-        puts(element)
-            .filter(put -> calls.invoked()[put] < calls.returned()[refusedCall])
+    List<Operation> adds =
+        addsOf(element)
+            .filter(add -> calls.invoked()[add] < calls.returned()[refusedCall])
             .mapToObj(calls::operation)
             .toList();
-    return removals.size() > puts.size()
-        ? Optional.of(new Certificate.TakenTwice(element, puts, removals))
+    return removals.size() > adds.size()
+        ? Optional.of(new Certificate.RemovedTooOften(element, adds, removals))
         : Optional.empty();
   }
 
@@ -75,11 +79,11 @@ final class ElementContradictionFinder {
       return Optional.empty();
     }
     return IntStream.range(0, calls.size())
-            .filter(add -> calls.precedes(add, refusedCall))
-            .filter(add -> calls.operation(add).f().equals("add"))
-            .filter(add -> observedAbsent(argument(add)) && !mayBeRemovedAfter(add))
-            .mapToObj(add -> (Certificate) new Certificate.Lost(calls.operation(add), refused))
-            .reduce((earlier, later) -> later);
+        .filter(add -> calls.precedes(add, refusedCall))
+        .filter(add -> calls.operation(add).f().equals("add"))
+        .filter(add -> observedAbsent(argumentOrEmpty(add)) && !mayBeRemovedAfter(add))
+        .mapToObj(add -> (Certificate) new Certificate.Lost(calls.operation(add), refused))
+        .reduce((earlier, later) -> later);
   }
 
   private boolean mayBeRemovedAfter(int add) {
@@ -87,7 +91,7 @@ final class ElementContradictionFinder {
         .filter(
             call -> call != refusedCall && calls.invoked()[call] < calls.returned()[refusedCall])
         .filter(call -> !calls.precedes(call, add) && calls.operation(call).f().equals("remove"))
-        .anyMatch(call -> argument(add).equals(argument(call)));
+        .anyMatch(call -> argumentOrEmpty(add).equals(argumentOrEmpty(call)));
   }
 
   /** The elements that the refused operation found. */
@@ -99,23 +103,25 @@ final class ElementContradictionFinder {
     if (refused.f().equals("read")) {
       return result instanceof List<?> elements ? elements : List.of();
     }
-    return wasPresent().orElse(false) ? List.of(argument(refusedCall)) : List.of();
+    return wasPresent().orElse(false) ? List.of(argumentOrEmpty(refusedCall)) : List.of();
   }
 
   private boolean observedAbsent(Object element) {
     return refused.f().equals("read")
         ? refused.result() instanceof List<?> elements && !elements.contains(element)
-        : argument(refusedCall).equals(element) && wasPresent().equals(Optional.of(false));
+        : argumentOrEmpty(refusedCall).equals(element) && wasPresent().equals(Optional.of(false));
   }
 
-  /** Whether the set contained the refused call's element; empty if the result does not show that. */
+  /**
+   * Whether the set contained the refused call's element; empty if the result does not show that.
+   */
   private Optional<Boolean> wasPresent() {
     // An add returns true if the element was absent; remove and contains, if it was present.
-    return Elements.truth(refused.f(), argument(refusedCall), refused.result())
+    return Elements.truth(refused.f(), argumentOrEmpty(refusedCall), refused.result())
         .map(result -> refused.f().equals("add") ? !result : result);
   }
 
-  private IntStream puts(Object element) {
+  private IntStream addsOf(Object element) {
     return IntStream.range(0, calls.size()).filter(call -> isAddOf(calls.operation(call), element));
   }
 
@@ -123,7 +129,7 @@ final class ElementContradictionFinder {
     return ADD_NAMES.contains(operation.f()) && element.equals(operation.invocation().value());
   }
 
-  private Object argument(int call) {
+  private Object argumentOrEmpty(int call) {
     Object argument = calls.operation(call).invocation().value();
     return argument == null ? "" : argument;
   }

@@ -16,7 +16,7 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
 
   /** Returns a certificate; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
-    return heldTwice().or(this::tokenFell);
+    return heldTwice().or(this::tokenDidNotIncrease);
   }
 
   private Optional<Certificate> heldTwice() {
@@ -31,38 +31,39 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
       return Optional.empty();
     }
     return callsNamed("acquire")
-        .filter(other ->
-            other != refusedCall && calls.returned()[other] < calls.returned()[refusedCall])
-        .filter(other -> calls.invoked()[other] > lastReleaseReturn)
+        .filter(acquire ->
+            acquire != refusedCall && calls.returned()[acquire] < calls.returned()[refusedCall])
+        .filter(acquire -> calls.invoked()[acquire] > lastReleaseReturn)
         .boxed()
-        .max(Comparator.comparingInt(other -> calls.returned()[other]))
-        .map(other ->
-            new Certificate.HeldTwice(calls.operation(other), calls.operation(refusedCall)));
+        .max(Comparator.comparingInt(acquire -> calls.returned()[acquire]))
+        .map(acquire ->
+            new Certificate.HeldTwice(calls.operation(acquire), calls.operation(refusedCall)));
   }
 
-  private Optional<Certificate> tokenFell() {
+  private Optional<Certificate> tokenDidNotIncrease() {
     Optional<Long> refusedToken = token(refusedCall);
     if (refusedToken.isEmpty()) {
       return Optional.empty();
     }
-    boolean mustGrow = calls.f(refusedCall).equals("acquire");
+    boolean refusedIsAcquire = calls.f(refusedCall).equals("acquire");
     return IntStream.range(0, calls.size())
         .filter(call ->
             call != refusedCall
                 && !calls.isCrashed(call)
-                && hasTokenConflict(call, refusedToken.get(), mustGrow))
+                && hasTokenConflict(call, refusedToken.get(), refusedIsAcquire))
         .boxed()
         .max(Comparator.comparingInt(call -> calls.returned()[call]))
-        .map(
-            call -> new Certificate.TokenFell(calls.operation(call), calls.operation(refusedCall)));
+        .map(call ->
+            new Certificate.TokenDidNotIncrease(
+                calls.operation(call), calls.operation(refusedCall)));
   }
 
-  private boolean hasTokenConflict(int call, long refusedToken, boolean mustGrow) {
+  private boolean hasTokenConflict(int call, long refusedToken, boolean refusedIsAcquire) {
     Optional<Long> token = token(call);
     if (token.isEmpty()) {
       return false;
     }
-    boolean reusesToken = mustGrow && token.get() == refusedToken;
+    boolean reusesToken = refusedIsAcquire && token.get() == refusedToken;
     if (calls.precedes(call, refusedCall)) {
       return token.get() > refusedToken || reusesToken;
     }

@@ -26,10 +26,13 @@ import minos.model.Stack;
  * @param calls all calls that were checked
  */
 public record RefutationFinder(
-    Model<?> model, Calls calls, StateTransitions transitions, SearchResult.Refused refused) {
+    Model<?> model,
+    Calls calls,
+    StateTransitions transitions,
+    SearchResult.NotLinearizable violation) {
 
   public Counterexample explain(SearchBudget budget) {
-    return explain(ContradictionShrinker.findCore(calls, transitions, refused.call(), budget));
+    return explain(ContradictionShrinker.findCore(calls, transitions, violation.call(), budget));
   }
 
   /**
@@ -40,7 +43,7 @@ public record RefutationFinder(
   public Counterexample explain(BitSet core) {
     Certificate certificate = specificCertificate(core).orElseGet(() -> noOrderCertificate(core));
     return new Counterexample(
-        calls.operation(refused.call()), refused.possibleStates(), certificate);
+        calls.operation(violation.call()), violation.possibleStates(), certificate);
   }
 
   private Optional<Certificate> specificCertificate(BitSet core) {
@@ -49,10 +52,11 @@ public record RefutationFinder(
       case Stack stack -> new ElementContradictionFinder(this).findCertificate();
       case FifoQueue queue -> new ElementContradictionFinder(this).findCertificate();
       case PriorityQueue queue -> new ElementContradictionFinder(this).findCertificate();
-      case FencedLock lock -> new LockContradictionFinder(calls, refused.call()).findCertificate();
+      case FencedLock lock ->
+          new LockContradictionFinder(calls, violation.call()).findCertificate();
       default ->
-          transitions instanceof RegisterTransitions values
-              ? new RegisterContradictionFinder(this, values, core).findCertificate()
+          transitions instanceof RegisterTransitions register
+              ? new RegisterContradictionFinder(this, register, core).findCertificate()
               : Optional.empty();
     };
   }
@@ -66,9 +70,9 @@ public record RefutationFinder(
         transitions.mergesStates()
             || IntStream.range(0, calls.size())
                 .filter(calls::isCrashed)
-                .anyMatch(call -> calls.invoked()[call] < calls.returned()[refused.call()]);
+                .anyMatch(call -> calls.invoked()[call] < calls.returned()[violation.call()]);
     List<Operation> operations = calls.operations(core);
     return new Certificate.NoOrder(
-        operations, calls.operation(refused.call()), refused.possibleStates(), hasMoreStates);
+        operations, calls.operation(violation.call()), violation.possibleStates(), hasMoreStates);
   }
 }

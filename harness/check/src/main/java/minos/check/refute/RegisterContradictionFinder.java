@@ -30,8 +30,9 @@ final class RegisterContradictionFinder {
   private final RegisterTransitions register;
   private final BitSet core;
   private final int refusedCall;
+
   /** The value that the refused call read, as a number of {@link #register}. */
-  private final int value;
+  private final int readValueId;
 
   /** The other calls that write the value read by the refused call. */
   private final int[] sources;
@@ -47,11 +48,11 @@ final class RegisterContradictionFinder {
     this.calls = refutation.calls();
     this.register = register;
     this.core = core;
-    this.refusedCall = refutation.refused().call();
-    this.value = expected(refusedCall);
+    this.refusedCall = refutation.violation().call();
+    this.readValueId = expected(refusedCall);
     this.sources =
         IntStream.range(0, calls.size())
-            .filter(call -> call != refusedCall && written(call) == value)
+            .filter(call -> call != refusedCall && written(call) == readValueId)
             .toArray();
   }
 
@@ -65,13 +66,13 @@ final class RegisterContradictionFinder {
 
   /** Returns a certificate; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
-    return value == ANY
+    return readValueId == ANY
         ? Optional.empty()
         : unwrittenValue()
             .or(this::lostUpdate)
             .or(this::overwritten)
             .or(this::newerValueRead)
-            .or(this::cameBack)
+            .or(this::reappeared)
             .or(this::disagreement);
   }
 
@@ -79,12 +80,13 @@ final class RegisterContradictionFinder {
     return timesWritten() > 0
         ? Optional.empty()
         : Optional.of(
-            new Certificate.Unfounded(calls.operation(refusedCall), readValue(), /* puts= */ List.of()));
+            new Certificate.UnwrittenValue(
+                calls.operation(refusedCall), readValue(), /* writes= */ List.of()));
   }
 
   /** How often the value may have been set before the refused call returned. */
   private long timesWritten() {
-    return possibleSources().count() + (value == register.initial() ? 1 : 0);
+    return possibleSources().count() + (readValueId == register.initial() ? 1 : 0);
   }
 
   /** The value that the refused call read, as it appears in the history. */
@@ -96,12 +98,14 @@ final class RegisterContradictionFinder {
   }
 
   private Optional<Certificate> lostUpdate() {
-    return replaces(refusedCall) ? replacedTwice().or(this::replacedTooOften) : Optional.empty();
+    return isCasFromReadValue(refusedCall)
+        ? replacedTwice().or(this::replacedTooOften)
+        : Optional.empty();
   }
 
   /** Whether the call is a compare-and-set from the refused call's value to another value. */
-  private boolean replaces(int call) {
-    return expected(call) == value && written(call) != ANY && written(call) != value;
+  private boolean isCasFromReadValue(int call) {
+    return expected(call) == readValueId && written(call) != ANY && written(call) != readValueId;
   }
 
   /**
@@ -109,10 +113,10 @@ final class RegisterContradictionFinder {
    */
   private Optional<Certificate> replacedTwice() {
     return core.stream()
-        .filter(call -> call != refusedCall && replaces(call))
+        .filter(call -> call != refusedCall && isCasFromReadValue(call))
         .filter(call -> calls.returned()[call] < calls.returned()[refusedCall])
-        .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, call)))
-        .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, refusedCall)))
+        .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, call)))
+        .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, refusedCall)))
         .boxed()
         .findFirst()
         .map(call -> lostUpdateBy(call));
@@ -122,8 +126,8 @@ final class RegisterContradictionFinder {
   private Optional<Certificate> replacedTooOften() {
     int[] earlier =
         IntStream.range(0, calls.size())
-            .filter(
-                call -> replaces(call) && calls.returned()[call] < calls.returned()[refusedCall])
+            .filter(call ->
+                isCasFromReadValue(call) && calls.returned()[call] < calls.returned()[refusedCall])
             .toArray();
     return earlier.length < timesWritten() ? Optional.empty() : Optional.of(lostUpdateBy(earlier));
   }
@@ -132,7 +136,7 @@ final class RegisterContradictionFinder {
    * @param earlier the calls that replaced the value before the refused call
    */
   private Certificate lostUpdateBy(int... earlier) {
-    return new Certificate.TakenTwice(
+    return new Certificate.RemovedTooOften(
         readValue(),
         operations(possibleSources()),
         operations(IntStream.concat(IntStream.of(earlier), IntStream.of(refusedCall))));
@@ -145,53 +149,55 @@ final class RegisterContradictionFinder {
   /** The calls that write the value and began before the refused call returned. */
   private IntStream possibleSources() {
     return IntStream.of(sources)
-        .filter(put -> calls.invoked()[put] < calls.returned()[refusedCall]);
+        .filter(source -> calls.invoked()[source] < calls.returned()[refusedCall]);
   }
 
   /** Looks for a value that was written once, read, replaced, and then read again. */
-  private Optional<Certificate> cameBack() {
+  private Optional<Certificate> reappeared() {
     if (timesWritten() > 1) {
       return Optional.empty();
     }
-    Optional<Certificate> swapped =
+    Optional<Certificate> replacedByCas =
         core.stream()
-            .filter(
-                call -> call != refusedCall && replaces(call) && calls.precedes(call, refusedCall))
+            .filter(call ->
+                call != refusedCall
+                    && isCasFromReadValue(call)
+                    && calls.precedes(call, refusedCall))
             .boxed()
             .findFirst()
-            .map(cas -> cameBack(cas, cas));
-    if (swapped.isPresent()) {
-      return swapped; // One compare-and-set both read the value and replaced it.
+            .map(cas -> reappeared(cas, cas));
+    if (replacedByCas.isPresent()) {
+      return replacedByCas; // One compare-and-set both read the value and replaced it.
     }
-    OptionalInt earlierRead =
+    OptionalInt firstRead =
         core.stream()
-            .filter(
-                call -> call != refusedCall && expected(call) == value && !calls.isCrashed(call))
+            .filter(call ->
+                call != refusedCall && expected(call) == readValueId && !calls.isCrashed(call))
             .reduce((one, other) -> calls.returned()[one] <= calls.returned()[other] ? one : other);
-    if (earlierRead.isEmpty()) {
+    if (firstRead.isEmpty()) {
       return Optional.empty();
     }
     return core.stream()
-        .filter(call -> showsOtherValue(call) && calls.precedes(earlierRead.getAsInt(), call))
+        .filter(call -> showsOtherValue(call) && calls.precedes(firstRead.getAsInt(), call))
         .filter(call -> calls.precedes(call, refusedCall))
         .boxed()
         .findFirst()
-        .map(call -> cameBack(earlierRead.getAsInt(), call));
+        .map(call -> reappeared(firstRead.getAsInt(), call));
   }
 
-  private Certificate cameBack(int earlierRead, int replacement) {
-    return new Certificate.CameBack(
+  private Certificate reappeared(int firstRead, int replacement) {
+    return new Certificate.Reappeared(
         calls.operation(refusedCall),
         readValue(),
         operations(possibleSources()),
-        calls.operation(earlierRead),
+        calls.operation(firstRead),
         calls.operation(replacement));
   }
 
   /** Whether the object held another value after the call. */
   private boolean showsOtherValue(int call) {
     int after = written(call) == ANY ? expected(call) : written(call);
-    return after != ANY && after != value;
+    return after != ANY && after != readValueId;
   }
 
   /**
@@ -205,9 +211,9 @@ final class RegisterContradictionFinder {
     return core.stream()
         .filter(call -> written(call) == ANY && showsOtherValue(call) && !calls.isCrashed(call))
         .limit(CANDIDATES_MAX)
-        .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, call)))
+        .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, call)))
         .filter(call ->
-            writersOf(expected(call), call).allMatch(put -> calls.precedes(put, refusedCall)))
+            writersOf(expected(call), call).allMatch(source -> calls.precedes(source, refusedCall)))
         .boxed()
         .findFirst()
         .map(call ->
@@ -218,22 +224,23 @@ final class RegisterContradictionFinder {
   }
 
   /** The writers of a value that began before the reader returned. */
-  private IntStream writersOf(int other, int reader) {
+  private IntStream writersOf(int valueId, int reader) {
     return IntStream.range(0, calls.size())
-        .filter(call -> written(call) == other && calls.invoked()[call] < calls.returned()[reader]);
+        .filter(
+            call -> written(call) == valueId && calls.invoked()[call] < calls.returned()[reader]);
   }
 
   private Optional<Certificate> overwritten() {
-    return interveningCall(call -> written(call) != ANY && written(call) != value)
+    return lastInterveningCall(call -> written(call) != ANY && written(call) != readValueId)
         .map(write ->
             overwritten(
                 write, wasNewerValueRead(write) ? Evidence.SEEN_WRITE : Evidence.UNSEEN_WRITE));
   }
 
   private Optional<Certificate> newerValueRead() {
-    return interveningCall(
-            call -> written(call) == ANY && expected(call) != ANY && expected(call) != value)
-        .map(other -> overwritten(other, Evidence.READ));
+    return lastInterveningCall(
+            call -> written(call) == ANY && expected(call) != ANY && expected(call) != readValueId)
+        .map(read -> overwritten(read, Evidence.READ));
   }
 
   private Certificate overwritten(int replacement, Evidence evidence) {
@@ -244,18 +251,18 @@ final class RegisterContradictionFinder {
 
   /** Whether any call read from this write or from a later acknowledged write. */
   private boolean wasNewerValueRead(int write) {
-    BitSet newer = new BitSet();
+    BitSet newerValues = new BitSet();
     IntStream.range(0, calls.size())
         .filter(call -> written(call) != ANY && calls.precedes(call, refusedCall))
         .filter(call -> calls.invoked()[call] >= calls.invoked()[write])
-        .forEach(call -> newer.set(written(call)));
+        .forEach(call -> newerValues.set(written(call)));
     return IntStream.range(0, calls.size())
         .filter(call -> expected(call) != ANY && !calls.isCrashed(call))
-        .anyMatch(call -> newer.get(expected(call)));
+        .anyMatch(call -> newerValues.get(expected(call)));
   }
 
   /** Finds a call that lies, in real time, between all writes of the value and the refused call. */
-  private Optional<Integer> interveningCall(IntPredicate wanted) {
+  private Optional<Integer> lastInterveningCall(IntPredicate wanted) {
     return core.stream()
         .filter(wanted)
         .filter(call -> calls.precedes(call, refusedCall))

@@ -23,14 +23,14 @@ public final class ValueOriginFinder {
       Set.of("write", "put", "cas", "enqueue", "push", "add", "append");
 
   private final Columns columns;
-  private final Certificate.Unfounded certificate;
+  private final Certificate.UnwrittenValue certificate;
   private final long readCompletion;
-  private final Map<Integer, Boolean> isAlikeCache = new HashMap<>();
+  private final Map<Integer, Boolean> looksAlikeByValueId = new HashMap<>();
 
-  private ValueOriginFinder(Columns columns, Certificate.Unfounded certificate) {
+  private ValueOriginFinder(Columns columns, Certificate.UnwrittenValue certificate) {
     this.columns = columns;
     this.certificate = certificate;
-    readCompletion = certificate.finder().completion().orElseThrow().index();
+    readCompletion = certificate.reader().completion().orElseThrow().index();
   }
 
   /**
@@ -39,51 +39,52 @@ public final class ValueOriginFinder {
    * @param operations all operations on the object, by their numbers in the columns
    */
   public static Certificate withOrigin(
-      Columns columns, IntStream operations, Certificate.Unfounded certificate) {
+      Columns columns, IntStream operations, Certificate.UnwrittenValue certificate) {
     return new ValueOriginFinder(columns, certificate)
         .findOrigin(operations)
         .map(origin ->
-            new Certificate.Unfounded(certificate.finder(), certificate.value(), List.of(origin)))
+            new Certificate.UnwrittenValue(
+                certificate.reader(), certificate.value(), List.of(origin)))
         .orElse(certificate);
   }
 
   private Optional<Operation> findOrigin(IntStream operations) {
     int readValueId = columns.values().find(certificate.value());
     Operation lateWrite = null;
-    Operation similar = null;
+    Operation similarWrite = null;
     for (int operation : operations.toArray()) {
       if (!WRITE_NAMES.contains(columns.fAt(columns.f(operation)))) {
         continue;
       }
-      int writtenValue = writtenValue(operation);
+      int writtenValueId = writtenValueId(operation);
       if (columns.isFailed(operation)) {
-        if (writtenValue == readValueId && beganBeforeReadEnded(operation)) {
+        if (writtenValueId == readValueId && beganBeforeReadEnded(operation)) {
           return Optional.of(columns.operation(operation));
         }
-      } else if (writtenValue == readValueId && lateWrite == null) {
+      } else if (writtenValueId == readValueId && lateWrite == null) {
         lateWrite = columns.operation(operation);
-      } else if (similar == null
-          && isAlikeCache.computeIfAbsent(writtenValue, this::isAlike)
+      } else if (similarWrite == null
+          && looksAlikeByValueId.computeIfAbsent(writtenValueId, this::looksLikeReadValue)
           && beganBeforeReadEnded(operation)) {
-        similar = columns.operation(operation);
+        similarWrite = columns.operation(operation);
       }
     }
-    return Optional.ofNullable(lateWrite == null ? similar : lateWrite);
+    return Optional.ofNullable(lateWrite == null ? similarWrite : lateWrite);
   }
 
-  private int writtenValue(int operation) {
+  private int writtenValueId(int operation) {
     int argument = columns.argument(operation);
     boolean isCas = columns.fAt(columns.f(operation)).equals("cas");
-    int second = isCas ? columns.values().second(argument) : Values.NONE;
-    return second == Values.NONE ? argument : second;
+    int casNewValue = isCas ? columns.values().second(argument) : Values.NONE;
+    return casNewValue == Values.NONE ? argument : casNewValue;
   }
 
   private boolean beganBeforeReadEnded(int operation) {
     return columns.operation(operation).invocation().index() < readCompletion;
   }
 
-  private boolean isAlike(int writtenValue) {
-    Object other = columns.values().get(writtenValue);
+  private boolean looksLikeReadValue(int writtenValueId) {
+    Object other = columns.values().get(writtenValueId);
     return !Objects.equals(other, certificate.value()) && looksLike(other, certificate.value());
   }
 

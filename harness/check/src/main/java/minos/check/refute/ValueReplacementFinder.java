@@ -12,12 +12,14 @@ import minos.check.calls.RegisterTransitions;
  */
 final class ValueReplacementFinder {
   /**
-   * Recorded for a write in place of a read value. It differs from every value, since any write proves an overwrite.
+   * Recorded for a write in place of a read value. It differs from every value, since any write
+   * proves an overwrite.
    */
   private static final int ANY_WRITE = -2;
 
   private final Calls calls;
   private final int[] written;
+
   /** For each rank, the earliest return among the calls invoked from that rank on. */
   private final int[] firstReturn;
 
@@ -30,32 +32,32 @@ final class ValueReplacementFinder {
   /**
    * Indexes the returns of the given calls.
    *
-   * @param witnesses the calls that may serve as evidence
+   * @param evidenceCalls the calls that may serve as evidence
    */
-  ValueReplacementFinder(Calls calls, RegisterTransitions values, BitSet witnesses) {
+  ValueReplacementFinder(Calls calls, RegisterTransitions register, BitSet evidenceCalls) {
     this.calls = calls;
-    written = Arrays.stream(calls.kind()).map(values::written).toArray();
-    int ranks = 2 * calls.size() + 1;
-    firstReturn = new int[ranks + 1];
-    firstReadValue = new int[ranks + 1];
-    otherValueReturn = new int[ranks + 1];
+    written = Arrays.stream(calls.kind()).map(register::written).toArray();
+    int rankCount = 2 * calls.size() + 1;
+    firstReturn = new int[rankCount + 1];
+    firstReadValue = new int[rankCount + 1];
+    otherValueReturn = new int[rankCount + 1];
     Arrays.fill(firstReturn, Calls.NEVER);
     Arrays.fill(firstReadValue, RegisterTransitions.ANY);
     Arrays.fill(otherValueReturn, Calls.NEVER);
-    int[] witnessAt = new int[ranks];
-    Arrays.fill(witnessAt, -1);
-    witnesses.stream().forEach(call -> witnessAt[calls.invoked()[call]] = call);
-    for (int rank = ranks - 1; rank >= 0; rank--) {
+    int[] callInvokedAt = new int[rankCount];
+    Arrays.fill(callInvokedAt, -1);
+    evidenceCalls.stream().forEach(call -> callInvokedAt[calls.invoked()[call]] = call);
+    for (int rank = rankCount - 1; rank >= 0; rank--) {
       firstReturn[rank] = firstReturn[rank + 1];
       firstReadValue[rank] = firstReadValue[rank + 1];
       otherValueReturn[rank] = otherValueReturn[rank + 1];
-      int witness = witnessAt[rank];
-      if (witness >= 0 && !calls.isCrashed(witness)) {
-        int readValue = values.expected(calls.kind()[witness]);
-        if (written[witness] != RegisterTransitions.ANY) {
-          recordReturn(rank, calls.returned()[witness], ANY_WRITE);
+      int invokedCall = callInvokedAt[rank];
+      if (invokedCall >= 0 && !calls.isCrashed(invokedCall)) {
+        int readValue = register.expected(calls.kind()[invokedCall]);
+        if (written[invokedCall] != RegisterTransitions.ANY) {
+          recordReturn(rank, calls.returned()[invokedCall], ANY_WRITE);
         } else if (readValue != RegisterTransitions.ANY) {
-          recordReturn(rank, calls.returned()[witness], readValue);
+          recordReturn(rank, calls.returned()[invokedCall], readValue);
         }
       }
     }
@@ -73,12 +75,16 @@ final class ValueReplacementFinder {
     }
   }
 
-  /** The rank by which the writer's value was certainly replaced; {@link Calls#NEVER} if it was not. */
+  /**
+   * The rank by which the writer's value was certainly replaced; {@link Calls#NEVER} if it was not.
+   */
   int replacedAt(int writer) {
     if (calls.isCrashed(writer)) {
       return Calls.NEVER;
     }
-    int after = calls.returned()[writer] + 1;
-    return firstReadValue[after] == written[writer] ? otherValueReturn[after] : firstReturn[after];
+    int rankAfterWrite = calls.returned()[writer] + 1;
+    return firstReadValue[rankAfterWrite] == written[writer]
+        ? otherValueReturn[rankAfterWrite]
+        : firstReturn[rankAfterWrite];
   }
 }

@@ -17,7 +17,7 @@ final class BacktrackStack {
   /** Added to a move so that it is not negative when packed. */
   private static final int MOVE_BIAS = -RETURN;
 
-  private final int stride;
+  private final int wordsPerConfiguration;
   private long[] configurations = new long[16];
   private int[] positions = new int[16];
 
@@ -33,10 +33,10 @@ final class BacktrackStack {
   /**
    * Creates an empty stack.
    *
-   * @param stride the number of longs in a configuration
+   * @param wordsPerConfiguration the number of longs in a configuration
    */
-  BacktrackStack(int stride) {
-    this.stride = stride;
+  BacktrackStack(int wordsPerConfiguration) {
+    this.wordsPerConfiguration = wordsPerConfiguration;
   }
 
   void push(long[] configuration, int position) {
@@ -45,10 +45,12 @@ final class BacktrackStack {
       ends = Arrays.copyOf(ends, 2 * size);
       cursors = Arrays.copyOf(cursors, 2 * size);
     }
-    if ((size + 1) * stride > configurations.length) {
-      configurations = Arrays.copyOf(configurations, Math.multiplyExact(2, (size + 1) * stride));
+    if ((size + 1) * wordsPerConfiguration > configurations.length) {
+      configurations =
+          Arrays.copyOf(configurations, Math.multiplyExact(2, (size + 1) * wordsPerConfiguration));
     }
-    System.arraycopy(configuration, 0, configurations, size * stride, stride);
+    System.arraycopy(
+        configuration, 0, configurations, size * wordsPerConfiguration, wordsPerConfiguration);
     int begin = size == 0 ? 0 : ends[size - 1];
     positions[size] = position;
     ends[size] = begin;
@@ -100,11 +102,11 @@ final class BacktrackStack {
     return size == 0;
   }
 
-  boolean hasNext() {
+  boolean hasUntriedChoice() {
     return cursors[size - 1] < ends[size - 1];
   }
 
-  long next() {
+  long nextChoice() {
     return choices[cursors[size - 1]++];
   }
 
@@ -112,12 +114,13 @@ final class BacktrackStack {
     size--;
   }
 
-  int position() {
+  int topPosition() {
     return positions[size - 1];
   }
 
-  void copyTo(long[] target) {
-    System.arraycopy(configurations, (size - 1) * stride, target, 0, stride);
+  void copyConfigurationTo(long[] target) {
+    System.arraycopy(
+        configurations, (size - 1) * wordsPerConfiguration, target, 0, wordsPerConfiguration);
   }
 
   long bytes() {

@@ -19,16 +19,16 @@ import minos.check.calls.StateTransitions;
  */
 final class BestFirstSearch {
   /**
-   * Penalties, measured in events. A recent crash costs less than an old one, because most calls that
-   * time out take effect soon or never.
+   * Penalties, measured in events. A recent crash costs less than an old one, because most calls
+   * that time out take effect soon or never.
    */
   private static final int RECENT_CRASH_PENALTY = 8;
 
   private static final int OLD_CRASH_PENALTY = 48;
 
   /**
-   * The penalty for each open call that the search skips in favor of one that returns later. It makes the search try single swaps at recent returns
-   * before all permutations at the last return.
+   * The penalty for each open call that the search skips in favor of one that returns later. It
+   * makes the search try single swaps at recent returns before all permutations at the last return.
    */
   private static final int REORDER_PENALTY = 8;
 
@@ -53,14 +53,14 @@ final class BestFirstSearch {
   private int nextSerial;
 
   /** The groups of calls to try, in order. */
-  private enum Choice {
+  private enum CallGroup {
     OPEN(0),
     RECENTLY_CRASHED(RECENT_CRASH_PENALTY),
     LONG_CRASHED(OLD_CRASH_PENALTY);
 
     private final int penalty;
 
-    Choice(int penalty) {
+    CallGroup(int penalty) {
       this.penalty = penalty;
     }
   }
@@ -75,7 +75,13 @@ final class BestFirstSearch {
    * @param serial breaks ties: the newest task goes first
    */
   private record Task(
-      int entry, int position, Choice choice, int from, int score, int reorderCost, int serial)
+      int entry,
+      int position,
+      CallGroup callGroup,
+      int from,
+      int score,
+      int reorderCost,
+      int serial)
       implements Comparable<Task> {
     @Override
     public int compareTo(Task other) {
@@ -94,38 +100,38 @@ final class BestFirstSearch {
     this.moves = moves;
     this.budget = budget;
     this.seen = moves.newConfigurationSet();
-    this.current = moves.initial();
+    this.current = moves.initialConfiguration();
   }
 
   /** Returns the order that was found; empty if there is none, or if time or memory ran out. */
-  static Optional<int[]> order(Calls calls, StateTransitions transitions, SearchBudget budget) {
+  static Optional<int[]> findOrder(Calls calls, StateTransitions transitions, SearchBudget budget) {
     SearchMoves moves =
         new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL);
     BestFirstSearch search = new BestFirstSearch(moves, budget);
     SearchResult result = search.searchFrom(List.of(ResumeState.quiescent(transitions.initial())));
     return result instanceof SearchResult.Linearizable
-        ? Optional.of(moves.order(search.current))
+        ? Optional.of(moves.orderLeadingTo(search.current))
         : Optional.empty();
   }
 
   SearchResult searchFrom(List<ResumeState> starts) {
-    List<long[]> first =
+    List<long[]> startConfigurations =
         starts.stream()
             .flatMap(start -> new SearchResumption(moves).configurationsOf(start).stream())
             .toList();
     int firstReturn = nextReturn(0);
-    for (long[] start : first) {
+    for (long[] start : startConfigurations) {
       System.arraycopy(start, 0, current, 0, current.length);
       if (advance(firstReturn, /* crashPenalty= */ 0, /* reorderCost= */ 0)) {
         return new SearchResult.Linearizable();
       }
     }
     while (!tasks.isEmpty()) {
-      if (!budget.spendStep()
-          || !budget.checkMemory(seen.bytes() + moves.bytes() + TASK_BYTES * tasks.size())) {
-        int returned =
+      if (!budget.trySpendStep()
+          || !budget.fitsInMemory(seen.bytes() + moves.bytes() + TASK_BYTES * tasks.size())) {
+        int returnedCount =
             (int) Arrays.stream(calls.events(), 0, furthestReturn).filter(Calls::isReturn).count();
-        return new SearchResult.Exhausted(calls.callAt(furthestReturn), returned);
+        return new SearchResult.OutOfBudget(calls.callAt(furthestReturn), returnedCount);
       }
       Task task = tasks.remove();
       if (!seen.isLive(task.entry())) {
@@ -137,7 +143,7 @@ final class BestFirstSearch {
         return new SearchResult.Linearizable();
       }
     }
-    return new SearchResult.Refused(
+    return new SearchResult.NotLinearizable(
         calls.callAt(furthestReturn),
         statesAtFurthest.stream()
             .boxed()
@@ -156,7 +162,7 @@ final class BestFirstSearch {
       goTo(at);
       moves.normalize(current);
       boolean mayReturn = moves.mayReturn(current);
-      if (!mayReturn || moves.mayStillApply(current)) {
+      if (!mayReturn || moves.canLinearizeReturningWrite(current)) {
         int entry = seen.addAt(current, at);
         if (entry == SearchConfigurationSet.DOMINATED) {
           return false;
@@ -164,7 +170,7 @@ final class BestFirstSearch {
         int score = at - crashPenalty;
         boolean isProgress = at > furthestReturn;
         int cost = isProgress ? 0 : reorderCost;
-        tasks.add(new Task(entry, at, Choice.OPEN, /* from= */ 0, score, cost, nextSerial++));
+        tasks.add(new Task(entry, at, CallGroup.OPEN, /* from= */ 0, score, cost, nextSerial++));
       }
       if (!mayReturn) {
         noteDeadEnd();
@@ -193,23 +199,27 @@ final class BestFirstSearch {
     goTo(task.position());
     seen.copyTo(task.entry(), current);
     current[0] = seen.state(task.entry()); // Drops the position that addAt packed into this word.
-    Choice choice = task.choice();
-    int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().candidateCount();
+    CallGroup callGroup = task.callGroup();
+    int count =
+        callGroup == CallGroup.OPEN
+            ? moves.openCalls().size()
+            : moves.crashedCalls().candidateCount();
     for (int i = task.from(); i < count; i++) {
       // Crashed calls are tried from the last candidate to the first.
       boolean isLinearized =
-          choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice);
+          callGroup == CallGroup.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, callGroup);
       if (isLinearized) {
-        int reorderCost = task.reorderCost() + (choice == Choice.OPEN ? REORDER_PENALTY : 0);
+        int reorderCost = task.reorderCost() + (callGroup == CallGroup.OPEN ? REORDER_PENALTY : 0);
         tasks.add(
             new Task(
-                task.entry(), position, choice, i + 1, task.score(), reorderCost, nextSerial++));
+                task.entry(), position, callGroup, i + 1, task.score(), reorderCost, nextSerial++));
         return true;
       }
     }
-    if (choice != Choice.LONG_CRASHED && moves.crashed().candidateCount() > 0) {
-      Choice next = choice == Choice.OPEN ? Choice.RECENTLY_CRASHED : Choice.LONG_CRASHED;
-      int score = task.score() + choice.penalty - next.penalty;
+    if (callGroup != CallGroup.LONG_CRASHED && moves.crashedCalls().candidateCount() > 0) {
+      CallGroup next =
+          callGroup == CallGroup.OPEN ? CallGroup.RECENTLY_CRASHED : CallGroup.LONG_CRASHED;
+      int score = task.score() + callGroup.penalty - next.penalty;
       tasks.add(
           new Task(
               task.entry(),
@@ -223,25 +233,27 @@ final class BestFirstSearch {
     return false;
   }
 
-  private boolean tryOpenCall(int i) {
-    int kind = moves.open().kind(i);
-    if (moves.isEager(kind) || !moves.isNextOfKind(current, i)) {
+  private boolean tryOpenCall(int openIndex) {
+    int kind = moves.openCalls().kind(openIndex);
+    if (moves.isEagerRead(kind) || !moves.isNextOfKind(current, openIndex)) {
       return false;
     }
     int state = transitions.step(SearchMoves.state(current), kind);
     if (state == StateTransitions.ILLEGAL) {
       return false;
     }
-    moves.linearize(current, i, state);
+    moves.linearize(current, openIndex, state);
     return true;
   }
 
-  private boolean tryCrashedCall(int i, Choice choice) {
-    int kind = moves.crashed().candidateKind(i);
-    int age = moves.open().returned(OpenCalls.RETURNING) - calls.invoked()[moves.crashed().lastInvoked(kind)];
-    Choice group = age <= RECENT_EVENTS ? Choice.RECENTLY_CRASHED : Choice.LONG_CRASHED;
-    if (group != choice
-        || !moves.isNextCrashed(current, kind)) {
+  private boolean tryCrashedCall(int candidateIndex, CallGroup callGroup) {
+    int kind = moves.crashedCalls().candidateKind(candidateIndex);
+    int age =
+        moves.openCalls().returned(OpenCalls.RETURNING)
+            - calls.invoked()[moves.crashedCalls().lastInvoked(kind)];
+    CallGroup groupByAge =
+        age <= RECENT_EVENTS ? CallGroup.RECENTLY_CRASHED : CallGroup.LONG_CRASHED;
+    if (groupByAge != callGroup || !moves.canLinearizeCrashed(current, kind)) {
       return false;
     }
     int state = transitions.step(SearchMoves.state(current), kind);
@@ -269,7 +281,7 @@ final class BestFirstSearch {
       if (calls.isInvocationAt(at)) {
         moves.invoke(calls.callAt(at));
       } else {
-        moves.open().removeFirst();
+        moves.openCalls().removeFirst();
       }
     }
     if (target != position) {

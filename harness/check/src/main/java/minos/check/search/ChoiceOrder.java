@@ -14,8 +14,8 @@ import minos.check.calls.StateTransitions;
  * expected value. The search therefore avoids wasting values. For example, in state 1 it tries
  * cas(1, 2) before write(3). See also {@link #shouldApplyWrite}.
  *
- * <p>Calls that the model cannot tell apart have the same <em>kind</em>. See {@link SearchMoves} for
- * configurations and settled calls.
+ * <p>Calls that the model cannot tell apart have the same <em>kind</em>. See {@link SearchMoves}
+ * for configurations and settled calls.
  */
 final class ChoiceOrder {
   private static final int LOOKAHEAD_EVENTS = 64;
@@ -25,7 +25,8 @@ final class ChoiceOrder {
   private final StateTransitions transitions;
   private final SearchMoves moves;
   private final OpenCalls open;
-  private final BacktrackStack branches;
+  private final BacktrackStack choicePoints;
+
   /** Whether the goal is the next value read, instead of the value the returning call expects. */
   private final boolean looksAhead;
 
@@ -33,7 +34,7 @@ final class ChoiceOrder {
   private int goalValue = ANY;
 
   /** For each value, the number of crashed calls needed to reach the goal value. */
-  private final int[] distance;
+  private final int[] distanceToGoal;
 
   private boolean hasDistances;
 
@@ -46,19 +47,19 @@ final class ChoiceOrder {
   /** The choices that the search tries first. */
   enum Style {
     /** Prefers the returning call, or calls that produce the value it expects. */
-    IN_TIME,
+    RETURNING_CALL_FIRST,
     /** Prefers calls that produce the next value read. */
-    AS_FOUND
+    NEXT_VALUE_READ_FIRST
   }
 
-  ChoiceOrder(SearchMoves moves, BacktrackStack branches, Style style) {
+  ChoiceOrder(SearchMoves moves, BacktrackStack choicePoints, Style style) {
     this.calls = moves.calls();
     this.transitions = moves.transitions();
     this.moves = moves;
-    open = moves.open();
-    this.branches = branches;
-    looksAhead = style == Style.AS_FOUND;
-    distance =
+    open = moves.openCalls();
+    this.choicePoints = choicePoints;
+    looksAhead = style == Style.NEXT_VALUE_READ_FIRST;
+    distanceToGoal =
         new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
     prefersCas = !looksAhead && transitions instanceof RegisterTransitions;
   }
@@ -75,25 +76,23 @@ final class ChoiceOrder {
   void addChoices(long[] configuration, int position) {
     int call = calls.callAt(position);
     goalValue =
-        looksAhead
-            ? nextNeededValue(configuration, position)
-            : expected(calls.kind()[call]);
+        looksAhead ? nextNeededValue(configuration, position) : expected(calls.kind()[call]);
     hasDistances = false;
     boolean mayReturn = moves.mayReturn(configuration);
     boolean returnsFirst = shouldTryReturnFirst(configuration);
     if (mayReturn && returnsFirst) {
-      branches.addReturnChoice();
+      choicePoints.addReturnChoice();
     }
     if (prefersCas) {
       addCasChoices(configuration);
     }
-    addOpenChoices(configuration, true);
-    addCrashedChoices(configuration, true);
+    addOpenChoices(configuration, /* goalWriters= */ true);
+    addCrashedChoices(configuration, /* goalWriters= */ true);
     if (mayReturn && !returnsFirst) {
-      branches.addReturnChoice();
+      choicePoints.addReturnChoice();
     }
-    addOpenChoices(configuration, false);
-    addCrashedChoices(configuration, false);
+    addOpenChoices(configuration, /* goalWriters= */ false);
+    addCrashedChoices(configuration, /* goalWriters= */ false);
   }
 
   private boolean shouldTryReturnFirst(long[] configuration) {
@@ -114,7 +113,7 @@ final class ChoiceOrder {
       if (moves.isPending(configuration, i)) {
         int kind = open.kind(i);
         isNeeded |= expected(kind) == written(open.kind(OpenCalls.RETURNING));
-        boolean isOtherWrite = i != OpenCalls.RETURNING && isWrite(kind);
+        boolean isOtherWrite = i != OpenCalls.RETURNING && isBlindWrite(kind);
         isRestorable |= isOtherWrite && written(kind) == SearchMoves.state(configuration);
       }
     }
@@ -129,7 +128,7 @@ final class ChoiceOrder {
     return transitions instanceof RegisterTransitions register ? register.written(kind) : ANY;
   }
 
-  private boolean isWrite(int kind) {
+  private boolean isBlindWrite(int kind) {
     return expected(kind) == ANY && written(kind) != ANY;
   }
 
@@ -154,8 +153,7 @@ final class ChoiceOrder {
 
   private boolean isSettled(long[] configuration, int call) {
     boolean isOpen = calls.invoked()[call] < calls.returned()[open.call(OpenCalls.RETURNING)];
-    return isOpen
-        && moves.isSettled(configuration, open.slotOfCall(call));
+    return isOpen && moves.isSettled(configuration, open.slotOfCall(call));
   }
 
   /** Adds the compare-and-sets that expect the current value. */
@@ -163,9 +161,9 @@ final class ChoiceOrder {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
       if (expected(kind) == SearchMoves.state(configuration)
-          && !moves.isEager(kind)
+          && !moves.isEagerRead(kind)
           && moves.isNextOfKind(configuration, i)) {
-        branches.addChoice(kind, i);
+        choicePoints.addChoice(kind, i);
       }
     }
   }
@@ -177,28 +175,28 @@ final class ChoiceOrder {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
       // Without a goal value, the returning call itself is the most promising choice.
-      boolean writesGoal = writesGoal(kind) || (i == OpenCalls.RETURNING && goalValue == ANY);
-      boolean isAlreadyAdded = prefersCas && expected(kind) != ANY;
-      if (writesGoal == goalWriters
-          && !isAlreadyAdded
-          && !moves.isEager(kind)
+      boolean isPromising = writesGoal(kind) || (i == OpenCalls.RETURNING && goalValue == ANY);
+      boolean wasAddedAsCas = prefersCas && expected(kind) != ANY;
+      if (isPromising == goalWriters
+          && !wasAddedAsCas
+          && !moves.isEagerRead(kind)
           && moves.isNextOfKind(configuration, i)
           && isLegal(configuration, kind)) {
-        branches.addChoice(kind, i);
+        choicePoints.addChoice(kind, i);
       }
     }
   }
 
   /** Crashed calls are numerous, so only calls on a shortest path to the goal value are added. */
   private void addCrashedChoices(long[] configuration, boolean goalWriters) {
-    CrashedCalls crashed = moves.crashed();
+    CrashedCalls crashed = moves.crashedCalls();
     for (int i = 0; i < crashed.candidateCount(); i++) {
       int kind = crashed.candidateKind(i);
       if (writesGoal(kind) == goalWriters
           && isLegal(configuration, kind)
-          && moves.isNextCrashed(configuration, kind)) {
+          && moves.canLinearizeCrashed(configuration, kind)) {
         if (approachesGoal(SearchMoves.state(configuration), kind)) {
-          branches.addChoice(kind, BacktrackStack.CRASHED);
+          choicePoints.addChoice(kind, BacktrackStack.CRASHED);
         } else {
           hasPruned = true;
         }
@@ -223,23 +221,25 @@ final class ChoiceOrder {
       return !(transitions instanceof RegisterTransitions);
     }
     if (!hasDistances) {
-      computeDistances(moves.crashed());
+      computeDistances(moves.crashedCalls());
       hasDistances = true;
     }
-    return distance[written(kind)] < distance[state];
+    return distanceToGoal[written(kind)] < distanceToGoal[state];
   }
 
   private void computeDistances(CrashedCalls crashed) {
-    Arrays.fill(distance, UNREACHABLE);
-    distance[goalValue] = 0;
+    Arrays.fill(distanceToGoal, UNREACHABLE);
+    distanceToGoal[goalValue] = 0;
     for (boolean changed = true; changed; ) {
       changed = false;
       for (int i = 0; i < crashed.candidateCount(); i++) {
         int kind = crashed.candidateKind(i);
         int expected = expected(kind);
-        int rest = distance[written(kind)];
-        if (expected != ANY && rest != UNREACHABLE && rest + 1 < distance[expected]) {
-          distance[expected] = rest + 1;
+        int distanceAfter = distanceToGoal[written(kind)];
+        if (expected != ANY
+            && distanceAfter != UNREACHABLE
+            && distanceAfter + 1 < distanceToGoal[expected]) {
+          distanceToGoal[expected] = distanceAfter + 1;
           changed = true;
         }
       }

@@ -2,12 +2,15 @@ package minos.check.search;
 
 import java.util.Arrays;
 
-/** Bit sets within a search configuration (see {@link SearchMoves}); each starts at {@code configuration[base]}. */
+/**
+ * Bit sets within a search configuration (see {@link SearchMoves}); each starts at {@code
+ * configuration[base]}.
+ */
 final class ConfigurationBits {
   private ConfigurationBits() {}
 
-  static long[] allOnes(int count) {
-    long[] ones = new long[count];
+  static long[] allOnes(int wordCount) {
+    long[] ones = new long[wordCount];
     Arrays.fill(ones, -1);
     return ones;
   }

@@ -17,21 +17,24 @@ import minos.history.Indices;
  */
 final class CrashedCalls {
   private final boolean prunes;
+
   /** For each call, its "used" bit; -1 if it has none. */
-  private final int[] bitOf;
-  private final int[] callOf;
-  private final int[] firstBit;
-  private final int[] invokedByKind;
+  private final int[] bitOfCall;
+
+  private final int[] callOfBit;
+  private final int[] firstBitOfKind;
+  private final int[] invokedCountByKind;
 
   /** Kinds that have bits, in order of their last use. */
   private final int[] retirementOrder;
 
   private final int[] retiresAt;
   private final long[] retiredMask;
-  /** Kinds that have an invoked call and are not retired. */
-  private final int[] active;
 
-  private final int[] candidates;
+  /** Kinds that have an invoked call and are not retired. */
+  private final int[] activeKinds;
+
+  private final int[] candidateKinds;
 
   // Each selectCandidates is one round. An entry counts as set if it equals the current round,
   // so these arrays never need clearing.
@@ -49,47 +52,49 @@ final class CrashedCalls {
    * @param hasLaterCalls whether the history continues, so that any call may still be needed
    */
   CrashedCalls(Calls calls, StateTransitions transitions, boolean prunes, boolean hasLaterCalls) {
-    int kinds = calls.kindCount();
+    int kindCount = calls.kindCount();
     this.prunes = prunes;
     int[] lastUse = lastUse(calls, transitions, /* mayRetire= */ prunes && !hasLaterCalls);
-    bitOf = new int[calls.size()];
-    IntPredicate mayHelp =
+    bitOfCall = new int[calls.size()];
+    IntPredicate needsBit =
         call ->
             calls.isCrashed(call)
                 && !transitions.onlyReads(calls.kind()[call])
                 && calls.invoked()[call] < lastUse[calls.kind()[call]];
     Indices.Groups byKind =
-        Indices.grouped(calls.size(), kinds, call -> mayHelp.test(call) ? calls.kind()[call] : -1);
-    firstBit = byKind.starts();
-    callOf = byKind.members();
-    Arrays.fill(bitOf, -1);
-    for (int bit = 0; bit < callOf.length; bit++) {
-      bitOf[callOf[bit]] = bit;
+        Indices.grouped(
+            calls.size(), kindCount, call -> needsBit.test(call) ? calls.kind()[call] : -1);
+    firstBitOfKind = byKind.starts();
+    callOfBit = byKind.members();
+    Arrays.fill(bitOfCall, -1);
+    for (int bit = 0; bit < callOfBit.length; bit++) {
+      bitOfCall[callOfBit[bit]] = bit;
     }
-    invokedByKind = new int[kinds];
-    active = new int[kinds];
-    candidates = new int[kinds];
-    chosenInRound = new int[kinds];
+    invokedCountByKind = new int[kindCount];
+    activeKinds = new int[kindCount];
+    candidateKinds = new int[kindCount];
+    chosenInRound = new int[kindCount];
     wantedInRound =
         new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
     retiresAt = lastUse;
-    int[] withBits = Indices.where(kinds, kind -> firstBit[kind] < firstBit[kind + 1]);
-    retirementOrder = Indices.sorted(withBits, kind -> lastUse[kind]);
-    retiredMask = new long[Math.ceilDiv(callOf.length, Long.SIZE)];
+    int[] kindsWithBits =
+        Indices.where(kindCount, kind -> firstBitOfKind[kind] < firstBitOfKind[kind + 1]);
+    retirementOrder = Indices.sorted(kindsWithBits, kind -> lastUse[kind]);
+    retiredMask = new long[Math.ceilDiv(callOfBit.length, Long.SIZE)];
   }
 
   /**
-   * For each kind, the last event at which a call may need its written value. Only a register's kinds can
-   * retire; all others get {@link Calls#NEVER}.
+   * For each kind, the last event at which a call may need its written value. Only a register's
+   * kinds can retire; all others get {@link Calls#NEVER}.
    */
   private static int[] lastUse(Calls calls, StateTransitions transitions, boolean mayRetire) {
     int[] lastUse = new int[calls.kindCount()];
     Arrays.fill(lastUse, Calls.NEVER);
     if (mayRetire && transitions instanceof RegisterTransitions register) {
-      int[] needed = register.lastNeededRanks(calls);
+      int[] lastNeededByValue = register.lastNeededRanks(calls);
       for (int kind = 0; kind < lastUse.length; kind++) {
         int written = register.written(kind);
-        lastUse[kind] = written == RegisterTransitions.ANY ? -1 : needed[written];
+        lastUse[kind] = written == RegisterTransitions.ANY ? -1 : lastNeededByValue[written];
       }
     }
     return lastUse;
@@ -97,17 +102,17 @@ final class CrashedCalls {
 
   /** The call that a bit stands for. */
   int call(int bit) {
-    return callOf[bit];
+    return callOfBit[bit];
   }
 
   /** The most recently invoked call of a kind. */
   int lastInvoked(int kind) {
-    return callOf[firstBit[kind] + invokedByKind[kind] - 1];
+    return callOfBit[firstBitOfKind[kind] + invokedCountByKind[kind] - 1];
   }
 
   /** The bit that stands for a call; -1 if there is none. */
   int bit(int call) {
-    return bitOf[call];
+    return bitOfCall[call];
   }
 
   int wordCount() {
@@ -115,12 +120,12 @@ final class CrashedCalls {
   }
 
   void invoke(int call, int kind) {
-    if (bitOf[call] < 0) {
+    if (bitOfCall[call] < 0) {
       return;
     }
-    invokedByKind[kind]++;
-    if (invokedByKind[kind] == 1) {
-      active[activeCount++] = kind;
+    invokedCountByKind[kind]++;
+    if (invokedCountByKind[kind] == 1) {
+      activeKinds[activeCount++] = kind;
     }
   }
 
@@ -130,7 +135,7 @@ final class CrashedCalls {
     while (retiredCount < retirementOrder.length
         && retiresAt[retirementOrder[retiredCount]] < rank) {
       int kind = retirementOrder[retiredCount++];
-      for (int bit = firstBit[kind]; bit < firstBit[kind + 1]; bit++) {
+      for (int bit = firstBitOfKind[kind]; bit < firstBitOfKind[kind + 1]; bit++) {
         ConfigurationBits.set(retiredMask, /* base= */ 0, bit);
       }
       changed = true;
@@ -138,8 +143,8 @@ final class CrashedCalls {
     if (changed) {
       int kept = 0;
       for (int i = 0; i < activeCount; i++) {
-        if (retiresAt[active[i]] >= rank) {
-          active[kept++] = active[i];
+        if (retiresAt[activeKinds[i]] >= rank) {
+          activeKinds[kept++] = activeKinds[i];
         }
       }
       activeCount = kept;
@@ -148,15 +153,15 @@ final class CrashedCalls {
 
   /** Undoes the invocation of a call. */
   void undoInvoke(int call, int kind) {
-    if (bitOf[call] < 0) {
+    if (bitOfCall[call] < 0) {
       return;
     }
-    invokedByKind[kind]--;
-    if (invokedByKind[kind] == 0) {
+    invokedCountByKind[kind]--;
+    if (invokedCountByKind[kind] == 0) {
       int kept = 0;
       for (int i = 0; i < activeCount; i++) {
-        if (active[i] != kind) {
-          active[kept++] = active[i];
+        if (activeKinds[i] != kind) {
+          activeKinds[kept++] = activeKinds[i];
         }
       }
       activeCount = kept;
@@ -167,11 +172,11 @@ final class CrashedCalls {
   void rewind(int rank) {
     while (retiredCount > 0 && retiresAt[retirementOrder[retiredCount - 1]] >= rank) {
       int kind = retirementOrder[--retiredCount];
-      for (int bit = firstBit[kind]; bit < firstBit[kind + 1]; bit++) {
+      for (int bit = firstBitOfKind[kind]; bit < firstBitOfKind[kind + 1]; bit++) {
         ConfigurationBits.clear(retiredMask, /* base= */ 0, bit);
       }
-      if (invokedByKind[kind] > 0) {
-        active[activeCount++] = kind;
+      if (invokedCountByKind[kind] > 0) {
+        activeKinds[activeCount++] = kind;
       }
     }
   }
@@ -190,7 +195,7 @@ final class CrashedCalls {
   void selectCandidates(StateTransitions transitions, OpenCalls open) {
     candidateCount = 0;
     if (!prunes || !(transitions instanceof RegisterTransitions register)) {
-      System.arraycopy(active, 0, candidates, 0, activeCount);
+      System.arraycopy(activeKinds, 0, candidateKinds, 0, activeCount);
       candidateCount = activeCount;
       return;
     }
@@ -201,11 +206,11 @@ final class CrashedCalls {
     for (boolean changed = true; changed; ) {
       changed = false;
       for (int i = 0; i < activeCount; i++) {
-        int kind = active[i];
+        int kind = activeKinds[i];
         boolean writesWantedValue = wantedInRound[register.written(kind)] == round;
         if (writesWantedValue && chosenInRound[kind] != round) {
           chosenInRound[kind] = round;
-          candidates[candidateCount++] = kind;
+          candidateKinds[candidateCount++] = kind;
           markWanted(register.expected(kind));
           changed = true;
         }
@@ -225,7 +230,7 @@ final class CrashedCalls {
   }
 
   int activeKind(int i) {
-    return active[i];
+    return activeKinds[i];
   }
 
   int candidateCount() {
@@ -233,13 +238,13 @@ final class CrashedCalls {
   }
 
   int candidateKind(int i) {
-    return candidates[i];
+    return candidateKinds[i];
   }
 
   /** The next bit of this kind that the configuration has not used; -1 if there is none. */
   int nextUnusedBit(int kind, long[] configuration, int base) {
-    int end = firstBit[kind] + invokedByKind[kind];
-    for (int bit = firstBit[kind]; bit < end; bit++) {
+    int end = firstBitOfKind[kind] + invokedCountByKind[kind];
+    for (int bit = firstBitOfKind[kind]; bit < end; bit++) {
       if (!ConfigurationBits.isSet(configuration, base, bit)) {
         return bit;
       }

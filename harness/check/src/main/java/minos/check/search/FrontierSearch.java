@@ -10,8 +10,8 @@ import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 
 /**
- * Breadth-first search: carries all possible configurations (the frontier) from event to event, which reveals the
- * first non-linearizable event. See {@link SearchMoves} for configurations.
+ * Breadth-first search: carries all possible configurations (the frontier) from event to event,
+ * which reveals the first non-linearizable event. See {@link SearchMoves} for configurations.
  */
 final class FrontierSearch {
   static final int REPORTED_STATES_MAX = 20;
@@ -23,8 +23,10 @@ final class FrontierSearch {
   private final long[] current;
   private final long[] successor;
   private final SearchConfigurationSet seen;
+
   /** Entries of {@link #seen} to expand, by how many writes and crashed calls they have used. */
   private final List<ArrayDeque<Integer>> queuesByUseCount = new ArrayList<>();
+
   private SearchConfigurationSet frontier;
   private SearchConfigurationSet nextFrontier;
 
@@ -36,7 +38,7 @@ final class FrontierSearch {
     this.transitions = moves.transitions();
     this.budget = budget;
     this.moves = moves;
-    current = moves.initial();
+    current = moves.initialConfiguration();
     successor = new long[current.length];
     seen = moves.newConfigurationSet();
     frontier = moves.newConfigurationSet();
@@ -52,17 +54,18 @@ final class FrontierSearch {
       Calls calls,
       StateTransitions transitions,
       SearchBudget budget,
-      SearchOptimizations reductions,
+      SearchOptimizations optimizations,
       List<ResumeState> starts,
       long maxConfigurations) {
     FrontierSearch search =
-        new FrontierSearch(budget, new SearchMoves(calls, transitions, /* paths= */ null, reductions));
+        new FrontierSearch(
+            budget, new SearchMoves(calls, transitions, /* paths= */ null, optimizations));
     search.remainingConfigurations = maxConfigurations;
     return search.searchFrom(starts);
   }
 
   /** Returns a linearization; empty if there is none, or if time or memory ran out. */
-  static Optional<int[]> order(Calls calls, StateTransitions transitions, SearchBudget budget) {
+  static Optional<int[]> findOrder(Calls calls, StateTransitions transitions, SearchBudget budget) {
     FrontierSearch search =
         new FrontierSearch(
             budget,
@@ -71,7 +74,7 @@ final class FrontierSearch {
     if (!(result instanceof SearchResult.Linearizable)) {
       return Optional.empty();
     }
-    return search.frontier.stream().findFirst().map(search.moves::order);
+    return search.frontier.stream().findFirst().map(search.moves::orderLeadingTo);
   }
 
   /**
@@ -81,7 +84,13 @@ final class FrontierSearch {
    */
   static SegmentSearchResult searchSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
-    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL, true);
+    SearchMoves moves =
+        new SearchMoves(
+            calls,
+            transitions,
+            /* paths= */ null,
+            SearchOptimizations.ALL,
+            /* hasLaterCalls= */ true);
     FrontierSearch search = new FrontierSearch(budget, moves);
     SearchResult result = search.searchFrom(starts);
     return new SegmentSearchResult(
@@ -90,14 +99,19 @@ final class FrontierSearch {
 
   /** See {@link LinearizationSearch#narrowestCut}. */
   static Optional<LinearizationSearch.Cut> narrowestCut(
-      Calls calls, StateTransitions transitions, SearchBudget budget, int first, int last) {
-    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL);
+      Calls calls,
+      StateTransitions transitions,
+      SearchBudget budget,
+      int firstPosition,
+      int lastPosition) {
+    SearchMoves moves =
+        new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL);
     FrontierSearch search = new FrontierSearch(budget, moves);
-    search.frontier.add(moves.initial());
+    search.frontier.add(moves.initialConfiguration());
     LinearizationSearch.Cut best = null;
-    for (int at = 0; at <= last; at++) {
+    for (int at = 0; at <= lastPosition; at++) {
       boolean isNarrowest = best == null || search.frontier.size() < best.starts().size();
-      if (at >= first && isNarrowest) {
+      if (at >= firstPosition && isNarrowest) {
         best =
             new LinearizationSearch.Cut(
                 at, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
@@ -108,7 +122,7 @@ final class FrontierSearch {
       int event = calls.events()[at];
       if (!Calls.isReturn(event)) {
         moves.invoke(Calls.callOf(event));
-      } else if (at < last && !search.advanceOverReturn(Calls.callOf(event))) {
+      } else if (at < lastPosition && !search.advanceOverReturn(Calls.callOf(event))) {
         break; // Out of time or memory.
       }
     }
@@ -118,12 +132,13 @@ final class FrontierSearch {
   /**
    * Explores all successors of one configuration over a few events.
    *
-   * @param moves must have processed the events before {@code from}; this method advances it to the result's position
+   * @param moves must have processed the events before {@code from}; this method advances it to the
+   *     result's position
    * @param from the position of the starting return event
    * @param to the end position, exclusive
    * @param maxConfigurations the maximum number of configurations to examine
    */
-  static Window searchWindow(
+  static WindowResult searchWindow(
       SearchBudget budget,
       SearchMoves moves,
       long[] start,
@@ -138,24 +153,29 @@ final class FrontierSearch {
       if (!Calls.isReturn(event)) {
         moves.invoke(Calls.callOf(event));
       } else if (!search.advanceOverReturn(Calls.callOf(event))) {
-        return new Window(at, /* end= */ Optional.empty(), true);
+        return new WindowResult(
+            at, /* finalConfiguration= */ Optional.empty(), /* hitLimit= */ true);
       } else if (search.frontier.size() == 0) {
-        return new Window(at + 1, /* end= */ Optional.empty(), false);
+        return new WindowResult(
+            at + 1, /* finalConfiguration= */ Optional.empty(), /* hitLimit= */ false);
       }
     }
-    return new Window(
-        to, search.frontier.stream().min(Comparator.comparingInt(moves::useCount)), false);
+    return new WindowResult(
+        to,
+        search.frontier.stream().min(Comparator.comparingInt(moves::useCount)),
+        /* hitLimit= */ false);
   }
 
   /**
    * The result of a search over a few events.
    *
    * @param position the position after the last examined event
-   * @param end the final configuration that has used the fewest calls; empty if none was found
+   * @param finalConfiguration the final configuration that has used the fewest calls; empty if none
+   *     was found
    * @param hitLimit whether there were too many configurations to examine
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Window(int position, Optional<long[]> end, boolean hitLimit) {}
+  record WindowResult(int position, Optional<long[]> finalConfiguration, boolean hitLimit) {}
 
   private SearchResult searchFrom(List<ResumeState> starts) {
     for (ResumeState start : starts) {
@@ -171,10 +191,10 @@ final class FrontierSearch {
       }
       evictOldStates();
       if (!advanceOverReturn(call)) {
-        return new SearchResult.Exhausted(call, returnedCount);
+        return new SearchResult.OutOfBudget(call, returnedCount);
       }
       if (frontier.size() == 0) {
-        return new SearchResult.Refused(call, possibleStates());
+        return new SearchResult.NotLinearizable(call, possibleStates());
       }
       returnedCount++;
     }
@@ -186,7 +206,7 @@ final class FrontierSearch {
    * recur.
    */
   private void evictOldStates() {
-    if (transitions.isCustomModel() && budget.isCacheTooLarge(transitions.bytes())) {
+    if (transitions.isCustomModel() && budget.isCacheTooLarge(transitions.estimatedBytes())) {
       BitSet live = new BitSet();
       frontier.stream().forEach(configuration -> live.set(SearchMoves.state(configuration)));
       transitions.retainOnly(live);
@@ -198,12 +218,12 @@ final class FrontierSearch {
     moves.prepareReturn(call);
     nextFrontier.clear();
     seen.clear();
-    for (int entry = 0; entry < frontier.end(); entry++) {
+    for (int entry = 0; entry < frontier.entryLimit(); entry++) {
       if (frontier.isLive(entry)) {
         frontier.copyTo(entry, current);
         moves.normalize(current);
         addConfiguration(current, moves.mayReturn(current));
-        if (!spendStep()) {
+        if (!trySpendStep()) {
           return false;
         }
       }
@@ -211,7 +231,7 @@ final class FrontierSearch {
     if (!expandAll()) {
       return false;
     }
-    moves.open().removeFirst();
+    moves.openCalls().removeFirst();
     SearchConfigurationSet spare = frontier;
     frontier = nextFrontier;
     nextFrontier = spare;
@@ -221,13 +241,13 @@ final class FrontierSearch {
   /** Expands configurations with the fewest used calls first, since they may dominate others. */
   private boolean expandAll() {
     for (int useCount = 0; useCount < queuesByUseCount.size(); useCount++) {
-      ArrayDeque<Integer> level = queuesByUseCount.get(useCount);
-      for (Integer entry = level.pollLast(); entry != null; entry = level.pollLast()) {
+      ArrayDeque<Integer> queue = queuesByUseCount.get(useCount);
+      for (Integer entry = queue.pollLast(); entry != null; entry = queue.pollLast()) {
         if (seen.isLive(entry)) {
           seen.copyTo(entry, current);
           advanceByOpenCalls();
           advanceByCrashedCalls();
-          if (!spendStep() || !budget.checkMemory(bytes())) {
+          if (!trySpendStep() || !budget.fitsInMemory(bytes())) {
             queuesByUseCount.clear();
             return false;
           }
@@ -237,8 +257,8 @@ final class FrontierSearch {
     return true;
   }
 
-  private boolean spendStep() {
-    return remainingConfigurations-- > 0 && budget.spendStep();
+  private boolean trySpendStep() {
+    return remainingConfigurations-- > 0 && budget.trySpendStep();
   }
 
   private long bytes() {
@@ -246,10 +266,10 @@ final class FrontierSearch {
   }
 
   private void advanceByOpenCalls() {
-    OpenCalls open = moves.open();
+    OpenCalls open = moves.openCalls();
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      if (!moves.isEager(kind) && moves.isNextOfKind(current, i)) {
+      if (!moves.isEagerRead(kind) && moves.isNextOfKind(current, i)) {
         int state = transitions.step(SearchMoves.state(current), kind);
         if (state != StateTransitions.ILLEGAL) {
           System.arraycopy(current, 0, successor, 0, current.length);
@@ -266,9 +286,9 @@ final class FrontierSearch {
   }
 
   private void advanceByCrashedCalls() {
-    for (int i = 0; i < moves.crashed().candidateCount(); i++) {
-      int kind = moves.crashed().candidateKind(i);
-      if (!moves.isNextCrashed(current, kind)) {
+    for (int i = 0; i < moves.crashedCalls().candidateCount(); i++) {
+      int kind = moves.crashedCalls().candidateKind(i);
+      if (!moves.canLinearizeCrashed(current, kind)) {
         continue;
       }
       int state = transitions.step(SearchMoves.state(current), kind);
@@ -283,15 +303,16 @@ final class FrontierSearch {
   /**
    * Queues a configuration for expansion if needed.
    *
-   * @param isReady whether the call just became able to return; if so, the configuration also joins
-   *     the next frontier
+   * @param becameReturnable whether the call just became able to return; if so, the configuration
+   *     also joins the next frontier
    */
-  private void addConfiguration(long[] configuration, boolean isReady) {
-    boolean needsExpansion = !moves.mayReturn(configuration) || moves.mayStillApply(configuration);
+  private void addConfiguration(long[] configuration, boolean becameReturnable) {
+    boolean needsExpansion =
+        !moves.mayReturn(configuration) || moves.canLinearizeReturningWrite(configuration);
     if (needsExpansion) {
       enqueueUnlessDominated(configuration);
     }
-    if (isReady) {
+    if (becameReturnable) {
       moves.applyReturn(configuration);
       nextFrontier.add(configuration);
     }
@@ -310,7 +331,7 @@ final class FrontierSearch {
 
   private List<String> possibleStates() {
     BitSet states = new BitSet();
-    for (int entry = 0; entry < seen.end(); entry++) {
+    for (int entry = 0; entry < seen.entryLimit(); entry++) {
       if (seen.isLive(entry)) {
         states.set(seen.state(entry));
       }

@@ -17,15 +17,16 @@ import org.jspecify.annotations.Nullable;
  * dead ends and the configurations that they dominate. See {@link SearchMoves} for configurations.
  *
  * <p>A wrong choice may surface hundreds of events later, and backtracking through every choice in
- * between is too slow. When the search stalls (makes no progress for many steps), it therefore goes back a few events and runs
- * breadth-first past the stall. If that fails, {@link SingleValueRefutation} may prove a violation.
+ * between is too slow. When the search stalls (makes no progress for many steps), it therefore goes
+ * back a few events and runs breadth-first past the stall. If that fails, {@link
+ * SingleValueRefutation} may prove a violation.
  *
  * <p>The search has a step limit, since it may examine far more configurations than {@link
  * FrontierSearch}.
  */
 final class GoalDirectedSearch {
-  private static final int TRIALS_MIN = 20_000;
-  private static final int TRIALS_PER_CALL = 20;
+  private static final int STEP_LIMIT_MIN = 20_000;
+  private static final int STEPS_PER_CALL = 20;
 
   /** A refutation looks back this many times as far as the search backtracked. */
   private static final int REFUTATION_WINDOW_FACTOR = 4;
@@ -44,7 +45,7 @@ final class GoalDirectedSearch {
   private final OpenCalls open;
   private final long[] current;
   private final SearchConfigurationSet seen;
-  private final BacktrackStack branches;
+  private final BacktrackStack choicePoints;
   private final @Nullable ValueReachabilityCheck reachability;
   private final ChoiceOrder choiceOrder;
   private final SplittableRandom random = new SplittableRandom(1);
@@ -82,15 +83,15 @@ final class GoalDirectedSearch {
     this.transitions = moves.transitions();
     this.budget = budget;
     this.moves = moves;
-    open = moves.open();
+    open = moves.openCalls();
     current = start;
     seen = moves.newConfigurationSet();
-    branches = new BacktrackStack(current.length);
+    choicePoints = new BacktrackStack(current.length);
     reachability =
-        transitions instanceof RegisterTransitions values
-            ? new ValueReachabilityCheck(calls, values, moves)
+        transitions instanceof RegisterTransitions register
+            ? new ValueReachabilityCheck(calls, register, moves)
             : null;
-    choiceOrder = new ChoiceOrder(moves, branches, style);
+    choiceOrder = new ChoiceOrder(moves, choicePoints, style);
   }
 
   /** Searches for an order; empty if the search gave up. */
@@ -99,10 +100,11 @@ final class GoalDirectedSearch {
       StateTransitions transitions,
       SearchBudget budget,
       Style style,
-      SearchOptimizations reductions,
+      SearchOptimizations optimizations,
       StallLimits stallLimits) {
-    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, reductions);
-    return new GoalDirectedSearch(budget, style, moves, moves.initial(), stallLimits).run();
+    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, optimizations);
+    return new GoalDirectedSearch(budget, style, moves, moves.initialConfiguration(), stallLimits)
+        .run();
   }
 
   /** Tries each start state until a linearization is found. */
@@ -112,7 +114,7 @@ final class GoalDirectedSearch {
       SearchBudget budget,
       Style style,
       List<ResumeState> starts) {
-    List<SearchResult.Refused> refused = new ArrayList<>();
+    List<SearchResult.NotLinearizable> violations = new ArrayList<>();
     boolean gaveUp = false;
     for (ResumeState start : starts) {
       // A start state may yield several configurations, and each search needs its own moves.
@@ -120,22 +122,25 @@ final class GoalDirectedSearch {
           new SearchResumption(newMoves(calls, transitions)).configurationsOf(start).size();
       for (int variant = 0; variant < variantCount; variant++) {
         SearchMoves moves = newMoves(calls, transitions);
-        long[] first = new SearchResumption(moves).configurationsOf(start).get(variant);
+        long[] startConfiguration =
+            new SearchResumption(moves).configurationsOf(start).get(variant);
         GoalDirectedSearch search =
-            new GoalDirectedSearch(budget, style, moves, first, StallLimits.DEFAULT);
+            new GoalDirectedSearch(budget, style, moves, startConfiguration, StallLimits.DEFAULT);
         search.isWholeHistory = false;
         Optional<SearchResult> result = search.run();
-        if (result.orElse(null) instanceof SearchResult.Refused refusal) {
-          refused.add(refusal);
+        if (result.orElse(null) instanceof SearchResult.NotLinearizable violation) {
+          violations.add(violation);
         } else if (result.isPresent()) {
           return result;
         }
         gaveUp |= result.isEmpty();
       }
     }
-    Comparator<SearchResult.Refused> byReturn =
-        Comparator.comparingInt(refusal -> calls.returned()[refusal.call()]);
-    return gaveUp ? Optional.empty() : refused.stream().max(byReturn).map(SearchResult.class::cast);
+    Comparator<SearchResult.NotLinearizable> byReturn =
+        Comparator.comparingInt(violation -> calls.returned()[violation.call()]);
+    return gaveUp
+        ? Optional.empty()
+        : violations.stream().max(byReturn).map(SearchResult.class::cast);
   }
 
   private static SearchMoves newMoves(Calls calls, StateTransitions transitions) {
@@ -143,35 +148,36 @@ final class GoalDirectedSearch {
   }
 
   /** Returns the order that was found; empty if there is none, or if the search gave up. */
-  static Optional<int[]> order(
+  static Optional<int[]> findOrder(
       Calls calls, StateTransitions transitions, SearchBudget budget, Style style) {
     SearchMoves moves =
         new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL);
     GoalDirectedSearch search =
-        new GoalDirectedSearch(budget, style, moves, moves.initial(), StallLimits.DEFAULT);
+        new GoalDirectedSearch(
+            budget, style, moves, moves.initialConfiguration(), StallLimits.DEFAULT);
     return search
         .run()
         .filter(result -> result instanceof SearchResult.Linearizable)
-        .map(result -> search.moves.order(search.current));
+        .map(result -> search.moves.orderLeadingTo(search.current));
   }
 
   private Optional<SearchResult> run() {
-    long trials = Math.max(TRIALS_MIN, (long) TRIALS_PER_CALL * calls.size());
-    int best = furthestReturn;
-    int doublings = 0;
+    long remainingSteps = Math.max(STEP_LIMIT_MIN, (long) STEPS_PER_CALL * calls.size());
+    int furthestSoFar = furthestReturn;
+    int failedEscapes = 0;
     int stalledSteps = 0;
     advance();
     while (position < calls.events().length) {
-      if (furthestReturn > best) {
-        best = furthestReturn;
+      if (furthestReturn > furthestSoFar) {
+        furthestSoFar = furthestReturn;
         stalledSteps = 0;
-        doublings = 0;
-      } else if (stalledSteps <= (long) stallLimits.steps() << doublings) {
+        failedEscapes = 0;
+      } else if (stalledSteps <= (long) stallLimits.steps() << failedEscapes) {
         stalledSteps++;
       } else {
         stalledSteps = 0;
-        Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << doublings);
-        doublings++;
+        Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << failedEscapes);
+        failedEscapes++;
         if (refuted.isPresent()) {
           return refuted;
         }
@@ -180,13 +186,15 @@ final class GoalDirectedSearch {
       }
       if (!backtrack()) {
         boolean wasExhaustive = !hasPruned && !choiceOrder.hasPruned();
-        return wasExhaustive ? Optional.of(refused(possibleStates())) : Optional.empty();
+        return wasExhaustive
+            ? Optional.of(violationAtFurthestReturn(possibleStates()))
+            : Optional.empty();
       }
-      if (trials == 0 || !budget.spendStep() || !budget.checkMemory(bytes())) {
+      if (remainingSteps == 0 || !budget.trySpendStep() || !budget.fitsInMemory(bytes())) {
         return Optional.empty();
       }
-      trials--;
-      applyChoice(branches.next());
+      remainingSteps--;
+      applyChoice(choicePoints.nextChoice());
       advance();
     }
     return Optional.of(new SearchResult.Linearizable());
@@ -202,24 +210,24 @@ final class GoalDirectedSearch {
     for (int eventsBack = stallLimits.events(); ; eventsBack *= 2) {
       backtrackTo(furthestReturn - eventsBack);
       int from = position;
-      FrontierSearch.Window window =
+      FrontierSearch.WindowResult window =
           FrontierSearch.searchWindow(
               budget, moves, current, from, windowEnd(furthestReturn), maxConfigurations);
       position = window.position();
-      if (window.end().isPresent()) {
-        System.arraycopy(window.end().get(), 0, current, 0, current.length);
+      if (window.finalConfiguration().isPresent()) {
+        System.arraycopy(window.finalConfiguration().get(), 0, current, 0, current.length);
         return Optional.empty();
       }
       if (!window.hitLimit() && position > furthestReturn) {
         furthestReturn = position - 1;
       }
       rewind(from);
-      if (isRefuted(furthestReturn - REFUTATION_WINDOW_FACTOR * eventsBack)) {
-        return Optional.of(refused(/* possible= */ List.of()));
+      if (isRefutedSince(furthestReturn - REFUTATION_WINDOW_FACTOR * eventsBack)) {
+        return Optional.of(violationAtFurthestReturn(/* possibleStates= */ List.of()));
       }
-      boolean cannotGoFurtherBack = branches.size() == 1;
+      boolean cannotGoFurtherBack = choicePoints.size() == 1;
       if (window.hitLimit() || cannotGoFurtherBack) {
-        branches.pop();
+        choicePoints.pop();
         return Optional.empty();
       }
     }
@@ -228,16 +236,16 @@ final class GoalDirectedSearch {
   /**
    * Whether the calls from {@code since} to {@link #furthestReturn} are provably non-linearizable.
    */
-  private boolean isRefuted(int since) {
+  private boolean isRefutedSince(int since) {
     return isWholeHistory
-        && transitions instanceof RegisterTransitions values
+        && transitions instanceof RegisterTransitions register
         && SingleValueRefutation.refutes(
-            calls, values, Math.max(0, since), calls.callAt(furthestReturn), budget);
+            calls, register, Math.max(0, since), calls.callAt(furthestReturn), budget);
   }
 
   /** The position of a return shortly after the stall, or the end of the history. */
-  private int windowEnd(int stuckAt) {
-    int to = Math.min(stuckAt + stallLimits.events() / 2, calls.events().length);
+  private int windowEnd(int stallPosition) {
+    int to = Math.min(stallPosition + stallLimits.events() / 2, calls.events().length);
     while (to < calls.events().length && calls.isInvocationAt(to)) {
       to++;
     }
@@ -246,21 +254,22 @@ final class GoalDirectedSearch {
 
   /** Returns to the last configuration before a position, and forgets what was tried since. */
   private void backtrackTo(int to) {
-    while (branches.size() > 1 && branches.position() > to) {
-      branches.pop();
+    while (choicePoints.size() > 1 && choicePoints.topPosition() > to) {
+      choicePoints.pop();
     }
-    branches.copyTo(current);
-    rewind(branches.position());
+    choicePoints.copyConfigurationTo(current);
+    rewind(choicePoints.topPosition());
     seen.clear();
   }
 
   private long bytes() {
-    return seen.bytes() + branches.bytes() + moves.bytes();
+    return seen.bytes() + choicePoints.bytes() + moves.bytes();
   }
 
   /**
-   * Advances to the next return that offers a choice. If a write may return without being linearized and no later call needs its value,
-   * the search assumes that it was overwritten. Its value is then missing from the possible states.
+   * Advances to the next return that offers a choice. If a write may return without being
+   * linearized and no later call needs its value, the search assumes that it was overwritten. Its
+   * value is then missing from the possible states.
    */
   private void advance() {
     for (; position < calls.events().length; position++) {
@@ -272,12 +281,12 @@ final class GoalDirectedSearch {
       moves.prepareReturn(call);
       moves.normalize(current);
       boolean mayReturn = moves.mayReturn(current);
-      boolean isPending = mayReturn && moves.mayStillApply(current);
-      if (!mayReturn || (isPending && moves.isWriteNeeded())) {
+      boolean canStillBeLinearized = mayReturn && moves.canLinearizeReturningWrite(current);
+      if (!mayReturn || (canStillBeLinearized && moves.isReturningWriteNeeded())) {
         pushChoices(call);
         return;
       }
-      hasPruned |= isPending;
+      hasPruned |= canStillBeLinearized;
       moves.applyReturn(current);
       open.removeFirst();
     }
@@ -300,24 +309,24 @@ final class GoalDirectedSearch {
     }
     int entry = seen.addAt(current, position);
     if (entry != SearchConfigurationSet.DOMINATED) {
-      branches.push(current, position);
+      choicePoints.push(current, position);
       choiceOrder.addChoices(current, position);
       if (stallCount > 0 && random.nextInt(SHUFFLE_ONE_IN) == 0) {
-        branches.randomizeFirst(random);
+        choicePoints.randomizeFirst(random);
       }
     }
   }
 
   /** Goes back to the last return that has choices left; returns false if there is none. */
   private boolean backtrack() {
-    while (!branches.isEmpty() && !branches.hasNext()) {
-      branches.pop();
+    while (!choicePoints.isEmpty() && !choicePoints.hasUntriedChoice()) {
+      choicePoints.pop();
     }
-    if (branches.isEmpty()) {
+    if (choicePoints.isEmpty()) {
       return false;
     }
-    branches.copyTo(current);
-    rewind(branches.position());
+    choicePoints.copyConfigurationTo(current);
+    rewind(choicePoints.topPosition());
     return true;
   }
 
@@ -345,8 +354,8 @@ final class GoalDirectedSearch {
   }
 
   /** Reports the call at {@link #furthestReturn} as non-linearizable. */
-  private SearchResult refused(List<String> possible) {
-    return new SearchResult.Refused(calls.callAt(furthestReturn), possible);
+  private SearchResult violationAtFurthestReturn(List<String> possibleStates) {
+    return new SearchResult.NotLinearizable(calls.callAt(furthestReturn), possibleStates);
   }
 
   /** The possible states before {@link #furthestReturn}; may be incomplete after pruning. */

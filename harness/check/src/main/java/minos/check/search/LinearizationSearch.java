@@ -20,9 +20,10 @@ import minos.check.search.GoalDirectedSearch.StallLimits;
  * <ul>
  *   <li>A read is linearized as soon as it is legal, since waiting gains nothing.
  *   <li>Identical calls are linearized in return order.
- *   <li>A write need not be linearized if a concurrent write can have overwritten it unread; see {@link SearchMoves}.
- *   <li>A configuration is dropped if another one dominates it, that is, has linearized more reads, and fewer writes and
- *       crashed calls; see {@link SearchConfigurationSet}.
+ *   <li>A write need not be linearized if a concurrent write can have overwritten it unread; see
+ *       {@link SearchMoves}.
+ *   <li>A configuration is dropped if another one dominates it, that is, has linearized more reads,
+ *       and fewer writes and crashed calls; see {@link SearchConfigurationSet}.
  *   <li>Unneeded crashed calls are skipped; see {@link CrashedCalls}.
  * </ul>
  *
@@ -47,20 +48,20 @@ public final class LinearizationSearch {
       Calls calls,
       StateTransitions transitions,
       SearchBudget budget,
-      SearchOptimizations reductions) {
+      SearchOptimizations optimizations) {
     List<ResumeState> starts = List.of(ResumeState.quiescent(transitions.initial()));
-    if (transitions.isCustomModel() && reductions.depthFirst()) {
-      return bestFirst(calls, transitions, budget, reductions, starts);
+    if (transitions.isCustomModel() && optimizations.depthFirst()) {
+      return bestFirst(calls, transitions, budget, optimizations, starts);
     }
     return tryStrategies(
         calls,
-        reductions,
+        optimizations,
         maxConfigurations ->
             FrontierSearch.search(
-                calls, transitions, budget, reductions, starts, maxConfigurations),
+                calls, transitions, budget, optimizations, starts, maxConfigurations),
         style ->
             GoalDirectedSearch.search(
-                calls, transitions, budget, style, reductions, StallLimits.DEFAULT));
+                calls, transitions, budget, style, optimizations, StallLimits.DEFAULT));
   }
 
   /**
@@ -100,17 +101,20 @@ public final class LinearizationSearch {
       Calls calls,
       StateTransitions transitions,
       SearchBudget budget,
-      SearchOptimizations reductions,
+      SearchOptimizations optimizations,
       List<ResumeState> starts) {
-    SearchResult first =
-        new BestFirstSearch(new SearchMoves(calls, transitions, /* paths= */ null, reductions), budget)
+    SearchResult bestFirstResult =
+        new BestFirstSearch(
+                new SearchMoves(calls, transitions, /* paths= */ null, optimizations), budget)
             .searchFrom(starts);
-    if (!(first instanceof SearchResult.Exhausted) || budget.timeIsUp()) {
-      return first;
+    if (!(bestFirstResult instanceof SearchResult.OutOfBudget) || budget.timeIsUp()) {
+      return bestFirstResult;
     }
-    SearchResult second =
-        FrontierSearch.search(calls, transitions, budget, reductions, starts, Long.MAX_VALUE);
-    return second instanceof SearchResult.Exhausted ? first : second;
+    SearchResult breadthFirstResult =
+        FrontierSearch.search(calls, transitions, budget, optimizations, starts, Long.MAX_VALUE);
+    return breadthFirstResult instanceof SearchResult.OutOfBudget
+        ? bestFirstResult
+        : breadthFirstResult;
   }
 
   /**
@@ -118,8 +122,12 @@ public final class LinearizationSearch {
    * ran out.
    */
   public static Optional<Cut> narrowestCut(
-      Calls calls, StateTransitions transitions, SearchBudget budget, int first, int last) {
-    return FrontierSearch.narrowestCut(calls, transitions, budget, first, last);
+      Calls calls,
+      StateTransitions transitions,
+      SearchBudget budget,
+      int firstPosition,
+      int lastPosition) {
+    return FrontierSearch.narrowestCut(calls, transitions, budget, firstPosition, lastPosition);
   }
 
   /** A position in the history, with all states from which a search can resume there. */
@@ -130,16 +138,16 @@ public final class LinearizationSearch {
    */
   private static SearchResult tryStrategies(
       Calls calls,
-      SearchOptimizations reductions,
+      SearchOptimizations optimizations,
       LongFunction<SearchResult> breadthFirst,
       Function<Style, Optional<SearchResult>> depthFirst) {
-    if (reductions.quickSearch() && calls.size() <= SHORT_HISTORY_CALLS) {
+    if (optimizations.quickSearch() && calls.size() <= SHORT_HISTORY_CALLS) {
       SearchResult result = breadthFirst.apply(QUICK_SEARCH_CONFIGURATIONS);
-      if (!(result instanceof SearchResult.Exhausted)) {
+      if (!(result instanceof SearchResult.OutOfBudget)) {
         return result;
       }
     }
-    if (reductions.depthFirst()) {
+    if (optimizations.depthFirst()) {
       for (Style style : Style.values()) {
         Optional<SearchResult> result = depthFirst.apply(style);
         if (result.isPresent()) {
@@ -158,9 +166,11 @@ public final class LinearizationSearch {
       Calls calls, StateTransitions transitions, SearchBudget budget) {
     Optional<int[]> result =
         transitions.isCustomModel()
-            ? BestFirstSearch.order(calls, transitions, budget)
-            : GoalDirectedSearch.order(calls, transitions, budget, Style.IN_TIME)
-                .or(() -> GoalDirectedSearch.order(calls, transitions, budget, Style.AS_FOUND));
-    return result.or(() -> FrontierSearch.order(calls, transitions, budget));
+            ? BestFirstSearch.findOrder(calls, transitions, budget)
+            : GoalDirectedSearch.findOrder(calls, transitions, budget, Style.RETURNING_CALL_FIRST)
+                .or(() ->
+                    GoalDirectedSearch.findOrder(
+                        calls, transitions, budget, Style.NEXT_VALUE_READ_FIRST));
+    return result.or(() -> FrontierSearch.findOrder(calls, transitions, budget));
   }
 }

@@ -4,8 +4,8 @@ import minos.check.calls.Calls;
 
 /**
  * The open calls, excluding crashed calls, in return order. Each has a slot: its bit index in a
- * search configuration. Calls of one kind are identical, so they are linearized in return order.
- * A parameter {@code i} is an index into the open calls.
+ * search configuration. Calls of one kind are identical, so they are linearized in return order. A
+ * parameter {@code i} is an index into the open calls.
  */
 final class OpenCalls {
   /** The index of the open call that returns next. */
@@ -15,10 +15,14 @@ final class OpenCalls {
   private final int[] returned;
   private final int[] slotOf;
   private final int[] calls;
-  private final int[] previousOfKind;
-  private final int[] latestOfKind;
-  /** For each kind, the {@link #round} in which {@link #latestOfKind} was set; older is stale. */
+  private final int[] previousSlotOfKind;
+  private final int[] latestSlotOfKind;
+
+  /**
+   * For each kind, the {@link #round} in which {@link #latestSlotOfKind} was set; older is stale.
+   */
   private final int[] latestRound;
+
   private final long[] exactMask;
   private final boolean[] needsExactMatch;
   private int size;
@@ -35,28 +39,28 @@ final class OpenCalls {
     kindOf = allCalls.kind();
     returned = allCalls.returned();
     slotOf = new int[allCalls.size()];
-    latestOfKind = new int[allCalls.kindCount()];
+    latestSlotOfKind = new int[allCalls.kindCount()];
     latestRound = new int[allCalls.kindCount()];
-    int slots = assignSlots(allCalls);
-    calls = new int[slots];
-    previousOfKind = new int[slots];
-    exactMask = new long[Math.ceilDiv(slots, Long.SIZE)];
+    int slotCount = assignSlots(allCalls);
+    calls = new int[slotCount];
+    previousSlotOfKind = new int[slotCount];
+    exactMask = new long[Math.ceilDiv(slotCount, Long.SIZE)];
   }
 
   /** Reuses the slot of a call once it has returned. Returns the number of slots. */
   private int assignSlots(Calls allCalls) {
-    int[] slotPool = new int[allCalls.size()];
-    int poolSize = 0;
-    int slots = 0;
+    int[] freeSlots = new int[allCalls.size()];
+    int freeCount = 0;
+    int slotCount = 0;
     for (int event : allCalls.events()) {
       int call = Calls.callOf(event);
       if (Calls.isReturn(event)) {
-        slotPool[poolSize++] = slotOf[call];
+        freeSlots[freeCount++] = slotOf[call];
       } else if (!allCalls.isCrashed(call)) {
-        slotOf[call] = poolSize > 0 ? slotPool[--poolSize] : slots++;
+        slotOf[call] = freeCount > 0 ? freeSlots[--freeCount] : slotCount++;
       }
     }
-    return slots;
+    return slotCount;
   }
 
   /** The number of longs needed for one bit per slot. */
@@ -65,15 +69,16 @@ final class OpenCalls {
   }
 
   /**
-   * The slots of calls that are neither reads nor writes, such as compare-and-sets. One configuration can replace
-   * another only if their bits in these slots are equal; see {@link SearchConfigurationSet}. In other slots, a set bit is better.
+   * The slots of calls that are neither reads nor writes, such as compare-and-sets. One
+   * configuration can replace another only if their bits in these slots are equal; see {@link
+   * SearchConfigurationSet}. In other slots, a set bit is better.
    */
   long[] exactMask() {
     return exactMask;
   }
 
   /** Updates the exact mask for the call's slot. Call this before comparing configurations. */
-  void prepareSlot(int call) {
+  void updateExactMask(int call) {
     int slot = slotOf[call];
     if (needsExactMatch[kindOf[call]]) {
       ConfigurationBits.set(exactMask, /* base= */ 0, slot);
@@ -89,7 +94,7 @@ final class OpenCalls {
       at--;
     }
     calls[at] = call;
-    prepareSlot(call);
+    updateExactMask(call);
     areKindsLinked = false;
   }
 
@@ -108,7 +113,7 @@ final class OpenCalls {
   void addFirst(int call) {
     System.arraycopy(calls, 0, calls, 1, size++);
     calls[0] = call;
-    prepareSlot(call);
+    updateExactMask(call);
     areKindsLinked = false;
   }
 
@@ -143,26 +148,26 @@ final class OpenCalls {
   }
 
   /** The slot of the previous open call of the same kind; -1 if none. */
-  int previousOfKind(int i) {
+  int previousSlotOfKind(int i) {
     if (!areKindsLinked) {
       linkKinds();
     }
-    return previousOfKind[i];
+    return previousSlotOfKind[i];
   }
 
   /** The slot of the last call of this kind to return; -1 if none is open. */
-  int lastOfKind(int kind) {
+  int lastSlotOfKind(int kind) {
     if (!areKindsLinked) {
       linkKinds();
     }
-    return latestRound[kind] == round ? latestOfKind[kind] : -1;
+    return latestRound[kind] == round ? latestSlotOfKind[kind] : -1;
   }
 
   private void linkKinds() {
     round++;
     for (int i = 0; i < size; i++) {
-      previousOfKind[i] = latestRound[kind(i)] == round ? latestOfKind[kind(i)] : -1;
-      latestOfKind[kind(i)] = slot(i);
+      previousSlotOfKind[i] = latestRound[kind(i)] == round ? latestSlotOfKind[kind(i)] : -1;
+      latestSlotOfKind[kind(i)] = slot(i);
       latestRound[kind(i)] = round;
     }
     areKindsLinked = true;

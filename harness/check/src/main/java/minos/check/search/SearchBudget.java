@@ -12,24 +12,24 @@ public final class SearchBudget {
   /** A cache may use one part in this many of the memory. */
   private static final int CACHE_MEMORY_DIVISOR = 8;
 
-  private final long nanos;
+  private final long limitNanos;
   private final Budget budget;
   private final long startNanos;
   private final long memoryBytes;
 
   private long configurationsMax = Long.MAX_VALUE;
   private long configurations;
-  private int steps;
+  private int stepsSinceClockRead;
   private boolean timeIsUp;
   private boolean isOutOfMemory;
 
   /**
    * Starts the clock.
    *
-   * @param nanos this search's share of the budget's time
+   * @param limitNanos this search's share of the budget's time
    */
-  public SearchBudget(long nanos, Budget budget, long memoryBytes) {
-    this.nanos = nanos;
+  public SearchBudget(long limitNanos, Budget budget, long memoryBytes) {
+    this.limitNanos = limitNanos;
     this.budget = budget;
     this.startNanos = budget.nanoClock().getAsLong();
     this.memoryBytes = memoryBytes;
@@ -37,17 +37,17 @@ public final class SearchBudget {
 
   /** Creates a sub-budget that reports a timeout after the given number of configurations. */
   public SearchBudget limitedTo(long maxConfigurations) {
-    long left = nanos - (budget.nanoClock().getAsLong() - startNanos);
-    SearchBudget attempt = new SearchBudget(left, budget, memoryBytes);
-    attempt.configurationsMax = maxConfigurations;
-    return attempt;
+    long remainingNanos = limitNanos - (budget.nanoClock().getAsLong() - startNanos);
+    SearchBudget subBudget = new SearchBudget(remainingNanos, budget, memoryBytes);
+    subBudget.configurationsMax = maxConfigurations;
+    return subBudget;
   }
 
   /** Counts one configuration; returns false once the time limit is reached. */
-  boolean spendStep() {
+  boolean trySpendStep() {
     configurations++;
-    if (++steps >= STEPS_PER_CLOCK_READ) {
-      steps = 0;
+    if (++stepsSinceClockRead >= STEPS_PER_CLOCK_READ) {
+      stepsSinceClockRead = 0;
       checkLimits();
     }
     return !timeIsUp;
@@ -69,12 +69,12 @@ public final class SearchBudget {
   }
 
   /** Whether this much memory is within the limit; if not, remembers that memory ran out. */
-  boolean checkMemory(long bytes) {
+  boolean fitsInMemory(long bytes) {
     isOutOfMemory |= bytes > memoryBytes;
     return bytes <= memoryBytes;
   }
 
-  public long configurations() {
+  public long configurationsTried() {
     return configurations;
   }
 
@@ -88,6 +88,7 @@ public final class SearchBudget {
 
   private void checkLimits() {
     timeIsUp =
-        configurations > configurationsMax || budget.nanoClock().getAsLong() - startNanos >= nanos;
+        configurations > configurationsMax
+            || budget.nanoClock().getAsLong() - startNanos >= limitNanos;
   }
 }

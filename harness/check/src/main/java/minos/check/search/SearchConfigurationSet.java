@@ -34,7 +34,7 @@ final class SearchConfigurationSet {
   // The hash chains store entry + 1, so that 0 ends a chain.
   private int[] nextInBucket;
   private int[] bucketHeads;
-  private int end;
+  private int entryLimit;
   private int size;
 
   /**
@@ -61,8 +61,8 @@ final class SearchConfigurationSet {
   }
 
   /** The highest index of a configuration, plus one. */
-  int end() {
-    return end;
+  int entryLimit() {
+    return entryLimit;
   }
 
   boolean isLive(int entry) {
@@ -79,7 +79,7 @@ final class SearchConfigurationSet {
 
   /** Copies of all configurations, in the order in which they were added. */
   Stream<long[]> stream() {
-    return IntStream.range(0, end)
+    return IntStream.range(0, entryLimit)
         .filter(this::isLive)
         .mapToObj(entry -> Arrays.copyOfRange(cells, entry * stride, (entry + 1) * stride));
   }
@@ -91,9 +91,9 @@ final class SearchConfigurationSet {
 
   /** Removes all configurations, and frees memory if far more was allocated than used. */
   void clear() {
-    boolean isMostlyUnused = nextInBucket.length > 8 * end;
+    boolean isMostlyUnused = nextInBucket.length > 8 * entryLimit;
     if (nextInBucket.length > SHRINK_ABOVE_CAPACITY && isMostlyUnused) {
-      int capacity = Math.max(CAPACITY_MIN, Integer.highestOneBit(end + 1) << 1);
+      int capacity = Math.max(CAPACITY_MIN, Integer.highestOneBit(entryLimit + 1) << 1);
       cells = new long[capacity * stride];
       nextInBucket = new int[capacity];
       hashes = new int[capacity];
@@ -101,7 +101,7 @@ final class SearchConfigurationSet {
     } else {
       Arrays.fill(bucketHeads, 0);
     }
-    end = 0;
+    entryLimit = 0;
     size = 0;
   }
 
@@ -128,14 +128,14 @@ final class SearchConfigurationSet {
         }
       }
     }
-    if (end == nextInBucket.length) {
+    if (entryLimit == nextInBucket.length) {
       grow();
     }
-    System.arraycopy(configuration, 0, cells, end * stride, stride);
-    hashes[end] = hash;
-    link(end);
+    System.arraycopy(configuration, 0, cells, entryLimit * stride, stride);
+    hashes[entryLimit] = hash;
+    link(entryLimit);
     size++;
-    return end++;
+    return entryLimit++;
   }
 
   /**
@@ -151,9 +151,9 @@ final class SearchConfigurationSet {
   }
 
   private void link(int entry) {
-    int slot = hashes[entry] & (bucketHeads.length - 1);
-    nextInBucket[entry] = bucketHeads[slot];
-    bucketHeads[slot] = entry + 1;
+    int bucket = hashes[entry] & (bucketHeads.length - 1);
+    nextInBucket[entry] = bucketHeads[bucket];
+    bucketHeads[bucket] = entry + 1;
   }
 
   private boolean matchesExactBits(int base, long[] configuration) {
@@ -195,7 +195,7 @@ final class SearchConfigurationSet {
     hashes = Arrays.copyOf(hashes, nextInBucket.length);
     cells = Arrays.copyOf(cells, Math.multiplyExact(2, cells.length));
     bucketHeads = new int[2 * nextInBucket.length];
-    for (int entry = 0; entry < end; entry++) {
+    for (int entry = 0; entry < entryLimit; entry++) {
       if (isLive(entry)) {
         link(entry);
       }

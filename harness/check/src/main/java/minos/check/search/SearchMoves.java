@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>Linearizing a write settles all other open writes, since each could have taken effect just
- * before that write and been overwritten unread. A settled write can still be linearized until it returns.
+ * before that write and been overwritten unread. A settled write can still be linearized until it
+ * returns.
  *
  * <p>A user-defined model does not declare its reads, so a likely read is settled once it would
  * leave the state unchanged. It too can still be linearized later: put(1) is a no-op in state 1,
@@ -47,7 +48,7 @@ final class SearchMoves {
   private final int usedCrashesOffset;
 
   private final int wordCount;
-  private final SearchOptimizations reductions;
+  private final SearchOptimizations optimizations;
   private final boolean[] isWriteKind;
 
   /** For each kind, whether a settled call may still be linearized. */
@@ -70,8 +71,8 @@ final class SearchMoves {
       Calls calls,
       StateTransitions transitions,
       @Nullable SearchPaths paths,
-      SearchOptimizations reductions) {
-    this(calls, transitions, paths, reductions, false);
+      SearchOptimizations optimizations) {
+    this(calls, transitions, paths, optimizations, /* hasLaterCalls= */ false);
   }
 
   /**
@@ -83,12 +84,12 @@ final class SearchMoves {
       Calls calls,
       StateTransitions transitions,
       @Nullable SearchPaths paths,
-      SearchOptimizations reductions,
+      SearchOptimizations optimizations,
       boolean hasLaterCalls) {
-    this.reductions = reductions;
+    this.optimizations = optimizations;
     this.calls = calls;
     this.transitions = transitions;
-    crashed = new CrashedCalls(calls, transitions, reductions.crashPruning(), hasLaterCalls);
+    crashed = new CrashedCalls(calls, transitions, optimizations.crashPruning(), hasLaterCalls);
     isWriteKind = new boolean[calls.kindCount()];
     mayApplyAfterSettling = new boolean[calls.kindCount()];
     boolean needsUsedBits = false;
@@ -96,7 +97,7 @@ final class SearchMoves {
         transitions instanceof RegisterTransitions register
             ? register.lastNeededRanks(calls)
             : new int[0];
-    for (int kind = 0; reductions.settling() && kind < isWriteKind.length; kind++) {
+    for (int kind = 0; optimizations.settling() && kind < isWriteKind.length; kind++) {
       isWriteKind[kind] = transitions.overwrites(kind);
       mayApplyAfterSettling[kind] =
           isWriteKind[kind] || (transitions.isCustomModel() && !transitions.onlyReads(kind));
@@ -115,7 +116,7 @@ final class SearchMoves {
 
   SearchConfigurationSet newConfigurationSet() {
     int extraWords = paths == null ? 0 : 1;
-    return reductions.dominance()
+    return optimizations.dominance()
         ? new SearchConfigurationSet(open.exactMask(), wordCount - usedWritesOffset, extraWords)
         : new SearchConfigurationSet(allOnes(wordCount - 1), /* usedWords= */ 0, extraWords);
   }
@@ -125,13 +126,13 @@ final class SearchMoves {
   }
 
   /** Returns the calls that led to a configuration, in order. */
-  int[] order(long[] configuration) {
+  int[] orderLeadingTo(long[] configuration) {
     long pathNode = configuration[wordCount];
     return Objects.requireNonNull(paths).order(pathNode, calls, this::isWrite);
   }
 
   long bytes() {
-    return transitions.bytes() + (paths == null ? 0 : paths.bytes());
+    return transitions.estimatedBytes() + (paths == null ? 0 : paths.bytes());
   }
 
   private void extendPath(long[] configuration, int call) {
@@ -148,15 +149,15 @@ final class SearchMoves {
     return transitions;
   }
 
-  OpenCalls open() {
+  OpenCalls openCalls() {
     return open;
   }
 
-  CrashedCalls crashed() {
+  CrashedCalls crashedCalls() {
     return crashed;
   }
 
-  long[] initial() {
+  long[] initialConfiguration() {
     long[] configuration = new long[wordCount + (paths == null ? 0 : 1)];
     configuration[0] = transitions.initial();
     return configuration;
@@ -232,18 +233,18 @@ final class SearchMoves {
   }
 
   /** Whether calls of this kind are linearized as soon as they are legal. */
-  boolean isEager(int kind) {
-    return reductions.eagerReads() && transitions.onlyReads(kind);
+  boolean isEagerRead(int kind) {
+    return optimizations.eagerReads() && transitions.onlyReads(kind);
   }
 
   /** Whether a call is legal and leaves the state unchanged. */
   private boolean actsAsRead(int state, int kind) {
-    if (isEager(kind)) {
+    if (isEagerRead(kind)) {
       return transitions.step(state, kind) != StateTransitions.ILLEGAL;
     }
     return mayApplyAfterSettling[kind]
-            && transitions.isLikelyRead(kind)
-            && transitions.step(state, kind) == state;
+        && transitions.isLikelyRead(kind)
+        && transitions.step(state, kind) == state;
   }
 
   /** Prefetches the transitions for likely reads and for the first update to be tried. */
@@ -292,15 +293,15 @@ final class SearchMoves {
   }
 
   /** Whether the returning call is a write that can still be linearized. */
-  boolean mayStillApply(long[] configuration) {
+  boolean canLinearizeReturningWrite(long[] configuration) {
     return mayApplyAfterSettling[open.kind(OpenCalls.RETURNING)]
         && !isSet(configuration, usedWritesOffset, open.slot(OpenCalls.RETURNING));
   }
 
   /** Whether a later call may read the returning write's value. */
-  boolean isWriteNeeded() {
-    return !(transitions instanceof RegisterTransitions values)
-        || lastNeeded[values.written(open.kind(OpenCalls.RETURNING))] > rank;
+  boolean isReturningWriteNeeded() {
+    return !(transitions instanceof RegisterTransitions register)
+        || lastNeeded[register.written(open.kind(OpenCalls.RETURNING))] > rank;
   }
 
   /** Clears the returning call's bits, which frees its slot. */
@@ -321,8 +322,8 @@ final class SearchMoves {
 
   /** Whether the open call is the next of its kind to take effect. */
   boolean isNextOfKind(long[] configuration, int i) {
-    int previousOfKind = reductions.symmetry() ? open.previousOfKind(i) : -1;
-    return isPending(configuration, i) && isAbsentOrDone(configuration, open.kind(i), previousOfKind);
+    int previousSlot = optimizations.symmetry() ? open.previousSlotOfKind(i) : -1;
+    return isPending(configuration, i) && isAbsentOrDone(configuration, open.kind(i), previousSlot);
   }
 
   /** Whether there is no slot (-1), or the call in it has taken effect. */
@@ -339,9 +340,9 @@ final class SearchMoves {
    * Whether a crashed call of this kind can be linearized now. Open calls of the same kind go
    * first.
    */
-  boolean isNextCrashed(long[] configuration, int kind) {
-    int previousOfKind = reductions.symmetry() ? open.lastOfKind(kind) : -1;
-    return isAbsentOrDone(configuration, kind, previousOfKind)
+  boolean canLinearizeCrashed(long[] configuration, int kind) {
+    int previousSlot = optimizations.symmetry() ? open.lastSlotOfKind(kind) : -1;
+    return isAbsentOrDone(configuration, kind, previousSlot)
         && hasUnusedCrashed(configuration, kind);
   }
 

@@ -20,7 +20,21 @@ public record SearchOptimizations(
     boolean dominance,
     boolean crashPruning) {
   public static final SearchOptimizations ALL =
-      new SearchOptimizations(true, true, true, true, true, true, true);
+      new SearchOptimizations(
+          /* quickSearch= */ true,
+          /* depthFirst= */ true,
+          /* settling= */ true,
+          /* eagerReads= */ true,
+          /* symmetry= */ true,
+          /* dominance= */ true,
+          /* crashPruning= */ true);
   public static final SearchOptimizations NONE =
-      new SearchOptimizations(false, false, false, false, false, false, false);
+      new SearchOptimizations(
+          /* quickSearch= */ false,
+          /* depthFirst= */ false,
+          /* settling= */ false,
+          /* eagerReads= */ false,
+          /* symmetry= */ false,
+          /* dominance= */ false,
+          /* crashPruning= */ false);
 }

@@ -24,14 +24,14 @@ final class SearchPaths {
   private int size = 1;
 
   /** Adds a call as a child of a node, and returns the new node. */
-  int addChild(long node, int next, int atRank) {
+  int addChild(long node, int linearizedCall, int atRank) {
     if (size == parent.length) {
       parent = Arrays.copyOf(parent, 2 * size);
       call = Arrays.copyOf(call, 2 * size);
       rank = Arrays.copyOf(rank, 2 * size);
     }
     parent[size] = (int) node;
-    call[size] = next;
+    call[size] = linearizedCall;
     rank[size] = atRank;
     return size++;
   }
@@ -42,30 +42,30 @@ final class SearchPaths {
    */
   int[] order(long node, Calls calls, IntPredicate isWrite) {
     BitSet onPath = new BitSet();
-    int[] steps = new int[calls.size()];
-    int first = steps.length;
-    for (int at = (int) node; at != ROOT; at = parent[at]) {
+    int[] nodes = new int[calls.size()];
+    int first = nodes.length;
+    for (int pathNode = (int) node; pathNode != ROOT; pathNode = parent[pathNode]) {
       // A call can appear twice, first as a no-op and then as an update. Keep the later position.
-      if (!onPath.get(call[at])) {
-        onPath.set(call[at]);
-        steps[--first] = at;
+      if (!onPath.get(call[pathNode])) {
+        onPath.set(call[pathNode]);
+        nodes[--first] = pathNode;
       }
     }
-    int[] path = Arrays.copyOfRange(steps, first, steps.length);
+    int[] path = Arrays.copyOfRange(nodes, first, nodes.length);
     int[] order = new int[calls.size()];
     int count = 0;
-    int overwritten = 0;
-    for (int at : path) {
-      if (isWrite.test(call[at])) {
-        while (overwritten < calls.size() && calls.invoked()[overwritten] < rank[at]) {
-          boolean returnedUnlinearized = !onPath.get(overwritten) && !calls.isCrashed(overwritten);
-          if (returnedUnlinearized && isWrite.test(overwritten)) {
-            order[count++] = overwritten;
+    int candidate = 0;
+    for (int pathNode : path) {
+      if (isWrite.test(call[pathNode])) {
+        while (candidate < calls.size() && calls.invoked()[candidate] < rank[pathNode]) {
+          boolean returnedUnlinearized = !onPath.get(candidate) && !calls.isCrashed(candidate);
+          if (returnedUnlinearized && isWrite.test(candidate)) {
+            order[count++] = candidate;
           }
-          overwritten++;
+          candidate++;
         }
       }
-      order[count++] = call[at];
+      order[count++] = call[pathNode];
     }
     return Arrays.copyOf(order, count);
   }

@@ -16,7 +16,7 @@ public sealed interface SearchResult {
    * @param possibleStates describes the object's possible states at that point; empty unless all
    *     are known
    */
-  record Refused(int call, List<String> possibleStates) implements SearchResult {}
+  record NotLinearizable(int call, List<String> possibleStates) implements SearchResult {}
 
   /**
    * The search ran out of time or memory.
@@ -24,7 +24,7 @@ public sealed interface SearchResult {
    * @param call the call at whose return the search stopped
    * @param returnedCount how many calls had returned before
    */
-  record Exhausted(int call, int returnedCount) implements SearchResult {
+  record OutOfBudget(int call, int returnedCount) implements SearchResult {
 
     /** Describes which limit was reached, how far the search got, and what to do. */
     public String reason(Calls calls, SearchBudget budget) {
@@ -39,7 +39,7 @@ public sealed interface SearchResult {
               operation.process(),
               returnedCount,
               calls.size(),
-              budget.configurations());
+              budget.configurationsTried());
     }
   }
 }

@@ -13,51 +13,51 @@ record SearchResumption(SearchMoves moves) {
   private static final int CONFIGURATIONS_MAX = 1 << 10;
 
   /**
-   * Converts a resume state to start configurations, usually just one. A write may be settled (free to
-   * return) without being linearized. If this search cannot represent that, each such write doubles the
-   * configurations: one in which it is linearized, and one in which it is not.
+   * Converts a resume state to start configurations, usually just one. A write may be settled (free
+   * to return) without being linearized. If this search cannot represent that, each such write
+   * doubles the configurations: one in which it is linearized, and one in which it is not.
    *
    * @throws IllegalArgumentException if there are too many
    */
-  List<long[]> configurationsOf(ResumeState resumed) {
+  List<long[]> configurationsOf(ResumeState resumeState) {
     Calls calls = moves.calls();
-    long[] first = moves.initial();
-    first[0] = resumed.state();
-    if (resumed.settled().isEmpty() && resumed.linearized().isEmpty()) {
-      return List.of(first); // fast path for whole histories, which can be numerous
+    long[] base = moves.initialConfiguration();
+    base[0] = resumeState.state();
+    if (resumeState.settled().isEmpty() && resumeState.linearized().isEmpty()) {
+      return List.of(base); // fast path for whole histories, which can be numerous
     }
-    List<long[]> all = new ArrayList<>(List.of(first));
-    resumed.settled().stream()
+    List<long[]> configurations = new ArrayList<>(List.of(base));
+    resumeState.settled().stream()
         .filter(call -> !calls.isCrashed(call))
-        .forEach(moves.open()::prepareSlot);
-    for (int call : resumed.linearized().stream().toArray()) {
+        .forEach(moves.openCalls()::updateExactMask);
+    for (int call : resumeState.linearized().stream().toArray()) {
       if (calls.isCrashed(call)) {
-        moves.markCrashedUsed(first, call);
+        moves.markCrashedUsed(base, call);
       } else {
-        moves.markLinearized(first, call);
+        moves.markLinearized(base, call);
       }
     }
-    BitSet onlySettled = (BitSet) resumed.settled().clone();
-    onlySettled.andNot(resumed.linearized());
+    BitSet onlySettled = (BitSet) resumeState.settled().clone();
+    onlySettled.andNot(resumeState.linearized());
     for (int call : onlySettled.stream().toArray()) {
       if (moves.mayApplyAfterSettling(call)) {
-        all.forEach(configuration -> moves.markSettled(configuration, call));
-      } else if (all.size() == CONFIGURATIONS_MAX) {
+        configurations.forEach(configuration -> moves.markSettled(configuration, call));
+      } else if (configurations.size() == CONFIGURATIONS_MAX) {
         throw new IllegalArgumentException(
             "too many open writes before a call whose effect the model does not describe by an"
                 + " Access");
       } else {
-        List<long[]> done = all.stream().map(long[]::clone).toList();
-        done.forEach(configuration -> moves.markLinearized(configuration, call));
-        all.addAll(done);
+        List<long[]> linearizedCopies = configurations.stream().map(long[]::clone).toList();
+        linearizedCopies.forEach(configuration -> moves.markLinearized(configuration, call));
+        configurations.addAll(linearizedCopies);
       }
     }
-    return all;
+    return configurations;
   }
 
   /** Returns the state from which a later search can continue. */
   ResumeState stateOf(long[] configuration) {
-    OpenCalls open = moves.open();
+    OpenCalls open = moves.openCalls();
     BitSet settled = new BitSet();
     BitSet linearized = new BitSet();
     for (int i = 0; i < open.size(); i++) {

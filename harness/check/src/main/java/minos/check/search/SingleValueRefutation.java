@@ -41,22 +41,24 @@ record SingleValueRefutation(
       int from,
       int suspectCall,
       SearchBudget budget) {
-    int first = calls.callAt(from);
-    int since = calls.isInvocationAt(from) ? calls.invoked()[first] : calls.returned()[first];
+    int firstCall = calls.callAt(from);
+    int startRank =
+        calls.isInvocationAt(from) ? calls.invoked()[firstCall] : calls.returned()[firstCall];
     BitSet kept = new BitSet();
     BitSet openAtStart = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
-      if (calls.returned()[call] >= since
+      if (calls.returned()[call] >= startRank
           && calls.invoked()[call] < calls.returned()[suspectCall]) {
         int callInSubset = kept.cardinality();
-        openAtStart.set(callInSubset, calls.invoked()[call] < since && !calls.isCrashed(call));
+        openAtStart.set(callInSubset, calls.invoked()[call] < startRank && !calls.isCrashed(call));
         kept.set(call);
       }
     }
     int suspectInSubset = kept.get(0, suspectCall).cardinality();
     Calls keptCalls = calls.subset(kept).upToReturnOf(suspectInSubset);
     SingleValueRefutation refutation =
-        new SingleValueRefutation(keptCalls, transitions, /* isWholeHistory= */ from == 0, openAtStart);
+        new SingleValueRefutation(
+            keptCalls, transitions, /* isWholeHistory= */ from == 0, openAtStart);
     int value = transitions.expected(calls.kind()[suspectCall]);
     return (value != RegisterTransitions.ANY && refutation.isRefutedBy(value, budget))
         || IntStream.range(0, transitions.valueCount())
@@ -75,11 +77,12 @@ record SingleValueRefutation(
     }
     int initial = reduce(transitions.initial(), value);
     CallsByObject.SearchInput reduced =
-        new RegisterTransitions(expected, written, /* valueCount= */ 2, String::valueOf, initial).searchInput(calls);
+        new RegisterTransitions(expected, written, /* valueCount= */ 2, String::valueOf, initial)
+            .searchInput(calls);
     List<ResumeState> starts =
         isWholeHistory
             ? List.of(ResumeState.quiescent(initial))
-            : starts(reduced.calls().kind(), reduced.transitions());
+            : permissiveStarts(reduced.calls().kind(), reduced.transitions());
     if (starts.isEmpty()) {
       return false;
     }
@@ -91,21 +94,21 @@ record SingleValueRefutation(
             SearchOptimizations.ALL,
             starts,
             /* maxConfigurations= */ Long.MAX_VALUE);
-    return result instanceof SearchResult.Refused;
+    return result instanceof SearchResult.NotLinearizable;
   }
 
-  private static int reduce(int value, int kept) {
+  private static int reduce(int value, int keptValue) {
     if (value == RegisterTransitions.ANY) {
       return value;
     }
-    return value == kept ? KEPT_VALUE : OTHER_VALUES;
+    return value == keptValue ? KEPT_VALUE : OTHER_VALUES;
   }
 
   /**
    * Returns the most permissive start states; empty if there are too many. Open reads count as
    * linearized. Open writes may return or still take effect.
    */
-  private List<ResumeState> starts(int[] kind, StateTransitions twoStates) {
+  private List<ResumeState> permissiveStarts(int[] kind, StateTransitions twoStates) {
     BitSet settled = new BitSet();
     BitSet linearized = new BitSet();
     int openCasCount = 0;

@@ -19,9 +19,11 @@ final class ValueReachabilityCheck {
   private final int[] writeInvocations;
 
   /** For each value, where its group starts in {@link #writeInvocations}. */
-  private final int[] starts;
+  private final int[] groupStarts;
 
-  /** For each value, the last round (call of {@link #areAllReachable}) in which it was available. */
+  /**
+   * For each value, the last round (call of {@link #areAllReachable}) in which it was available.
+   */
   private final int[] availableInRound;
 
   private int round;
@@ -31,7 +33,7 @@ final class ValueReachabilityCheck {
     this.moves = moves;
     Indices.Groups writers = register.writersByValue(calls);
     writeInvocations = IntStream.of(writers.members()).map(call -> calls.invoked()[call]).toArray();
-    starts = writers.starts();
+    groupStarts = writers.starts();
     availableInRound = new int[register.valueCount()];
   }
 
@@ -41,8 +43,8 @@ final class ValueReachabilityCheck {
    * @param rank the position of the next event in the history
    */
   boolean areAllReachable(long[] configuration, int rank) {
-    OpenCalls open = moves.open();
-    CrashedCalls crashed = moves.crashed();
+    OpenCalls open = moves.openCalls();
+    CrashedCalls crashed = moves.crashedCalls();
     round++;
     availableInRound[SearchMoves.state(configuration)] = round;
     for (int i = 0; i < open.size(); i++) {
@@ -70,8 +72,9 @@ final class ValueReachabilityCheck {
   }
 
   private boolean hasWriteBetween(int value, int after, int before) {
-    int at = Arrays.binarySearch(writeInvocations, starts[value], starts[value + 1], after);
-    int next = at >= 0 ? at : -at - 1;
-    return next < starts[value + 1] && writeInvocations[next] < before;
+    int at =
+        Arrays.binarySearch(writeInvocations, groupStarts[value], groupStarts[value + 1], after);
+    int firstWriteAfter = at >= 0 ? at : -at - 1;
+    return firstWriteAfter < groupStarts[value + 1] && writeInvocations[firstWriteAfter] < before;
   }
 }

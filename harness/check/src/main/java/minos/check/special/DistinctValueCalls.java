@@ -15,15 +15,17 @@ import minos.history.Operation;
 import minos.history.Values;
 
 /**
- * The calls on a queue or stack with unique values. Values are identified by numbers from 0. A put is an enqueue or
- * push; a take is a dequeue or pop.
+ * The calls on a queue or stack with unique values. Values are identified by numbers from 0. A put
+ * is an enqueue or push; a take is a dequeue or pop.
  *
- * @param value each call's value; {@link SpecializedAlgorithm#NO_CALL} for an empty or crashed take
+ * @param valueByCall each call's value; {@link SpecializedAlgorithm#NO_CALL} for an empty or
+ *     crashed take
  * @param putByValue each value's put; {@link SpecializedAlgorithm#NO_CALL} if none
  * @param putCalls the calls that are puts
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, BitSet putCalls) {
+public record DistinctValueCalls(
+    Calls calls, int[] valueByCall, int[] putByValue, BitSet putCalls) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
@@ -35,17 +37,18 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
   public static Optional<DistinctValueCalls> of(Calls calls, String putName, String takeName) {
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
-    int[] value = new int[calls.size()];
+    int[] valueByCall = new int[calls.size()];
     BitSet putCalls = new BitSet();
-    for (int call = 0; call < value.length; call++) {
+    for (int call = 0; call < valueByCall.length; call++) {
       int op = calls.op()[call];
       String f = calls.f(call);
       boolean isPut = f.equals(putName);
-      int content = isPut ? columns.argument(op) : columns.result(op);
+      int columnValueId = isPut ? columns.argument(op) : columns.result(op);
       boolean isKnown = isPut || !calls.isCrashed(call);
-      value[call] = isKnown && content != Values.NIL ? numbers.intern(content) : NONE;
+      valueByCall[call] =
+          isKnown && columnValueId != Values.NIL ? numbers.intern(columnValueId) : NONE;
       putCalls.set(call, isPut);
-      boolean isSupported = isPut ? value[call] != NONE : f.equals(takeName);
+      boolean isSupported = isPut ? valueByCall[call] != NONE : f.equals(takeName);
       if (!isSupported) {
         return Optional.empty();
       }
@@ -53,23 +56,23 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
     int[] putByValue = new int[numbers.size()];
     Arrays.fill(putByValue, NONE);
     for (int call = putCalls.nextSetBit(0); call >= 0; call = putCalls.nextSetBit(call + 1)) {
-      if (putByValue[value[call]] != NONE) {
+      if (putByValue[valueByCall[call]] != NONE) {
         return Optional.empty();
       }
-      putByValue[value[call]] = call;
+      putByValue[valueByCall[call]] = call;
     }
-    return Optional.of(new DistinctValueCalls(calls, value, putByValue, putCalls));
+    return Optional.of(new DistinctValueCalls(calls, valueByCall, putByValue, putCalls));
   }
 
   /** Whether the result of some completed call depends on the state. */
   public boolean observesState() {
-    return IntStream.range(0, value.length)
+    return IntStream.range(0, valueByCall.length)
         .anyMatch(call -> !putCalls.get(call) && !calls.isCrashed(call));
   }
 
   /** The calls that may have taken any value, since their outcome is unknown. */
-  public int[] unknownTakes() {
-    return Indices.where(value.length, call -> !putCalls.get(call) && calls.isCrashed(call));
+  public int[] crashedTakes() {
+    return Indices.where(valueByCall.length, call -> !putCalls.get(call) && calls.isCrashed(call));
   }
 
   /**
@@ -79,8 +82,8 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
    * @param rank the position of an event; all calls invoked earlier have returned or crashed
    */
   public SpecializedAlgorithm.Discardable discardable(int rank) {
-    int open = 0;
-    int size = 0;
+    int openCount = 0;
+    int elementCount = 0;
     int lastEmptyRank = 0;
     for (int at = 0; at < rank; at++) {
       int call = calls.callAt(at);
@@ -88,45 +91,46 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
         break;
       }
       if (calls.isInvocationAt(at)) {
-        open++;
+        openCount++;
       } else {
-        open--;
+        openCount--;
         if (putCalls.get(call)) {
-          size++;
-        } else if (value[call] != NONE) {
-          size--;
+          elementCount++;
+        } else if (valueByCall[call] != NONE) {
+          elementCount--;
         }
-        if (open == 0 && size == 0) {
+        if (openCount == 0 && elementCount == 0) {
           lastEmptyRank = at;
         }
       }
     }
-    BitSet done = new BitSet();
-    for (int call = 0; call < value.length && calls.invoked()[call] < lastEmptyRank; call++) {
-      done.set(call);
+    BitSet discarded = new BitSet();
+    for (int call = 0; call < valueByCall.length && calls.invoked()[call] < lastEmptyRank; call++) {
+      discarded.set(call);
     }
-    return done.isEmpty()
+    return discarded.isEmpty()
         ? SpecializedAlgorithm.Discardable.NONE
-        : new SpecializedAlgorithm.Discardable(done, /* resultingState= */ Optional.of(List.of()));
+        : new SpecializedAlgorithm.Discardable(
+            discarded, /* resultingState= */ Optional.of(List.of()));
   }
 
   public Contradiction takenBeforePut(int take) {
-    int source = putByValue[value[take]];
+    int source = putByValue[valueByCall[take]];
     Operation taker = calls.operation(take);
-    List<Operation> late = source == NONE ? List.of() : List.of(calls.operation(source));
+    List<Operation> latePut = source == NONE ? List.of() : List.of(calls.operation(source));
     return Contradiction.of(
-        new Certificate.Unfounded(taker, taker.completion().orElseThrow().value(), late),
+        new Certificate.UnwrittenValue(taker, taker.completion().orElseThrow().value(), latePut),
         take,
         source);
   }
 
-  public Contradiction takenTwice(int first, int again) {
-    Operation source = calls.operation(putByValue[value[first]]);
-    Certificate twice =
-        new Certificate.TakenTwice(
+  public Contradiction takenTwice(int firstTake, int secondTake) {
+    Operation source = calls.operation(putByValue[valueByCall[firstTake]]);
+    Certificate certificate =
+        new Certificate.RemovedTooOften(
             source.invocation().value(),
             List.of(source),
-            List.of(calls.operation(first), calls.operation(again)));
-    return Contradiction.of(twice, putByValue[value[first]], first, again);
+            List.of(calls.operation(firstTake), calls.operation(secondTake)));
+    return Contradiction.of(certificate, putByValue[valueByCall[firstTake]], firstTake, secondTake);
   }
 }

@@ -6,26 +6,29 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import minos.check.calls.Calls;
 
-/** Finds the shortest non-linearizable prefix of a history, given a test for prefixes. A rank is the position of an event. */
+/**
+ * Finds the shortest non-linearizable prefix of a history, given a test for prefixes. A rank is the
+ * position of an event.
+ */
 public final class FirstContradictionFinder {
   private FirstContradictionFinder() {}
 
   /**
-   * Returns the rank at which the shortest such prefix ends. Steps backward from a known contradiction
-   * in doubling strides, then bisects.
+   * Returns the rank at which the shortest such prefix ends. Steps backward from a known
+   * contradiction in doubling strides, then bisects.
    *
    * @param knownRank the end of a non-linearizable prefix
    * @param contradictionAt tests the prefix ending at a rank. Returns empty if it is linearizable;
    *     otherwise that rank or an earlier failing rank
    */
-  public static int of(int knownRank, IntFunction<OptionalInt> contradictionAt) {
+  public static int find(int knownRank, IntFunction<OptionalInt> contradictionAt) {
     int low = 0;
     int high = knownRank;
     for (int stride = 1; low < high; ) {
       int probe = Math.max(low, high - stride);
-      OptionalInt sooner = contradictionAt.apply(probe);
-      if (sooner.isPresent()) {
-        high = sooner.getAsInt();
+      OptionalInt failingRank = contradictionAt.apply(probe);
+      if (failingRank.isPresent()) {
+        high = failingRank.getAsInt();
         stride = Math.min(2 * stride, halfOfRange(low, high));
       } else {
         low = probe + 1;
@@ -39,15 +42,15 @@ public final class FirstContradictionFinder {
     return Math.max(1, (high - low + 1) / 2);
   }
 
-  /** Like {@link #of}, with a boolean test. */
+  /** Like {@link #find}, with a boolean test. */
   public static int firstWhere(int knownRank, IntPredicate contradicts) {
-    return of(
+    return find(
         knownRank, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());
   }
 
   /** The rank of the last return among the calls of the core, but no more than the limit. */
-  public static int lastReturn(Calls calls, BitSet core, int event) {
+  public static int lastReturn(Calls calls, BitSet core, int maxRank) {
     int last = core.stream().map(call -> calls.returned()[call]).max().orElseThrow();
-    return Math.min(last, event);
+    return Math.min(last, maxRank);
   }
 }

@@ -33,11 +33,14 @@ public interface SpecializedAlgorithm {
     }
 
     /** Creates the generic contradiction, for when no specific rule applies. */
-    public static Contradiction noOrder(Calls calls, BitSet core, int refused) {
+    public static Contradiction noOrder(Calls calls, BitSet core, int violatingCall) {
       return new Contradiction(
           core,
           new Certificate.NoOrder(
-              calls.operations(core), calls.operation(refused), /* possible= */ List.of(), false));
+              calls.operations(core),
+              calls.operation(violatingCall),
+              /* possibleStates= */ List.of(),
+              /* hasUnlistedStates= */ false));
     }
   }
 

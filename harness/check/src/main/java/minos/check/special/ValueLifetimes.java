@@ -10,8 +10,9 @@ import minos.check.special.SpecializedAlgorithm.Contradiction;
 import minos.history.Indices;
 
 /**
- * When each value of a queue or stack was put (added) and taken (removed). Only the events up to {@code lastRank}
- * are visible; a rank is the position of an event. Moment n lies between events n and n + 1.
+ * When each value of a queue or stack was put (added) and taken (removed). Only the events up to
+ * {@code lastRank} are visible; a rank is the position of an event. Moment n lies between events n
+ * and n + 1.
  *
  * <p>A value is certainly present from its put's return to its take's invocation. If the take is
  * invoked first, that interval is empty.
@@ -53,8 +54,8 @@ public final class ValueLifetimes {
    * object.
    */
   public ValueLifetimes addLaterTakes() {
-    for (int call = 0; call < valueCalls.value().length; call++) {
-      int value = valueCalls.value()[call];
+    for (int call = 0; call < valueCalls.valueByCall().length; call++) {
+      int value = valueCalls.valueByCall()[call];
       if (tookValue(call) && takeByValue[value] != call) {
         if (takeByValue[value] != NONE) {
           duplicateTakes.set(takeByValue[value]);
@@ -67,18 +68,20 @@ public final class ValueLifetimes {
   }
 
   private boolean tookValue(int call) {
-    return valueCalls.value()[call] != NONE && !valueCalls.putCalls().get(call);
+    return valueCalls.valueByCall()[call] != NONE && !valueCalls.putCalls().get(call);
   }
 
-  private int firstToReturn(int known, int call) {
-    return known == NONE || calls.returned()[call] < calls.returned()[known] ? call : known;
+  private int firstToReturn(int knownTake, int call) {
+    return knownTake == NONE || calls.returned()[call] < calls.returned()[knownTake]
+        ? call
+        : knownTake;
   }
 
   private Optional<Contradiction> matchTakes() {
     for (int call = 0;
-        call < valueCalls.value().length && calls.invoked()[call] <= lastRank;
+        call < valueCalls.valueByCall().length && calls.invoked()[call] <= lastRank;
         call++) {
-      int value = valueCalls.value()[call];
+      int value = valueCalls.valueByCall()[call];
       if (tookValue(call) && returnedAt(call) != Calls.NEVER) {
         if (putCall(value) == NONE || putBegan(value) > returnedAt(call)) {
           return Optional.of(valueCalls.takenBeforePut(call));
@@ -98,7 +101,7 @@ public final class ValueLifetimes {
   }
 
   /** The first moment after all visible events. */
-  public int end() {
+  public int endMoment() {
     return Math.min(lastRank, calls.events().length - 1) + 1;
   }
 
@@ -140,15 +143,15 @@ public final class ValueLifetimes {
   }
 
   /**
-   * For each moment up to {@link #end}, how many of the given values were certainly present.
+   * For each moment up to {@link #endMoment}, how many of the given values were certainly present.
    *
    * @param values values that satisfy {@link #isCertainlyPresent}
    */
   public int[] presentCountsByMoment(int[] values) {
-    int[] changes = new int[end() + 1];
+    int[] changes = new int[endMoment() + 1];
     for (int value : values) {
       changes[putEnded(value)]++;
-      changes[Math.min(end(), takeBegan(value))]--;
+      changes[Math.min(endMoment(), takeBegan(value))]--;
     }
     // Prefix sums turn the changes into counts.
     for (int moment = 1; moment < changes.length; moment++) {
@@ -170,7 +173,8 @@ public final class ValueLifetimes {
   /** The completed takes that found the object empty. */
   public int[] emptyTakes() {
     return Indices.where(
-        calls.size(), call -> valueCalls.value()[call] == NONE && returnedAt(call) != Calls.NEVER);
+        calls.size(),
+        call -> valueCalls.valueByCall()[call] == NONE && returnedAt(call) != Calls.NEVER);
   }
 
   /**
@@ -182,30 +186,32 @@ public final class ValueLifetimes {
     IntStream.Builder chosen = IntStream.builder();
     int next = 0;
     for (int moment = from; moment < to; ) {
-      int longest = NONE;
+      int longestLived = NONE;
       for (; next < values.length && putEnded(values[next]) <= moment; next++) {
-        if (longest == NONE || takeBegan(values[next]) > takeBegan(longest)) {
-          longest = values[next];
+        if (longestLived == NONE || takeBegan(values[next]) > takeBegan(longestLived)) {
+          longestLived = values[next];
         }
       }
-      if (longest == NONE || takeBegan(longest) <= moment) {
+      if (longestLived == NONE || takeBegan(longestLived) <= moment) {
         return new int[0];
       }
-      chosen.add(longest);
-      moment = takeBegan(longest);
+      chosen.add(longestLived);
+      moment = takeBegan(longestLived);
     }
     return chosen.build().toArray();
   }
 
   /** The puts and takes of the given values. */
-  public BitSet calls(int[] values) {
+  public BitSet callsOfValues(int[] values) {
     BitSet calls = new BitSet();
     for (int value : values) {
       calls.set(putCall(value));
       if (takeByValue[value] != NONE) {
         calls.set(takeByValue[value]);
       }
-      duplicateTakes.stream().filter(call -> valueCalls.value()[call] == value).forEach(calls::set);
+      duplicateTakes.stream()
+          .filter(call -> valueCalls.valueByCall()[call] == value)
+          .forEach(calls::set);
     }
     return calls;
   }
@@ -230,11 +236,11 @@ public final class ValueLifetimes {
   }
 
   /** Returns a call and, if it has a value, the put and the takes of that value. */
-  public BitSet callAndItsPut(int call) {
-    int value = valueCalls.value()[call];
-    BitSet both = value == NONE ? new BitSet() : calls(new int[] {value});
-    both.set(call);
-    return both;
+  public BitSet callsWithSameValue(int call) {
+    int value = valueCalls.valueByCall()[call];
+    BitSet related = value == NONE ? new BitSet() : callsOfValues(new int[] {value});
+    related.set(call);
+    return related;
   }
 
   /** The return of a call; {@link Calls#NEVER} if it is not visible. */

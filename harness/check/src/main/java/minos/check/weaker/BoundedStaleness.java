@@ -75,7 +75,8 @@ public record BoundedStaleness(
           reasonPrefix,
           Verdicts.unknownIfModelFailed(model, baseChecker.check(history, budget)));
     }
-    boolean lacksTimes = history.events() > 0 && history.time(0) == history.time(history.events() - 1);
+    boolean lacksTimes =
+        history.events() > 0 && history.time(0) == history.time(history.events() - 1);
     if (lacksTimes) {
       return Verdict.unknown(name, "Not checked: the history has no times.");
     }
@@ -109,10 +110,10 @@ public record BoundedStaleness(
     return new Counterexample(
         example.refused(),
         example.possible(),
-        new Certificate.Told(
+        new Certificate.InProse(
             "too old a read",
             example.certificate().operations(),
             Reason.of(reasonPrefix, ViolationExplainer.sentence(example.certificate())),
-            false));
+            /* isTitled= */ false));
   }
 }

@@ -7,8 +7,9 @@ import java.util.SplittableRandom;
 /**
  * A heuristic search for a sequentially consistent order. It assumes a realistic store: updates
  * commit between invocation and completion, and only reads lag. The search guesses the commit
- * times. If an operation is illegal when it completes, the search undoes the last updates of that operation's object and guesses
- * again. After many failures, the search lets operations take effect late.
+ * times. If an operation is illegal when it completes, the search undoes the last updates of that
+ * operation's object and guesses again. After many failures, the search lets operations take effect
+ * late.
  *
  * <p>Wrong guesses are thus caught early, and guesses for other objects are kept. The search cannot
  * prove a violation.
@@ -38,23 +39,26 @@ final class CommitTimeSearch<S> {
   /** Runs the given number of steps; returns true if an order was found. */
   boolean run(int steps) {
     for (int step = 0; step < steps; step++) {
-      order.addReads();
+      order.addLegalReads();
       int[] required = order.nextRequired();
       if (required.length == 0) {
         return true;
       }
-      int due = required[0];
+      int firstToComplete = required[0];
       for (int next : required) {
-        due = history.completedAt(next) < history.completedAt(due) ? next : due;
+        firstToComplete =
+            history.completedAt(next) < history.completedAt(firstToComplete)
+                ? next
+                : firstToComplete;
       }
-      int now = history.completedAt(due);
+      int now = history.completedAt(firstToComplete);
       int process = chooseProcess(required, now, /* slack= */ 0);
       if (process == Interleaving.NONE && failures > FAILURES_BEFORE_SLACK) {
         process = chooseProcess(required, now, /* slack= */ failures - FAILURES_BEFORE_SLACK);
       }
       if (process == Interleaving.NONE) {
         boolean picksAtRandom = random.nextInt(4) == 0;
-        backtrack(picksAtRandom ? required[random.nextInt(required.length)] : due);
+        backtrack(picksAtRandom ? required[random.nextInt(required.length)] : firstToComplete);
       } else {
         order.add(process);
       }
@@ -71,13 +75,13 @@ final class CommitTimeSearch<S> {
   private int chooseProcess(int[] required, int now, int slack) {
     int chosen = Interleaving.NONE;
     int earliest = Integer.MAX_VALUE;
-    for (int process = 0; process < history.byProcess().size(); process++) {
+    for (int process = 0; process < history.sequences().size(); process++) {
       int update = order.next(process);
       if (update != Interleaving.NONE
           && history.invokedAt(update) - slack < now
           && order.isLegalNext(update)) {
         int commitTime =
-            history.isOk(update) ? commitTime(update) : commitTimeOfUnknown(update, required);
+            history.isOk(update) ? commitTime(update) : commitTimeOfCrashed(update, required);
         if (commitTime < earliest && order.delayCausedBy(update) <= slack) {
           earliest = commitTime;
           chosen = process;
@@ -93,7 +97,7 @@ final class CommitTimeSearch<S> {
   }
 
   /** A crashed update commits as late as possible: when an operation that needs it completes. */
-  private int commitTimeOfUnknown(int update, int[] required) {
+  private int commitTimeOfCrashed(int update, int[] required) {
     int commitTime = commitTimes.getOrDefault(update, Integer.MAX_VALUE);
     int state = order.stateAfter(update);
     for (int waiting : required) {
@@ -118,30 +122,32 @@ final class CommitTimeSearch<S> {
     int object = history.object(stuck);
     int undoScale = Integer.lowestOneBit(failures); // 1, 2, 1, 4, 1, 2, 1, 8, ...
     int updatesToUndo = 1 + random.nextInt(2 * undoScale + 2);
-    int size = order.size();
-    for (int place = size - 1; place >= 0 && updatesToUndo > 0; place--) {
-      int operation = order.operationAt(place);
+    int keptLength = order.size();
+    for (int position = keptLength - 1; position >= 0 && updatesToUndo > 0; position--) {
+      int operation = order.operationAt(position);
       if (history.object(operation) == object && !history.onlyReads(operation)) {
         resetGuess(operation);
-        size = place;
+        keptLength = position;
         updatesToUndo--;
       }
     }
-    for (int process = 0; process < history.byProcess().size(); process++) {
+    for (int process = 0; process < history.sequences().size(); process++) {
       int next = order.next(process);
       if (next != Interleaving.NONE && history.object(next) == object) {
         resetGuess(next);
       }
     }
-    order.shrinkTo(size);
+    order.shrinkTo(keptLength);
   }
 
-  /** Forgets the guess. Half of the time, a crashed update then commits soon after its invocation. */
+  /**
+   * Forgets the guess. Half of the time, a crashed update then commits soon after its invocation.
+   */
   private void resetGuess(int update) {
     commitTimes.remove(update);
     if (!history.isOk(update) && random.nextBoolean()) {
       commitTimes.put(
-          update, history.invokedAt(update) + random.nextInt(2 * history.byProcess().size()));
+          update, history.invokedAt(update) + random.nextInt(2 * history.sequences().size()));
     }
   }
 

@@ -22,17 +22,23 @@ final class Interleaving<S> {
   static final int FOREVER = Integer.MAX_VALUE;
 
   private final OperationsByProcess<S> history;
+
   /** For each process, how many of its operations are in the order. */
-  private final int[] positions;
+  private final int[] nextIndexByProcess;
 
   /** The state of each object, by its number in {@link #states}. */
   private final int[] currentStates;
 
   private final List<S> states = new ArrayList<>();
   private final Map<S, Integer> stateIds = new HashMap<>();
-  /** Numbers each pair of state and call; {@link #targets} caches the state that results. */
+
+  /**
+   * Numbers each pair of state and call; {@link #nextStateByTransition} caches the state that
+   * results.
+   */
   private final DenseNumbering transitions = new DenseNumbering();
-  private int[] targets = new int[16];
+
+  private int[] nextStateByTransition = new int[16];
 
   /** The undo log: the process, operation and previous object state at each position. */
   private final int[] processes;
@@ -56,31 +62,34 @@ final class Interleaving<S> {
 
   Interleaving(OperationsByProcess<S> history) {
     this.history = history;
-    positions = new int[history.byProcess().size()];
+    nextIndexByProcess = new int[history.sequences().size()];
     currentStates = new int[history.objectCount()];
     Arrays.fill(currentStates, intern(history.model().initial()));
     processes = new int[history.size()];
     operations = new int[history.size()];
     statesBefore = new int[history.size()];
     history
-        .byProcess()
-        .forEach(
-            program -> Arrays.stream(program).forEach(operation -> setPending(operation, true)));
+        .sequences()
+        .forEach(program ->
+            Arrays.stream(program)
+                .forEach(operation -> setPending(operation, /* isPending= */ true)));
   }
 
   private int intern(S state) {
     return stateIds.computeIfAbsent(
         state,
-        fresh -> {
-          states.add(fresh);
+        newState -> {
+          states.add(newState);
           return states.size() - 1;
         });
   }
 
   /** The next operation of a process; {@link #NONE} after its last one. */
   int next(int process) {
-    int[] program = history.byProcess().get(process);
-    return positions[process] < program.length ? program[positions[process]] : NONE;
+    int[] program = history.sequences().get(process);
+    return nextIndexByProcess[process] < program.length
+        ? program[nextIndexByProcess[process]]
+        : NONE;
   }
 
   /** The state id after appending an operation; {@link #NONE} if that is illegal. */
@@ -90,20 +99,20 @@ final class Interleaving<S> {
 
   int stateAfter(int state, int operation) {
     int cachedCount = transitions.size();
-    int transition = transitions.intern((long) state << 32 | history.kind(operation));
+    int transition = transitions.intern((long) state << 32 | history.callId(operation));
     boolean isNew = transition == cachedCount;
     if (isNew) {
-      if (cachedCount == targets.length) {
-        targets = Arrays.copyOf(targets, 2 * cachedCount);
+      if (cachedCount == nextStateByTransition.length) {
+        nextStateByTransition = Arrays.copyOf(nextStateByTransition, 2 * cachedCount);
       }
-      targets[transition] =
+      nextStateByTransition[transition] =
           history
               .model()
               .step(states.get(state), history.call(operation))
               .map(this::intern)
               .orElse(NONE);
     }
-    return targets[transition];
+    return nextStateByTransition[transition];
   }
 
   boolean isLegalNext(int operation) {
@@ -111,8 +120,8 @@ final class Interleaving<S> {
   }
 
   /** Appends all legal reads, which is always safe. */
-  void addReads() {
-    for (int process = 0; process < positions.length; process++) {
+  void addLegalReads() {
+    for (int process = 0; process < nextIndexByProcess.length; process++) {
       while (next(process) != NONE
           && history.onlyReads(next(process))
           && isLegalNext(next(process))) {
@@ -123,14 +132,14 @@ final class Interleaving<S> {
 
   /** The next operation of each process, if it completed ok; an order may omit crashed ones. */
   int[] nextRequired() {
-    return IntStream.range(0, positions.length)
+    return IntStream.range(0, nextIndexByProcess.length)
         .map(this::next)
         .filter(next -> next != NONE && history.isOk(next))
         .toArray();
   }
 
-  int operationAt(int place) {
-    return operations[place];
+  int operationAt(int position) {
+    return operations[position];
   }
 
   /** Appends a process's next operation, which must be legal. */
@@ -139,24 +148,24 @@ final class Interleaving<S> {
     processes[size] = process;
     operations[size] = operation;
     statesBefore[size++] = currentStates[history.object(operation)];
-    change(process, /* delta= */ 1, operation, stateAfter(operation));
+    advanceOrUndo(process, /* delta= */ 1, operation, stateAfter(operation));
   }
 
   /** Undoes operations until the order has the given length. */
   void shrinkTo(int length) {
     while (size > length) {
       int process = processes[--size];
-      change(process, /* delta= */ -1, operations[size], statesBefore[size]);
+      advanceOrUndo(process, /* delta= */ -1, operations[size], statesBefore[size]);
     }
   }
 
-  private void change(int process, int delta, int operation, int state) {
+  private void advanceOrUndo(int process, int delta, int operation, int state) {
     int object = history.object(operation);
     toggleInHash(operation);
     toggleStateInHash(object, currentStates[object]);
     toggleStateInHash(object, state);
     currentStates[object] = state;
-    positions[process] += delta;
+    nextIndexByProcess[process] += delta;
     okCount += history.isOk(operation) ? delta : 0;
     setPending(operation, /* isPending= */ delta < 0);
   }
@@ -192,7 +201,7 @@ final class Interleaving<S> {
     NavigableSet<Integer> pending =
         byValue.computeIfAbsent(
             new RegisterValue(history.object(operation), Optional.ofNullable(value)),
-            none -> new TreeSet<>());
+            unused -> new TreeSet<>());
     if (isPending) {
       pending.add(operation);
     } else {
@@ -218,7 +227,7 @@ final class Interleaving<S> {
     }
     return firstPending(writers, registerValue, /* except= */ update)
         .map(writer -> Math.max(0, history.invokedAt(writer) - history.completedAt(reader.get())))
-            .orElse(FOREVER);
+        .orElse(FOREVER);
   }
 
   private static Optional<Integer> firstPending(
@@ -245,7 +254,7 @@ final class Interleaving<S> {
   }
 
   /** The estimated size of the transition cache. */
-  long bytes() {
+  long estimatedBytes() {
     return 32L * transitions.size() + 100L * states.size();
   }
 

@@ -34,11 +34,13 @@ final class InterleavingSearch<S> {
   record BlockedOperation(int operation, String state) {}
 
   /**
-   * A configuration (each process's progress and each object's state), and the processes whose updates remain to be tried from it.
+   * A configuration (each process's progress and each object's state), and the processes whose
+   * updates remain to be tried from it.
    *
    * @param size the length of the order at this configuration
    */
-  private record Branch(int size, Interleaving.Fingerprint fingerprint, Deque<Integer> processes) {}
+  private record Branch(
+      int size, Interleaving.Fingerprint fingerprint, Deque<Integer> untriedProcesses) {}
 
   private final OperationsByProcess<S> history;
   private final Interleaving<S> order;
@@ -67,8 +69,8 @@ final class InterleavingSearch<S> {
       configurations++;
       Branch branch = path.getFirst();
       order.shrinkTo(branch.size());
-      if (!branch.processes().isEmpty()) {
-        order.add(branch.processes().removeFirst());
+      if (!branch.untriedProcesses().isEmpty()) {
+        order.add(branch.untriedProcesses().removeFirst());
         pushBranch();
         continue;
       }
@@ -86,15 +88,15 @@ final class InterleavingSearch<S> {
   }
 
   private void pushBranch() {
-    order.addReads();
+    order.addLegalReads();
     if (!deadEnds.contains(order.fingerprint())) {
-      Deque<Integer> updates = new ArrayDeque<>();
-      IntStream.range(0, history.byProcess().size())
+      Deque<Integer> candidateProcesses = new ArrayDeque<>();
+      IntStream.range(0, history.sequences().size())
           .filter(process -> isWorthTrying(order.next(process)))
           .boxed()
           .sorted(Comparator.comparingInt(process -> history.completedAt(order.next(process))))
-          .forEach(updates::add);
-      path.push(new Branch(order.size(), order.fingerprint(), updates));
+          .forEach(candidateProcesses::add);
+      path.push(new Branch(order.size(), order.fingerprint(), candidateProcesses));
     }
   }
 
@@ -104,7 +106,7 @@ final class InterleavingSearch<S> {
   }
 
   boolean isOutOfMemory() {
-    return (long) deadEnds.size() * BYTES_PER_CONFIGURATION + order.bytes() > memoryBytes;
+    return (long) deadEnds.size() * BYTES_PER_CONFIGURATION + order.estimatedBytes() > memoryBytes;
   }
 
   long configurations() {
@@ -117,7 +119,7 @@ final class InterleavingSearch<S> {
   }
 
   /** For the longest order that was found, the next ok operation of each process. */
-  List<BlockedOperation> blocked() {
+  List<BlockedOperation> blockedOperations() {
     return blocked;
   }
 }

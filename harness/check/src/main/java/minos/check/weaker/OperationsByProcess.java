@@ -29,9 +29,9 @@ final class OperationsByProcess<S> {
   private final boolean[] onlyReads;
 
   /** For each operation, a number that is the same for equal calls. */
-  private final int[] kinds;
+  private final int[] callIds;
 
-  private final Map<Call, Integer> kindOf = new HashMap<>();
+  private final Map<Call, Integer> idByCall = new HashMap<>();
   private boolean areRegisters;
   private final List<int[]> sequences = new ArrayList<>();
   private int size;
@@ -47,7 +47,7 @@ final class OperationsByProcess<S> {
     this.columns = columns;
     calls = new Call[columns.size()];
     onlyReads = new boolean[columns.size()];
-    kinds = new int[columns.size()];
+    callIds = new int[columns.size()];
     areRegisters = model instanceof OneValue;
     Map<Integer, List<Integer>> byProcess = new LinkedHashMap<>();
     for (int operation = 0; operation < columns.size(); operation++) {
@@ -57,7 +57,7 @@ final class OperationsByProcess<S> {
       classify(operation);
       if (isOk(operation) || !onlyReads[operation]) {
         byProcess
-            .computeIfAbsent(columns.process(operation), none -> new ArrayList<>())
+            .computeIfAbsent(columns.process(operation), unused -> new ArrayList<>())
             .add(operation);
         size++;
         okCount += isOk(operation) ? 1 : 0;
@@ -73,7 +73,7 @@ final class OperationsByProcess<S> {
     Call call = CallsByObject.call(model, columns, operation);
     onlyReads[operation] = CallsByObject.onlyReads(model, call, columns, operation);
     calls[operation] = call;
-    kinds[operation] = kindOf.computeIfAbsent(call, fresh -> kindOf.size());
+    callIds[operation] = idByCall.computeIfAbsent(call, unused -> idByCall.size());
     areRegisters &= model.access(call).isPresent();
   }
 
@@ -92,7 +92,7 @@ final class OperationsByProcess<S> {
   }
 
   /** For each process, its operations. */
-  List<int[]> byProcess() {
+  List<int[]> sequences() {
     return sequences;
   }
 
@@ -108,8 +108,8 @@ final class OperationsByProcess<S> {
     return calls[operation];
   }
 
-  int kind(int operation) {
-    return kinds[operation];
+  int callId(int operation) {
+    return callIds[operation];
   }
 
   /** Whether each object holds one value, and each operation has an {@link #access}. */
@@ -142,13 +142,13 @@ final class OperationsByProcess<S> {
     Set<Integer> changedObjects = new HashSet<>();
     for (int op : sequence) {
       Access access = isOk(op) ? access(op).orElse(Access.NONE) : Access.NONE;
-      boolean isInitial = Optional.ofNullable(access.found()).equals(model.initial());
-      boolean findsUnwritten = access.finds() && !written.contains(valueKey(op, access.found()));
-      boolean isAllowedInitial = isInitial && !changedObjects.contains(object(op));
-      if (findsUnwritten && !isAllowedInitial) {
+      boolean readsInitial = Optional.ofNullable(access.found()).equals(model.initial());
+      boolean readsUnwritten = access.finds() && !written.contains(valueKey(op, access.found()));
+      boolean isAllowedInitial = readsInitial && !changedObjects.contains(object(op));
+      if (readsUnwritten && !isAllowedInitial) {
         return OptionalInt.of(op);
       }
-      if (access.leaves() || (access.finds() && !isInitial)) {
+      if (access.leaves() || (access.finds() && !readsInitial)) {
         changedObjects.add(object(op));
       }
     }
@@ -172,7 +172,10 @@ final class OperationsByProcess<S> {
     return onlyReads[operation];
   }
 
-  /** The event at which the operation completed ok; {@link Integer#MAX_VALUE} if it did not. The search tries operations in this order. */
+  /**
+   * The event at which the operation completed ok; {@link Integer#MAX_VALUE} if it did not. The
+   * search tries operations in this order.
+   */
   int completedAt(int operation) {
     return isOk(operation) ? columns.completed(operation) : Integer.MAX_VALUE;
   }

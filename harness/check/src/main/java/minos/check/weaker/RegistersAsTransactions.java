@@ -61,7 +61,7 @@ final class RegistersAsTransactions {
     if (!transactions.hasReads() || isTimedOut.getAsBoolean()) {
       return Optional.empty();
     }
-    return switch (IsolationResult.of(transactions, LEVEL, isTimedOut)) {
+    return switch (IsolationResult.check(transactions, LEVEL, isTimedOut)) {
       case IsolationResult.Valid valid -> Optional.of(Verdict.valid(name));
       case IsolationResult.Violated violated ->
           Optional.of(Verdicts.invalid(name, reason(violated.anomalies().getFirst())));
@@ -69,14 +69,14 @@ final class RegistersAsTransactions {
     };
   }
 
-  private static Reason reason(FoundAnomaly found) {
+  private static Reason reason(FoundAnomaly anomaly) {
     return Reason.of("%s %s: %s.")
         .formatted(
-            SequentialConsistency.NO_ORDER_MESSAGE, found.type().name(), found.description());
+            SequentialConsistency.NO_ORDER_MESSAGE, anomaly.type().name(), anomaly.description());
   }
 
   private static IntStream operations(OperationsByProcess<?> byProcess) {
-    return byProcess.byProcess().stream().flatMapToInt(Arrays::stream);
+    return byProcess.sequences().stream().flatMapToInt(Arrays::stream);
   }
 
   private static boolean areWritesUnique(OperationsByProcess<?> byProcess, OneValue model) {
@@ -100,15 +100,15 @@ final class RegistersAsTransactions {
   }
 
   /**
-   * The ok operations, plus the crashed writes that they read from, directly or through a chain of crashed compare-and-sets. Other crashed writes can be
-   * ignored.
+   * The ok operations, plus the crashed writes that they read from, directly or through a chain of
+   * crashed compare-and-sets. Other crashed writes can be ignored.
    */
   private static BitSet effectiveOps(OperationsByProcess<?> byProcess) {
-    Map<List<Object>, Integer> unknownWrites = new HashMap<>();
+    Map<List<Object>, Integer> crashedWrites = new HashMap<>();
     operations(byProcess)
         .filter(op -> !byProcess.isOk(op))
         .forEach(op ->
-            unknownWrites.put(
+            crashedWrites.put(
                 byProcess.valueKey(op, byProcess.access(op).orElseThrow().left()), op));
     BitSet effectiveOps = new BitSet();
     for (int ok : operations(byProcess).filter(byProcess::isOk).toArray()) {
@@ -116,7 +116,7 @@ final class RegistersAsTransactions {
         effectiveOps.set(next);
         Access access = byProcess.access(next).orElseThrow();
         next =
-            access.finds() ? unknownWrites.remove(byProcess.valueKey(next, access.found())) : null;
+            access.finds() ? crashedWrites.remove(byProcess.valueKey(next, access.found())) : null;
       }
     }
     return effectiveOps;
@@ -141,19 +141,20 @@ final class RegistersAsTransactions {
           // The write was read, so it gets an ok completion at the end of the history.
           Op invocation = history.operation(open).invocation();
           Access access = byProcess.access(open).orElseThrow();
-          transactions.add(transaction(invocation, transactions.nextIndex(), false, access));
+          transactions.add(
+              transaction(invocation, transactions.nextIndex(), /* isInvocation= */ false, access));
         });
     return transactions.columns();
   }
 
   private static Op transaction(Op op, long index, boolean isInvocation, Access access) {
     Object key = Objects.requireNonNullElse(op.key(), "the register");
-    List<List<@Nullable Object>> steps = new ArrayList<>();
+    List<List<@Nullable Object>> microOps = new ArrayList<>();
     if (access.finds()) {
-      steps.add(Arrays.asList("r", key, access.found()));
+      microOps.add(Arrays.asList("r", key, access.found()));
     }
     if (access.leaves()) {
-      steps.add(Arrays.asList("w", key, access.left()));
+      microOps.add(Arrays.asList("w", key, access.left()));
     }
     return new Op(
         index,
@@ -162,7 +163,7 @@ final class RegistersAsTransactions {
         isInvocation ? Op.Type.INVOKE : Op.Type.OK,
         "txn",
         /* key= */ null,
-        steps,
+        microOps,
         /* extra= */ Map.of());
   }
 }

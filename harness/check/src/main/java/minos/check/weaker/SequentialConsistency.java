@@ -66,8 +66,9 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                   NO_ORDER_MESSAGE, describe(history, byProcess, impossibleRead.getAsInt())));
     }
     long startNanos = budget.nanoClock().getAsLong();
-    Budget quarter = withTimeLimit(budget, budget.time().dividedBy(4));
-    Verdict linearizability = Linearizability.ofRecorded(model).brief().check(history, quarter);
+    Budget quarterBudget = withTimeLimit(budget, budget.time().dividedBy(4));
+    Verdict linearizability =
+        Linearizability.ofRecorded(model).brief().check(history, quarterBudget);
     if (linearizability.validity() == Validity.VALID) {
       return Verdict.valid(NAME);
     }
@@ -91,7 +92,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     InterleavingSearch<S> exhaustiveSearch =
         new InterleavingSearch<>(byProcess, budget.limits().memoryBytes());
     CommitTimeSearch<S> heuristicSearch = new CommitTimeSearch<>(byProcess);
-    String why = "The check ran out of time; raise --check-budget";
+    String stopReason = "The check ran out of time; raise --check-budget";
     // If the exhaustive search runs out of memory, the heuristic gets some more turns.
     int turnsLeft = TURNS_AFTER_OOM;
     do {
@@ -99,21 +100,22 @@ public record SequentialConsistency(Model<?> model) implements Checker {
       if (outcome == InterleavingSearch.Outcome.NONE) {
         return invalidVerdict(history, byProcess, exhaustiveSearch);
       }
-      if (outcome == InterleavingSearch.Outcome.FOUND || heuristicSearch.run(HEURISTIC_STEPS_PER_TURN)) {
+      if (outcome == InterleavingSearch.Outcome.FOUND
+          || heuristicSearch.run(HEURISTIC_STEPS_PER_TURN)) {
         return Verdict.valid(NAME);
       }
       if (exhaustiveSearch.isOutOfMemory()) {
         turnsLeft--;
       }
       if (turnsLeft == 0) {
-        why = "The check ran out of memory; raise --check-memory";
+        stopReason = "The check ran out of memory; raise --check-memory";
       }
     } while (turnsLeft > 0 && !isTimedOut.getAsBoolean());
     return Verdict.unknown(
         NAME,
         "%s, or test with fewer processes. %,d configurations were tried; of %,d operations at most %,d were put in order."
             .formatted(
-                why,
+                stopReason,
                 exhaustiveSearch.configurations(),
                 byProcess.okCount(),
                 Math.max(exhaustiveSearch.maxOkCount(), heuristicSearch.maxOkCount())));
@@ -123,13 +125,15 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     Operation operation = history.operation(number);
     String key = operation.key() == null ? "" : " of key " + operation.key();
     return Reason.ofOperation(
-        operation, operation.f() + key + " with value " + byProcess.call(number).result(), /* remark= */ "");
+        operation,
+        operation.f() + key + " with value " + byProcess.call(number).result(),
+        /* remark= */ "");
   }
 
   private static <S> Verdict invalidVerdict(
       Columns history, OperationsByProcess<S> byProcess, InterleavingSearch<S> search) {
-    List<Reason> stuck =
-        search.blocked().stream()
+    List<Reason> blockedReasons =
+        search.blockedOperations().stream()
             .map(blocked ->
                 Reason.of(
                     describe(history, byProcess, blocked.operation()),
@@ -143,6 +147,6 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                 NO_ORDER_MESSAGE,
                 search.maxOkCount(),
                 byProcess.okCount(),
-                Reason.join(", and ", stuck)));
+                Reason.join(", and ", blockedReasons)));
   }
 }

@@ -24,14 +24,14 @@ final class SessionOrder {
   private final IntPredicate isRead;
 
   /** For each register value, the interval that spans all writes that may have produced it. */
-  private final Map<State, Span> writeSpans = new HashMap<>();
+  private final Map<KeyAndValue, Span> writeSpans = new HashMap<>();
 
   private final Set<Integer> decrementedCounters = new HashSet<>();
 
   private final Set<Integer> counters = new HashSet<>();
   private final Set<Integer> registers = new HashSet<>();
 
-  private record State(int key, @Nullable Object value) {}
+  private record KeyAndValue(int key, @Nullable Object value) {}
 
   /** An interval of event numbers. */
   private record Span(int firstInvocation, int lastCompletion) {
@@ -53,7 +53,7 @@ final class SessionOrder {
     this.isRead = isRead;
     for (int op = 0; op < history.size(); op++) {
       int key = history.key(op);
-      writeSpans.putIfAbsent(new State(key, initialValue), Span.INITIAL);
+      writeSpans.putIfAbsent(new KeyAndValue(key, initialValue), Span.INITIAL);
       if (f(op).equals("add")) {
         counters.add(key);
         if (argument(op) instanceof Long amount && amount < 0) {
@@ -63,7 +63,9 @@ final class SessionOrder {
         registers.add(key);
         int end = history.isOk(op) ? history.completed(op) : Integer.MAX_VALUE;
         writeSpans.merge(
-            new State(key, state(op)), new Span(history.invoked(op), end), Span::union);
+            new KeyAndValue(key, observedValue(op)),
+            new Span(history.invoked(op), end),
+            Span::union);
       }
     }
   }
@@ -86,7 +88,7 @@ final class SessionOrder {
       if (isRead.test(op)) {
         for (int earlierOp : earlierOps) {
           if (isOlderThanSeen(earlierOp, op)) {
-            return Optional.of(sentence(earlierOp, op));
+            return Optional.of(describeViolation(earlierOp, op));
           }
         }
         earlierOps.clear();
@@ -98,35 +100,36 @@ final class SessionOrder {
 
   private boolean isOlderThanSeen(int earlierOp, int read) {
     int key = history.key(read);
-    Object readValue = state(read);
+    Object readValue = observedValue(read);
     if (readValue instanceof List<?> elements && !registers.contains(key)) {
       return lacksEarlierElement(elements, earlierOp);
     }
     if (counters.contains(key)) {
       return !decrementedCounters.contains(key)
           && isRead.test(earlierOp)
-          && state(earlierOp) instanceof Long earlierValue
+          && observedValue(earlierOp) instanceof Long earlierValue
           && readValue instanceof Long count
           && count < earlierValue;
     }
-    Span older = writeSpans.get(new State(key, readValue));
-    Span newer = writeSpans.get(new State(key, state(earlierOp)));
-    if (older == null || newer == null) {
+    Span readValueWrites = writeSpans.get(new KeyAndValue(key, readValue));
+    Span earlierValueWrites = writeSpans.get(new KeyAndValue(key, observedValue(earlierOp)));
+    if (readValueWrites == null || earlierValueWrites == null) {
       return false;
     }
     if (isRead.test(earlierOp)) {
-      return older.lastCompletion < newer.firstInvocation;
+      return readValueWrites.lastCompletion < earlierValueWrites.firstInvocation;
     }
-    return setsRegister(earlierOp) && older.lastCompletion < history.invoked(earlierOp);
+    return setsRegister(earlierOp) && readValueWrites.lastCompletion < history.invoked(earlierOp);
   }
 
   /** Whether a set or list lacks an element that the earlier operation read or added. */
   private boolean lacksEarlierElement(List<?> elements, int earlierOp) {
     if (isRead.test(earlierOp)) {
-      return state(earlierOp) instanceof List<?> earlierValue
+      return observedValue(earlierOp) instanceof List<?> earlierValue
           && !new HashSet<>(elements).containsAll(earlierValue);
     }
-    return Set.of("add", "append").contains(f(earlierOp)) && !elements.contains(argument(earlierOp));
+    return Set.of("add", "append").contains(f(earlierOp))
+        && !elements.contains(argument(earlierOp));
   }
 
   private boolean setsRegister(int op) {
@@ -134,7 +137,7 @@ final class SessionOrder {
   }
 
   /** The value that an operation read or wrote. */
-  private @Nullable Object state(int op) {
+  private @Nullable Object observedValue(int op) {
     if (isRead.test(op)) {
       return history.values().get(history.result(op));
     }
@@ -152,17 +155,17 @@ final class SessionOrder {
     return history.fAt(history.f(op));
   }
 
-  private Reason sentence(int earlierOp, int read) {
+  private Reason describeViolation(int earlierOp, int read) {
     Object key = history.keyAt(history.key(read));
     return Reason.of("A client read an older state%s: %s found %s, although %s had %s %s.")
         .formatted(
             key == null ? "" : " at key " + key,
             describe(read),
-            state(read),
+            observedValue(read),
             describe(earlierOp),
             isRead.test(earlierOp) ? "found" : "the newer value",
             isRead.test(earlierOp) || setsRegister(earlierOp)
-                ? state(earlierOp)
+                ? observedValue(earlierOp)
                 : argument(earlierOp));
   }
 

@@ -49,7 +49,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
       }
       return new SessionOrder(history, isRead, initialValue())
           .violation()
-          .map(why -> Verdicts.invalid(name(), why))
+          .map(reason -> Verdicts.invalid(name(), reason))
           .orElse(stateVerdict);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name(), "Not checked: %s.".formatted(e.getMessage()));
@@ -57,18 +57,19 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
   }
 
   /**
-   * Checks linearizability after moving the invocations of reads earlier. Ordinary reads move to the start of the run. Final reads move to the first final read, since a crashed update may still be spreading between nodes.
+   * Checks linearizability after moving the invocations of reads earlier. Ordinary reads move to
+   * the start of the run. Final reads move to the first final read, since a crashed update may
+   * still be spreading between nodes.
    */
   private Verdict checkStates(Columns history, IntPredicate isRead, Budget budget) {
     IntPredicate isFinalRead = op -> isRead.test(op) && isFinal(history, op);
     IntPredicate isOrdinaryRead = op -> isRead.test(op) && !isFinal(history, op);
-    int firstFinal =
-        IntStream.range(0, history.size()).filter(isFinalRead).findFirst()
-            .orElse(history.size());
+    int firstFinalRead =
+        IntStream.range(0, history.size()).filter(isFinalRead).findFirst().orElse(history.size());
     // Ordinary reads of a lagging node can occur even after the first final read.
     Columns backdated =
         history
-            .withBeginsAt(isFinalRead, op -> history.time(history.invoked(firstFinal)))
+            .withBeginsAt(isFinalRead, op -> history.time(history.invoked(firstFinalRead)))
             .withBeginsAt(isOrdinaryRead, op -> Long.MIN_VALUE);
     Verdict verdict =
         BoundedStaleness.withReasonPrefix(
@@ -76,7 +77,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
             "Even if reads may be stale: ",
             baseChecker.named(name()).check(backdated, budget));
     boolean needsFinalReads = IntStream.range(0, history.size()).anyMatch(isRead);
-    boolean hasFinalReads = firstFinal < history.size();
+    boolean hasFinalReads = firstFinalRead < history.size();
     return verdict.validity() == Validity.VALID && needsFinalReads && !hasFinalReads
         ? Verdict.unknown(
             name(), "No read ran after the nodes converged, so lost writes cannot be detected.")

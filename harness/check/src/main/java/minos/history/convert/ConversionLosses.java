@@ -15,7 +15,10 @@ final class ConversionLosses {
     counts.merge(kind, 1L, Long::sum);
   }
 
-  /** One line for each kind of loss: the format's name, the kind ("omits nemesis events") and the count. */
+  /**
+   * One line for each kind of loss: the format's name, the kind ("omits nemesis events") and the
+   * count.
+   */
   List<String> notes(String format) {
     List<String> notes = new ArrayList<>();
     counts.forEach((kind, count) -> notes.add("%s %s (%,d)".formatted(format, kind, count)));

@@ -69,9 +69,9 @@ final class CsvWriter implements OpWriter {
     if (value == null) {
       return "";
     }
-    boolean plain =
+    boolean isPlainString =
         value instanceof String text && !CsvSyntax.isAmbiguous(text) && !CsvSyntax.isFormula(text);
-    return quoteIfNeeded(plain ? String.valueOf(value) : JsonLines.toJson(value));
+    return quoteIfNeeded(isPlainString ? String.valueOf(value) : JsonLines.toJson(value));
   }
 
   private static String nameCell(String name) {

@@ -37,7 +37,10 @@ enum EdnKeyStyle {
     return hasKeys(columns) ? TUPLES : NONE;
   }
 
-  /** Returns {@code [key value]} for a client's op in the style {@link #TUPLES}; otherwise the value. */
+  /**
+   * Returns {@code [key value]} for a client's op in the style {@link #TUPLES}; otherwise the
+   * value.
+   */
   @Nullable Object withKey(Op op, @Nullable Object value) {
     return this == TUPLES && !op.isByNemesis() ? Arrays.asList(op.key(), value) : value;
   }

@@ -37,11 +37,11 @@ enum EdnNameStyle {
       return value;
     }
     return IndependentTuples.isTransaction(value) && value instanceof List<?> steps
-        ? steps.stream().map(this::step).toList()
+        ? steps.stream().map(this::convertStep).toList()
         : withKeywordKeys(value);
   }
 
-  private List<@Nullable Object> step(@Nullable Object step) {
+  private List<@Nullable Object> convertStep(@Nullable Object step) {
     List<@Nullable Object> parts = new ArrayList<>();
     if (step instanceof List<?> list) {
       parts.add(new Keyword(stepName(String.valueOf(list.getFirst()))));
@@ -67,17 +67,18 @@ enum EdnNameStyle {
       }
       case Map<?, ?> map -> {
         Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
-        map.forEach((key, element) -> copy.put(key(String.valueOf(key)), withKeywordKeys(element)));
+        map.forEach(
+            (key, element) -> copy.put(toMapKey(String.valueOf(key)), withKeywordKeys(element)));
         yield copy;
       }
       case null, default -> value;
     };
   }
 
-  private static Object key(String name) {
+  private static Object toMapKey(String name) {
     if (NUMBER.matcher(name).matches()) {
       return Long.parseLong(name);
     }
-    return EdnText.isKeyword(name) ? new Keyword(name) : name;
+    return EdnText.isValidKeyword(name) ? new Keyword(name) : name;
   }
 }

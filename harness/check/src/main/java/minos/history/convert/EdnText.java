@@ -16,13 +16,13 @@ public final class EdnText {
   private EdnText() {}
 
   /** Whether a name is valid as a keyword. */
-  static boolean isKeyword(String name) {
+  static boolean isValidKeyword(String name) {
     return KEYWORD.matcher(name).matches();
   }
 
   /** Formats a name as a keyword if possible, otherwise as a string. */
-  static String name(String name) {
-    return isKeyword(name) ? ":" + name : value(name);
+  static String keywordOrString(String name) {
+    return isValidKeyword(name) ? ":" + name : value(name);
   }
 
   static String process(Op op) {

@@ -17,7 +17,7 @@ record EdnWriter(EdnKeyStyle keyStyle, EdnNameStyle nameStyle, ConversionLosses 
     fields.add(":time " + op.time());
     fields.add(":process " + EdnText.process(op));
     fields.add(":type :" + op.type().name().toLowerCase(Locale.ROOT));
-    fields.add(":f " + EdnText.name(op.f()));
+    fields.add(":f " + EdnText.keywordOrString(op.f()));
     boolean isClientOp = !op.isByNemesis();
     if (isClientOp && keyStyle == EdnKeyStyle.FIELDS) {
       fields.add(":key " + EdnText.value(op.key()));
@@ -28,7 +28,7 @@ record EdnWriter(EdnKeyStyle keyStyle, EdnNameStyle nameStyle, ConversionLosses 
     for (Map.Entry<String, Object> field : op.extra().entrySet()) {
       boolean isException = field.getKey().equals("exception");
       Object content = isException ? nameStyle.convert(field.getValue()) : field.getValue();
-      fields.add(EdnText.name(field.getKey()) + " " + EdnText.value(content));
+      fields.add(EdnText.keywordOrString(field.getKey()) + " " + EdnText.value(content));
     }
     return "{" + String.join(", ", fields) + "}\n";
   }

@@ -54,7 +54,14 @@ final class ElleWriter implements OpWriter {
       lastIndex++;
       Op info =
           new Op(
-              lastIndex, lastTime, op.process(), Op.Type.INFO, op.f(), /* key= */ null, op.value(), Map.of());
+              lastIndex,
+              lastTime,
+              op.process(),
+              Op.Type.INFO,
+              op.f(),
+              /* key= */ null,
+              op.value(),
+              Map.of());
       tail.append(edn.line(info));
     }
     return tail.toString();

@@ -45,7 +45,7 @@ public final class JepsenFolderWriter {
             "\t",
             EdnText.process(op),
             ":" + op.type().name().toLowerCase(Locale.ROOT),
-            EdnText.name(op.f()),
+            EdnText.keywordOrString(op.f()),
             EdnText.value(keyStyle.withKey(op, value)))
         + (error == null ? "" : "\t" + String.valueOf(error).replaceAll("\\s+", " "))
         + "\n";

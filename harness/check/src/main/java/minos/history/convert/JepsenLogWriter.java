@@ -14,7 +14,7 @@ record JepsenLogWriter(EdnKeyStyle keyStyle, ConversionLosses losses) implements
     if (keyStyle == EdnKeyStyle.FIELDS) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent keys");
     }
-    if (!EdnText.isKeyword(op.f())) {
+    if (!EdnText.isValidKeyword(op.f())) {
       throw new NotRepresentableException(
           op, "a Jepsen log cannot represent the operation " + op.f());
     }

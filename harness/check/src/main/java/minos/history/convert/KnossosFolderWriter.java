@@ -30,24 +30,25 @@ public final class KnossosFolderWriter {
   public static List<String> write(Columns columns, Path folder)
       throws IOException, NotRepresentableException {
     ConversionLosses losses = new ConversionLosses();
-    boolean beginsEmpty =
+    boolean startsAsEmptyString =
         IntStream.range(0, columns.fs()).anyMatch(f -> columns.fAt(f).equals("get"))
-            && EmptyInitialValueDetector.startsWithEmptyString(columns);
+            && EmptyInitialValueDetector.isInitialValueEmptyString(columns);
     int unusedProcess =
         1 + IntStream.range(0, columns.size()).map(columns::process).max().orElse(0);
     Columns.ByKey byKey = columns.byKey();
-    Set<String> names = new HashSet<>();
+    Set<String> usedNames = new HashSet<>();
     for (int object = 0; object < columns.keys(); object++) {
       int[] events =
           Arrays.copyOfRange(byKey.events(), byKey.starts()[object], byKey.starts()[object + 1]);
       String name = fileName(columns.keyAt(object));
-      while (names.contains(name.toLowerCase(Locale.ROOT))) {
+      while (usedNames.contains(name.toLowerCase(Locale.ROOT))) {
         name = name + "-" + object;
       }
-      names.add(name.toLowerCase(Locale.ROOT));
+      usedNames.add(name.toLowerCase(Locale.ROOT));
       Files.write(
           folder.resolve(name + ".edn"),
-          new KnossosObjectWriter(columns, events, beginsEmpty).lines(unusedProcess, losses));
+          new KnossosObjectWriter(columns, events, startsAsEmptyString)
+              .lines(unusedProcess, losses));
     }
     return losses.notes("a history for Knossos");
   }

@@ -17,28 +17,28 @@ import org.jspecify.annotations.Nullable;
  * encodes nil as {@code :nil}, and prepends a write of {@code :nil}.
  */
 final class KnossosObjectWriter {
-  private static final String NIL = ":nil";
+  private static final String NIL_KEYWORD = ":nil";
   private static final String WILDCARD = "nil";
 
   private final Columns columns;
   private final int[] events;
 
   /** The initial value as EDN; empty if no initial write is needed. */
-  private final String initial;
+  private final String initialValueEdn;
 
   /**
    * Creates a writer for one object.
    *
    * @param events the object's events, as in {@link Columns.ByKey}
-   * @param beginsEmpty whether the initial value is the empty string
+   * @param startsAsEmptyString whether the initial value is the empty string
    */
-  KnossosObjectWriter(Columns columns, int[] events, boolean beginsEmpty) {
+  KnossosObjectWriter(Columns columns, int[] events, boolean startsAsEmptyString) {
     this.columns = columns;
     this.events = events;
-    if (beginsEmpty) {
-      this.initial = EdnText.value("");
+    if (startsAsEmptyString) {
+      this.initialValueEdn = EdnText.value("");
     } else {
-      this.initial = hasNilRead() ? NIL : "";
+      this.initialValueEdn = hasNilRead() ? NIL_KEYWORD : "";
     }
   }
 
@@ -59,10 +59,10 @@ final class KnossosObjectWriter {
    */
   List<String> lines(int unusedProcess, ConversionLosses losses) throws NotRepresentableException {
     List<String> lines = new ArrayList<>();
-    if (!initial.isEmpty()) {
+    if (!initialValueEdn.isEmpty()) {
       long startTime = columns.time(columns.invoked(Events.operationOf(events[0])));
-      lines.add(line(startTime, unusedProcess, "invoke", "write", initial));
-      lines.add(line(startTime, unusedProcess, "ok", "write", initial));
+      lines.add(line(startTime, unusedProcess, "invoke", "write", initialValueEdn));
+      lines.add(line(startTime, unusedProcess, "ok", "write", initialValueEdn));
     }
     for (int event : events) {
       Operation operation = columns.operation(Events.operationOf(event));
@@ -113,7 +113,9 @@ final class KnossosObjectWriter {
   }
 
   private String toEdn(@Nullable Object value) {
-    return value == null && initial.equals(NIL) ? NIL : EdnText.value(value);
+    return value == null && initialValueEdn.equals(NIL_KEYWORD)
+        ? NIL_KEYWORD
+        : EdnText.value(value);
   }
 
   /**

@@ -14,11 +14,11 @@ final class PorcupineKvWriter implements OpWriter {
   private final ConversionLosses losses;
 
   /** Indices of invocations that failed. */
-  private final Set<Long> failed;
+  private final Set<Long> failedInvocations;
 
   PorcupineKvWriter(Columns columns, ConversionLosses losses) {
     this.losses = losses;
-    this.failed =
+    this.failedInvocations =
         IntStream.range(0, columns.size())
             .filter(columns::isFailed)
             .mapToObj(operation -> columns.operation(operation).invocation().index())
@@ -31,7 +31,7 @@ final class PorcupineKvWriter implements OpWriter {
       losses.add("omits nemesis events");
       return "";
     }
-    if (failed.contains(op.index()) || op.type() == Op.Type.FAIL) {
+    if (failedInvocations.contains(op.index()) || op.type() == Op.Type.FAIL) {
       losses.add("omits failed operations");
       return "";
     }

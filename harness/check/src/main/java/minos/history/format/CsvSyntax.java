@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 public final class CsvSyntax {
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
-  private static final Pattern ROUNDED = Pattern.compile("-?[0-9]([.,][0-9]+)?E\\+[0-9]{2}");
+  private static final Pattern ROUNDED_INTEGER =
+      Pattern.compile("-?[0-9]([.,][0-9]+)?E\\+[0-9]{2}");
 
   /** A name quoted so that spreadsheets do not evaluate it. */
   private static final Pattern QUOTED_FORMULA = Pattern.compile("\"[=+@-].*\"", Pattern.DOTALL);
@@ -51,7 +52,7 @@ public final class CsvSyntax {
 
   /** Whether a spreadsheet has rounded the integer in a cell, as in 1.23E+18. */
   public static boolean isRounded(String text) {
-    return ROUNDED.matcher(text).matches();
+    return ROUNDED_INTEGER.matcher(text).matches();
   }
 
   public static boolean isInteger(String text) {
@@ -64,7 +65,10 @@ public final class CsvSyntax {
     return text.length() > firstDigit;
   }
 
-  /** Whether a non-empty string begins like a JSON list, object or string, or is a JSON literal or number. */
+  /**
+   * Whether a non-empty string begins like a JSON list, object or string, or is a JSON literal or
+   * number.
+   */
   public static boolean looksLikeJson(String text) {
     char first = text.charAt(0);
     return first == '['

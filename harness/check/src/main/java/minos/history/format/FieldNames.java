@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FieldNames(Map<String, String> customNames, boolean isForCustomModel) {
   /** The standard names and aliases only. */
-  public static final FieldNames DEFAULT = new FieldNames(Map.of(), false);
+  public static final FieldNames DEFAULT = new FieldNames(Map.of(), /* isForCustomModel= */ false);
 
   /** The standard fields of an event. */
   static final List<String> EVENT_FIELDS = CsvSyntax.COLUMNS;
@@ -101,11 +101,14 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
     Map<String, String> customNames = new LinkedHashMap<>();
     for (String mapping : text.split(",", -1)) {
       String[] pair = mapping.split("=", 2);
-      String field = pair[0].strip();
-      boolean known =
-          EVENT_FIELDS.contains(field) || OPERATION_FIELDS.contains(field) || TYPES.contains(field) || OPERATIONS.contains(field);
+      String standardName = pair[0].strip();
+      boolean isStandardName =
+          EVENT_FIELDS.contains(standardName)
+              || OPERATION_FIELDS.contains(standardName)
+              || TYPES.contains(standardName)
+              || OPERATIONS.contains(standardName);
       boolean hasCustomName = pair.length == 2 && !pair[1].isBlank();
-      if (!known || !hasCustomName) {
+      if (!isStandardName || !hasCustomName) {
         throw new IllegalArgumentException(
             ("\"%s\": expected NAME=FIELD with a name among %s, TYPE=WORD with a type among %s, or"
                     + " OPERATION=WORD, such as enqueue=offer")
@@ -114,11 +117,11 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
                     String.join(", ", EVENT_FIELDS) + ", call, return, result",
                     String.join(", ", TYPES)));
       }
-      if (customNames.put(field, pair[1].strip()) != null) {
-        throw new IllegalArgumentException(field + " occurs twice");
+      if (customNames.put(standardName, pair[1].strip()) != null) {
+        throw new IllegalArgumentException(standardName + " occurs twice");
       }
     }
-    return new FieldNames(customNames, false);
+    return new FieldNames(customNames, /* isForCustomModel= */ false);
   }
 
   public FieldNames forCustomModel(boolean isCustom) {
@@ -157,13 +160,14 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   }
 
   /**
-   * Resolves custom names and aliases. A custom name takes precedence over a standard name, and a standard name over an alias.
+   * Resolves custom names and aliases. A custom name takes precedence over a standard name, and a
+   * standard name over an alias.
    *
-   * @param fields all names in one event, or in the header of a table
+   * @param recordedNames all names in one event, or in the header of a table
    * @return a map from recorded name to standard name, for known fields
    * @throws IllegalArgumentException if two names are aliases of one field
    */
-  public Map<String, String> resolveFields(Iterable<String> fields) {
+  public Map<String, String> resolveFields(Iterable<String> recordedNames) {
     Map<String, String> fieldByName = new HashMap<>();
     Map<String, String> nameByField = new HashMap<>();
     customNames.forEach((field, name) -> {
@@ -172,7 +176,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
         nameByField.put(field, name);
       }
     });
-    for (String name : fields) {
+    for (String name : recordedNames) {
       if (EVENT_FIELDS.contains(name)
           && !nameByField.containsKey(name)
           && !fieldByName.containsKey(name)) {
@@ -180,19 +184,19 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
         nameByField.put(name, name);
       }
     }
-    Map<String, String> aliases = new HashMap<>();
-    for (String name : fields) {
+    Map<String, String> aliasByField = new HashMap<>();
+    for (String name : recordedNames) {
       String field = FIELD_BY_ALIAS.get(name.toLowerCase(Locale.ROOT));
       if (field != null && !nameByField.containsKey(field) && !fieldByName.containsKey(name)) {
-        String other = aliases.put(field, name);
-        if (other != null) {
+        String earlierAlias = aliasByField.put(field, name);
+        if (earlierAlias != null) {
           throw new IllegalArgumentException(
               "fields \"%s\" and \"%s\" may both be %s; choose one with --fields %s=%s"
-                  .formatted(other, name, field, field, name));
+                  .formatted(earlierAlias, name, field, field, name));
         }
       }
     }
-    aliases.forEach((field, name) -> fieldByName.put(name, field));
+    aliasByField.forEach((field, name) -> fieldByName.put(name, field));
     return fieldByName;
   }
 
@@ -245,7 +249,8 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
 
   /**
    * Returns {@code call}, {@code return} or {@code result} if the field maps to one of them;
-   * otherwise its name in lower case. A field that has one of these three names yields "" if the user has mapped that name to another field.
+   * otherwise its name in lower case. A field that has one of these three names yields "" if the
+   * user has mapped that name to another field.
    */
   public String normalizeFieldName(String name) {
     for (String field : OPERATION_FIELDS) {
@@ -254,9 +259,9 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
       }
     }
     String normalized = name.toLowerCase(Locale.ROOT);
-    boolean isMappedElsewhere = customNames.containsKey(normalized) && OPERATION_FIELDS.contains(normalized);
-    return isMappedElsewhere ? ""
-        : normalized;
+    boolean isMappedElsewhere =
+        customNames.containsKey(normalized) && OPERATION_FIELDS.contains(normalized);
+    return isMappedElsewhere ? "" : normalized;
   }
 
   /**

@@ -8,7 +8,10 @@ public final class HistoryTooLongException extends IOException {
   private static final int GIGABYTE_SHIFT = 30;
 
   public HistoryTooLongException(String name, OutOfMemoryError cause) {
-    super(message(name, /* estimate= */ "", /* advisedHeapBytes= */ Runtime.getRuntime().maxMemory() * 2), cause);
+    super(
+        message(
+            name, /* estimate= */ "", /* advisedHeapBytes= */ Runtime.getRuntime().maxMemory() * 2),
+        cause);
   }
 
   /**
@@ -18,7 +21,10 @@ public final class HistoryTooLongException extends IOException {
    */
   public HistoryTooLongException(String name, long neededBytes) {
     super(
-        message(name, ", it needs about %,d MB".formatted(neededBytes >> MEGABYTE_SHIFT), /* advisedHeapBytes= */ neededBytes / 2 * 3));
+        message(
+            name,
+            ", it needs about %,d MB".formatted(neededBytes >> MEGABYTE_SHIFT),
+            /* advisedHeapBytes= */ neededBytes / 2 * 3));
   }
 
   private static String message(String name, String estimate, long advisedHeapBytes) {

@@ -13,7 +13,11 @@ public sealed class MalformedHistoryException extends Exception {
    */
   public MalformedHistoryException(String file, long line, long column, String problem) {
     // No stack trace: it would say nothing about the file, and a file may have a million errors.
-    super(file + ":" + line + ":" + column + ": " + problem, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    super(
+        file + ":" + line + ":" + column + ": " + problem,
+        /* cause= */ null,
+        /* enableSuppression= */ false,
+        /* writableStackTrace= */ false);
   }
 
   /** The input may be well-formed, but something in it is too long or too deeply nested. */

@@ -18,7 +18,8 @@ import minos.history.read.event.InvalidInputHandler;
 /** Applies the format-independent conversions that need the whole history. */
 public final class HistoryPostProcessor {
   /**
-   * Operations whose result false means "refused", provided that some operation of the same name returns true. Otherwise false may be just a default value.
+   * Operations whose result false means "refused", provided that some operation of the same name
+   * returns true. Otherwise false may be just a default value.
    */
   private static final Set<String> REFUSABLE_OPS = Set.of("acquire", "release", "enqueue", "push");
 
@@ -36,7 +37,7 @@ public final class HistoryPostProcessor {
       List<String> notes) {
     Columns recorded = finishUnconverted(assembler, problems);
     MisplacedValues.repair(assembler.builder()).ifPresent(problems::warn);
-    boolean wasSplit = !assembler.hasKeys() && IndependentTuples.split(assembler.builder());
+    boolean wasSplit = !assembler.hasKeyField() && IndependentTuples.trySplit(assembler.builder());
     if (wasSplit) {
       notes.add("values [key value] were split: one object for each key");
     }
@@ -68,7 +69,9 @@ public final class HistoryPostProcessor {
       String f = columns.fAt(columns.f(operation));
       boolean returnedFalse = columns.isOk(operation) && columns.result(operation) == falseId;
       boolean mayEchoArgument = columns.argument(operation) == falseId;
-      if (returnedFalse && !mayEchoArgument && (f.equals("cas") || namesReturningTrue.contains(f))) {
+      if (returnedFalse
+          && !mayEchoArgument
+          && (f.equals("cas") || namesReturningTrue.contains(f))) {
         builder.markFailed(operation);
         counts.merge(f, 1, Integer::sum);
       }

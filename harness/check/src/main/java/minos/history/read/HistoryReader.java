@@ -53,11 +53,11 @@ public final class HistoryReader {
   /**
    * Reads JSON lines that Minos wrote, without converting values.
    *
-   * @param name the file name for messages
+   * @param fileName the file name for messages
    */
-  public static ReadResult readMinosHistory(InputStream in, String name)
+  public static ReadResult readMinosHistory(InputStream in, String fileName)
       throws IOException, MalformedHistoryException {
-    InvalidInputHandler problems = new InvalidInputHandler(name, false);
+    InvalidInputHandler problems = new InvalidInputHandler(fileName, /* lenient= */ false);
     HistoryAssembler assembler = JsonLinesReader.load(in, problems, FieldNames.DEFAULT);
     History history = HistoryPostProcessor.finishUnconverted(assembler, problems).history();
     return new ReadResult(history, problems.warnings());
@@ -74,7 +74,7 @@ public final class HistoryReader {
 
   public static History read(Path file, FieldNames names)
       throws IOException, MalformedHistoryException {
-    LoadedHistory loaded = load(file, false, names);
+    LoadedHistory loaded = load(file, /* lenient= */ false, names);
     try {
       return loaded.columns().history();
     } catch (OutOfMemoryError e) {
@@ -84,7 +84,7 @@ public final class HistoryReader {
 
   /** Reads a file into columns. */
   public static LoadedHistory load(Path file) throws IOException, MalformedHistoryException {
-    return load(file, false, FieldNames.DEFAULT);
+    return load(file, /* lenient= */ false, FieldNames.DEFAULT);
   }
 
   /**
@@ -96,7 +96,7 @@ public final class HistoryReader {
   public static LoadedHistory load(Path file, boolean lenient, FieldNames names)
       throws IOException, MalformedHistoryException {
     try (InputStream in =
-        MemoryLimitedInputStream.of(
+        MemoryLimitedInputStream.wrapIfLarge(
             Files.newInputStream(file), file.toString(), Files.size(file))) {
       return load(in, file.toString(), lenient, names);
     }
@@ -105,58 +105,64 @@ public final class HistoryReader {
   /**
    * Reads a stream to its end into columns, without closing it.
    *
-   * @param name the file name for messages
+   * @param fileName the file name for messages
    * @param lenient whether to skip malformed lines
    * @param names the field names, for JSON and CSV
    */
-  public static LoadedHistory load(InputStream in, String name, boolean lenient, FieldNames names)
+  public static LoadedHistory load(
+      InputStream in, String fileName, boolean lenient, FieldNames names)
       throws IOException, MalformedHistoryException {
     try {
-      return loadDecoded(decode(in), new InvalidInputHandler(name, lenient), names);
+      return loadDecoded(decode(in), new InvalidInputHandler(fileName, lenient), names);
     } catch (ZipException e) {
-      throw malformedFile(name, "damaged gzip: " + e.getMessage());
+      throw malformedFile(fileName, "damaged gzip: " + e.getMessage());
     } catch (EOFException e) {
-      throw malformedFile(name, "damaged gzip: unexpected end");
+      throw malformedFile(fileName, "damaged gzip: unexpected end");
     } catch (OutOfMemoryError e) {
-      throw new HistoryTooLongException(name, e);
+      throw new HistoryTooLongException(fileName, e);
     }
   }
 
-  private static MalformedHistoryException malformedFile(String name, String problem) {
-    return new MalformedHistoryException(name, /* line= */ 1, /* column= */ 1, problem);
+  private static MalformedHistoryException malformedFile(String fileName, String problem) {
+    return new MalformedHistoryException(fileName, /* line= */ 1, /* column= */ 1, problem);
   }
 
   /** Decompresses the stream if needed, and converts it to UTF-8 without a byte-order mark. */
   static BufferedInputStream decode(InputStream in) throws IOException {
     BufferedInputStream raw = new BufferedInputStream(in, PEEK_BYTES);
     byte[] magic = peek(raw, 2);
-    boolean zipped = magic.length == 2 && magic[0] == (byte) 0x1f && magic[1] == (byte) 0x8b;
-    return Utf16ToUtf8Converter.stripBom(
-        zipped ? new BufferedInputStream(new GZIPInputStream(raw), PEEK_BYTES) : raw);
+    boolean isGzip = magic.length == 2 && magic[0] == (byte) 0x1f && magic[1] == (byte) 0x8b;
+    return Utf16ToUtf8Converter.toUtf8WithoutBom(
+        isGzip ? new BufferedInputStream(new GZIPInputStream(raw), PEEK_BYTES) : raw);
   }
 
   private static LoadedHistory loadDecoded(
       BufferedInputStream text, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
-    byte[] raw = peek(text, PEEK_BYTES);
-    if (JsonLinesReader.beginsWithEvent(raw, names)) {
+    byte[] rawHead = peek(text, PEEK_BYTES);
+    if (JsonLinesReader.beginsWithEvent(rawHead, names)) {
       return postProcess(
-          JsonLinesReader.load(text, problems, names), problems, names, /* notes= */ new ArrayList<>());
+          JsonLinesReader.load(text, problems, names),
+          problems,
+          names,
+          /* notes= */ new ArrayList<>());
     }
-    if (JepsenRunFolder.isBinary(raw, problems.file())) {
+    if (JepsenRunFolder.isBinary(rawHead, problems.file())) {
       throw malformedFile(
           problems.file(),
           "Minos cannot read Jepsen's binary format; check the history.edn, history.txt or"
               + " jepsen.log beside it, or their folder");
     }
-    if (DbcopBinaryReader.matchesFormat(raw)) {
-      return postProcess(DbcopBinaryReader.load(text, problems), problems, names, /* notes= */ List.of());
+    if (DbcopBinaryReader.matchesFormat(rawHead)) {
+      return postProcess(
+          DbcopBinaryReader.load(text, problems), problems, names, /* notes= */ List.of());
     }
-    if (CobraLogReader.matchesFormat(raw)) {
-      return postProcess(CobraLogReader.load(text, problems), problems, names, /* notes= */ List.of());
+    if (CobraLogReader.matchesFormat(rawHead)) {
+      return postProcess(
+          CobraLogReader.load(text, problems), problems, names, /* notes= */ List.of());
     }
     BufferedInputStream in =
-        NewlineConverter.hasOnlyCarriageReturns(raw)
+        NewlineConverter.hasOnlyCarriageReturns(rawHead)
             ? new BufferedInputStream(new NewlineConverter(text), PEEK_BYTES)
             : text;
     byte[] head = peek(in, PEEK_BYTES);
@@ -235,7 +241,8 @@ public final class HistoryReader {
       return HistoryFormat.JSON_LINES;
     }
     boolean beginsLikeEdn = "{[(;#".indexOf(first) >= 0;
-    return beginsLikeEdn && !JepsenLogReader.isLogFormat(new String(head, StandardCharsets.ISO_8859_1))
+    return beginsLikeEdn
+            && !JepsenLogReader.isLogFormat(new String(head, StandardCharsets.ISO_8859_1))
         ? HistoryFormat.EDN
         : HistoryFormat.JEPSEN_LOG;
   }
@@ -260,12 +267,15 @@ public final class HistoryReader {
    */
   private static boolean isJsonArray(byte[] head, int from) {
     int at = from;
-    int nested = 0;
+    int innerBrackets = 0;
     while (at < head.length && (isBlank(head[at]) || head[at] == '[')) {
-      nested += head[at] == '[' ? 1 : 0;
+      innerBrackets += head[at] == '[' ? 1 : 0;
       at++;
     }
-    return nested <= 1 && at + 1 < head.length && head[at] == '{' && isJsonObject(head, at + 1);
+    return innerBrackets <= 1
+        && at + 1 < head.length
+        && head[at] == '{'
+        && isJsonObject(head, at + 1);
   }
 
   private static byte[] peek(BufferedInputStream in, int bytes) throws IOException {

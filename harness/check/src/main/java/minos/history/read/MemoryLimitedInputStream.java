@@ -34,7 +34,7 @@ final class MemoryLimitedInputStream extends FilterInputStream {
   }
 
   /** Wraps the stream, unless the file is small enough to always fit. */
-  static InputStream of(InputStream in, String name, long fileBytes) {
+  static InputStream wrapIfLarge(InputStream in, String name, long fileBytes) {
     int heapRatio = HEAP_RATIO_MAX * (name.endsWith(".gz") ? GZIP_RATIO_MAX : 1);
     return fileBytes < maxHeapBytes() / heapRatio
         ? in
@@ -61,11 +61,11 @@ final class MemoryLimitedInputStream extends FilterInputStream {
       nextSample++;
       long gcCountBefore = gcCount();
       long used = usedBytesAfterGc();
-      double needed = (double) (used - baselineBytes) * fileBytes / bytesRead;
+      double estimatedBytes = (double) (used - baselineBytes) * fileBytes / bytesRead;
       // Some users disable explicit GC. Trust the estimate only if a GC ran; otherwise it includes
       // garbage.
-      if (gcCount() > gcCountBefore && needed > maxHeapBytes() - baselineBytes) {
-        throw new HistoryTooLongException(name, (long) needed + baselineBytes);
+      if (gcCount() > gcCountBefore && estimatedBytes > maxHeapBytes() - baselineBytes) {
+        throw new HistoryTooLongException(name, (long) estimatedBytes + baselineBytes);
       }
     }
   }

@@ -42,17 +42,17 @@ final class MisplacedValues {
   /** Moves the values; returns a warning that names their source, or empty if none moved. */
   static Optional<String> repair(ColumnsBuilder builder) {
     Columns columns = builder.columns();
-    boolean hasValue =
+    boolean anyWriteHasValue =
         IntStream.range(0, columns.size())
             .anyMatch(operation ->
                 columns.argument(operation) != Values.NIL && isWrite(columns, operation));
-    if (hasValue) {
+    if (anyWriteHasValue) {
       return Optional.empty();
     }
-    MisplacedValues values = new MisplacedValues(builder);
-    return values.writes.length == 0
+    MisplacedValues misplaced = new MisplacedValues(builder);
+    return misplaced.writes.length == 0
         ? Optional.empty()
-        : values.moveFromField().or(values::moveFromCompletions);
+        : misplaced.moveFromField().or(misplaced::moveFromCompletions);
   }
 
   /**
@@ -60,18 +60,18 @@ final class MisplacedValues {
    * as the value.
    */
   private Optional<String> moveFromField() {
-    Set<String> names = new TreeSet<>(nonNullFields(columns.invoked(writes[0])));
-    for (int operation = 0; operation < columns.size() && !names.isEmpty(); operation++) {
+    Set<String> candidateFields = new TreeSet<>(nonNullFields(columns.invoked(writes[0])));
+    for (int operation = 0; operation < columns.size() && !candidateFields.isEmpty(); operation++) {
       if (isWrite(columns, operation)) {
-        names.retainAll(nonNullFields(columns.invoked(operation)));
+        candidateFields.retainAll(nonNullFields(columns.invoked(operation)));
       } else if (READS.contains(columns.fAt(columns.f(operation)))) {
-        names.removeAll(nonNullFields(columns.invoked(operation)));
+        candidateFields.removeAll(nonNullFields(columns.invoked(operation)));
       }
     }
-    if (names.size() != 1) {
+    if (candidateFields.size() != 1) {
       return Optional.empty();
     }
-    String name = names.iterator().next();
+    String name = candidateFields.iterator().next();
     for (int event = 0; event < columns.events(); event++) {
       int operation = Events.operationOf(columns.event(event));
       int value =

@@ -38,7 +38,7 @@ public final class OpStream {
    */
   public OpStream(InputStream in, String name) throws IOException {
     this.in = HistoryReader.decode(in);
-    problems = new InvalidInputHandler(name, false);
+    problems = new InvalidInputHandler(name, /* lenient= */ false);
   }
 
   /**
@@ -48,18 +48,20 @@ public final class OpStream {
    */
   public Optional<Op> next() throws IOException, MalformedHistoryException {
     byte[] bytes;
-    boolean isLast;
+    boolean isLastLine;
     do {
       ByteArrayOutputStream buffer = new ByteArrayOutputStream();
-      int next = in.read();
-      for (; next >= 0 && next != '\n'; next = in.read()) {
-        buffer.write(next);
+      int nextByte = in.read();
+      for (; nextByte >= 0 && nextByte != '\n'; nextByte = in.read()) {
+        buffer.write(nextByte);
       }
       bytes = buffer.toByteArray();
-      isLast = next < 0;
+      isLastLine = nextByte < 0;
       line++;
-    } while (!isLast && LineReader.isBlank(bytes, 0, bytes.length));
-    return LineReader.isBlank(bytes, 0, bytes.length) ? Optional.empty() : parseLine(bytes, isLast);
+    } while (!isLastLine && LineReader.isBlank(bytes, 0, bytes.length));
+    return LineReader.isBlank(bytes, 0, bytes.length)
+        ? Optional.empty()
+        : parseLine(bytes, isLastLine);
   }
 
   /** Describes what was skipped and why. */
@@ -67,7 +69,7 @@ public final class OpStream {
     return problems.warnings();
   }
 
-  private Optional<Op> parseLine(byte[] bytes, boolean isLast)
+  private Optional<Op> parseLine(byte[] bytes, boolean isLastLine)
       throws IOException, MalformedHistoryException {
     try {
       Op op = parser.parse(bytes, 0, bytes.length);
@@ -78,7 +80,7 @@ public final class OpStream {
       }
       return Optional.of(op);
     } catch (JsonProcessingException e) {
-      if (isLast) {
+      if (isLastLine) {
         problems.warnTruncated(line);
       } else {
         JsonLinesReader.reportInvalidJson(problems, line, e, MissingEventKind.UNREADABLE);

@@ -27,16 +27,17 @@ final class Utf16ToUtf8Converter extends InputStream {
   }
 
   /** Removes any byte-order mark, and converts UTF-16 input to UTF-8. */
-  static BufferedInputStream stripBom(BufferedInputStream in) throws IOException {
+  static BufferedInputStream toUtf8WithoutBom(BufferedInputStream in) throws IOException {
     in.mark(3);
     byte[] head = in.readNBytes(3);
     in.reset();
     in.skipNBytes(LineReader.byteOrderMarkLength(head, 0, head.length));
-    int mark = head.length < 2 ? 0 : ((head[0] & 0xff) << 8) | (head[1] & 0xff);
-    boolean isUtf16 = mark == 0xfeff || mark == 0xfffe;
+    int firstTwoBytes = head.length < 2 ? 0 : ((head[0] & 0xff) << 8) | (head[1] & 0xff);
+    boolean isUtf16 = firstTwoBytes == 0xfeff || firstTwoBytes == 0xfffe;
     return isUtf16
         ? new BufferedInputStream(
-            new Utf16ToUtf8Converter(new InputStreamReader(in, StandardCharsets.UTF_16)), BUFFER_BYTES)
+            new Utf16ToUtf8Converter(new InputStreamReader(in, StandardCharsets.UTF_16)),
+            BUFFER_BYTES)
         : in;
   }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AggregateCheckInference {
   private static final Set<String> READS = Set.of("r", "read");
+
   /** A step of a transaction is {@code [f, key, value]}. */
   private static final int STEP_LENGTH = 3;
 
@@ -43,7 +44,7 @@ public final class AggregateCheckInference {
   }
 
   /** The aggregate check for these operations, with its options; empty if a model may fit them. */
-  public static Optional<String> of(Columns columns, JepsenTest test) {
+  public static Optional<String> inferCheckName(Columns columns, JepsenTest test) {
     return Optional.ofNullable(new AggregateCheckInference(columns, test).inferCheck());
   }
 
@@ -68,8 +69,7 @@ public final class AggregateCheckInference {
           allResultsMatch("read", result -> result instanceof List<?> rows && rows.size() < 2)
               ? "reads of several elements"
               : null;
-      case "dirty-read" ->
-          matchesOperations("read", "write") && !hasFailedWrite() ? "failed writes" : null;
+      case "dirty-read" -> usesOnly("read", "write") && !hasFailedWrite() ? "failed writes" : null;
       case "bank", "bank:negative-balances" ->
           nonEmptyReads < 2 ? "pairs of reads with balances" : null;
       case "upsert" -> nonEmptyReads == 0 ? "reads that find the record" : null;
@@ -84,46 +84,45 @@ public final class AggregateCheckInference {
   }
 
   private @Nullable String inferCheck() {
-    if (matchesOperations("transfer", "read") || onlyReadsBalances()) {
+    if (usesOnly("transfer", "read") || onlyReadsBalances()) {
       return "bank" + test.bankOptions();
-    } else if (matchesOperations("drain", "enqueue", "dequeue")) {
+    } else if (usesOnly("drain", "enqueue", "dequeue")) {
       return "total-queue";
-    } else if (matchesOperations("generate")) {
+    } else if (usesOnly("generate")) {
       return "unique-ids";
-    } else if (matchesOperations("echo")) {
+    } else if (usesOnly("echo")) {
       return "echo";
-    } else if (matchesOperations("broadcast", "read")) {
+    } else if (usesOnly("broadcast", "read")) {
       return "set-full";
-    } else if (matchesOperations("broadcast", "read", "read-all")) {
+    } else if (usesOnly("broadcast", "read", "read-all")) {
       return "broadcast";
-    } else if (matchesOperations("insert") && hasKeys()) {
+    } else if (usesOnly("insert") && hasKeys()) {
       return "adya-g2";
-    } else if (matchesOperations("upsert", "read") && hasUpsertShape()) {
+    } else if (usesOnly("upsert", "read") && hasUpsertShape()) {
       return "upsert";
-    } else if (matchesOperations("inc", "read") && allResultsMatch("inc", Map.class::isInstance)) {
+    } else if (usesOnly("inc", "read") && allResultsMatch("inc", Map.class::isInstance)) {
       return "monotonic";
-    } else if (matchesOperations("read-init", "read", "write")) {
+    } else if (usesOnly("read-init", "read", "write")) {
       return "causal";
-    } else if (matchesOperations("strong-read", "read", "write", "refresh")) {
+    } else if (usesOnly("strong-read", "read", "write", "refresh")) {
       return "dirty-read";
-    } else if (matchesOperations("add", "read")) {
+    } else if (usesOnly("add", "read")) {
       return inferAddCheck();
-    } else if (matchesOperations("read", "write")) {
+    } else if (usesOnly("read", "write")) {
       return isLongFork(columns) ? "long-fork" : inferListReadCheck();
     }
     return isKafka() ? "kafka" : null;
   }
 
   /** Whether the history uses the required operation, and otherwise only the optional ones. */
-  private boolean matchesOperations(String required, String... optional) {
+  private boolean usesOnly(String required, String... optional) {
     List<String> optionalNames = List.of(optional);
     return opNames.contains(required)
         && opNames.stream().allMatch(f -> f.equals(required) || optionalNames.contains(f));
   }
 
   private boolean onlyReadsBalances() {
-    return matchesOperations("read")
-        && allResultsMatch("read", AggregateCheckInference::isBalanceMap);
+    return usesOnly("read") && allResultsMatch("read", AggregateCheckInference::isBalanceMap);
   }
 
   private boolean hasKeys() {
@@ -140,7 +139,7 @@ public final class AggregateCheckInference {
     boolean hasKafkaOperations =
         KafkaCheck.OPERATIONS.containsAll(opNames)
             && Stream.of("send", "send-commit", "assign", "subscribe").anyMatch(opNames::contains);
-    return hasKafkaOperations || (matchesOperations("txn", "poll", "crash") && hasSends());
+    return hasKafkaOperations || (usesOnly("txn", "poll", "crash") && hasSends());
   }
 
   private static boolean isBalanceMap(@Nullable Object read) {
@@ -179,8 +178,8 @@ public final class AggregateCheckInference {
   }
 
   /**
-   * Picks a set or counter check. The operations do not show which guarantee applies, so this
-   * looks at the name of Jepsen's workload, and at the fields that its checker wrote to the results.
+   * Picks a set or counter check. The operations do not show which guarantee applies, so this looks
+   * at the name of Jepsen's workload, and at the fields that its checker wrote to the results.
    */
   private @Nullable String inferAddCheck() {
     if (allResultsMatch("add", AggregateCheckInference::isMonotonicRow)) {
@@ -227,8 +226,7 @@ public final class AggregateCheckInference {
     // In dirty-read, a write sets all rows of a fixed table to one value, so reads repeat values.
     boolean haveSameLength = reads.stream().map(List::size).distinct().count() == 1;
     boolean readsTableRows =
-        haveSameLength
-            && reads.stream().anyMatch(rows -> new HashSet<>(rows).size() < rows.size());
+        haveSameLength && reads.stream().anyMatch(rows -> new HashSet<>(rows).size() < rows.size());
     if (readsTableRows) {
       return "dirty-read";
     }
@@ -252,7 +250,9 @@ public final class AggregateCheckInference {
       }
       if (steps.stream().allMatch(AggregateCheckInference::isRead)) {
         hasMultiKeyRead |= steps.size() > 1;
-      } else if (steps.size() == 1 && steps.getFirst() instanceof List<?> write && writesOne(write)) {
+      } else if (steps.size() == 1
+          && steps.getFirst() instanceof List<?> write
+          && writesOne(write)) {
         boolean isNewKey = writtenKeys.add(write.get(1));
         if (!isNewKey) {
           return false;

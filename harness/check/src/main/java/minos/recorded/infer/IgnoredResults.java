@@ -123,8 +123,8 @@ public record IgnoredResults(Columns columns) {
         continue;
       }
       boolean isRead = columns.fAt(columns.f(operation)).equals("read");
-      boolean isNil = isRead && columns.result(operation) == Values.NIL;
-      if (isNil) {
+      boolean isNilRead = isRead && columns.result(operation) == Values.NIL;
+      if (isNilRead) {
         if (event == columns.invoked(operation) && nonEmptyKeys.get(columns.key(operation))) {
           return describeFirst(Stream.of(operation));
         }

@@ -60,7 +60,7 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
 
   /** Whether the run used one of these Maelstrom workloads. */
   boolean isWorkload(String... names) {
-    String workload = setting("(?:-w|--workload) ([\\w-]+)").orElse(name);
+    String workload = findSetting("(?:-w|--workload) ([\\w-]+)").orElse(name);
     return List.of(names).contains(workload);
   }
 
@@ -79,8 +79,8 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
     // The test's options have ":consistency-models [:serializable]", or one model without brackets.
     // The command line has "--consistency-models serializable".
     String models =
-        setting(":(?:consistency-models|expected-consistency-model)\\s+([\\[(][^\\])]*|\\S+)")
-            .or(() -> setting("--(?:consistency-models|expected-consistency-model)[ =](\\S+)"))
+        findSetting(":(?:consistency-models|expected-consistency-model)\\s+([\\[(][^\\])]*|\\S+)")
+            .or(() -> findSetting("--(?:consistency-models|expected-consistency-model)[ =](\\S+)"))
             .orElse("");
     List<String> names =
         List.of(models.replace("strong-serializable", "strict-serializable").split("[^\\w-]+", -1));
@@ -91,12 +91,12 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
 
   /** The option suffix for the {@code bank} check, such as {@code :100:negative-balances}. */
   String bankOptions() {
-    return setting(":total-amount (\\d{1,18})\\b").map(total -> ":" + total).orElse("")
+    return findSetting(":total-amount (\\d{1,18})\\b").map(total -> ":" + total).orElse("")
         + (settings.contains(":negative-balances? true") ? ":negative-balances" : "");
   }
 
   /** Searches the settings for a regex, and returns its first group. */
-  private Optional<String> setting(String pattern) {
+  private Optional<String> findSetting(String pattern) {
     if (settings.isEmpty()) {
       return Optional.empty();
     }

@@ -59,7 +59,7 @@ public final class ModelInference {
    * Returns the models that accept all operations and their results, the most likely first. Omits a
    * model that would always give the same verdict as an earlier model.
    */
-  public static List<Model<?>> of(Columns columns) {
+  public static List<Model<?>> fittingModels(Columns columns) {
     ModelInference inference = new ModelInference(columns);
     inference.dropUnlikelyModels();
     return List.copyOf(inference.candidates);
@@ -90,7 +90,7 @@ public final class ModelInference {
    * @param model the name of the model
    */
   public static boolean startsWithEmptyString(String model, Columns columns) {
-    return model.equals(KEY_VALUE) && EmptyInitialValueDetector.startsWithEmptyString(columns);
+    return model.equals(KEY_VALUE) && EmptyInitialValueDetector.isInitialValueEmptyString(columns);
   }
 
   private void dropUnlikelyModels() {
@@ -197,7 +197,8 @@ public final class ModelInference {
         !writes.isEmpty()
             && writes.stream()
                 .allMatch(call -> call.argument() != null && !isCollection(call.argument()));
-    boolean shapesDiffer = writesScalars && reads.stream().allMatch(call -> isCollection(call.result()));
+    boolean shapesDiffer =
+        writesScalars && reads.stream().allMatch(call -> isCollection(call.result()));
     return shapesDiffer ? reads.stream().findFirst() : Optional.empty();
   }
 
@@ -205,7 +206,10 @@ public final class ModelInference {
     return value instanceof List || value instanceof Map;
   }
 
-  /** Says why {@link #of} found no model: names the operation that does not fit, and what to do. */
+  /**
+   * Says why {@link #fittingModels} found no model: names the operation that does not fit, and what
+   * to do.
+   */
   public static String whyNoModelFits(Columns columns) {
     ModelInference inference = new ModelInference(columns);
     Optional<Call> read = inference.findCollectionRead();
@@ -229,7 +233,8 @@ public final class ModelInference {
             .orElseThrow();
     String names =
         inference.calls.stream().map(Call::f).distinct().sorted().collect(Collectors.joining(", "));
-    boolean hasUnknownName = inference.calls.stream().anyMatch(call -> isUnknownName(nearest, call));
+    boolean hasUnknownName =
+        inference.calls.stream().anyMatch(call -> isUnknownName(nearest, call));
     Optional<RuntimeException> valueError =
         hasUnknownName
             ? Optional.empty()
@@ -256,7 +261,7 @@ public final class ModelInference {
   }
 
   private static boolean isUnknownName(Model<?> model, Call call) {
-    Call probe = new Call(call.f(), /* argument= */ 1L, false, /* result= */ null);
+    Call probe = new Call(call.f(), /* argument= */ 1L, /* known= */ false, /* result= */ null);
     return stepError(model, probe).filter(UnknownOperationException.class::isInstance).isPresent();
   }
 
@@ -311,7 +316,8 @@ public final class ModelInference {
   }
 
   /**
-   * Samples the first calls of each operation. Nil results and calls that did not succeed reveal little about the model, so each of these has a separate quota.
+   * Samples the first calls of each operation. Nil results and calls that did not succeed reveal
+   * little about the model, so each of these has a separate quota.
    */
   private static List<Call> sample(Columns columns) {
     int[] notOkCounts = new int[columns.fs()];

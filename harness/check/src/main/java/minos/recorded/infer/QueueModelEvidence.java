@@ -63,10 +63,10 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
       }
     }
     return new QueueModelEvidence(
-        fifoViolations, priorityViolations, enqueuesNeverDecrease(columns));
+        fifoViolations, priorityViolations, enqueuesAreSequentialAndSorted(columns));
   }
 
-  private static boolean enqueuesNeverDecrease(Columns columns) {
+  private static boolean enqueuesAreSequentialAndSorted(Columns columns) {
     int[] lastEnqueue = new int[columns.keys()];
     Arrays.fill(lastEnqueue, NONE);
     int dequeueId = dequeueNameIndex(columns);
@@ -105,7 +105,8 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     for (int operation = 0; operation < columns.size(); operation++) {
       if (columns.f(operation) != dequeueId && !columns.isFailed(operation)) {
         int knownCount = elements.size();
-        int element = elements.intern(elementKey(columns, operation, columns.argument(operation)));
+        int element =
+            elements.intern(packQueueAndValue(columns, operation, columns.argument(operation)));
         boolean isDuplicate = element < knownCount;
         enqueueByElement[element] = isDuplicate ? NONE : operation;
       }
@@ -115,7 +116,8 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     Arrays.fill(enqueueOf, NONE);
     for (int operation = 0; operation < columns.size(); operation++) {
       if (columns.f(operation) == dequeueId && columns.isOk(operation)) {
-        int element = elements.intern(elementKey(columns, operation, columns.result(operation)));
+        int element =
+            elements.intern(packQueueAndValue(columns, operation, columns.result(operation)));
         boolean wasEnqueued = element < enqueuedCount;
         enqueueOf[operation] = wasEnqueued ? enqueueByElement[element] : NONE;
       }
@@ -123,7 +125,7 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     return enqueueOf;
   }
 
-  private static long elementKey(Columns columns, int operation, int value) {
+  private static long packQueueAndValue(Columns columns, int operation, int value) {
     return ((long) columns.key(operation) << 32) | value;
   }
 
@@ -132,9 +134,9 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     return completed != Columns.NEVER && completed < event;
   }
 
-  private static boolean isSmaller(Columns columns, int one, int other) {
-    return columns.values().get(one) instanceof Long small
-        && columns.values().get(other) instanceof Long large
+  private static boolean isSmaller(Columns columns, int valueId, int otherValueId) {
+    return columns.values().get(valueId) instanceof Long small
+        && columns.values().get(otherValueId) instanceof Long large
         && small < large;
   }
 }

@@ -76,17 +76,17 @@ public final class UnusedInput {
       }
       int operation = Events.operationOf(columns.event(event));
       boolean isInvocation = Events.isInvocation(columns.event(event));
-      int value = isInvocation ? columns.argument(operation) : columns.result(operation);
+      int valueId = isInvocation ? columns.argument(operation) : columns.result(operation);
       fields.forEach((name, fieldValue) -> {
         // An error is expected if the operation failed or timed out.
-        boolean isKnown =
+        boolean isExpected =
             name.equals("error")
                 ? !columns.isOk(operation) || "".equals(fieldValue)
                 : KNOWN_FIELDS.contains(name.toLowerCase(Locale.ROOT));
         boolean isRawAnswer = name.equals(Op.EXCHANGE) && fieldValue instanceof List<?>;
-        boolean isNew = fieldValue != null && !isKnown && !isRawAnswer && !names.contains(name);
+        boolean isNew = fieldValue != null && !isExpected && !isRawAnswer && !names.contains(name);
         // A field that only repeats the event's value loses no information.
-        if (isNew && columns.values().find(fieldValue) != value) {
+        if (isNew && columns.values().find(fieldValue) != valueId) {
           names.add(name);
         }
       });

@@ -41,13 +41,13 @@ record UpdateResults(
                     && columns.isOk(operation)
                     && columns.result(operation) != columns.argument(operation));
     Values values = columns.values();
-    BitSet written = new BitSet();
+    BitSet writtenValueIds = new BitSet();
     if (nonEchoUpdates.length > 0) {
       for (int operation = 0; operation < columns.size(); operation++) {
-        written.set(columns.argument(operation));
+        writtenValueIds.set(columns.argument(operation));
         // A cas writes the second element of [old, new]; the id is negative for other arguments.
         int casNewValueId = values.second(columns.argument(operation));
-        written.set(Math.max(Values.NIL, casNewValueId));
+        writtenValueIds.set(Math.max(Values.NIL, casNewValueId));
       }
     }
     int emptyId = values.find("");
@@ -57,11 +57,12 @@ record UpdateResults(
     List<Integer> informativeUpdates =
         Arrays.stream(nonEchoUpdates)
             .filter(isEmptyResult.negate())
-            .filter(operation -> !isAcknowledgement(columns, operation, written))
+            .filter(operation -> !isAcknowledgement(columns, operation, writtenValueIds))
             .boxed()
             .toList();
     if (informativeUpdates.isEmpty()) {
-      return new UpdateResults(informativeUpdates, false, false);
+      return new UpdateResults(
+          informativeUpdates, /* areOldValues= */ false, /* hasEmptyResult= */ false);
     }
     int successCount =
         Indices.where(
@@ -75,7 +76,7 @@ record UpdateResults(
                 .allMatch(operation ->
                     names.contains("append")
                         ? returnsOldString(columns, operation)
-                        : written.get(columns.result(operation)));
+                        : writtenValueIds.get(columns.result(operation)));
     return new UpdateResults(
         informativeUpdates, areOldValues, Arrays.stream(nonEchoUpdates).anyMatch(isEmptyResult));
   }
@@ -89,10 +90,8 @@ record UpdateResults(
     return mask;
   }
 
-  /**
-   * Whether the result is just an acknowledgement, such as "ok".
-   */
-  private static boolean isAcknowledgement(Columns columns, int update, BitSet written) {
+  /** Whether the result is just an acknowledgement, such as "ok". */
+  private static boolean isAcknowledgement(Columns columns, int update, BitSet writtenValueIds) {
     String f = columns.fAt(columns.f(update));
     String result =
         String.valueOf(columns.values().get(columns.result(update))).toLowerCase(Locale.ROOT);
@@ -101,7 +100,7 @@ record UpdateResults(
     }
     boolean mayBeRefusalOrOldCount =
         result.equals("0") && f.matches("cas|add|inc|increment|decrement");
-    boolean mayBeOldValue = written.get(columns.result(update)) && f.matches("put|write");
+    boolean mayBeOldValue = writtenValueIds.get(columns.result(update)) && f.matches("put|write");
     return !mayBeRefusalOrOldCount && !mayBeOldValue;
   }
 

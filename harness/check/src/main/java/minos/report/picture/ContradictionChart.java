@@ -52,16 +52,16 @@ public record ContradictionChart(
     }
     TimeAxis axis = axis();
     List<OperationSpan> visibleSpans = spansToDraw(axis);
-    Map<Integer, Integer> lanes = assignLanes(visibleSpans);
+    Map<Integer, Integer> laneByProcess = assignLanes(visibleSpans);
     markup.open("div", "class", "scroll");
     Svg.open(
         markup,
-        height(lanes),
+        height(laneByProcess),
         "Operations by process over time; the table above has the same data");
-    drawLanes(markup, axis, visibleSpans, lanes);
+    drawLanes(markup, axis, visibleSpans, laneByProcess);
     markup.close().close();
     long shownCount =
-        visibleSpans.stream().filter(span -> lanes.containsKey(span.process())).count();
+        visibleSpans.stream().filter(span -> laneByProcess.containsKey(span.process())).count();
     markup.textTag("p", caption(axis, shownCount), "class", "note");
   }
 
@@ -80,9 +80,9 @@ public record ContradictionChart(
   private String standaloneSvg() {
     TimeAxis axis = axis();
     List<OperationSpan> visibleSpans = spansToDraw(axis);
-    Map<Integer, Integer> lanes = assignLanes(visibleSpans);
+    Map<Integer, Integer> laneByProcess = assignLanes(visibleSpans);
     int width = (int) ChartFrame.WIDTH;
-    int height = (int) height(lanes);
+    int height = (int) height(laneByProcess);
     MarkupWriter markup = new MarkupWriter();
     markup.open(
         "svg",
@@ -97,28 +97,28 @@ public record ContradictionChart(
     markup.style(StyleSheet.CHART_CSS);
     FillPatterns.writeDefs(markup);
     markup.emptyTag("rect", "width", width, "height", height, "style", "fill:var(--paper)");
-    drawLanes(markup, axis, visibleSpans, lanes);
+    drawLanes(markup, axis, visibleSpans, laneByProcess);
     return markup.close().toMarkup();
   }
 
-  private static double height(Map<Integer, Integer> lanes) {
-    return bottom(lanes) + AXIS_LABELS_HEIGHT;
+  private static double height(Map<Integer, Integer> laneByProcess) {
+    return bottom(laneByProcess) + AXIS_LABELS_HEIGHT;
   }
 
-  private static double bottom(Map<Integer, Integer> lanes) {
-    return TOP + lanes.size() * LANE_HEIGHT;
+  private static double bottom(Map<Integer, Integer> laneByProcess) {
+    return TOP + laneByProcess.size() * LANE_HEIGHT;
   }
 
   private void drawLanes(
       MarkupWriter markup,
       TimeAxis axis,
       List<OperationSpan> visibleSpans,
-      Map<Integer, Integer> lanes) {
-    double bottom = bottom(lanes);
+      Map<Integer, Integer> laneByProcess) {
+    double bottom = bottom(laneByProcess);
     ChartFrame.drawBands(markup, axis, faults, TOP - 14, bottom);
     ChartFrame.drawAxis(markup, axis, TOP, bottom);
     LabelSpace labels = new LabelSpace();
-    lanes.forEach((process, lane) -> {
+    laneByProcess.forEach((process, lane) -> {
       markup.textTag("text", "process " + process, "class", "lane", "x", 4, "y", centerY(lane) + 4);
       List<OperationSpan> laneSpans =
           visibleSpans.stream().filter(span -> span.process() == process).toList();
@@ -129,21 +129,24 @@ public record ContradictionChart(
           .sorted(illegalFirst)
           .forEach(span -> drawBar(markup, axis, span, lane, laneSpans, labels));
     });
-    LinearizationPath.draw(markup, steps(axis, visibleSpans, lanes));
+    LinearizationPath.draw(markup, linearizationSteps(axis, visibleSpans, laneByProcess));
   }
 
-  private List<LinearizationPath.Step> steps(
-      TimeAxis axis, List<OperationSpan> visibleSpans, Map<Integer, Integer> lanes) {
+  private List<LinearizationPath.Step> linearizationSteps(
+      TimeAxis axis, List<OperationSpan> visibleSpans, Map<Integer, Integer> laneByProcess) {
     Map<Long, OperationSpan> byIndex = new HashMap<>();
     visibleSpans.forEach(span -> byIndex.put(span.index(), span));
     List<LinearizationPath.Step> steps = new ArrayList<>();
     order.forEach((index, state) -> {
       OperationSpan span = byIndex.get(index);
-      Integer lane = span == null ? null : lanes.get(span.process());
+      Integer lane = span == null ? null : laneByProcess.get(span.process());
       if (span != null && lane != null) {
         steps.add(
             new LinearizationPath.Step(
-                state, axis.x(span.from()), axis.x(span.to()), centerY(lane) + BAR_HEIGHT / 2));
+                state,
+                axis.x(span.from()),
+                axis.x(span.latestEffectTime()),
+                centerY(lane) + BAR_HEIGHT / 2));
       }
     });
     return steps;
@@ -199,9 +202,11 @@ public record ContradictionChart(
         processes.add(span.process());
       }
     });
-    Map<Integer, Integer> lanes = new HashMap<>();
-    processes.stream().sorted().forEach(process -> lanes.put(process, lanes.size()));
-    return lanes;
+    Map<Integer, Integer> laneByProcess = new HashMap<>();
+    processes.stream()
+        .sorted()
+        .forEach(process -> laneByProcess.put(process, laneByProcess.size()));
+    return laneByProcess;
   }
 
   private static double centerY(int lane) {
@@ -216,7 +221,7 @@ public record ContradictionChart(
       List<OperationSpan> laneSpans,
       LabelSpace labels) {
     double left = axis.x(span.from());
-    double right = axis.x(Math.min(span.to(), latestBarEnd(axis, span, laneSpans)));
+    double right = axis.x(Math.min(span.latestEffectTime(), latestBarEnd(axis, span, laneSpans)));
     double width = Math.max(BAR_WIDTH_MIN, right - left);
     double top = centerY(lane) - BAR_HEIGHT / 2;
     markup.open("g", "class", cssClass(span));

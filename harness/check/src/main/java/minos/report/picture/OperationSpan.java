@@ -47,7 +47,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   }
 
   /** The time of the completion; {@link Long#MAX_VALUE} if the outcome is unknown. */
-  public long to() {
+  public long latestEffectTime() {
     return completion == null || completion.type() == Op.Type.INFO
         ? Long.MAX_VALUE
         : completion.time();

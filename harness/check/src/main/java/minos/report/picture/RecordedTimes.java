@@ -17,7 +17,7 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
 
   private static final long DAY_NANOS = 86_400_000_000_000L;
 
-  public static RecordedTimes of(Columns history) {
+  public static RecordedTimes forDisplay(Columns history) {
     long first = history.events() == 0 ? 0 : history.time(0);
     boolean isEpochTime = first >= DAY_NANOS;
     return new RecordedTimes(isEpochTime ? first : 0, /* eventSpacingNanos= */ 0);
@@ -25,7 +25,9 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
 
   /** Returns the conversion for charts, which spaces events evenly if the history has no times. */
   public static RecordedTimes forCharts(Columns history) {
-    return hasUsableTimes(history) ? of(history) : new RecordedTimes(/* originNanos= */ 0, RESOLUTION_NANOS);
+    return hasUsableTimes(history)
+        ? forDisplay(history)
+        : new RecordedTimes(/* originNanos= */ 0, RESOLUTION_NANOS);
   }
 
   /** Whether the history is empty or spans at least 1 ms, the resolution of reports. */
@@ -34,10 +36,10 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
         || history.time(history.events() - 1) - history.time(0) >= RESOLUTION_NANOS;
   }
 
-  public Contradiction of(Contradiction recorded) {
+  public Contradiction forDisplay(Contradiction recorded) {
     return new Contradiction(
         recorded.key(),
-        recorded.operations().stream().map(this::of).toList(),
+        recorded.operations().stream().map(this::forDisplay).toList(),
         recorded.illegalIndex(),
         recorded.anomaly(),
         recorded.sentence(),
@@ -45,12 +47,13 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
         recorded.details());
   }
 
-  public OperationSpan of(OperationSpan recorded) {
+  public OperationSpan forDisplay(OperationSpan recorded) {
     Op completion = recorded.completion();
-    return new OperationSpan(of(recorded.invocation()), completion == null ? null : of(completion));
+    return new OperationSpan(
+        forDisplay(recorded.invocation()), completion == null ? null : forDisplay(completion));
   }
 
-  private Op of(Op op) {
+  private Op forDisplay(Op op) {
     long time = eventSpacingNanos > 0 ? op.index() * eventSpacingNanos : op.time() - originNanos;
     return new Op(
         op.index(), time, op.process(), op.type(), op.f(), op.key(), op.value(), op.extra());

@@ -12,12 +12,13 @@ public final class Svg {
       MarkupWriter markup, double height, String description, Object... extraAttributes) {
     String box = "0 0 %d %d".formatted((int) ChartFrame.WIDTH, (int) height);
     markup.open(
-        "svg", concat(extraAttributes, "viewBox", box, "role", "img", "aria-label", description));
+        "svg",
+        prependTo(extraAttributes, "viewBox", box, "role", "img", "aria-label", description));
   }
 
   public static void line(
       MarkupWriter markup, double x1, double y1, double x2, double y2, Object... extraAttributes) {
-    markup.emptyTag("line", concat(extraAttributes, "x1", x1, "y1", y1, "x2", x2, "y2", y2));
+    markup.emptyTag("line", prependTo(extraAttributes, "x1", x1, "y1", y1, "x2", x2, "y2", y2));
   }
 
   public static void rect(MarkupWriter markup, double x, double y, double width, double height) {
@@ -26,7 +27,7 @@ public final class Svg {
 
   public static void text(
       MarkupWriter markup, String text, double x, double y, Object... extraAttributes) {
-    markup.textTag("text", text, concat(extraAttributes, "x", x, "y", y));
+    markup.textTag("text", text, prependTo(extraAttributes, "x", x, "y", y));
   }
 
   /** Draws a line across the chart, with its value on the left. */
@@ -35,7 +36,7 @@ public final class Svg {
     text(markup, value, ChartFrame.LEFT - 6, y + 4, "text-anchor", "end");
   }
 
-  private static Object[] concat(Object[] extraAttributes, Object... prefix) {
+  private static Object[] prependTo(Object[] extraAttributes, Object... prefix) {
     return Stream.concat(Stream.of(prefix), Stream.of(extraAttributes)).toArray();
   }
 }

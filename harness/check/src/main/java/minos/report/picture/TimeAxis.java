@@ -30,7 +30,12 @@ public record TimeAxis(List<Segment> segments) {
   public static TimeAxis linear(long from, long to) {
     return new TimeAxis(
         List.of(
-            new Segment(from, Math.max(to, from + 1), ChartFrame.LEFT, ChartFrame.RIGHT, false)));
+            new Segment(
+                from,
+                Math.max(to, from + 1),
+                ChartFrame.LEFT,
+                ChartFrame.RIGHT,
+                /* isCut= */ false)));
   }
 
   /** Creates an axis that shows these intervals with a margin, and cuts out long gaps. */
@@ -76,11 +81,13 @@ public record TimeAxis(List<Segment> segments) {
     double x = ChartFrame.LEFT;
     for (Interval interval : shown) {
       if (!segments.isEmpty()) {
-        segments.add(new Segment(segments.getLast().to(), interval.from(), x, x + CUT_WIDTH, true));
+        segments.add(
+            new Segment(
+                segments.getLast().to(), interval.from(), x, x + CUT_WIDTH, /* isCut= */ true));
         x += CUT_WIDTH;
       }
       double width = (interval.to() - interval.from()) * pixelsPerNano;
-      segments.add(new Segment(interval.from(), interval.to(), x, x + width, false));
+      segments.add(new Segment(interval.from(), interval.to(), x, x + width, /* isCut= */ false));
       x += width;
     }
     return new TimeAxis(segments);

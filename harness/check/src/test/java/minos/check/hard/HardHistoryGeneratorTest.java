@@ -36,7 +36,7 @@ class HardHistoryGeneratorTest {
   @Test
   void has_as_many_operations_and_unknown_outcomes_as_was_asked_for() {
     Columns history =
-        HardHistoryGenerator.of(
+        HardHistoryGenerator.generate(
             HistoryShape.of(HistoryShape.Kind.REGISTER, 2000, 5)
                 .withCrashRate(0.1)
                 .withKeyCount(7));
@@ -99,7 +99,7 @@ class HardHistoryGeneratorTest {
 
   private static Validity judged(HistoryShape shape) {
     return Linearizability.ofRecorded(shape.kind().model())
-        .check(HardHistoryGenerator.of(shape), AMPLE)
+        .check(HardHistoryGenerator.generate(shape), AMPLE)
         .validity();
   }
 }

@@ -197,7 +197,7 @@ class CertificateTest {
             List.of(all.get(0)),
             all.get(1),
             Certificate.Overwritten.Evidence.SEEN_WRITE));
-    assertRefused(check, new Certificate.Unfounded(all.get(3), 1L, List.of()));
+    assertRefused(check, new Certificate.UnwrittenValue(all.get(3), 1L, List.of()));
     assertRefused(
         check,
         new Certificate.NoOrder(
@@ -241,9 +241,9 @@ class CertificateTest {
 
     assertRefused(check, new Certificate.HeldTwice(all.get(0), all.get(2)));
     assertRefused(check, new Certificate.HeldTwice(all.get(0), all.get(0)));
-    assertRefused(check, new Certificate.TokenFell(all.get(0), all.get(2)));
-    assertRefused(check, new Certificate.TokenFell(all.get(2), all.get(0)));
-    assertRefused(check, new Certificate.TokenFell(all.get(0), all.get(0)));
+    assertRefused(check, new Certificate.TokenDidNotIncrease(all.get(0), all.get(2)));
+    assertRefused(check, new Certificate.TokenDidNotIncrease(all.get(2), all.get(0)));
+    assertRefused(check, new Certificate.TokenDidNotIncrease(all.get(0), all.get(0)));
   }
 
   @Test

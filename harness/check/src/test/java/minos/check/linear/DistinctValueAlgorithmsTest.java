@@ -3,19 +3,19 @@ package minos.check.linear;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
+import java.util.List;
 import minos.check.Budget;
 import minos.check.Limits;
 import minos.check.Validity;
+import minos.check.Verdict;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
-import minos.model.Stack;
 import minos.model.PriorityQueue;
-import minos.check.Verdict;
-import java.util.List;
-import org.junit.jupiter.api.Test;
+import minos.model.Stack;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -72,14 +72,16 @@ class DistinctValueAlgorithmsTest {
     recorder.invoke(0, "dequeue", null).ok(0, 1L);
     recorder.invoke(0, "dequeue", null).ok(0, 7L);
 
-    Verdict verdict = Linearizability.ofRecorded(new PriorityQueue()).check(recorder.history(), WITHOUT_MEMORY);
+    Verdict verdict =
+        Linearizability.ofRecorded(new PriorityQueue()).check(recorder.history(), WITHOUT_MEMORY);
 
-    assertEquals(List.of("[3, 5, 7]"), verdict.parts().getFirst().counterexample().orElseThrow().possible());
+    assertEquals(
+        List.of("[3, 5, 7]"), verdict.parts().getFirst().counterexample().orElseThrow().possible());
   }
 
   private static Validity withoutMemoryToSearch(HistoryShape shape) {
     return Linearizability.ofRecorded(shape.kind().model())
-        .check(HardHistoryGenerator.of(shape), WITHOUT_MEMORY)
+        .check(HardHistoryGenerator.generate(shape), WITHOUT_MEMORY)
         .validity();
   }
 }

@@ -192,7 +192,7 @@ class LinearizabilityCheckerTest {
 
     Verdict verdict =
         Linearizability.ofRecorded(new CasRegister())
-            .check(HardHistoryGenerator.of(shape), looks(500));
+            .check(HardHistoryGenerator.generate(shape), looks(500));
 
     assertEquals(Validity.VALID, verdict.validity(), verdict.reasons()::toString);
   }
@@ -203,7 +203,8 @@ class LinearizabilityCheckerTest {
     HistoryShape shape = HistoryShape.of(kind, 3_000, 50).withCrashRate(0.01);
 
     Verdict verdict =
-        Linearizability.ofRecorded(kind.model()).check(HardHistoryGenerator.of(shape), looks(1));
+        Linearizability.ofRecorded(kind.model())
+            .check(HardHistoryGenerator.generate(shape), looks(1));
 
     assertEquals(Validity.VALID, verdict.validity(), verdict.reasons()::toString);
   }

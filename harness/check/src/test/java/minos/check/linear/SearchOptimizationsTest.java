@@ -85,8 +85,8 @@ class SearchOptimizationsTest {
     SearchBudget budget = new SearchBudget(Long.MAX_VALUE, AMPLE, Long.MAX_VALUE);
     return switch (LinearizationSearch.search(judged.calls(), judged.transitions(), budget, way)) {
       case SearchResult.Linearizable() -> -1;
-      case SearchResult.Refused it -> it.call();
-      case SearchResult.Exhausted it -> throw new AssertionError(it);
+      case SearchResult.NotLinearizable it -> it.call();
+      case SearchResult.OutOfBudget it -> throw new AssertionError(it);
     };
   }
 

@@ -93,33 +93,36 @@ class ZoneCheckAgainstBruteForceTest {
     valid += expected ? 1 : 0;
     if (contradiction.isPresent()) {
       invalid++;
-      ZoneRefutation.Refuted refuted =
+      ZoneRefutation.EarliestViolation refuted =
           ZoneRefutation.findEarliest(judged, zones, contradiction.get(), budget);
       confirm(judged.calls(), refuted, which + "\n" + text(history));
       agree(
           judged.calls(),
           refuted,
-          assertInstanceOf(SearchResult.Refused.class, finding),
+          assertInstanceOf(SearchResult.NotLinearizable.class, finding),
           which + "\n" + text(history));
     }
   }
 
-  private void confirm(Calls calls, ZoneRefutation.Refuted refuted, String which) {
+  private void confirm(Calls calls, ZoneRefutation.EarliestViolation refuted, String which) {
     BitSet core = refuted.core();
-    assertTrue(core.get(refuted.refused().call()), which);
+    assertTrue(core.get(refuted.violation().call()), which);
     assertFalse(
         BruteForce.isLinearizable(MODEL, core.stream().mapToObj(calls::operation).toList()), which);
     smallCores += core.cardinality() <= CORE_COMMON ? 1 : 0;
   }
 
   private void agree(
-      Calls calls, ZoneRefutation.Refuted refuted, SearchResult.Refused searched, String which) {
-    assertEquals(searched.call(), refuted.refused().call(), which);
+      Calls calls,
+      ZoneRefutation.EarliestViolation refuted,
+      SearchResult.NotLinearizable searched,
+      String which) {
+    assertEquals(searched.call(), refuted.violation().call(), which);
     if (IntStream.range(0, calls.size()).noneMatch(calls::isCrashed)) {
       compared++;
       assertEquals(
           new TreeSet<>(searched.possibleStates()),
-          new TreeSet<>(refuted.refused().possibleStates()),
+          new TreeSet<>(refuted.violation().possibleStates()),
           which);
     }
   }

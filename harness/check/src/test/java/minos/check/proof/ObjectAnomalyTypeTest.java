@@ -208,7 +208,7 @@ class ObjectAnomalyTypeTest {
                   + " 1 acquired the lock with token 2 (ops 2-3), but nobody released it in"
                   + " between."),
           new Example(
-              ObjectAnomalyType.TOKEN_FELL,
+              ObjectAnomalyType.TOKEN_DID_NOT_INCREASE,
               new FencedLock(),
               "0 acquire, 0 ok 5, 0 release 5, 0 ok, 1 acquire, 1 ok 3",
               "a token that does not grow: process 1 acquired the lock with token 3 (ops 4-5),"
@@ -283,7 +283,7 @@ class ObjectAnomalyTypeTest {
               "reads that exclude each other: process 2 read [1, 2] (ops 2-3) and process 3 read"
                   + " [2, 1] (ops 4-5): the same elements in different orders."),
           new Example(
-              ObjectAnomalyType.APART,
+              ObjectAnomalyType.INCOMPATIBLE_READS,
               new GrowOnlySet(),
               "0 add 1, 1 add 2, 2 read, 3 read, 2 ok [1], 3 ok [2], 0 ok, 1 ok",
               "reads that exclude each other: process 2 read [1] (ops 2-4) and process 3 read [2]"
@@ -366,7 +366,7 @@ class ObjectAnomalyTypeTest {
   @Test
   void has_an_example_here() {
     Set<ObjectAnomalyType> missing = EnumSet.allOf(ObjectAnomalyType.class);
-    missing.remove(ObjectAnomalyType.TOLD);
+    missing.remove(ObjectAnomalyType.IN_PROSE);
     EXAMPLES.forEach(example -> missing.remove(example.cause()));
 
     assertEquals(Set.of(), missing, "add examples of these");

@@ -54,7 +54,7 @@ class RefusedTest {
               new SearchBudget(Long.MAX_VALUE, AMPLE, Long.MAX_VALUE),
               way);
 
-      SearchResult.Refused refused = (SearchResult.Refused) found;
+      SearchResult.NotLinearizable refused = (SearchResult.NotLinearizable) found;
       assertEquals(3, refused.call(), way::toString);
       assertEquals(Set.of("5", "6"), Set.copyOf(refused.possibleStates()), way::toString);
     }

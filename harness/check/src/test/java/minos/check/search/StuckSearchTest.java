@@ -57,9 +57,9 @@ class StuckSearchTest {
           explained += found.get() instanceof SearchResult.Linearizable ? 1 : 0;
         }
         if (found.isPresent()
-            && found.get() instanceof SearchResult.Refused(int call, var states)) {
+            && found.get() instanceof SearchResult.NotLinearizable(int call, var states)) {
           refused++;
-          assertEquals(((SearchResult.Refused) expected).call(), call, "seed " + seed);
+          assertEquals(((SearchResult.NotLinearizable) expected).call(), call, "seed " + seed);
           assertTrue(
               states.isEmpty() || areAllPossible(states, input.calls(), expected), "seed " + seed);
         }
@@ -80,18 +80,18 @@ class StuckSearchTest {
               .withCrashRate(0.01)
               .seed(seed);
       CallsByObject.SearchInput input =
-          new CallsByObject(new CasRegister(), HardHistoryGenerator.of(shape)).searchInput(0);
+          new CallsByObject(new CasRegister(), HardHistoryGenerator.generate(shape)).searchInput(0);
 
       Optional<SearchResult> found =
           GoalDirectedSearch.search(
               input.calls(),
               input.transitions(),
               ample(),
-              Style.IN_TIME,
+              Style.RETURNING_CALL_FIRST,
               SearchOptimizations.ALL,
               new StallLimits(seed % 8, 2 + seed % 7));
 
-      assertFalse(found.orElse(null) instanceof SearchResult.Refused, "seed " + seed);
+      assertFalse(found.orElse(null) instanceof SearchResult.NotLinearizable, "seed " + seed);
       explained += found.isPresent() ? 1 : 0;
     }
     assertTrue(explained > HISTORIES / 2, explained + " explained");
@@ -113,13 +113,13 @@ class StuckSearchTest {
               (calls.events()[last] & 1) == 1
                   && SingleValueRefutation.refutes(calls, steps, from, call, ample());
           boolean isRefused =
-              expected instanceof SearchResult.Refused(int first, var states)
+              expected instanceof SearchResult.NotLinearizable(int first, var states)
                   && calls.returned()[first] <= calls.returned()[call];
           assertTrue(
               isRefused || !isRefuted, "seed %d, events %d to %d".formatted(seed, from, last));
         }
       }
-      if (expected instanceof SearchResult.Refused(int first, var states)) {
+      if (expected instanceof SearchResult.NotLinearizable(int first, var states)) {
         invalid++;
         refuted += SingleValueRefutation.refutes(calls, steps, 0, first, ample()) ? 1 : 0;
       }
@@ -132,7 +132,7 @@ class StuckSearchTest {
   private static boolean areAllPossible(List<String> states, Calls calls, SearchResult expected) {
     return IntStream.range(0, calls.size()).anyMatch(calls::isCrashed)
         || Set.copyOf(states)
-            .equals(Set.copyOf(((SearchResult.Refused) expected).possibleStates()));
+            .equals(Set.copyOf(((SearchResult.NotLinearizable) expected).possibleStates()));
   }
 
   private static Class<?> kind(SearchResult result) {

@@ -63,7 +63,7 @@ public final class Knossos implements AutoCloseable {
       throws KnossosMissingException {
     start();
     boolean hasOnlyNemesisEvents = columns.keys() == 0 && !columns.isEmpty();
-if (hasOnlyNemesisEvents) {
+    if (hasOnlyNemesisEvents) {
       return Verdict.valid(NAME);
     }
     long startNanos = budget.nanoClock().getAsLong();
@@ -89,7 +89,7 @@ if (hasOnlyNemesisEvents) {
       return Verdict.unknown(name, "Knossos had no time left; raise --check-budget.");
     }
     try {
-      Optional<String> request = KnossosRequest.of(columns, events, model, timeoutMillis);
+      Optional<String> request = KnossosRequest.buildLine(columns, events, model, timeoutMillis);
       if (request.isEmpty()) {
         return Verdict.valid(name);
       }

@@ -101,21 +101,22 @@ final class KnossosMain {
           (Map<?, ?>)
               Objects.requireNonNull(Clojure.var("clojure.edn", "read-string").invoke(line));
       Object model =
-          get(request, "minos") instanceof List<?> minosSpec
+          getByKeyword(request, "minos") instanceof List<?> minosSpec
               ? minosModel(minosSpec)
-              : knossosModel((List<?>) Objects.requireNonNull(get(request, "model")));
-      Object options = Clojure.read("{:time-limit " + get(request, "time-limit") + "}");
+              : knossosModel((List<?>) Objects.requireNonNull(getByKeyword(request, "model")));
+      Object options = Clojure.read("{:time-limit " + getByKeyword(request, "time-limit") + "}");
       IFn analysis = Clojure.var(SEARCH_NAMESPACE, "analysis");
       Map<?, ?> result =
           (Map<?, ?>)
-              Objects.requireNonNull(analysis.invoke(model, get(request, "history"), options));
-      Object valid = get(result, "valid?");
+              Objects.requireNonNull(
+                  analysis.invoke(model, getByKeyword(request, "history"), options));
+      Object valid = getByKeyword(result, "valid?");
       if (Boolean.TRUE.equals(valid)) {
         return "valid";
       }
       return Boolean.FALSE.equals(valid)
-          ? "invalid " + toEdn(get(result, "op"))
-          : "unknown " + toEdn(get(result, "cause"));
+          ? "invalid " + toEdn(getByKeyword(result, "op"))
+          : "unknown " + toEdn(getByKeyword(result, "cause"));
     } catch (Exception | StackOverflowError | AssertionError e) {
       return "unknown it failed: " + e;
     }
@@ -129,14 +130,12 @@ final class KnossosMain {
   /** Creates a Minos model from its name, its initial value, and its interpretation of nil. */
   private static Object minosModel(List<?> modelSpec) {
     NilReads nilReads = NilReads.valueOf(String.valueOf(modelSpec.get(2)));
-String name = String.valueOf(modelSpec.getFirst());
-Object initial = KnossosModelAdapter.toJava(modelSpec.get(1));
-return Models.named(name, initial, nilReads)
-        .map(KnossosModelAdapter::of)
-        .orElseThrow();
+    String name = String.valueOf(modelSpec.getFirst());
+    Object initial = KnossosModelAdapter.toJava(modelSpec.get(1));
+    return Models.named(name, initial, nilReads).map(KnossosModelAdapter::proxyFor).orElseThrow();
   }
 
-  private static @Nullable Object get(Map<?, ?> map, String key) {
+  private static @Nullable Object getByKeyword(Map<?, ?> map, String key) {
     return map.get(Clojure.read(":" + key));
   }
 

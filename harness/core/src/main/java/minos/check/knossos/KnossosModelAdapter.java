@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHandler {
 
   /** Wraps a Minos model, in its initial state, in the interface that Knossos requires. */
-  static <S> Object of(Model<S> model) {
+  static <S> Object proxyFor(Model<S> model) {
     return new KnossosModelAdapter<>(model, model.initial()).proxy();
   }
 

@@ -37,7 +37,7 @@ final class KnossosProcess implements AutoCloseable {
   KnossosProcess(String classPath, long heapBytes) throws IOException {
     stderrFile = Files.createTempFile("minos-knossos-", ".log");
     long heapKibibytes = heapBytes >> 10;
-LocalProgram program =
+    LocalProgram program =
         LocalProgram.java()
             .withArguments(
                 "-Xmx" + heapKibibytes + "k",

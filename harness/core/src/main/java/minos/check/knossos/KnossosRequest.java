@@ -28,7 +28,7 @@ final class KnossosRequest {
 
   private final Columns columns;
   private final KnossosModel modelSpec;
-  private final TreeSet<String> registers = new TreeSet<>();
+  private final TreeSet<String> registerNames = new TreeSet<>();
   private final StringBuilder history = new StringBuilder();
 
   /** Whether to use a Minos model because Knossos has no equivalent. */
@@ -48,16 +48,18 @@ final class KnossosRequest {
    * @return a one-line request for {@link KnossosMain}; empty if there is nothing to check
    * @throws UnsupportedByKnossosException if Knossos has no such model or operation
    */
-  static Optional<String> of(
+  static Optional<String> buildLine(
       Columns columns, int[] events, KnossosModel modelSpec, long timeLimitMillis)
       throws UnsupportedByKnossosException {
     try {
-      return new KnossosRequest(columns, modelSpec, false).translate(events, timeLimitMillis);
+      return new KnossosRequest(columns, modelSpec, /* usesMinosModel= */ false)
+          .translate(events, timeLimitMillis);
     } catch (UnsupportedByKnossosException e) {
       if (Models.named(modelSpec.modelName()).isEmpty()) {
         throw e;
       }
-      return new KnossosRequest(columns, modelSpec, true).translate(events, timeLimitMillis);
+      return new KnossosRequest(columns, modelSpec, /* usesMinosModel= */ true)
+          .translate(events, timeLimitMillis);
     }
   }
 
@@ -90,7 +92,7 @@ final class KnossosRequest {
       case "grow-only-set" -> "[set]";
       case "multi-register" -> {
         List<String> initial = new ArrayList<>();
-        registers.forEach(name ->
+        registerNames.forEach(name ->
             initial.add(
                 EdnText.value(name)
                     + " "
@@ -105,10 +107,10 @@ final class KnossosRequest {
 
   private void appendEvent(int event) throws UnsupportedByKnossosException {
     // An event is 2 * opIndex for an invocation, and 2 * opIndex + 1 for a completion.
-int opIndex = event >> 1;
+    int opIndex = event >> 1;
     Operation operation = columns.operation(opIndex);
     boolean isReadWithoutResult = isRead(operation) && !operation.isOk();
-if (columns.isFailed(opIndex) || isReadWithoutResult) {
+    if (columns.isFailed(opIndex) || isReadWithoutResult) {
       return;
     }
     boolean isInvocation = (event & 1) == 0;
@@ -130,7 +132,10 @@ if (columns.isFailed(opIndex) || isReadWithoutResult) {
   private KnossosOperation translateOperation(Operation operation, boolean hasResult)
       throws UnsupportedByKnossosException {
     Object argument = operation.invocation().value();
-    Call call = hasResult ? Call.of(operation) : new Call(operation.f(), argument, false, null);
+    Call call =
+        hasResult
+            ? Call.of(operation)
+            : new Call(operation.f(), argument, /* known= */ false, null);
     if (usesMinosModel) {
       List<@Nullable Object> knownValues =
           hasResult ? Arrays.asList(argument, call.result()) : Collections.singletonList(argument);
@@ -175,7 +180,7 @@ if (columns.isFailed(opIndex) || isReadWithoutResult) {
       return new KnossosOperation("add", EdnText.value(call.argument()));
     }
     boolean hasNonListResult = call.known() && !(call.result() instanceof List);
-if (!call.f().equals("read") || hasNonListResult) {
+    if (!call.f().equals("read") || hasNonListResult) {
       throw new UnsupportedByKnossosException(
           "Knossos' set supports only add, and read of the whole set.");
     }
@@ -186,7 +191,7 @@ if (!call.f().equals("read") || hasNonListResult) {
   private static String toEdnSet(List<?> elements) {
     String list = EdnText.value(elements.stream().distinct().toList());
     String withoutBrackets = list.substring(1, list.length() - 1);
-return "#{" + withoutBrackets + "}";
+    return "#{" + withoutBrackets + "}";
   }
 
   private static KnossosOperation queueOperation(Call call, boolean isOk)
@@ -212,14 +217,14 @@ return "#{" + withoutBrackets + "}";
       throws UnsupportedByKnossosException {
     List<String> steps = new ArrayList<>();
     // A value that is not a list becomes one malformed step, which the loop rejects.
-List<?> givenSteps = value instanceof List<?> list ? list : List.of(String.valueOf(value));
-for (Object step : givenSteps) {
+    List<?> givenSteps = value instanceof List<?> list ? list : List.of(String.valueOf(value));
+    for (Object step : givenSteps) {
       if (!(step instanceof List<?> parts) || parts.size() != 3) {
         throw new UnsupportedByKnossosException(
             "A txn has [read, name, value] and [write, name, value], not " + step + ".");
       }
       String name = String.valueOf(parts.get(1));
-      registers.add(name);
+      registerNames.add(name);
       boolean isReadStep = "read".equals(parts.getFirst()) || "r".equals(parts.getFirst());
       String ednValue = isReadStep && !hasResult ? UNKNOWN_VALUE : toEdn(parts.get(2));
       steps.add(

@@ -52,7 +52,8 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
 
   /**
    * Combines the verdicts; the result is valid only if both are. A violation found by Minos always
-   * wins, since it has a proof. If only Knossos finds a violation, the result is invalid if Minos is undecided, and unknown if Minos finds the history valid.
+   * wins, since it has a proof. If only Knossos finds a violation, the result is invalid if Minos
+   * is undecided, and unknown if Minos finds the history valid.
    */
   public Verdict combined() {
     List<Verdict> both = List.of(minos, knossos);

@@ -19,7 +19,7 @@ public record SecondOpinionChecker(Linearizability minos, Knossos knossos) imple
    * Pairs a linearizability checker with Knossos, if available. Returns any other checker
    * unchanged.
    */
-  public static Checker of(Checker checker, Optional<Knossos> knossos) {
+  public static Checker wrapIfLinearizability(Checker checker, Optional<Knossos> knossos) {
     return checker instanceof Linearizability linear && knossos.isPresent()
         ? new SecondOpinionChecker(linear, knossos.get())
         : checker;

@@ -32,7 +32,10 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     this.hasDamagedData = hasDamagedData;
   }
 
-  /** If true, an armed fault (one that waits for its call until it is healed) stops waiting. Thread-safe. */
+  /**
+   * If true, an armed fault (one that waits for its call until it is healed) stops waiting.
+   * Thread-safe.
+   */
   void setDisarmed(boolean disarmed) {
     isDisarmed = disarmed;
   }
@@ -42,15 +45,16 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     if (!(change instanceof NodeChange.AtCall(CallPoint callPoint))) {
       throw change.unsupportedError();
     }
-    SystemCalls calls = calls(node);
+    SystemCalls calls = systemCallsOf(node);
     Optional<SystemCalls.Hit> maybeHit =
         calls.awaitCall(
             callPoint, () -> isDisarmed && callPoint.timing() == CallPoint.Timing.ARMED);
-    boolean diedInRestart = maybeHit.isEmpty()
-&& callPoint.timing() == CallPoint.Timing.AFTER_RESTART
-&& node.state().isGone();
-if (diedInRestart) {
-// This fault restarted the node and probably caused its exit, so record it as injected.
+    boolean diedInRestart =
+        maybeHit.isEmpty()
+            && callPoint.timing() == CallPoint.Timing.AFTER_RESTART
+            && node.state().isGone();
+    if (diedInRestart) {
+      // This fault restarted the node and probably caused its exit, so record it as injected.
       String why =
           node.name() + " exited in the restart that precedes the call: " + callPoint.label();
       return new Injected(change, List.of(why), FaultExposure.ineffective(why));
@@ -96,7 +100,7 @@ if (diedInRestart) {
 
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
-    calls(node).release();
+    systemCallsOf(node).release();
     if (nodesWithError.remove(node.name())) {
       // After an I/O error, a correct server may exit or refuse writes until it is restarted.
       node.kill();
@@ -108,7 +112,7 @@ if (diedInRestart) {
     return List.of(node.name() + ": " + node.state());
   }
 
-  private static SystemCalls calls(Node node) throws FaultNotInjected {
+  private static SystemCalls systemCallsOf(Node node) throws FaultNotInjected {
     return node.systemCalls()
         .orElseThrow(
             () -> new FaultNotInjected("nothing watches the system calls of " + node.name()));

@@ -41,10 +41,10 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     }
     killedLeaders.clear();
     node.mayEnd(true);
-    Optional<String> armError = tryArm(node, point);
-// A busy node may reach the point and exit before it confirms the command.
-if (armError.isPresent() && !awaitExit(node, EXIT_TIMEOUT)) {
-      throw new FaultNotInjected(armError.get());
+    Optional<String> setupError = trySetCrashPoint(node, point);
+    // A busy node may reach the point and exit before it confirms the command.
+    if (setupError.isPresent() && !awaitExit(node, EXIT_TIMEOUT)) {
+      throw new FaultNotInjected(setupError.get());
     }
     String electionNote = needsElection(point) ? forceElection(node) : "";
     if (!awaitExit(node, CRASH_TIMEOUT)) {
@@ -64,19 +64,19 @@ if (armError.isPresent() && !awaitExit(node, EXIT_TIMEOUT)) {
   }
 
   private boolean awaitExit(Node node, Duration timeout) {
-return cluster.await(timeout, () -> NodeReadinessWait.isGone(node));
-}
+    return cluster.await(timeout, () -> NodeReadinessWait.isGone(node));
+  }
 
-/** Sets the crash point; returns the error if that fails. */
-private Optional<String> tryArm(Node node, CrashPoint point) {
+  /** Sets the crash point; returns the error if that fails. */
+  private Optional<String> trySetCrashPoint(Node node, CrashPoint point) {
     try {
       // The node may still be starting, if it was the leader killed to force an election.
-      boolean isArmed =
+      boolean isSet =
           NodeReadinessWait.awaitSaboteur(cluster, node)
               .crashAt(point)
               .armed()
               .equals(point.label());
-      return isArmed
+      return isSet
           ? Optional.empty()
           : Optional.of(node.name() + " did not accept crash point " + point.label());
     } catch (FaultNotInjected e) {
@@ -90,7 +90,8 @@ private Optional<String> tryArm(Node node, CrashPoint point) {
 
   /**
    * Forces an election, since a node writes its vote only in a new term. Kills the leader or, if
-   * that would leave no majority, transfers leadership to the voter. If the voter is the leader, transfers leadership to another node.
+   * that would leave no majority, transfers leadership to the voter. If the voter is the leader,
+   * transfers leadership to another node.
    *
    * @return a note to append to the evidence; empty if nothing was done
    */
@@ -153,9 +154,9 @@ private Optional<String> tryArm(Node node, CrashPoint point) {
         each.start();
       }
     }
-    boolean disarmed = NodeReadinessWait.awaitSaboteur(cluster, node).desist().armed().isEmpty();
+    boolean isCleared = NodeReadinessWait.awaitSaboteur(cluster, node).desist().armed().isEmpty();
     node.mayEnd(false);
-    if (!disarmed) {
+    if (!isCleared) {
       throw new FaultNotInjected(node.name() + " still has a crash point set");
     }
     return List.of(node.name() + ": " + node.state());

@@ -37,7 +37,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
     FaultOutcome.Change<Node> injection =
         node -> {
           faultByNode.put(node.name(), type.label());
-          return faults().inject(type.label(), node).observations();
+          return customFaults().inject(type.label(), node).observations();
         };
     return FaultOutcome.attemptOnNodes(cluster, value.nodes()::contains, injection).with(value);
   }
@@ -75,8 +75,8 @@ final class CustomFaultInjector implements TargetedFaultInjector {
                 START_TIMEOUT,
                 () -> {
                   if (!lastAttempt[0].isSuccess()) {
-lastAttempt[0] = tryHeal(node);
-}
+                    lastAttempt[0] = tryHeal(node);
+                  }
                   return lastAttempt[0].isSuccess();
                 });
         if (!healed) {
@@ -89,20 +89,20 @@ lastAttempt[0] = tryHeal(node);
   }
 
   private FaultOutcome tryHeal(Node node) {
-return FaultOutcome.attempt(/* value= */ null, node, this::heal);
-}
+    return FaultOutcome.attempt(/* value= */ null, node, this::heal);
+  }
 
-private List<String> heal(Node node) throws FaultNotInjected {
+  private List<String> heal(Node node) throws FaultNotInjected {
     String fault = Objects.requireNonNull(faultByNode.get(node.name()));
     List<String> evidence =
         node.state() == State.LOST
             ? List.of(node.name() + ": " + State.LOST)
-            : faults().heal(fault, node).observations();
+            : customFaults().heal(fault, node).observations();
     faultByNode.remove(node.name());
     return evidence;
   }
 
-  private CustomFaults faults() throws FaultNotInjected {
+  private CustomFaults customFaults() throws FaultNotInjected {
     return cluster
         .customFaults()
         .orElseThrow(() -> new FaultNotInjected("the store defines no faults itself"));

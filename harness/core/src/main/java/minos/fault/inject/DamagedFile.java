@@ -48,12 +48,14 @@ record DamagedFile(
     }
     String name = seed.pick(List.copyOf(corruptible.keySet()));
     int length = Objects.requireNonNull(corruptible.get(name));
-Seed offsetSeed = seed.child("where");
-if (corruption.flipsBit()) {
-return Optional.of(new NodeChange.FlippedBit(name, offsetSeed.below(length), seed.child("bit").below(Byte.SIZE)));
-}
-int removedBytes = 1 + offsetSeed.below((length + 1) / 2);
-return Optional.of(new NodeChange.TruncatedFile(name, length - removedBytes));
+    Seed offsetSeed = seed.child("where");
+    if (corruption.flipsBit()) {
+      return Optional.of(
+          new NodeChange.FlippedBit(
+              name, offsetSeed.below(length), seed.child("bit").below(Byte.SIZE)));
+    }
+    int removedBytes = 1 + offsetSeed.below((length + 1) / 2);
+    return Optional.of(new NodeChange.TruncatedFile(name, length - removedBytes));
   }
 
   /** The number of corruptible bytes, by file name. */
@@ -62,8 +64,8 @@ return Optional.of(new NodeChange.TruncatedFile(name, length - removedBytes));
     Map<String, Integer> corruptible = new LinkedHashMap<>();
     for (String name : files.list(corruption.fileKind())) {
       int lengthWithoutPadding = StoredFiles.written(files.read(name));
-int protectedTailBytes = corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0;
-int bytes = lengthWithoutPadding - protectedTailBytes;
+      int protectedTailBytes = corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0;
+      int bytes = lengthWithoutPadding - protectedTailBytes;
       if (bytes > 0) {
         corruptible.put(name, bytes);
       }
@@ -75,7 +77,8 @@ int bytes = lengthWithoutPadding - protectedTailBytes;
   static DamagedFile damage(Node node, StoredFiles files, NodeChange change)
       throws FaultNotInjected {
     if (change instanceof NodeChange.FlippedBit(String name, long offset, int bit)) {
-      return flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), /* mask= */ 1 << bit);
+      return flip(
+          node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), /* mask= */ 1 << bit);
     }
     if (change instanceof NodeChange.TruncatedFile(String name, long size)) {
       return truncate(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
@@ -92,7 +95,7 @@ int bytes = lengthWithoutPadding - protectedTailBytes;
     require(newSize == size, node, name + " has " + newSize + " bytes, not " + size);
     return new DamagedFile(
         name,
-        false,
+        /* isFlippedBit= */ false,
         size,
         Arrays.copyOfRange(before, size, before.length),
         Arrays.copyOf(before, size),
@@ -107,9 +110,9 @@ int bytes = lengthWithoutPadding - protectedTailBytes;
     require(Arrays.equals(older, files.read(name)), node, name + " is not its older copy");
     return new DamagedFile(
         name,
-        false,
-/* position= */ 0,
-before,
+        /* isFlippedBit= */ false,
+        /* position= */ 0,
+        before,
         older,
         "%s of %d bytes replaced by its older copy of %d, which differs from byte %d on"
             .formatted(name, before.length, older.length, Arrays.mismatch(before, older)));
@@ -128,7 +131,7 @@ before,
     require(readBack == flipped, node, name + " at " + offset + " is still " + hex(readBack));
     return new DamagedFile(
         name,
-        true,
+        /* isFlippedBit= */ true,
         offset,
         new byte[] {original},
         damagedContent,

@@ -28,7 +28,8 @@ final class DataLossLimit {
   }
 
   /**
-   * Reserves and returns the requested nodes that may lose data within the limit. If none may, returns a previously reserved node of the same role instead, if there is one.
+   * Reserves and returns the requested nodes that may lose data within the limit. If none may,
+   * returns a previously reserved node of the same role instead, if there is one.
    */
   List<String> reserveLoss(List<String> requested) {
     List<String> allowed = withinLimit(requested);
@@ -56,9 +57,9 @@ final class DataLossLimit {
     List<String> chosen = new ArrayList<>();
     for (String node : requested) {
       List<String> roleNodes = roles.get().roleOf(node).nodes();
-long reservedInRole = roleNodes.stream().filter(reservedNodes::contains).count();
-int largestMinority = (roleNodes.size() - 1) / 2;
-if (reservedNodes.contains(node) || reservedInRole < largestMinority) {
+      long reservedInRole = roleNodes.stream().filter(reservedNodes::contains).count();
+      int largestMinority = (roleNodes.size() - 1) / 2;
+      if (reservedNodes.contains(node) || reservedInRole < largestMinority) {
         reservedNodes.add(node);
         chosen.add(node);
       }

@@ -106,8 +106,8 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     }
     if (node.state() == State.GONE) {
       // If possible, end the disk fault before the restart, or the node might exit again at once.
-if (node.saboteur().hearsWhileGone()) {
-Report ignored = node.saboteur().desist();
+      if (node.saboteur().hearsWhileGone()) {
+        Report ignored = node.saboteur().desist();
       }
       node.start();
     }

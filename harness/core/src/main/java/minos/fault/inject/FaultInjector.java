@@ -43,8 +43,9 @@ final class FaultInjector {
   private final CustomFaultInjector customFaults;
   private final GracefulStopInjector stops;
   private final CallPointInjector callPoints;
+
   /** See {@link #withLinkLock}. */
-private final Object linkLock = new Object();
+  private final Object linkLock = new Object();
 
   FaultInjector(Cluster cluster) {
     this.cluster = cluster;
@@ -63,12 +64,12 @@ private final Object linkLock = new Object();
         new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster, corruptor), lossLimit);
     callPoints = new CallPointInjector(linkLock, corruptor::hasDamagedData);
     // A cluster crashes either at system calls or at protocol points, never both.
-    boolean supervisesSystemCalls =
+    boolean interceptsSystemCalls =
         cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
     crashes =
         new MultiNodeFaultInjector(
             cluster,
-            supervisesSystemCalls ? callPoints : new CrashPointInjector(cluster),
+            interceptsSystemCalls ? callPoints : new CrashPointInjector(cluster),
             lossLimit);
     wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requester), lossLimit);
     resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), lossLimit);
@@ -108,9 +109,10 @@ private final Object linkLock = new Object();
   private FaultOutcome inject(
       FaultType type, TargetNodes targets, TargetChooser chooser, ActiveFaults active, Seed seed) {
     boolean canStack = type.family().has(FamilyTrait.ADDS_UP);
-Set<String> excludedNodes = canStack ? Set.of() : active.nodes(type.family());
-try {
-TargetNodes.Choice choice = chooser.choose(targets, seed, type.requiredState(), excludedNodes);
+    Set<String> excludedNodes = canStack ? Set.of() : active.nodes(type.family());
+    try {
+      TargetNodes.Choice choice =
+          chooser.choose(targets, seed, type.requiredState(), excludedNodes);
       return choice.nodes().isEmpty()
           ? FaultOutcome.notApplicable(choice.notes())
           : injector(type).inject(type, choice.nodes(), active, seed).withNotes(choice.notes());
@@ -177,13 +179,14 @@ TargetNodes.Choice choice = chooser.choose(targets, seed, type.requiredState(), 
       case PARTITION -> partitions.heal(active);
       case PACKETS -> packets.heal(active);
       case KILL -> {
-Predicate<String> mustNotRestart = hasNewerFault
-.or(stillFaulty::contains)
-.or(wiped::contains)
-.or(active.damagedNodes()::contains)
-.or(active.armedNodes()::contains);
-yield kills.heal(mustNotRestart, active.nodes(Family.PAUSE));
-}
+        Predicate<String> mustNotRestart =
+            hasNewerFault
+                .or(stillFaulty::contains)
+                .or(wiped::contains)
+                .or(active.damagedNodes()::contains)
+                .or(active.armedNodes()::contains);
+        yield kills.heal(mustNotRestart, active.nodes(Family.PAUSE));
+      }
       case PAUSE -> pauses.heal(hasNewerFault.or(stillFaulty::contains), /* paused= */ Set.of());
       case CLOCK -> clocks.heal(stillFaulty, wiped);
       case DISK -> disks.heal(stillFaulty, wiped);
@@ -199,7 +202,10 @@ yield kills.heal(mustNotRestart, active.nodes(Family.PAUSE));
     };
   }
 
-  /** Readmits wiped nodes, and then heals the other faults on them, which had to wait while they were down. */
+  /**
+   * Readmits wiped nodes, and then heals the other faults on them, which had to wait while they
+   * were down.
+   */
   private FaultOutcome readmit(Set<String> stillFaulty, Set<String> wiped) {
     FaultOutcome healed = wipes.heal(stillFaulty, /* wiped= */ Set.of());
     for (MultiNodeFaultInjector each : List.of(clocks, disks, crashes, resources)) {

@@ -51,22 +51,24 @@ final class FaultLog {
     }
   }
 
-  /** Adds a fault that is about to be injected, and returns its index. From now on it may be active. */
+  /**
+   * Adds a fault that is about to be injected, and returns its index. From now on it may be active.
+   */
   int beginInjection(Fault fault, long nanos, Optional<FaultTrigger> trigger) {
     FaultRecord requested =
         new FaultRecord(
             fault,
-/* value= */ null,
-nanos,
-/* injection= */ new FaultRecord.Proof(null, List.of(), trigger),
-/* healing= */ FaultRecord.Proof.NONE,
-/* errors= */ List.of(),
+            /* value= */ null,
+            nanos,
+            /* injection= */ new FaultRecord.Proof(null, List.of(), trigger),
+            /* healing= */ FaultRecord.Proof.NONE,
+            /* errors= */ List.of(),
             FaultRecord.StoreAvailability.NONE,
             FaultExposure.FULL);
     entries.add(new Entry(fault, requested));
     int index = entries.size() - 1;
     if (isProcessFault(fault) || fault.isArmed()) {
-      FaultFootprint.nodes(fault).forEach(node -> lastFaultByNode.put(node, index));
+      FaultFootprint.knownTargetNodes(fault).forEach(node -> lastFaultByNode.put(node, index));
     }
     return index;
   }
@@ -103,7 +105,8 @@ nanos,
   /**
    * Starts healing one fault or a whole family, and retries earlier failed heals.
    *
-   * @param faultNumber the fault's index plus 1, as in {@link minos.fault.schedule.FaultAction.Heal}; empty for all
+   * @param faultNumber the fault's index plus 1, as in {@link
+   *     minos.fault.schedule.FaultAction.Heal}; empty for all
    * @throws IllegalArgumentException if there was no such fault
    */
   Healing beginHealing(Fault.Family family, OptionalLong faultNumber) {
@@ -140,7 +143,7 @@ nanos,
    */
   Predicate<String> newerFaultFilter() {
     int nextIndex = entries.size();
-return node -> lastFaultByNode.getOrDefault(node, -1) >= nextIndex;
+    return node -> lastFaultByNode.getOrDefault(node, -1) >= nextIndex;
   }
 
   /**
@@ -155,7 +158,8 @@ return node -> lastFaultByNode.getOrDefault(node, -1) >= nextIndex;
             Objects.requireNonNullElse(other.record.healedNanos(), Long.MAX_VALUE) >= since)
         // Include planned targets, since a crash at a system call can make another fault's command
         // fail before the crash itself is recorded.
-        .flatMap(other -> Stream.of(other.record.nodes(), FaultFootprint.nodes(other.fault)))
+        .flatMap(
+            other -> Stream.of(other.record.nodes(), FaultFootprint.knownTargetNodes(other.fault)))
         .anyMatch(faultNodes -> !Collections.disjoint(faultNodes, nodes));
   }
 
@@ -186,9 +190,9 @@ return node -> lastFaultByNode.getOrDefault(node, -1) >= nextIndex;
   /** The faults that remain active when these faults are healed. */
   ActiveFaults activeExcept(Healing healing) {
     return activeMatching(entry -> {
-boolean awaitsHealingRetry = entry.healRequested && !entry.isHealing;
-return !awaitsHealingRetry && !healing.indexes().contains(entries.indexOf(entry));
-});
+      boolean awaitsHealingRetry = entry.healRequested && !entry.isHealing;
+      return !awaitsHealingRetry && !healing.indexes().contains(entries.indexOf(entry));
+    });
   }
 
   private ActiveFaults activeMatching(Predicate<Entry> filter) {
@@ -208,14 +212,16 @@ return !awaitsHealingRetry && !healing.indexes().contains(entries.indexOf(entry)
       return Optional.of(resolved);
     }
     Fault original = entry.fault.unresolved();
-    Set<String> plannedNodes = isProcessFault(original) ? FaultFootprint.nodes(entry.fault) : Set.of();
+    Set<String> plannedNodes =
+        isProcessFault(original) ? FaultFootprint.knownTargetNodes(entry.fault) : Set.of();
     FaultValue value = entry.record.value();
     if (value != null && !entry.record.nodes().isEmpty()) {
       return Optional.of(new Fault.Resolved(original, value));
     }
     return plannedNodes.isEmpty()
-? Optional.empty()
-: Optional.of(new Fault.Resolved(original, new FaultValue.Nodes(List.copyOf(plannedNodes))));
+        ? Optional.empty()
+        : Optional.of(
+            new Fault.Resolved(original, new FaultValue.Nodes(List.copyOf(plannedNodes))));
   }
 
   /** Records whether faults were healed. */
@@ -232,9 +238,9 @@ return !awaitsHealingRetry && !healing.indexes().contains(entries.indexOf(entry)
   private static FaultRecord recordAfterHealing(
       Entry entry, FaultOutcome outcome, Nemesis.LoadProgress progress) {
     FaultRecord previous = entry.record;
-boolean wasInjected = previous.injectedNanos() != null;
-long overlappingOps = wasInjected ? progress.startedOps() - entry.opsCompletedBefore : 0;
-long okOps = wasInjected ? progress.okOps() - entry.opsOkBefore : 0;
+    boolean wasInjected = previous.injectedNanos() != null;
+    long overlappingOps = wasInjected ? progress.startedOps() - entry.opsCompletedBefore : 0;
+    long okOps = wasInjected ? progress.okOps() - entry.opsOkBefore : 0;
     return new FaultRecord(
         previous.fault(),
         previous.value(),
@@ -243,8 +249,7 @@ long okOps = wasInjected ? progress.okOps() - entry.opsOkBefore : 0;
         new FaultRecord.Proof(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
         Stream.concat(previous.errors().stream(), outcome.errors().stream()).distinct().toList(),
         new FaultRecord.StoreAvailability(
-            overlappingOps, okOps,
-            previous.availability().leavesMajority()),
+            overlappingOps, okOps, previous.availability().leavesMajority()),
         previous.exposure());
   }
 

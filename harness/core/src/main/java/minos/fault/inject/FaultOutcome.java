@@ -32,7 +32,7 @@ record FaultOutcome(
     boolean disprovesFault) {
 
   FaultOutcome(@Nullable FaultValue value, List<String> evidence, List<String> errors) {
-    this(value, evidence, errors, FaultExposure.FULL, false);
+    this(value, evidence, errors, FaultExposure.FULL, /* disprovesFault= */ false);
   }
 
   /** Changes a part of the cluster, and returns the evidence. */
@@ -62,18 +62,18 @@ record FaultOutcome(
     FaultOutcome combined = succeeded(List.of());
     for (Node node : cluster.nodes()) {
       if (filter.test(node.name())) {
-combined = combined.merge(attempt(/* value= */ null, node, change));
-}
+        combined = combined.merge(attempt(/* value= */ null, node, change));
+      }
     }
     return combined;
   }
 
   FaultOutcome with(FaultValue newValue) {
-return new FaultOutcome(newValue, evidence, errors, exposure, disprovesFault);
+    return new FaultOutcome(newValue, evidence, errors, exposure, disprovesFault);
   }
 
   FaultOutcome with(FaultExposure newExposure) {
-return new FaultOutcome(value, evidence, errors, newExposure, disprovesFault);
+    return new FaultOutcome(value, evidence, errors, newExposure, disprovesFault);
   }
 
   /** A successful outcome without a fault value. */
@@ -93,8 +93,8 @@ return new FaultOutcome(value, evidence, errors, newExposure, disprovesFault);
   static FaultOutcome failed(@Nullable FaultValue value, Exception cause) {
     return new FaultOutcome(
         value,
-/* evidence= */ List.of(),
-List.of(messageOf(cause)),
+        /* evidence= */ List.of(),
+        List.of(messageOf(cause)),
         FaultExposure.FULL,
         FaultDisproven.isCauseOf(cause));
   }

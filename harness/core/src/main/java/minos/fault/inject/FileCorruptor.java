@@ -41,8 +41,10 @@ final class FileCorruptor {
   /** The nodes to heal, including nodes that had no file to corrupt. */
   private final Set<String> nodesToHeal = new HashSet<>();
 
-  /** The nodes that may have loaded damaged data, and so may exit at any time, even after healing. */
-private final Set<String> damagedNodes = new HashSet<>();
+  /**
+   * The nodes that may have loaded damaged data, and so may exit at any time, even after healing.
+   */
+  private final Set<String> damagedNodes = new HashSet<>();
 
   FileCorruptor(Cluster cluster) {
     this.cluster = cluster;
@@ -58,11 +60,12 @@ private final Set<String> damagedNodes = new HashSet<>();
       throw new FaultNotApplicableException(node.name() + " is down for good");
     }
     if (change instanceof NodeChange.Corruption corruption) {
-boolean fileExists = cluster.await(FILE_TIMEOUT, () -> hasFile(node, corruption.kind().fileKind()));
-if (!fileExists) {
-throw noFileError(node, corruption.kind());
-}
-}
+      boolean fileExists =
+          cluster.await(FILE_TIMEOUT, () -> hasFile(node, corruption.kind().fileKind()));
+      if (!fileExists) {
+        throw noFileError(node, corruption.kind());
+      }
+    }
     node.mayEnd(true);
     node.kill();
     if (change instanceof NodeChange.Corruption corruption && corruption.kind().reverts()) {
@@ -150,7 +153,8 @@ throw noFileError(node, corruption.kind());
   }
 
   /**
-   * Returns whether the node exits because of the damaged file. Injection does not wait for this, so that the next fault can hit before the node catches up.
+   * Returns whether the node exits because of the damaged file. Injection does not wait for this,
+   * so that the next fault can hit before the node catches up.
    */
   private boolean awaitRejection(Node node) {
     return reportsReadiness(node)
@@ -176,14 +180,15 @@ throw noFileError(node, corruption.kind());
   Optional<String> heal(Node node) throws FaultNotInjected {
     DamagedFile damagedFile = damageByNode.remove(node.name());
     boolean hasRejectedFile = damagedFile != null && awaitRejection(node);
-boolean isRestored = damagedFile != null && hasRejectedFile && damagedFile.restore(node.files());
-if (reportsReadiness(node)) {
-return Optional.empty();
-}
-boolean neededHealing = nodesToHeal.remove(node.name());
-if (!neededHealing) {
-return Optional.empty();
-}
+    boolean isRestored =
+        damagedFile != null && hasRejectedFile && damagedFile.restore(node.files());
+    if (reportsReadiness(node)) {
+      return Optional.empty();
+    }
+    boolean neededHealing = nodesToHeal.remove(node.name());
+    if (!neededHealing) {
+      return Optional.empty();
+    }
     if (node.state() == Node.State.LOST) {
       return Optional.of("the node is down for good");
     }
@@ -196,13 +201,14 @@ return Optional.empty();
     // A server that has loaded damaged data may legitimately exit at any later time.
     damagedNodes.add(node.name());
     if (!hasRejectedFile) {
-boolean isBitRestored = damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile);
-return Optional.of(
-isBitRestored ? "the node kept running; the bit was restored"
+      boolean isBitRestored = damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile);
+      return Optional.of(
+          isBitRestored
+              ? "the node kept running; the bit was restored"
               : "the node kept running; the file was not restored");
     }
     boolean staysUp = tryStart(node) && !awaitRejection(node);
-if (staysUp) {
+    if (staysUp) {
       return Optional.of("the node has changed the file, and started with it");
     }
     String lastOutput = node.lastWords();

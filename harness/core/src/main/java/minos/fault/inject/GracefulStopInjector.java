@@ -29,7 +29,9 @@ final class GracefulStopInjector implements TargetedFaultInjector {
             .map(Node::name)
             .filter(value.nodes()::contains)
             .toList();
-    FaultOutcome outcome = new FaultOutcome(new FaultValue.Nodes(nodes), /* evidence= */ List.of(), /* errors= */ List.of());
+    FaultOutcome outcome =
+        new FaultOutcome(
+            new FaultValue.Nodes(nodes), /* evidence= */ List.of(), /* errors= */ List.of());
     for (String node : nodes) {
       if (stopFailure.isEmpty()) {
         outcome =

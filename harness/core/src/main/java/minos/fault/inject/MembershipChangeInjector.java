@@ -43,8 +43,9 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
           .orElseGet(() -> FaultOutcome.notApplicable("all spare nodes have joined"));
     }
     Map<String, NodeChange> changes = new TreeMap<>();
-    List<String> targets = change == SimpleChange.TRANSFER ? nodes : lossLimit.reserveRemoval(nodes);
-targets.forEach(node -> changes.put(node, change));
+    List<String> targets =
+        change == SimpleChange.TRANSFER ? nodes : lossLimit.reserveRemoval(nodes);
+    targets.forEach(node -> changes.put(node, change));
     return requestChanges(changes);
   }
 
@@ -57,7 +58,7 @@ targets.forEach(node -> changes.put(node, change));
     needsHealing = true;
     try {
       List<String> evidence = new ArrayList<>(requester.members().ask(changeRequests(changes)));
-      List<String> demoted = demoted(changes);
+      List<String> demoted = demotedNodes(changes);
       if (!demoted.isEmpty()) {
         evidence.addAll(requester.members().ask(List.of(new Wish.Learn(demoted))));
       }
@@ -83,14 +84,14 @@ targets.forEach(node -> changes.put(node, change));
    */
   private static List<Wish> changeRequests(Map<String, NodeChange> changes) {
     List<Wish> changeRequests = new ArrayList<>();
-    if (!demoted(changes).isEmpty()) {
-      changeRequests.add(new Wish.Remove(demoted(changes)));
+    if (!demotedNodes(changes).isEmpty()) {
+      changeRequests.add(new Wish.Remove(demotedNodes(changes)));
     }
     changes.forEach((node, change) -> requestsForNode(node, change).forEach(changeRequests::add));
     return changeRequests;
   }
 
-  private static List<String> demoted(Map<String, NodeChange> changes) {
+  private static List<String> demotedNodes(Map<String, NodeChange> changes) {
     return changes.keySet().stream()
         .filter(node -> SimpleChange.DEMOTE.equals(changes.get(node)))
         .toList();
@@ -130,8 +131,8 @@ targets.forEach(node -> changes.put(node, change));
     }
     // Wait until the voters are exactly the expected nodes. The first of them is a voter by now,
     // so the request is only a placeholder.
-requester.requestUntil(
-new Wish.Add(expected.getFirst()), voters -> List.copyOf(voters).equals(expected));
+    requester.requestUntil(
+        new Wish.Add(expected.getFirst()), voters -> List.copyOf(voters).equals(expected));
     needsHealing = !stillRemoved.isEmpty();
     if (stillRemoved.isEmpty()) {
       lossLimit.markAllRejoined();

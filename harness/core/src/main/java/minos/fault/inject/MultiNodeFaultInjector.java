@@ -40,7 +40,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
     Map<String, NodeChange> changes = new LinkedHashMap<>();
     List<String> targets = type.losesData() ? lossLimit.reserveLoss(nodes) : nodes;
-for (String node : targets) {
+    for (String node : targets) {
       changes.put(node, type.drawChange(seed.child("how").child(node)));
     }
     return inject(changes);
@@ -67,8 +67,8 @@ for (String node : targets) {
           applied.put(node.name(), injected.change());
           evidence.addAll(injected.evidence());
           if (injected.exposure().ineffectiveReason().isPresent()) {
-exposure = injected.exposure();
-}
+            exposure = injected.exposure();
+          }
         } catch (FaultNotApplicableException e) {
           skipNotes.add("not applicable: " + e.getMessage());
         } catch (FaultNotInjected | IllegalArgumentException e) {
@@ -77,11 +77,11 @@ exposure = injected.exposure();
       }
     }
     boolean skippedAllNodes = applied.isEmpty() && errors.isEmpty() && !skipNotes.isEmpty();
-if (skippedAllNodes) {
-return FaultOutcome.notApplicable(skipNotes);
-}
-FaultValue value = new FaultValue.Changes(applied.isEmpty() ? changes : applied);
-return new FaultOutcome(value, evidence, errors).with(exposure).withNotes(skipNotes);
+    if (skippedAllNodes) {
+      return FaultOutcome.notApplicable(skipNotes);
+    }
+    FaultValue value = new FaultValue.Changes(applied.isEmpty() ? changes : applied);
+    return new FaultOutcome(value, evidence, errors).with(exposure).withNotes(skipNotes);
   }
 
   /**

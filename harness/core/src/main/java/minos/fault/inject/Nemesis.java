@@ -30,7 +30,8 @@ import minos.time.Time;
  */
 public final class Nemesis {
   /**
-   * The outcome of a data-loss fault before any request has succeeded. It is skipped, since a bootstrapping store may need every node to confirm that its data is intact.
+   * The outcome of a data-loss fault before any request has succeeded. It is skipped, since a
+   * bootstrapping store may need every node to confirm that its data is intact.
    */
   private static final FaultOutcome TOO_EARLY =
       FaultOutcome.notApplicable("no client request has succeeded yet");
@@ -88,8 +89,8 @@ public final class Nemesis {
     switch (action) {
       case FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger) ->
           startInjection(fault, trigger, done);
-      case FaultAction.Heal(Family family, OptionalLong number) ->
-          startHealing(family, number, done);
+      case FaultAction.Heal(Family family, OptionalLong faultNumber) ->
+          startHealing(family, faultNumber, done);
     }
   }
 
@@ -102,8 +103,8 @@ public final class Nemesis {
   public FaultFootprint footprint(FaultAction action) {
     return switch (action) {
       case FaultAction.Inject inject -> FaultFootprint.ofInjection(inject.fault());
-      case FaultAction.Heal(Family family, OptionalLong number) ->
-          FaultFootprint.ofHealing(family, log.faultsToHeal(family, number));
+      case FaultAction.Heal(Family family, OptionalLong faultNumber) ->
+          FaultFootprint.ofHealing(family, log.faultsToHeal(family, faultNumber));
     };
   }
 
@@ -113,7 +114,9 @@ public final class Nemesis {
     log.abandonHealings();
   }
 
-  /** Cancels the wait of an armed fault, which waits for its system call while other faults proceed. */
+  /**
+   * Cancels the wait of an armed fault, which waits for its system call while other faults proceed.
+   */
   public void disarm() {
     injector.setDisarmed(true);
   }
@@ -137,10 +140,13 @@ public final class Nemesis {
     abandonActions();
     for (Family family : Family.values()) {
       if (log.hasUnhealed(family)) {
-        FaultLog.Healing healing = log.beginHealing(family, /* faultNumber= */ OptionalLong.empty());
+        FaultLog.Healing healing =
+            log.beginHealing(family, /* faultNumber= */ OptionalLong.empty());
         FaultOutcome outcome =
-            outcome(
-                Attempt.at(() -> injector.heal(family, log.activeExcept(healing), /* hasNewerFault= */ node -> false)));
+            outcomeOf(
+                Attempt.at(() ->
+                    injector.heal(
+                        family, log.activeExcept(healing), /* hasNewerFault= */ node -> false)));
         recordHealing(family, healing, outcome);
         errors.addAll(outcome.errors());
       }
@@ -198,37 +204,41 @@ public final class Nemesis {
     time.offload(
         () -> tooEarly ? TOO_EARLY : rejectIfEmpty(inject(fault, active, faultSeed)),
         attempt -> {
-          FaultOutcome outcome = excuseIfOverlapped(fault, index, outcome(attempt));
+          FaultOutcome outcome = excuseIfOverlapped(fault, index, outcomeOf(attempt));
           log.recordInjection(index, outcome, progress, cluster.roles());
           done.accept(outcome.asCompletion());
         });
   }
 
   /**
-   * Counts a failed custom fault as ineffective instead of as an error, if another fault hit its nodes: its command may legitimately fail on a server that is down or catching up.
+   * Counts a failed custom fault as ineffective instead of as an error, if another fault hit its
+   * nodes: its command may legitimately fail on a server that is down or catching up.
    */
   private FaultOutcome excuseIfOverlapped(Fault fault, int index, FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
     boolean isFailedCustomFault = fault.family() == Family.CUSTOM && !outcome.isSuccess();
-boolean isExcused = isFailedCustomFault
-&& faultValue != null
-&& log.hadOtherFault(index, faultValue.nodes(), cluster.takeover().toNanos());
-if (!isExcused) {
-return outcome;
-}
+    boolean isExcused =
+        isFailedCustomFault
+            && faultValue != null
+            && log.hadOtherFault(index, faultValue.nodes(), cluster.takeover().toNanos());
+    if (!isExcused) {
+      return outcome;
+    }
     String why = "it failed during or just after another fault: " + outcome.errors().getFirst();
     return new FaultOutcome(faultValue, /* evidence= */ outcome.errors(), /* errors= */ List.of())
         .with(FaultExposure.ineffective(why));
   }
 
   /**
-   * Marks a fault that hit no node as not applicable, even if it has evidence: that may come from links that other partitions cut.
+   * Marks a fault that hit no node as not applicable, even if it has evidence: that may come from
+   * links that other partitions cut.
    */
   private static FaultOutcome rejectIfEmpty(FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
     boolean hitNoNode = outcome.isSuccess() && faultValue != null && faultValue.nodes().isEmpty();
-boolean isAlreadyMarked = FaultValue.Nodes.EMPTY.equals(faultValue);
-return hitNoNode && !isAlreadyMarked ? FaultOutcome.notApplicable("it would hit no node and no link")
+    boolean isAlreadyMarked = FaultValue.Nodes.EMPTY.equals(faultValue);
+    return hitNoNode && !isAlreadyMarked
+        ? FaultOutcome.notApplicable("it would hit no node and no link")
         : outcome;
   }
 
@@ -255,14 +265,14 @@ return hitNoNode && !isAlreadyMarked ? FaultOutcome.notApplicable("it would hit 
         : outcome;
   }
 
-  private void startHealing(Family family, OptionalLong number, Consumer<Completion> done) {
-    FaultLog.Healing healing = log.beginHealing(family, number);
+  private void startHealing(Family family, OptionalLong faultNumber, Consumer<Completion> done) {
+    FaultLog.Healing healing = log.beginHealing(family, faultNumber);
     ActiveFaults active = log.activeExcept(healing);
     Predicate<String> hasNewerFault = log.newerFaultFilter();
     time.offload(
         () -> injector.heal(family, active, hasNewerFault),
         attempt -> {
-          FaultOutcome outcome = outcome(attempt);
+          FaultOutcome outcome = outcomeOf(attempt);
           recordHealing(family, healing, outcome);
           done.accept(outcome.asCompletion());
         });
@@ -275,7 +285,7 @@ return hitNoNode && !isAlreadyMarked ? FaultOutcome.notApplicable("it would hit 
     }
   }
 
-  private static FaultOutcome outcome(Attempt<FaultOutcome> attempt) {
+  private static FaultOutcome outcomeOf(Attempt<FaultOutcome> attempt) {
     return switch (attempt) {
       case Attempt.Succeeded<FaultOutcome>(FaultOutcome outcome) -> outcome;
       case Attempt.Failed<FaultOutcome>(Exception cause) -> FaultOutcome.failed(cause);

@@ -51,7 +51,7 @@ final class NodeReadinessWait {
   private static boolean isResponding(Node node) {
     try {
       // Any report will do: the comparison always holds, and report() throws if none arrives.
-return !isGone(node) && node.saboteur().report().failed() >= 0;
+      return !isGone(node) && node.saboteur().report().failed() >= 0;
     } catch (FaultNotInjected e) {
       return false;
     }

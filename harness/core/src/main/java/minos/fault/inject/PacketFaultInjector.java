@@ -34,7 +34,7 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
   FaultOutcome heal(ActiveFaults active) {
     Optional<Disturbance> remaining = active.mergedDisturbance();
     return FaultOutcome.attempt(
-/* value= */ null,
+        /* value= */ null,
         cluster.network(),
         network ->
             (remaining.isPresent() ? network.disturb(remaining.get()) : network.calm())

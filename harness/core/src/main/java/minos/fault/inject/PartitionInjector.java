@@ -40,7 +40,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
   FaultOutcome heal(ActiveFaults active) {
     Optional<Grudge> remaining = active.mergedGrudge();
     return FaultOutcome.attempt(
-/* value= */ null,
+        /* value= */ null,
         cluster.network(),
         network ->
             (remaining.isPresent() ? network.drop(remaining.get()) : network.heal())

@@ -32,21 +32,21 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
       throws FaultNotInjected {
     if (faultState == State.LOST) {
-      List<String> peers = cluster.roles().roleOf(nodes.getFirst()).nodes();
-      int survivors = countAlive(peers) - nodes.size();
-      if (2 * survivors <= peers.size()) {
+      List<String> roleNodes = cluster.roles().roleOf(nodes.getFirst()).nodes();
+      int survivors = countAlive(roleNodes) - nodes.size();
+      if (2 * survivors <= roleNodes.size()) {
         return FaultOutcome.notApplicable("only " + survivors + " nodes would stay up");
       }
     }
     return injectResolved(type, new FaultValue.Nodes(nodes), active);
   }
 
-  private int countAlive(List<String> peers) throws FaultNotInjected {
+  private int countAlive(List<String> roleNodes) throws FaultNotInjected {
     int living = 0;
     for (Node node : cluster.nodes()) {
-      if (!node.state().isGone() && peers.contains(node.name())) {
-living++;
-}
+      if (!node.state().isGone() && roleNodes.contains(node.name())) {
+        living++;
+      }
     }
     return living;
   }
@@ -113,7 +113,7 @@ living++;
   private FaultOutcome withLostBytes(FaultOutcome outcome, List<String> names) {
     List<String> evidence = new ArrayList<>();
     List<String> untrackedNotes = new ArrayList<>();
-    boolean hasHitData = false;
+    boolean couldLoseData = false;
     for (Node node : cluster.nodes()) {
       try {
         Optional<DiskUse> diskUse = names.contains(node.name()) ? node.diskUse() : Optional.empty();
@@ -121,7 +121,7 @@ living++;
         diskUse
             .filter(it -> it.blindness().isPresent())
             .ifPresent(it -> untrackedNotes.add(it.describe(node.name())));
-        hasHitData |= diskUse.filter(DiskUse::isExposed).isPresent();
+        couldLoseData |= diskUse.filter(DiskUse::isExposed).isPresent();
       } catch (FaultNotInjected e) {
         return outcome.merge(FaultOutcome.failed(e));
       }
@@ -130,7 +130,7 @@ living++;
     if (!untrackedNotes.isEmpty()) {
       return withLosses.with(FaultExposure.ineffective(untrackedNotes.getFirst()));
     }
-    return hasHitData || evidence.isEmpty()
+    return couldLoseData || evidence.isEmpty()
         ? withLosses
         : withLosses.with(FaultExposure.ineffective(evidence.getFirst()));
   }
@@ -148,8 +148,9 @@ living++;
         node -> {
           State state = node.state();
           boolean hasBegunRestart = restarts.containsKey(node.name());
-boolean needsHealing = hasBegunRestart || (!stillFaulty.test(node.name()) && state == faultState);
-if (!needsHealing) {
+          boolean needsHealing =
+              hasBegunRestart || (!stillFaulty.test(node.name()) && state == faultState);
+          if (!needsHealing) {
             return List.of(node.name() + ": " + state);
           }
           if (faultState == State.GONE) {
@@ -160,11 +161,11 @@ if (!needsHealing) {
           NodeAction action =
               it -> {
                 Node.Restart begun = restarts.get(it.name());
-if (begun != null) {
-begun.await();
-} else {
-undo.applyTo(it);
-}
+                if (begun != null) {
+                  begun.await();
+                } else {
+                  undo.applyTo(it);
+                }
                 if (staysPaused) {
                   it.pause();
                 }
@@ -196,7 +197,10 @@ undo.applyTo(it);
     }
   }
 
-  /** Begins a restart. If that fails, the error is thrown only by {@link Node.Restart#await}, so that it does not keep other nodes from starting. */
+  /**
+   * Begins a restart. If that fails, the error is thrown only by {@link Node.Restart#await}, so
+   * that it does not keep other nodes from starting.
+   */
   private static Node.Restart beginRestart(Node node) {
     try {
       return node.beginStart();

@@ -13,8 +13,9 @@ import minos.fault.NodeChange;
 
 /** Limits the CPU or memory of a node. */
 final class ResourceLimitInjector implements SingleNodeFaultInjector {
-private static final double NO_CPU_LIMIT = 1;
-private static final long NO_MEMORY_LIMIT = -1;
+  private static final double NO_CPU_LIMIT = 1;
+  private static final long NO_MEMORY_LIMIT = -1;
+
   @Override
   public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
     Evidence evidence;
@@ -44,7 +45,8 @@ private static final long NO_MEMORY_LIMIT = -1;
   private static List<String> removeLimits(Node node) throws FaultNotInjected {
     Resources resources = node.resources();
     List<String> observations =
-        new ArrayList<>(SingleNodeFaultInjector.prefixWithNode(node, resources.limitCpu(NO_CPU_LIMIT)));
+        new ArrayList<>(
+            SingleNodeFaultInjector.prefixWithNode(node, resources.limitCpu(NO_CPU_LIMIT)));
     if (resources.limitsMemory()) {
       observations.addAll(resources.limitMemory(NO_MEMORY_LIMIT).observations());
     }

@@ -37,10 +37,11 @@ final class UpgradeInjector implements TargetedFaultInjector {
     Map<String, NodeChange> upgrades = new TreeMap<>();
     for (String node : nodes) {
       String previousVersion = versions.of(node);
-      int next = versions.names().indexOf(previousVersion) + 1;
+      int nextIndex = versions.names().indexOf(previousVersion) + 1;
       // Nodes that already run the last version are omitted.
-      if (next < versions.names().size()) {
-        upgrades.put(node, new NodeChange.Upgrade(previousVersion, versions.names().get(next)));
+      if (nextIndex < versions.names().size()) {
+        upgrades.put(
+            node, new NodeChange.Upgrade(previousVersion, versions.names().get(nextIndex)));
       }
     }
     return upgrades.isEmpty()

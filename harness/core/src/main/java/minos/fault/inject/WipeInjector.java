@@ -21,15 +21,16 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       throw new FaultNotApplicableException(node.name() + " is down for good");
     }
     node.kill();
-    int files = node.files().wipe();
-    if (files == 0) {
+    int wipedFileCount = node.files().wipe();
+    if (wipedFileCount == 0) {
       throw new FaultNotApplicableException(node.name() + " has no files to wipe");
     }
     if (change == NodeChange.SimpleChange.WIPE_AND_RESTART) {
       node.start();
     }
     return new Injected(
-        change, List.of("%s: %s, %d files wiped".formatted(node.name(), node.state(), files)));
+        change,
+        List.of("%s: %s, %d files wiped".formatted(node.name(), node.state(), wipedFileCount)));
   }
 
   @Override
@@ -38,9 +39,10 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       return List.of(node.name() + ": " + node.state());
     }
     Optional<Members> members = requester.cluster().members();
-    boolean staysMember = members.isEmpty()
-|| (members.get().acceptsEmptyMember() && node.state() == Node.State.RUNNING);
-if (staysMember) {
+    boolean staysMember =
+        members.isEmpty()
+            || (members.get().acceptsEmptyMember() && node.state() == Node.State.RUNNING);
+    if (staysMember) {
       node.start();
       return List.of(node.name() + ": " + node.state());
     }

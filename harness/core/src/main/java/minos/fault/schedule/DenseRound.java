@@ -29,7 +29,7 @@ final class DenseRound {
 
   private static final int RARE_PERCENT = 12;
 
-  private static final int RESTART_REMAINING_PERCENT = 65;
+  private static final int RESTART_CONNECTED_PERCENT = 65;
   private static final int OTHER_ROLE_PERCENT = 35;
 
   /** The nodes that a move isolates. */
@@ -44,7 +44,7 @@ final class DenseRound {
   }
 
   /** A target's weight is how often it is listed. */
-  private static final List<MoveTarget> OTHER_TARGETS =
+  private static final List<MoveTarget> WEIGHTED_OTHER_TARGETS =
       List.of(
           MoveTarget.DEAF_LEADER,
           MoveTarget.DEAF_LEADER,
@@ -96,7 +96,7 @@ final class DenseRound {
     moveHeals.add(steps.inject(type, DenseTargets::leader));
     steps.awaitElection();
     long minFaultAgeNanos = view.failoverNanos() * 11 / 10;
-    steps.add(new RoundStep.Pause(/* electionTimes= */ 0.25, minFaultAgeNanos));
+    steps.add(new RoundStep.WaitElectionTimes(/* electionTimes= */ 0.25, minFaultAgeNanos));
     return finish();
   }
 
@@ -122,7 +122,8 @@ final class DenseRound {
 
   List<RoundStep> randomWalk() {
     BACKGROUND_FAMILIES.forEach(family ->
-        addBackground(family, family == Family.PACKETS ? style.packetPercent() : RARE_PERCENT));
+        maybeAddBackgroundFault(
+            family, family == Family.PACKETS ? style.packetPercent() : RARE_PERCENT));
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     int moves = MOVES_MIN + steps.nextSeed().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
@@ -145,10 +146,10 @@ final class DenseRound {
     }
     return steps.percentChance(style.leaderPercent())
         ? MoveTarget.LEADER
-        : steps.nextSeed().pick(OTHER_TARGETS);
+        : steps.nextSeed().pick(WEIGHTED_OTHER_TARGETS);
   }
 
-  private void addBackground(Family family, int percent) {
+  private void maybeAddBackgroundFault(Family family, int percent) {
     Predicate<FaultType> filter =
         hasDenseRole(DenseUse.BACKGROUND).and(type -> type.family() == family);
     boolean isRequired = faults.hasUntested(filter) || !canIsolate();
@@ -167,7 +168,7 @@ final class DenseRound {
         new RoundStep.Inject(
             (latestView, electionNanos) ->
                 targets.withView(latestView, faultSeed).delayPackets(type, electionNanos),
-            true));
+            /* awaited= */ true));
   }
 
   /**
@@ -189,14 +190,14 @@ final class DenseRound {
               DenseTargets::onConnectedNodes));
     } else if (target == MoveTarget.NOBODY || steps.percentChance(style.restartPercent())) {
       restart(
-          steps.percentChance(RESTART_REMAINING_PERCENT)
+          steps.percentChance(RESTART_CONNECTED_PERCENT)
               ? DenseTargets::onConnectedNodes
               : DenseTargets::onAnyTarget);
     }
     steps.addAll(earlierHeals);
     if (damagesFile) {
       steps.awaitElection();
-      steps.addLoadTime(1);
+      steps.runLoadUpToElectionTimes(1);
     } else {
       awaitNextMove(losesLeader);
     }
@@ -236,10 +237,10 @@ final class DenseRound {
   /** Isolates the target, and returns whether the remaining nodes must elect a leader. */
   private boolean isolate(MoveTarget target) {
     Optional<FaultType> type = target == MoveTarget.NOBODY ? Optional.empty() : drawIsolationType();
-    type.ifPresent(it ->
+    type.ifPresent(isolationType ->
         moveHeals.add(
             steps.inject(
-                it,
+                isolationType,
                 switch (target) {
                   case LEADER -> DenseTargets::leader;
                   case DEAF_LEADER -> DenseTargets::cutLeaderInbound;
@@ -249,7 +250,7 @@ final class DenseRound {
                 })));
     if (target == MoveTarget.OTHER_ROLE) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
-      steps.pause(2); // no event shows when that role notices the fault
+      steps.waitUpToElectionTimes(2); // no event shows when that role notices the fault
     }
     return type.isPresent() && (target == MoveTarget.LEADER || target == MoveTarget.DEAF_LEADER);
   }
@@ -274,13 +275,13 @@ final class DenseRound {
     if (losesLeader
         && view.events().containsKey(Kind.VOTE)
         && steps.percentChance(style.restartPercent() / 2)) {
-      restartAfter(Kind.VOTE);
+      restartNodeAfter(Kind.VOTE);
     }
     if (losesLeader) {
       steps.awaitElection();
     }
     if (view.events().containsKey(Kind.LOG_LINE) && steps.percentChance(style.restartPercent())) {
-      restartAfter(Kind.LOG_LINE);
+      restartNodeAfter(Kind.LOG_LINE);
     }
     // Without this wait, the next move directly follows the election or heal.
     boolean awaitsWrite =
@@ -289,13 +290,13 @@ final class DenseRound {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
     if (steps.percentChance(style.quietPercent())) {
-      steps.addLoadTime(losesLeader ? 1 : 3);
+      steps.runLoadUpToElectionTimes(losesLeader ? 1 : 3);
     }
   }
 
-  private void restartAfter(Kind event) {
+  private void restartNodeAfter(Kind event) {
     steps.await(event, Purpose.TRIGGER);
-    restart((chooser, type) -> chooser.onEventNode(event, type));
+    restart((chooser, type) -> chooser.onNodeOfLatestEvent(event, type));
   }
 
   private List<RoundStep> finish() {
@@ -305,7 +306,7 @@ final class DenseRound {
   }
 
   static Predicate<FaultType> hasDenseRole(DenseUse use) {
-    return type -> type.denseRole() == use;
+    return type -> type.denseUse() == use;
   }
 
   private static boolean isPause(FaultType type) {

@@ -45,7 +45,9 @@ record DenseRounds(
   /** A fault kind still untested after this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
 
-  /** How many times a run tries its first durability test: a blackout, or power loss on all nodes. */
+  /**
+   * How many times a run tries its first durability test: a blackout, or power loss on all nodes.
+   */
   private static final int BLACKOUTS_MAX = 2;
 
   /** After this time, untested faults that are required for a pass take priority. */
@@ -121,7 +123,7 @@ record DenseRounds(
         /* lag= */ Optional.empty());
   }
 
-  private static List<FaultType> types(List<NamedFaults> kinds) {
+  private static List<FaultType> typesOf(List<NamedFaults> kinds) {
     return kinds.stream()
         .flatMap(kind -> kind.faults().stream())
         .map(Fault::type)
@@ -141,12 +143,12 @@ record DenseRounds(
 
   /** The selected fault types that are still untested. */
   private List<FaultType> untestedTypes(StoreView view) {
-    return types(view.coverage().untestedKinds().stream().filter(this::hasTriesLeft).toList());
+    return typesOf(view.coverage().untestedKinds().stream().filter(this::hasTriesLeft).toList());
   }
 
   private boolean hasTriesLeft(NamedFaults kind) {
     int tries =
-        types(List.of(kind)).stream().mapToInt(type -> triesByType.getOrDefault(type, 0)).sum();
+        typesOf(List.of(kind)).stream().mapToInt(type -> triesByType.getOrDefault(type, 0)).sum();
     return tries < TRIES_MAX;
   }
 
@@ -188,11 +190,11 @@ record DenseRounds(
 
   private DrawnRound drawRound(StoreView view, long nanos) {
     List<FaultType> overdue =
-        nanos < OVERDUE_NANOS ? List.of() : requiredTypes(untestedTypes(view));
+        nanos < OVERDUE_NANOS ? List.of() : typesOfUntestedRequiredFamilies(untestedTypes(view));
     List<FaultType> untested = overdue.isEmpty() ? untestedTypes(view) : overdue;
     List<FaultType> types = typesToDraw(view);
     DenseFaults faults = new DenseFaults(types, untested, seed.child("types"));
-    if (view.isSlow() && !oneIn(SILENT_FAULT_ONE_IN, "silent")) {
+    if (view.isSlow() && !chanceOneIn(SILENT_FAULT_ONE_IN, "silent")) {
       faults.avoidSilentOutages();
     }
     DenseTargets targets = new DenseTargets(roles, selectedFaults, view, seed);
@@ -234,9 +236,8 @@ record DenseRounds(
     boolean isOverdue = !Collections.disjoint(solo, overdue);
     boolean isUntested = !Collections.disjoint(solo, untested);
     boolean isOnlyChoice =
-        types.stream()
-            .allMatch(type -> solo.contains(type) || type.denseRole() == DenseUse.AT_CALL);
-    return isOverdue || isOnlyChoice || oneIn(isUntested ? 2 : SOLO_ROUND_ONE_IN, "alone");
+        types.stream().allMatch(type -> solo.contains(type) || type.denseUse() == DenseUse.AT_CALL);
+    return isOverdue || isOnlyChoice || chanceOneIn(isUntested ? 2 : SOLO_ROUND_ONE_IN, "alone");
   }
 
   private List<FaultType> typesToDraw(StoreView view) {
@@ -251,21 +252,22 @@ record DenseRounds(
   private boolean isLongRoundDue(StoreView view, long nanos) {
     if (counts.longRounds() == 0) {
       // A slow store has few rounds per run, so later runs of a suite may skip the long round.
-      return !view.isSlow() || !untestedTypes(view).isEmpty() || oneIn(4, "long");
+      return !view.isSlow() || !untestedTypes(view).isEmpty() || chanceOneIn(4, "long");
     }
     long nanosInLongRounds = counts.longRounds() * view.failoverNanos();
     return untestedTypes(view).isEmpty() && nanosInLongRounds * LONG_ROUND_ONE_IN <= nanos;
   }
 
   /** The types of required families in which nothing is tested yet. */
-  private List<FaultType> requiredTypes(List<FaultType> untested) {
-    List<Fault.Family> tested =
+  private List<FaultType> typesOfUntestedRequiredFamilies(List<FaultType> untested) {
+    List<Fault.Family> testedFamilies =
         selectedFaults.stream()
             .filter(it -> !untested.contains(it.type()))
             .map(Fault::family)
             .toList();
     return untested.stream()
-        .filter(type -> type.family().has(FamilyTrait.REQUIRED) && !tested.contains(type.family()))
+        .filter(type ->
+            type.family().has(FamilyTrait.REQUIRED) && !testedFamilies.contains(type.family()))
         .toList();
   }
 
@@ -275,7 +277,7 @@ record DenseRounds(
   private boolean isSuccessionDue(StoreView view) {
     int quotaPercent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
     boolean isBelowQuota = 100 * counts.successionFaults() < quotaPercent * counts.faults();
-    return isBelowQuota && !oneIn(4, "succession");
+    return isBelowQuota && !chanceOneIn(4, "succession");
   }
 
   private DrawnRound drawSuccession(
@@ -295,7 +297,7 @@ record DenseRounds(
       DenseFaults faults, DenseTargets targets, RoundBuilder steps, long nanos) {
     StoreView view = targets.view();
     boolean hasBallast = view.hasBallast();
-    MaintenanceRound round = new MaintenanceRound(faults, targets, steps);
+    MaintenanceRound maintenance = new MaintenanceRound(faults, targets, steps);
     SuccessionRound succession = new SuccessionRound(faults, targets, steps);
     OutageRound outage = new OutageRound(faults, targets, steps);
     if (outage.isPossible() && isOutageDue(view)) {
@@ -305,15 +307,16 @@ record DenseRounds(
     if (succession.isPossible() && isSuccessionDue(view)) {
       return Optional.of(drawSuccession(succession, steps, view, nanos));
     }
-    if (hasBallast && round.canInterrupt() && oneIn(2, "action")) {
+    if (hasBallast && maintenance.canInterrupt() && chanceOneIn(2, "action")) {
       return Optional.of(
-          new DrawnRound(round.drawInterruptedFault(), afterRound(steps, RoundKind.OTHER, lag)));
+          new DrawnRound(
+              maintenance.drawInterruptedCustomFault(), afterRound(steps, RoundKind.OTHER, lag)));
     }
-    if (round.hasCallFaults() && isCallRoundDue(view)) {
+    if (maintenance.hasSyscallFaults() && isSyscallRoundDue(view)) {
       List<RoundStep> drawn =
-          outage.isPossible() && oneIn(3, "outage for calls")
+          outage.isPossible() && chanceOneIn(3, "outage for calls")
               ? outage.draw()
-              : round.drawCallFaults(succession);
+              : maintenance.drawSyscallFaults(succession);
       return Optional.of(new DrawnRound(drawn, afterRound(steps, RoundKind.OTHER, lag)));
     }
     return Optional.empty();
@@ -324,26 +327,30 @@ record DenseRounds(
    * are short. They count toward the quota of succession rounds.
    */
   private boolean isOutageDue(StoreView view) {
-    return view.isSlow() && requiredTypes(untestedTypes(view)).isEmpty() && oneIn(2, "outage");
+    return view.isSlow()
+        && typesOfUntestedRequiredFamilies(untestedTypes(view)).isEmpty()
+        && chanceOneIn(2, "outage");
   }
 
   /** Whether the next round injects faults at system calls. */
-  private boolean isCallRoundDue(StoreView view) {
-    if (selectedFaults.stream().allMatch(fault -> fault.type().denseRole() == DenseUse.AT_CALL)) {
+  private boolean isSyscallRoundDue(StoreView view) {
+    if (selectedFaults.stream().allMatch(fault -> fault.type().denseUse() == DenseUse.AT_CALL)) {
       return true;
     }
     List<FaultType> untested = untestedTypes(view);
     boolean othersTested = untested.stream().allMatch(DenseRound.hasDenseRole(DenseUse.AT_CALL));
     if (roles.nodeCount() == 1) {
       // Most bugs of a single server are in its file handling.
-      return othersTested ? !oneIn(4, "calls") : oneIn(4, "calls");
+      return othersTested ? !chanceOneIn(4, "calls") : chanceOneIn(4, "calls");
     }
     boolean onlyCallsUntested = othersTested && !untested.isEmpty();
-    return onlyCallsUntested || oneIn(view.hasBallast() ? 2 : 8, "calls");
+    return onlyCallsUntested || chanceOneIn(view.hasBallast() ? 2 : 8, "calls");
   }
 
-  /** True with a probability of 1/n. Each label gives an independent draw from this round's seed. */
-  private boolean oneIn(int n, String label) {
+  /**
+   * True with a probability of 1/n. Each label gives an independent draw from this round's seed.
+   */
+  private boolean chanceOneIn(int n, String label) {
     return seed.child(label).below(n) == 0;
   }
 
@@ -351,15 +358,15 @@ record DenseRounds(
     return new DenseRounds(selectedFaults, roles, seed, triesByType, counts.plusBlackout(), lag);
   }
 
-  private DenseRounds afterRound(RoundBuilder round, RoundKind kind, Optional<FollowerLag> newLag) {
+  private DenseRounds afterRound(RoundBuilder steps, RoundKind kind, Optional<FollowerLag> newLag) {
     Map<FaultType, Integer> tried = new HashMap<>(triesByType);
-    round.injectedTypes().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
+    steps.injectedTypes().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
     return new DenseRounds(
         selectedFaults,
         roles,
         seed.next(),
         tried,
-        counts.plus(kind, round.injectedTypes().size()),
+        counts.plus(kind, steps.injectedTypes().size()),
         newLag);
   }
 }

@@ -37,7 +37,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
     return new DenseTargets(roles, selectedFaults, newView, newSeed);
   }
 
-  private List<String> nodes() {
+  private List<String> mainRoleNodes() {
     return roles.mainRole().nodes();
   }
 
@@ -49,22 +49,22 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   String leader() {
     return view.leader()
         .or(() -> view.nodeOf(StoreEvent.Kind.WRITE))
-        .filter(nodes()::contains)
-        .orElseGet(() -> seed.pick(nodes()));
+        .filter(mainRoleNodes()::contains)
+        .orElseGet(() -> seed.pick(mainRoleNodes()));
   }
 
   /** The non-leaders in random order, with isolated nodes last. */
   List<String> followers() {
     Set<String> isolated = view.isolatedNodes();
     String leader = leader();
-    return seed.shuffle(nodes()).stream()
+    return seed.shuffle(mainRoleNodes()).stream()
         .filter(node -> !node.equals(leader))
         .sorted(Comparator.comparing(isolated::contains))
         .toList();
   }
 
   int minoritySize() {
-    return Math.max(1, (nodes().size() - 1) / 2);
+    return Math.max(1, (mainRoleNodes().size() - 1) / 2);
   }
 
   /** Isolates the leader; a partition may put some up-to-date followers on its side. */
@@ -120,14 +120,14 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
     if (!type.isNodePartition()) {
       return leader(type);
     }
-    List<String> others =
+    List<String> otherRoleNodes =
         roles.nodes(role -> role.isFaultTarget() && !role.equals(roles.mainRole()));
-    if (!others.isEmpty() && (followers().isEmpty() || seed.child("others").flip())) {
+    if (!otherRoleNodes.isEmpty() && (followers().isEmpty() || seed.child("others").flip())) {
       // The leader still reaches its followers, but not the roles that may replace it.
       return partition(
           type,
           new ExplicitTargetNodes(List.of(leader())),
-          PartitionShape.separateGroups(List.of(leader()), others));
+          PartitionShape.separateGroups(List.of(leader()), otherRoleNodes));
     }
     return partition(
         type, NamedPartitionShape.ONE_WAY, new Grudge(Map.of(leader(), Set.copyOf(followers()))));
@@ -149,8 +149,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
 
   /** Any target outside the main role, falling back to the main role. */
   Fault onOtherRole(FaultType type) {
-    return drawMatching(type, fault -> !namesMainRole(fault))
-        .orElseGet(() -> onAnyTarget(type));
+    return drawMatching(type, fault -> !namesMainRole(fault)).orElseGet(() -> onAnyTarget(type));
   }
 
   private Optional<Fault> drawMatching(FaultType type, Predicate<Fault> filter) {
@@ -170,19 +169,20 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
       return onAnyTarget(type);
     }
     Set<String> isolated = view.isolatedNodes();
-    List<String> remaining =
-        seed.shuffle(nodes()).stream()
+    List<String> connected =
+        seed.shuffle(mainRoleNodes()).stream()
             .filter(node -> !isolated.contains(node))
-            .limit(type.losesData() ? minoritySize() : nodes().size())
+            .limit(type.losesData() ? minoritySize() : mainRoleNodes().size())
             .toList();
-    return remaining.isEmpty()
+    return connected.isEmpty()
         ? inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ONE))
-        : Fault.onNodes(type, remaining);
+        : Fault.onNodes(type, connected);
   }
 
-  Fault onEventNode(StoreEvent.Kind event, FaultType type) {
+  Fault onNodeOfLatestEvent(StoreEvent.Kind event, FaultType type) {
     return Fault.onNodes(
-        type, List.of(view.nodeOf(event).filter(nodes()::contains).orElseGet(this::leader)));
+        type,
+        List.of(view.nodeOf(event).filter(mainRoleNodes()::contains).orElseGet(this::leader)));
   }
 
   /** Delays all packets, so that messages are often in flight, but elections still succeed. */
@@ -219,7 +219,8 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
    * router.
    */
   int otherRolesPercent() {
-    int mainRolePercent = 100 * nodes().size() / roles.nodes(NodeRole::isFaultTarget).size();
+    int mainRolePercent =
+        100 * mainRoleNodes().size() / roles.nodes(NodeRole::isFaultTarget).size();
     return 100 - mainRolePercent;
   }
 }

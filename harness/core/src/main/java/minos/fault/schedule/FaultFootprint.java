@@ -15,14 +15,14 @@ import minos.fault.Fault.Family;
  * The nodes and links affected by injecting or healing a fault, as far as known in advance. Actions
  * with disjoint footprints can run concurrently.
  *
- * @param resources node names, {@link #LINKS}, {@link #MEMBERS}, {@link #CALLS} or {@link
+ * @param resources node names, {@link #LINKS}, {@link #MEMBERS}, {@link #SYSTEM_CALLS} or {@link
  *     #CUSTOM_FAULTS}; empty means everything
  */
 public record FaultFootprint(Set<String> resources) {
   private static final String LINKS = "links";
   private static final String MEMBERS = "members";
   private static final String CUSTOM_FAULTS = "actions";
-  private static final String CALLS = "calls";
+  private static final String SYSTEM_CALLS = "calls";
 
   /** The footprint of a change that must run alone. */
   private static final FaultFootprint EVERYTHING = new FaultFootprint(Set.of());
@@ -40,14 +40,17 @@ public record FaultFootprint(Set<String> resources) {
     if (family == Family.MEMBERS) {
       return new FaultFootprint(Set.of(MEMBERS));
     }
-    if (fault.type().denseRole() == DenseUse.AT_CALL) {
-      return of(nodes(fault), /* includesLinks= */ !fault.isArmed()).withResource(CALLS);
+    if (fault.type().denseUse() == DenseUse.AT_CALL) {
+      return of(knownTargetNodes(fault), /* includesLinks= */ !fault.isArmed())
+          .withResource(SYSTEM_CALLS);
     }
-    if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
+    if (family == Family.CUSTOM && !knownTargetNodes(fault).isEmpty()) {
       // The nodes are left out, so that a kill can interrupt a custom fault such as a compaction.
       return new FaultFootprint(Set.of(CUSTOM_FAULTS));
     }
-    return family.has(FamilyTrait.OF_PROCESSES) ? of(nodes(fault), true) : EVERYTHING;
+    return family.has(FamilyTrait.OF_PROCESSES)
+        ? of(knownTargetNodes(fault), /* includesLinks= */ true)
+        : EVERYTHING;
   }
 
   /**
@@ -67,7 +70,7 @@ public record FaultFootprint(Set<String> resources) {
 
   /** The nodes of all these faults; empty if any fault's nodes are unknown. */
   private static Set<String> allNodes(Collection<Fault> faults) {
-    List<Set<String>> nodes = faults.stream().map(FaultFootprint::nodes).toList();
+    List<Set<String>> nodes = faults.stream().map(FaultFootprint::knownTargetNodes).toList();
     return nodes.contains(Set.<String>of())
         ? Set.of()
         : nodes.stream().flatMap(Set::stream).collect(Collectors.toSet());
@@ -98,7 +101,7 @@ public record FaultFootprint(Set<String> resources) {
   }
 
   /** The target nodes known in advance; empty for link faults. */
-  public static Set<String> nodes(Fault fault) {
+  public static Set<String> knownTargetNodes(Fault fault) {
     return fault.family().has(FamilyTrait.OF_LINKS) ? Set.of() : fault.namedNodes();
   }
 }

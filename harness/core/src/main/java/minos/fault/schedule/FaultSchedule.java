@@ -42,8 +42,8 @@ public interface FaultSchedule {
      * Begins an action now.
      *
      * @param awaited whether the next action waits for its completion
-     * @param deferrable whether the action may be delayed until clients have observed earlier faults. False
-     *     within a round, where timing matters
+     * @param deferrable whether the action may be delayed until clients have observed earlier
+     *     faults. False within a round, where timing matters
      * @param remaining the schedule after this action
      */
     record Begin(FaultAction action, boolean awaited, boolean deferrable, FaultSchedule remaining)
@@ -67,11 +67,11 @@ public interface FaultSchedule {
    */
   record Step(long nanos, FaultAction action, boolean awaited) {
     static Step inject(long nanos, Fault fault) {
-      return new Step(nanos, new FaultAction.Inject(fault), true);
+      return new Step(nanos, new FaultAction.Inject(fault), /* awaited= */ true);
     }
 
     static Step heal(long nanos, Fault.Family family) {
-      return new Step(nanos, new FaultAction.Heal(family), true);
+      return new Step(nanos, new FaultAction.Heal(family), /* awaited= */ true);
     }
   }
 

@@ -32,8 +32,8 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   private static final String LEADER = "leader";
 
   /**
-   * A recorded fault may end this long after the load without extending the replay. The reason: a run heals its
-   * last faults only after all operations have finished.
+   * A recorded fault may end this long after the load without extending the replay. The reason: a
+   * run heals its last faults only after all operations have finished.
    */
   private static final Duration HEALING_GRACE = Duration.ofSeconds(10);
 
@@ -45,7 +45,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   public FaultScript(String source, List<Entry> entries) {
-    this(source, entries, false);
+    this(source, entries, /* repeats= */ false);
   }
 
   /**
@@ -87,7 +87,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
       }
     }
 
-    public Entry with(Fault other) {
+    public Entry withFault(Fault other) {
       return new Entry(other, startNanos, endNanos, trigger, leader);
     }
 
@@ -105,7 +105,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
       Fault relabeled = renameNodesInLabel(original, nameMapper);
       return value.nodes().isEmpty()
           ? Optional.empty()
-          : Optional.of(copy.with(new Fault.Resolved(relabeled, value)));
+          : Optional.of(copy.withFault(new Fault.Resolved(relabeled, value)));
     }
 
     /** For example, turns {@code kill-n1+n2} into {@code kill-n2+n3}. */
@@ -140,23 +140,23 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
       return fault instanceof Fault.Resolved(Fault original, FaultValue value)
               && leader.isEmpty()
               && original.target().label().equals(LEADER)
-          ? with(original)
+          ? withFault(original)
           : this;
     }
 
     /** Repeats a fault of an earlier run on the same targets; empty if it never took effect. */
     public static Optional<Entry> of(FaultRecord fault) {
       FaultValue value = fault.value();
-      Long healed = fault.healedNanos();
+      Long healedNanos = fault.healedNanos();
       if (fault.injectedNanos() == null || value == null || fault.hitNoNode()) {
         return Optional.empty();
       }
       return Optional.of(
-              new Entry(
-                  new Fault.Resolved(fault.fault().unresolved(), value),
-                  fault.requestedNanos(),
-                  healed == null ? OptionalLong.empty() : OptionalLong.of(healed),
-                  fault.injection().trigger()));
+          new Entry(
+              new Fault.Resolved(fault.fault().unresolved(), value),
+              fault.requestedNanos(),
+              healedNanos == null ? OptionalLong.empty() : OptionalLong.of(healedNanos),
+              fault.injection().trigger()));
     }
 
     /** Such as {@code kill-leader at 2.5 s}. */
@@ -190,7 +190,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   /** The faults, ordered by the time at which they begin. */
-  public List<Entry> inOrder() {
+  public List<Entry> entriesByStartTime() {
     return entries.stream().sorted(Comparator.comparingLong(Entry::startNanos)).toList();
   }
 
@@ -199,7 +199,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    * there are none.
    */
   public Optional<String> findConflict() {
-    return FaultScriptConflicts.findFirst(inOrder());
+    return FaultScriptConflicts.findFirst(entriesByStartTime());
   }
 
   /**
@@ -208,7 +208,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    */
   public FaultScript withoutConflicts() {
     List<Entry> kept = new ArrayList<>();
-    for (Entry next : inOrder()) {
+    for (Entry next : entriesByStartTime()) {
       kept.add(next);
       List<Entry> active =
           kept.stream().filter(it -> it.equals(next) || it.isActiveAt(next.startNanos())).toList();
@@ -236,13 +236,13 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
                 .allMatch(entry ->
                     entry.startNanos() < defaultTime.toNanos()
                         && entry.endNanos().orElse(0) <= defaultTime.plus(grace).toNanos());
-    long last =
+    long lastStepNanos =
         entries.stream()
             .flatMapToLong(entry ->
                 LongStream.concat(LongStream.of(entry.startNanos()), entry.endNanos().stream()))
             .max()
             .orElse(0);
-    return fits ? defaultTime : Duration.ofSeconds(Duration.ofNanos(last).toSeconds() + 1);
+    return fits ? defaultTime : Duration.ofSeconds(Duration.ofNanos(lastStepNanos).toSeconds() + 1);
   }
 
   /** Creates the schedule that injects these faults. */

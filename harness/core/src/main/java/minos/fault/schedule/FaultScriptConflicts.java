@@ -25,12 +25,12 @@ final class FaultScriptConflicts {
     for (int later = 1; later < ordered.size(); later++) {
       for (Entry active : ordered.subList(0, later)) {
         Entry next = ordered.get(later);
-        Optional<String> why =
+        Optional<String> reason =
             active.isActiveAt(next.startNanos()) ? pairConflict(active, next) : Optional.empty();
-        if (why.isPresent()) {
+        if (reason.isPresent()) {
           return Optional.of(
               "%s cannot begin while %s is active: %s"
-                  .formatted(next.labelWithTime(), active.labelWithTime(), why.get()));
+                  .formatted(next.labelWithTime(), active.labelWithTime(), reason.get()));
         }
       }
     }
@@ -49,8 +49,8 @@ final class FaultScriptConflicts {
           ? Optional.empty()
           : Optional.of("simultaneous packet faults must have the same type and amount");
     }
-    Set<String> sharedNodes = new TreeSet<>(FaultFootprint.nodes(active.fault()));
-    sharedNodes.retainAll(FaultFootprint.nodes(next.fault()));
+    Set<String> sharedNodes = new TreeSet<>(FaultFootprint.knownTargetNodes(active.fault()));
+    sharedNodes.retainAll(FaultFootprint.knownTargetNodes(next.fault()));
     return sharedNodes.isEmpty()
         ? Optional.empty()
         : nodeConflict(active, next, String.join(", ", sharedNodes));
@@ -71,6 +71,7 @@ final class FaultScriptConflicts {
     return active.type().equals(next.type())
         && active instanceof Fault.Resolved(Fault activeFault, FaultValue activeValue)
         && next instanceof Fault.Resolved(Fault nextFault, FaultValue nextValue)
-        && Set.copyOf(activeValue.amounts().values()).equals(Set.copyOf(nextValue.amounts().values()));
+        && Set.copyOf(activeValue.amounts().values())
+            .equals(Set.copyOf(nextValue.amounts().values()));
   }
 }

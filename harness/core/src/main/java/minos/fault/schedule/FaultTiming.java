@@ -18,15 +18,15 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
       new FaultTiming(SchedulePattern.TURNS, Optional.empty());
 
   /** Creates the schedule of a run. */
-  public FaultSchedule schedule(List<NamedFaults> kinds, Roles roles, Duration time, Seed seed) {
+  public FaultSchedule schedule(List<NamedFaults> kinds, Roles roles, Duration runTime, Seed seed) {
     // A round of several faults takes about twice as long as one fault.
     boolean combinesFaults =
         pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED;
     int faultSlots = combinesFaults ? 2 * kinds.size() : kinds.size();
     Pace pace =
         interval
-            .map(each -> Pace.ofInterval(each, time))
-            .orElseGet(() -> Pace.fitToRun(time, faultSlots));
+            .map(each -> Pace.ofInterval(each, runTime))
+            .orElseGet(() -> Pace.fitToRun(runTime, faultSlots));
     return pattern.schedule(kinds, roles, pace, interval, seed);
   }
 

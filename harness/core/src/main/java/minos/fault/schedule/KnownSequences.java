@@ -46,18 +46,18 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
           majorityShift("wipe-restart-one"),
           majorityShift("kill-one"));
 
-  private record Sequence(List<String> faults, RoundSource source) {}
+  private record Sequence(List<String> faultNames, RoundSource source) {}
 
   private interface RoundSource {
     Round drawRound(List<String> nodes, Pace pace, Seed seed);
   }
 
   /** Each fault begins while the earlier ones are still active. */
-  private static Sequence overlapping(String... faults) {
+  private static Sequence overlapping(String... faultNames) {
     List<NamedFaults> kinds =
-        Stream.of(faults).map(name -> new NamedFaults(name, List.of(fault(name)))).toList();
+        Stream.of(faultNames).map(name -> new NamedFaults(name, List.of(fault(name)))).toList();
     return new Sequence(
-        List.of(faults),
+        List.of(faultNames),
         (nodes, pace, seed) -> SchedulePattern.overlappingRound(kinds, pace, seed));
   }
 
@@ -80,15 +80,15 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
 
   /** The names of the faults of each sequence. */
   public static List<List<String>> names() {
-    return ALL.stream().map(Sequence::faults).toList();
+    return ALL.stream().map(Sequence::faultNames).toList();
   }
 
   /** The possible sequences in random order, starting with a subset that covers every fault. */
-  static KnownSequences of(List<NamedFaults> selected, int nodes, Pace pace, Seed seed) {
+  static KnownSequences of(List<NamedFaults> selected, int nodeCount, Pace pace, Seed seed) {
     List<Sequence> covering = new ArrayList<>();
     List<Sequence> others = new ArrayList<>();
-    List<NamedFaults> uncovered = new ArrayList<>(coveredKinds(selected, nodes));
-    for (Sequence sequence : seed.shuffle(possibleSequences(selected, nodes))) {
+    List<NamedFaults> uncovered = new ArrayList<>(coveredKinds(selected, nodeCount));
+    for (Sequence sequence : seed.shuffle(possibleSequences(selected, nodeCount))) {
       boolean coversNewKind = uncovered.removeIf(kind -> usesKind(sequence, kind));
       if (coversNewKind) {
         covering.add(sequence);
@@ -101,16 +101,16 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
   }
 
   /** The selected faults that occur in a possible sequence; empty if none is possible. */
-  static List<NamedFaults> coveredKinds(List<NamedFaults> selected, int nodes) {
-    List<Sequence> possible = possibleSequences(selected, nodes);
+  static List<NamedFaults> coveredKinds(List<NamedFaults> selected, int nodeCount) {
+    List<Sequence> possible = possibleSequences(selected, nodeCount);
     return selected.stream()
         .filter(kind -> possible.stream().anyMatch(sequence -> usesKind(sequence, kind)))
         .toList();
   }
 
   /** A one-line error if no sequence can be built from the selected faults. */
-  static Optional<String> findConflict(List<NamedFaults> selected, int nodes) {
-    if (selected.isEmpty() || !coveredKinds(selected, nodes).isEmpty()) {
+  static Optional<String> findConflict(List<NamedFaults> selected, int nodeCount) {
+    if (selected.isEmpty() || !coveredKinds(selected, nodeCount).isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -120,20 +120,21 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
   }
 
   private static boolean usesKind(Sequence sequence, NamedFaults kind) {
-    return sequence.faults().stream().anyMatch(name -> selects(kind, name));
+    return sequence.faultNames().stream().anyMatch(name -> selects(kind, name));
   }
 
-  private static List<Sequence> possibleSequences(List<NamedFaults> selected, int nodes) {
+  private static List<Sequence> possibleSequences(List<NamedFaults> selected, int nodeCount) {
     return ALL.stream()
-        .filter(sequence -> sequence.faults().stream().allMatch(name -> appliesToSize(name, nodes)))
         .filter(sequence ->
-            sequence.faults().stream()
+            sequence.faultNames().stream().allMatch(name -> appliesToSize(name, nodeCount)))
+        .filter(sequence ->
+            sequence.faultNames().stream()
                 .allMatch(name -> selected.stream().anyMatch(kind -> selects(kind, name))))
         .toList();
   }
 
-  private static boolean appliesToSize(String name, int nodes) {
-    return name.equals(PARTITION) ? nodes >= NODES_MIN : fault(name).appliesToSize(nodes);
+  private static boolean appliesToSize(String name, int nodeCount) {
+    return name.equals(PARTITION) ? nodeCount >= NODES_MIN : fault(name).appliesToSize(nodeCount);
   }
 
   /** Whether the user selected this fault by name, type or family. */
@@ -142,10 +143,10 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
       return kind.name().equals(name);
     }
     Fault fault = fault(name);
-    boolean selectsGroup =
+    boolean selectsTypeOrFamily =
         List.of(fault.type().label(), fault.family().label()).contains(kind.name())
             && kind.faults().stream().anyMatch(each -> each.type().equals(fault.type()));
-    return kind.name().equals(name) || selectsGroup;
+    return kind.name().equals(name) || selectsTypeOrFamily;
   }
 
   Round drawRound(int number, List<String> nodes, Seed seed) {

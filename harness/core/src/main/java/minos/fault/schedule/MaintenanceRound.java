@@ -19,7 +19,7 @@ final class MaintenanceRound {
   private static final int EVEN_ODDS = 50;
 
   /** A single server needs no elections, so more faults fit in a round. */
-  private static final int SINGLE_NODE_FAULTS = 16;
+  private static final int SINGLE_SERVER_FAULTS_PER_ROUND = 16;
 
   private static final int FAULTS_PER_ROUND = 3;
 
@@ -28,7 +28,7 @@ final class MaintenanceRound {
   private final RoundBuilder steps;
 
   private final Predicate<FaultType> isKill;
-  private final Predicate<FaultType> isCallFault;
+  private final Predicate<FaultType> isSyscallFault;
   private final Predicate<FaultType> isCustomFault;
 
   MaintenanceRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
@@ -39,7 +39,7 @@ final class MaintenanceRound {
         DenseRound.hasDenseRole(DenseUse.SEPARATE)
             .and(type -> type.family() == Family.KILL)
             .and(targets::hitsMainRole);
-    this.isCallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    this.isSyscallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
     // A custom fault must first run alone, to show that its command works.
     this.isCustomFault =
         type ->
@@ -54,30 +54,30 @@ final class MaintenanceRound {
 
   /** Whether a kill or a system call fault can interrupt a custom fault. */
   boolean canInterrupt() {
-    return hasCustomFault() && faults.has(isKill.or(isCallFault));
+    return hasCustomFault() && faults.has(isKill.or(isSyscallFault));
   }
 
-  boolean hasCallFaults() {
-    return faults.has(isCallFault);
+  boolean hasSyscallFaults() {
+    return faults.has(isSyscallFault);
   }
 
   /** Injects several system call faults into one node, and may then make it leader. */
-  List<RoundStep> drawCallFaults(SuccessionRound succession) {
+  List<RoundStep> drawSyscallFaults(SuccessionRound succession) {
     if (targets.otherRolesPercent() > 0 && steps.percentChance(targets.otherRolesPercent())) {
-      return drawCallFaultsInOtherRoles();
+      return drawSyscallFaultsInOtherRoles();
     }
     boolean isSingleServer =
         targets.roles().faultTargets().size() == 1 && targets.followers().isEmpty();
     List<String> followers = targets.followers();
     boolean hitsLeader = followers.isEmpty() || steps.percentChance(EVEN_ODDS);
     String node = hitsLeader ? targets.leader() : followers.getFirst();
-    int faultCount = isSingleServer ? SINGLE_NODE_FAULTS : FAULTS_PER_ROUND;
+    int faultCount = isSingleServer ? SINGLE_SERVER_FAULTS_PER_ROUND : FAULTS_PER_ROUND;
     for (int i = 0; i < faultCount; i++) {
       // Mix in ordinary crashes. A power loss also discards overwrites; a kill keeps unsynced data.
       boolean usesKill = followers.isEmpty() && faults.has(isKill) && steps.percentChance(25);
-      injectAndHeal(usesKill ? isKill : isCallFault, node);
+      injectAndHeal(usesKill ? isKill : isSyscallFault, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
-      steps.sleepUpTo(300);
+      steps.sleepUpToMillis(300);
     }
     if (!hitsLeader && succession.isPossible()) {
       succession.promoteFirstFollower();
@@ -85,11 +85,11 @@ final class MaintenanceRound {
     return steps.finish();
   }
 
-  private List<RoundStep> drawCallFaultsInOtherRoles() {
+  private List<RoundStep> drawSyscallFaultsInOtherRoles() {
     for (int i = 0; i < FAULTS_PER_ROUND; i++) {
       RoundStep heal =
-          steps.inject(faults.draw(isCallFault).orElseThrow(), DenseTargets::onOtherRole);
-      steps.sleepUpTo(500);
+          steps.inject(faults.draw(isSyscallFault).orElseThrow(), DenseTargets::onOtherRole);
+      steps.sleepUpToMillis(500);
       steps.add(heal);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
     }
@@ -106,16 +106,16 @@ final class MaintenanceRound {
       if (partition != null && steps.percentChance(EVEN_ODDS)) {
         heals.add(steps.inject(partition, (chooser, it) -> chooser.isolate(it, List.of(node))));
       }
-      steps.sleepUpTo(3_000);
+      steps.sleepUpToMillis(3_000);
     }
     heals.forEach(steps::add);
   }
 
   /** Runs a custom fault on a random node, and crashes the node during or just after it. */
-  List<RoundStep> drawInterruptedFault() {
+  List<RoundStep> drawInterruptedCustomFault() {
     List<String> nodes = new ArrayList<>(targets.followers());
     nodes.add(targets.leader());
-    addCustomFault(steps.nextSeed().pick(nodes), true);
+    addCustomFault(steps.nextSeed().pick(nodes), /* isInterrupted= */ true);
     return steps.finish();
   }
 
@@ -132,11 +132,12 @@ final class MaintenanceRound {
       steps.add(customHeal);
       return;
     }
-    boolean isAtCall = hasCallFaults() && (!faults.has(isKill) || steps.percentChance(75));
-    steps.sleepUpTo(isAtCall ? 50 : 300);
+    boolean usesSyscallFault =
+        hasSyscallFaults() && (!faults.has(isKill) || steps.percentChance(75));
+    steps.sleepUpToMillis(usesSyscallFault ? 50 : 300);
     RoundStep restart =
         steps.inject(
-            faults.draw(isAtCall ? isCallFault : isKill).orElseThrow(),
+            faults.draw(usesSyscallFault ? isSyscallFault : isKill).orElseThrow(),
             (chooser, type) -> Fault.onNodes(type, List.of(node)));
     steps.add(customHeal);
     steps.add(restart);

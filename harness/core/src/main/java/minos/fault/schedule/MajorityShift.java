@@ -35,19 +35,20 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
             : seed.child("begin").between(pace.durationMin() / 8, pace.durationMin() / 2);
     long switchAt = startAt + seed.child("first").between(pace.durationMin(), pace.durationMax());
     long end = switchAt + seed.child("second").between(pace.durationMin(), pace.durationMax());
-    long hitAt = switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
+    long sharedFaultAt =
+        switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
     List<Step> steps = new ArrayList<>();
     background.ifPresent(fault -> steps.add(Step.inject(0, retarget(sharedNodes, fault))));
     steps.add(Step.inject(startAt, partitionOff(firstMinority)));
     steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
     steps.add(Step.inject(switchAt, partitionOff(secondMinority)));
-    steps.add(Step.inject(hitAt, sharedFault));
+    steps.add(Step.inject(sharedFaultAt, sharedFault));
     steps.add(Step.heal(end, Fault.Family.PARTITION));
     // Readmitting a node needs a majority, so heal the partition first.
-    boolean isRemoved =
+    boolean removesNodes =
         sharedFault.family() == Fault.Family.WIPE || sharedFault.family() == Fault.Family.MEMBERS;
     long duration = seed.child("lasts").between(0, (end - switchAt) / 4);
-    steps.add(Step.heal(isRemoved ? end : hitAt + duration, sharedFault.family()));
+    steps.add(Step.heal(removesNodes ? end : sharedFaultAt + duration, sharedFault.family()));
     background.ifPresent(fault -> steps.add(Step.heal(end, fault.family())));
     // The sort is stable, so the first partition heals before the second one begins.
     steps.sort(Comparator.comparingLong(Step::nanos));

@@ -34,21 +34,21 @@ final class MembershipSplit {
 
   static Round round(List<String> nodes, Pace pace, Seed seed) {
     List<String> order = seed.child("order").shuffle(nodes);
-    int voterCount = nodes.size() / 2 + 1;
-    int leaderSideSize = voterCount / 2 + 1;
-    long delay = seed.child("delay").between(DELAY_MIN_MILLIS, DELAY_MAX_MILLIS);
+    int newVoterCount = nodes.size() / 2 + 1;
+    int leaderSideSize = newVoterCount / 2 + 1;
+    long delayMillis = seed.child("delay").between(DELAY_MIN_MILLIS, DELAY_MAX_MILLIS);
     List<String> newLeader = order.subList(0, 1);
     List<String> leaderSide = order.subList(0, leaderSideSize);
     List<String> secondSide = order.subList(leaderSideSize, nodes.size());
-    List<String> demoted = order.subList(voterCount, nodes.size());
+    List<String> demoted = order.subList(newVoterCount, nodes.size());
     Map<String, Long> delays =
-        secondSide.stream()
-            .collect(Collectors.toMap(Function.identity(), node -> delay));
+        secondSide.stream().collect(Collectors.toMap(Function.identity(), node -> delayMillis));
 
     long transferAt = pace.durationMin() / 8;
     long changeAt = 2 * transferAt;
     // The change takes a round trip to the second side, plus one more message.
-    long splitAt = changeAt + seed.child("split").between(delay, 4 * delay) * MILLISECOND;
+    long splitAt =
+        changeAt + seed.child("split").between(delayMillis, 4 * delayMillis) * MILLISECOND;
     long end = splitAt + seed.child("lasts").between(pace.durationMin(), pace.durationMax());
     List<Step> steps =
         List.of(
@@ -57,14 +57,11 @@ final class MembershipSplit {
                 new Fault.Resolved(
                     Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, order),
                     new FaultValue.Amounts(delays))),
-            Step.inject(
-                transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
+            Step.inject(transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
             new Step(
                 changeAt,
-                new FaultAction.Inject(
-                    Fault.onNodes(
-                        BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
-                false),
+                new FaultAction.Inject(Fault.onNodes(BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
+                /* awaited= */ false),
             Step.inject(splitAt, MajorityShift.partitionOff(leaderSide)),
             Step.heal(end, Fault.Family.PARTITION),
             Step.heal(end, Fault.Family.PACKETS),

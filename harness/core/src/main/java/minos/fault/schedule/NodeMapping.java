@@ -23,19 +23,20 @@ record NodeMapping(Map<String, String> actualNames) {
    * swap if an active fault puts them on different sides. Example: a just-partitioned leader keeps
    * its scripted name.
    */
-  NodeMapping withLeader(String scriptedLeader, String leader, List<FaultRecord> active) {
+  NodeMapping withLeader(String scriptedLeader, String actualLeader, List<FaultRecord> active) {
     String mappedLeader = resolve(scriptedLeader);
-    if (mappedLeader.equals(leader) || areSeparated(List.of(mappedLeader, leader), active)) {
+    if (mappedLeader.equals(actualLeader)
+        || areSeparated(List.of(mappedLeader, actualLeader), active)) {
       return this;
     }
-    String leaderAlias =
+    String scriptedNameOfActualLeader =
         actualNames.keySet().stream()
-            .filter(name -> resolve(name).equals(leader))
+            .filter(name -> resolve(name).equals(actualLeader))
             .findFirst()
-            .orElse(leader);
+            .orElse(actualLeader);
     Map<String, String> changed = new HashMap<>(actualNames);
-    changed.put(scriptedLeader, leader);
-    changed.put(leaderAlias, mappedLeader);
+    changed.put(scriptedLeader, actualLeader);
+    changed.put(scriptedNameOfActualLeader, mappedLeader);
     return new NodeMapping(changed);
   }
 

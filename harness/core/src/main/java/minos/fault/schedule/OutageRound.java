@@ -31,7 +31,7 @@ final class OutageRound {
   private final Predicate<FaultType> isolatesNodes;
   private final Predicate<FaultType> isPartition;
   private final Predicate<FaultType> isKill;
-  private final Predicate<FaultType> isCrash;
+  private final Predicate<FaultType> isCrashAtSyscall;
 
   OutageRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
     this.faults = faults;
@@ -40,7 +40,7 @@ final class OutageRound {
     this.isolatesNodes = DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
     this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
-    this.isCrash = type -> isCrashAtCall(type) && targets.hitsMainRole(type);
+    this.isCrashAtSyscall = type -> isCrashAtCall(type) && targets.hitsMainRole(type);
   }
 
   static boolean isCrashAtCall(FaultType type) {
@@ -51,8 +51,8 @@ final class OutageRound {
   boolean isPossible() {
     return targets.followers().size() > 1
         && faults.has(isPartition)
-        && faults.has(isCrash)
-        && !faults.hasUntested(isCrash);
+        && faults.has(isCrashAtSyscall)
+        && !faults.hasUntested(isCrashAtSyscall);
   }
 
   List<RoundStep> draw() {
@@ -79,14 +79,15 @@ final class OutageRound {
     RoundStep heal = isolate(targets.leader(), isPartition);
     steps.awaitElection();
     steps.add(
-        rejoinWithCallFault(List.of(heal), targets.leader(), faults.draw(isCrash).orElseThrow()));
+        rejoinWithSyscallFault(
+            List.of(heal), targets.leader(), faults.draw(isCrashAtSyscall).orElseThrow()));
   }
 
   private void crashVoter() {
     RoundStep heal = isolate(targets.leader(), isolatesNodes);
     RoundStep restart =
         steps.injectAtCall(
-            faults.draw(isCrash).orElseThrow(),
+            faults.draw(isCrashAtSyscall).orElseThrow(),
             targets.followers().getFirst(),
             CallPoint.Timing.ARMED);
     steps.add(new RoundStep.Sleep(ARMING_NANOS));
@@ -142,7 +143,7 @@ final class OutageRound {
    * Restarts or resumes nodes, arms a system call fault, and then heals partitions; arming needs a
    * running node. Returns the step that heals the armed fault.
    */
-  RoundStep rejoinWithCallFault(List<RoundStep> heals, String node, FaultType type) {
+  RoundStep rejoinWithSyscallFault(List<RoundStep> heals, String node, FaultType type) {
     heals.stream()
         .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);

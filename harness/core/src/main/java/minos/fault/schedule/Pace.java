@@ -31,21 +31,22 @@ public record Pace(
   private static final long FIRST_LEADER_NANOS = SECOND / 2;
 
   /** The pace for one fault per interval on average; each lasts about half of the interval. */
-  public static Pace ofInterval(Duration interval, Duration time) {
+  public static Pace ofInterval(Duration interval, Duration runTime) {
     long half = interval.toNanos() / 2;
     long min = half * 4 / 5;
     long max = half * 6 / 5;
-    return new Pace(/* firstStart= */ half, /* lastStart= */ time.toNanos() - min, min, max, min, max);
+    return new Pace(
+        /* firstStart= */ half, /* lastStart= */ runTime.toNanos() - min, min, max, min, max);
   }
 
   /** The default pace, or a faster one if the run is too short for all selected faults. */
-  public static Pace fitToRun(Duration time, int kindCount) {
+  public static Pace fitToRun(Duration runTime, int kindCount) {
     long needed = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
-    double scale = Math.min(1.0, (double) time.toNanos() / needed);
-    long earliestStart = Math.min(FIRST_LEADER_NANOS, time.toNanos() / 4);
+    double scale = Math.min(1.0, (double) runTime.toNanos() / needed);
+    long earliestStart = Math.min(FIRST_LEADER_NANOS, runTime.toNanos() / 4);
     return new Pace(
         Math.max((long) (DEFAULT.firstStart * scale), earliestStart),
-        time.toNanos() - (long) (DEFAULT.durationMin * scale),
+        runTime.toNanos() - (long) (DEFAULT.durationMin * scale),
         (long) (DEFAULT.durationMin * scale),
         (long) (DEFAULT.durationMax * scale),
         (long) (DEFAULT.quietMin * scale),

@@ -47,12 +47,13 @@ final class RoundBuilder {
   }
 
   /** Adds a fault, and returns the step that heals it. */
-  RoundStep inject(FaultType type, BiFunction<DenseTargets, FaultType, Fault> target) {
+  RoundStep inject(FaultType type, BiFunction<DenseTargets, FaultType, Fault> chooseTarget) {
     Seed faultSeed = nextSeed();
     return inject(
         type,
         new RoundStep.Inject(
-            (view, electionNanos) -> target.apply(targets.withView(view, faultSeed), type), true));
+            (view, electionNanos) -> chooseTarget.apply(targets.withView(view, faultSeed), type),
+            /* awaited= */ true));
   }
 
   RoundStep inject(FaultType type, RoundStep.Inject step) {
@@ -65,8 +66,8 @@ final class RoundBuilder {
     long faultNumber = faultsBefore + (long) injectedTypes.size();
     return new RoundStep.Perform(
         new FaultAction.Heal(type.family(), OptionalLong.of(faultNumber)),
-        true,
-        false);
+        /* awaited= */ true,
+        /* deferrable= */ false);
   }
 
   /** Adds a fault at a system call of a node, and returns the step that heals it. */
@@ -79,7 +80,9 @@ final class RoundBuilder {
         new Fault.Resolved(
             Fault.onNodes(type, List.of(node)),
             new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point))));
-    return inject(type, new RoundStep.Inject((view, electionNanos) -> fault, /* awaited= */ !fault.isArmed()));
+    return inject(
+        type,
+        new RoundStep.Inject((view, electionNanos) -> fault, /* awaited= */ !fault.isArmed()));
   }
 
   /**
@@ -107,16 +110,18 @@ final class RoundBuilder {
     await(targets.view().leader().isPresent() ? Kind.LEADER : Kind.WRITE, Purpose.ELECTION);
   }
 
-  void pause(double electionTimesMax) {
-    steps.add(new RoundStep.Pause(nextSeed().uniform() * electionTimesMax, /* minFaultAgeNanos= */ 0));
+  void waitUpToElectionTimes(double electionTimesMax) {
+    steps.add(
+        new RoundStep.WaitElectionTimes(
+            nextSeed().uniform() * electionTimesMax, /* minFaultAgeNanos= */ 0));
   }
 
-  void addLoadTime(double electionTimesMax) {
+  void runLoadUpToElectionTimes(double electionTimesMax) {
     steps.add(new RoundStep.RunLoad(nextSeed().uniform() * electionTimesMax));
   }
 
   /** Sleeps for a log-uniform time of at least 5 ms, since the store's speed is unknown. */
-  void sleepUpTo(int millisMax) {
+  void sleepUpToMillis(int millisMax) {
     double millis = 5 * Math.pow(millisMax / 5.0, nextSeed().uniform());
     steps.add(new RoundStep.Sleep((long) (millis * 1e6)));
   }
@@ -127,7 +132,7 @@ final class RoundBuilder {
    */
   List<RoundStep> finish() {
     await(Kind.WRITE, Purpose.RECOVERY);
-    addLoadTime(1);
+    runLoadUpToElectionTimes(1);
     // A node that was still rejoining may have blocked the store.
     await(Kind.WRITE, Purpose.RECOVERY);
     return List.copyOf(steps);

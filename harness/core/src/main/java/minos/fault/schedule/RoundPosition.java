@@ -27,21 +27,37 @@ record RoundPosition(
     long totalWaitNanos,
     Optional<FaultTrigger> trigger) {
   static RoundPosition atStartOf(List<RoundStep> steps) {
-    return new RoundPosition(steps, OptionalLong.empty(), /* lastActionNanos= */ 0, false, /* totalWaitNanos= */ 0, Optional.empty());
+    return new RoundPosition(
+        steps,
+        OptionalLong.empty(),
+        /* lastActionNanos= */ 0,
+        /* awaitsAction= */ false,
+        /* totalWaitNanos= */ 0,
+        Optional.empty());
   }
 
   RoundPosition startStepAt(long nanos) {
     long waited = awaitsAction ? nanos - lastActionNanos : 0;
     return new RoundPosition(
-        steps, OptionalLong.of(nanos), lastActionNanos, false, totalWaitNanos + waited, trigger);
+        steps,
+        OptionalLong.of(nanos),
+        lastActionNanos,
+        /* awaitsAction= */ false,
+        totalWaitNanos + waited,
+        trigger);
   }
 
   RoundPosition withSteps(List<RoundStep> newSteps) {
     return new RoundPosition(
-        newSteps, OptionalLong.empty(), lastActionNanos, false, totalWaitNanos, trigger);
+        newSteps,
+        OptionalLong.empty(),
+        lastActionNanos,
+        /* awaitsAction= */ false,
+        totalWaitNanos,
+        trigger);
   }
 
-  RoundPosition replacingStep(RoundStep step) {
+  RoundPosition withCurrentStep(RoundStep step) {
     return withSteps(Stream.concat(Stream.of(step), laterSteps().stream()).toList());
   }
 
@@ -49,14 +65,14 @@ record RoundPosition(
    * Ends the current wait, heals all active faults, and awaits the store's recovery. Then the round
    * continues.
    */
-  RoundPosition healingFirst() {
+  RoundPosition withActiveFaultsHealedFirst() {
     List<RoundStep> heals =
-        laterSteps().stream().filter(step -> healedFault(step).isPresent()).toList();
+        laterSteps().stream().filter(step -> healedFaultNumber(step).isPresent()).toList();
     long futureFaults = laterSteps().stream().filter(RoundStep.Inject.class::isInstance).count();
     // Faults are numbered in order of injection, so the active ones have the lowest numbers.
     List<RoundStep> activeHeals =
         heals.stream()
-            .sorted(Comparator.comparingLong(step -> healedFault(step).getAsLong()))
+            .sorted(Comparator.comparingLong(step -> healedFaultNumber(step).getAsLong()))
             .limit(heals.size() - futureFaults)
             .toList();
     List<RoundStep> reordered = new ArrayList<>(activeHeals);
@@ -65,7 +81,7 @@ record RoundPosition(
     return withSteps(reordered);
   }
 
-  private static OptionalLong healedFault(RoundStep step) {
+  private static OptionalLong healedFaultNumber(RoundStep step) {
     return step instanceof RoundStep.Perform perform
             && perform.action() instanceof FaultAction.Heal heal
         ? heal.faultNumber()
@@ -74,7 +90,12 @@ record RoundPosition(
 
   RoundPosition afterWait(Optional<FaultTrigger> event) {
     return new RoundPosition(
-        laterSteps(), OptionalLong.empty(), lastActionNanos, false, totalWaitNanos, event);
+        laterSteps(),
+        OptionalLong.empty(),
+        lastActionNanos,
+        /* awaitsAction= */ false,
+        totalWaitNanos,
+        event);
   }
 
   RoundPosition afterAction(long nanos, boolean isAwaited) {

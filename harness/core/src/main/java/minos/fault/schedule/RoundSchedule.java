@@ -61,7 +61,7 @@ record RoundSchedule(
       case RoundStep.Await await -> await(await, waits, nanos);
       case RoundStep.AwaitArmedFault() ->
           waitUntil(Math.min(waits.armedFaultDeadline(), nanos + POLL_NANOS), nanos);
-      case RoundStep.Pause(double elections, long minFaultAge) ->
+      case RoundStep.WaitElectionTimes(double elections, long minFaultAge) ->
           waitUntil(
               Math.max(
                   stepStart + (long) (elections * electionNanos),
@@ -71,12 +71,13 @@ record RoundSchedule(
           waitUntil(stepStart + (long) (elections * waits.loadUnitNanos()), nanos);
       case RoundStep.Sleep(long length) -> waitUntil(stepStart + length, nanos);
       case RoundStep.WaitUntil(long time) -> waitUntil(time + position.totalWaitNanos(), nanos);
-      case RoundStep.Inject(var fault, boolean awaited) ->
+      case RoundStep.Inject(var faultFactory, boolean awaited) ->
           begin(
               new RoundStep.Perform(
-                  new FaultAction.Inject(fault.apply(view, electionNanos), position.trigger()),
+                  new FaultAction.Inject(
+                      faultFactory.apply(view, electionNanos), position.trigger()),
                   awaited,
-                  false),
+                  /* deferrable= */ false),
               nanos);
       case RoundStep.Perform step -> begin(step, nanos);
     };
@@ -92,24 +93,28 @@ record RoundSchedule(
     boolean isWrite = await.event() == StoreEvent.Kind.WRITE;
     // Writes count from the start of this step; other events count from the start of the last
     // action.
-    long from = isWrite ? waits.startNanos() : position.lastActionNanos();
+    long sinceNanos = isWrite ? waits.startNanos() : position.lastActionNanos();
     boolean needsNewlyInvokedWrite = isWrite && await.purpose() != RoundStep.Purpose.TRIGGER;
     boolean occurred =
-        needsNewlyInvokedWrite ? view.hasWriteSince(from) : view.hasSeen(await.event(), from);
+        needsNewlyInvokedWrite
+            ? view.hasSuccessfulWriteSince(sinceNanos)
+            : view.hasSeen(await.event(), sinceNanos);
     long deadline = waits.deadline(await);
     if (!occurred && nanos < deadline) {
       return new Next.Await(await.event(), deadline, this);
     }
     if (!occurred && await.purpose() == RoundStep.Purpose.MAJORITY && view.hasConnectedLeader()) {
       // The leader may be stuck. The next faults would replace it and hide that, so heal first.
-      return withPosition(position.healingFirst()).next(nanos);
+      return withPosition(position.withActiveFaultsHealedFirst()).next(nanos);
     }
     if (occurred && waits.isSlowRecovery(await, nanos)) {
-      return withPosition(position.replacingStep(new RoundStep.Sleep(nanos - waits.startNanos())))
+      return withPosition(position.withCurrentStep(new RoundStep.Sleep(nanos - waits.startNanos())))
           .next(nanos);
     }
     Optional<FaultTrigger> trigger =
-        occurred ? Optional.of(new FaultTrigger(await.event(), nanos - from)) : Optional.empty();
+        occurred
+            ? Optional.of(new FaultTrigger(await.event(), nanos - sinceNanos))
+            : Optional.empty();
     ElectionTime newEstimate =
         await.purpose() == RoundStep.Purpose.ELECTION && view.hasMajority()
             ? electionTime.withSample(nanos - position.lastActionNanos())
@@ -125,7 +130,7 @@ record RoundSchedule(
         withPosition(position.afterAction(nanos, step.awaited())));
   }
 
-  private RoundSchedule withPosition(RoundPosition other) {
-    return new RoundSchedule(rounds, electionTime, other, view);
+  private RoundSchedule withPosition(RoundPosition newPosition) {
+    return new RoundSchedule(rounds, electionTime, newPosition, view);
   }
 }

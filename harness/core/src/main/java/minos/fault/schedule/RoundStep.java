@@ -23,16 +23,17 @@ sealed interface RoundStep {
   record Await(StoreEvent.Kind event, Purpose purpose) implements RoundStep {}
 
   /**
-   * Waits until the armed fault fires at its system call, or until the election or catch-up is probably over.
+   * Waits until the armed fault fires at its system call, or until the election or catch-up is
+   * probably over.
    */
   record AwaitArmedFault() implements RoundStep {}
 
   /**
    * Waits for a multiple of the election time, and until the latest fault reaches a minimum age.
    */
-  record Pause(double electionTimes, long minFaultAgeNanos) implements RoundStep {}
+  record WaitElectionTimes(double electionTimes, long minFaultAgeNanos) implements RoundStep {}
 
-  /** Lets the load run. Like {@link Pause}, but slow elections do not lengthen it. */
+  /** Lets the load run. Like {@link WaitElectionTimes}, but slow elections do not lengthen it. */
   record RunLoad(double electionTimes) implements RoundStep {}
 
   record Sleep(long nanos) implements RoundStep {}

@@ -86,24 +86,22 @@ public enum SchedulePattern {
     };
   }
 
-  /**
-   * The selected faults that the pattern injects, if the run is long enough. */
-  public List<NamedFaults> coveredKinds(List<NamedFaults> kinds, int nodes) {
-    return this == KNOWN_SEQUENCES ? KnownSequences.coveredKinds(kinds, nodes) : kinds;
+  /** The selected faults that the pattern injects, if the run is long enough. */
+  public List<NamedFaults> coveredKinds(List<NamedFaults> kinds, int nodeCount) {
+    return this == KNOWN_SEQUENCES ? KnownSequences.coveredKinds(kinds, nodeCount) : kinds;
   }
 
-  /**
-   * Why this pattern cannot combine these faults, in one line; empty if it can. */
-  public Optional<String> findConflict(List<NamedFaults> kinds, int nodes) {
+  /** Why this pattern cannot combine these faults, in one line; empty if it can. */
+  public Optional<String> findConflict(List<NamedFaults> kinds, int nodeCount) {
     if (this == KNOWN_SEQUENCES) {
-      return KnownSequences.findConflict(kinds, nodes);
+      return KnownSequences.findConflict(kinds, nodeCount);
     }
     if (this == DENSE) {
       return DenseRounds.findConflict(kinds);
     }
-    Map<Fault.Family, NamedFaults> families = new EnumMap<>(Fault.Family.class);
+    Map<Fault.Family, NamedFaults> kindByFamily = new EnumMap<>(Fault.Family.class);
     for (NamedFaults kind : kinds) {
-      NamedFaults earlierInFamily = families.put(kind.family(), kind);
+      NamedFaults earlierInFamily = kindByFamily.put(kind.family(), kind);
       if (this == IN_ORDER && earlierInFamily != null) {
         return Optional.of(
             "%s and %s are healed together, so they cannot be active at the same time"
@@ -123,43 +121,55 @@ public enum SchedulePattern {
     if (kinds.isEmpty()) {
       return FaultSchedule.NONE;
     }
-    List<String> nodes = roles.mainRole().nodes();
+    List<String> mainRoleNodes = roles.mainRole().nodes();
     List<String> allNodes = roles.nodes(NodeRole::isFaultTarget);
     return switch (this) {
       case TURNS -> TurnRounds.schedule(kinds, pace, seed);
       case POWER_LOSS_FIRST -> TurnRounds.withPowerLossFirst(kinds, pace, seed);
       case ROTATION -> {
         List<List<NamedFaults>> families = groupByFamily(kinds);
-        List<List<NamedFaults>> kindsByRound = distribute(families);
+        List<List<NamedFaults>> kindsByRound = distributeOverRounds(families);
         yield TimedRounds.schedule(
-            (n, subSeed) ->
-                n < kindsByRound.size()
-                    ? combinedRound(kindsByRound.get(n), pace, subSeed)
-                    : randomRound(n, families, pace, subSeed),
+            (round, roundSeed) ->
+                round < kindsByRound.size()
+                    ? combinedRound(kindsByRound.get(round), pace, roundSeed)
+                    : randomRound(round, families, pace, roundSeed),
             pace,
             seed);
       }
       case DENSE -> DenseRounds.schedule(kinds, roles, interval, seed);
-      case BURSTS -> TimedRounds.schedule((n, subSeed) -> burst(kinds, pace, subSeed), pace, seed);
+      case BURSTS ->
+          TimedRounds.schedule((round, roundSeed) -> burst(kinds, pace, roundSeed), pace, seed);
       case STAGGERED ->
           TimedRounds.schedule(
-              (n, subSeed) -> staggeredRound(n, kinds, pace, subSeed), pace, seed, /* roundsNeeded= */ kinds.size());
+              (round, roundSeed) -> staggeredRound(round, kinds, pace, roundSeed),
+              pace,
+              seed,
+              /* roundsNeeded= */ kinds.size());
       case KNOWN_SEQUENCES -> {
         KnownSequences known =
-            KnownSequences.of(kinds, nodes.size(), pace, seed.child("sequences"));
+            KnownSequences.of(kinds, mainRoleNodes.size(), pace, seed.child("sequences"));
         yield TimedRounds.schedule(
-            (n, subSeed) -> known.drawRound(n, nodes, subSeed), pace, seed, known.roundsNeeded());
+            (round, roundSeed) -> known.drawRound(round, mainRoleNodes, roundSeed),
+            pace,
+            seed,
+            known.roundsNeeded());
       }
       case IN_ORDER, PAUSE_THEN_KILL, PARTITION_THEN_KILL, PARTITION_THEN_MEMBERS ->
-          TimedRounds.schedule((n, subSeed) -> overlappingRound(kinds, pace, subSeed), pace, seed);
+          TimedRounds.schedule(
+              (round, roundSeed) -> overlappingRound(kinds, pace, roundSeed), pace, seed);
       case ROLLING_RESTART ->
-          TimedRounds.schedule((n, subSeed) -> restartRound(allNodes, pace), pace, seed);
+          TimedRounds.schedule((round, roundSeed) -> restartRound(allNodes, pace), pace, seed);
       case STAGGERED_KILLS ->
           TimedRounds.schedule(
-              (n, subSeed) -> StaggeredKills.round(n, nodes, pace, subSeed), pace, seed);
+              (round, roundSeed) -> StaggeredKills.round(round, mainRoleNodes, pace, roundSeed),
+              pace,
+              seed);
       case CRASH_LOOP ->
           TimedRounds.schedule(
-              (n, subSeed) -> restartRound(repeatOneNode(allNodes, subSeed), pace), pace, seed);
+              (round, roundSeed) -> restartRound(repeatOneNode(allNodes, roundSeed), pace),
+              pace,
+              seed);
     };
   }
 
@@ -173,7 +183,7 @@ public enum SchedulePattern {
   /**
    * Distributes the kinds evenly over the rounds, with at most one kind of each family per round.
    */
-  private static List<List<NamedFaults>> distribute(List<List<NamedFaults>> families) {
+  private static List<List<NamedFaults>> distributeOverRounds(List<List<NamedFaults>> families) {
     int rounds = families.stream().mapToInt(List::size).max().orElse(0);
     List<List<NamedFaults>> kindsByRound = new ArrayList<>();
     IntStream.range(0, rounds).forEach(round -> kindsByRound.add(new ArrayList<>()));
@@ -201,10 +211,10 @@ public enum SchedulePattern {
   /** Draws a round from a random selection of families, with the next kind of fault from each. */
   private static Round randomRound(
       int roundIndex, List<List<NamedFaults>> families, Pace pace, Seed seed) {
-    List<NamedFaults> all =
+    List<NamedFaults> onePerFamily =
         families.stream().map(family -> family.get(roundIndex % family.size())).toList();
-    int size = 1 + seed.child("size").below(all.size());
-    List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(all).subList(0, size));
+    int size = 1 + seed.child("size").below(onePerFamily.size());
+    List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(onePerFamily).subList(0, size));
     chosen.sort(Comparator.comparing((NamedFaults kind) -> kind.family() == Fault.Family.KILL));
     return overlappingRound(chosen, pace, seed);
   }
@@ -250,10 +260,10 @@ public enum SchedulePattern {
   private static Round staggeredRound(
       int roundIndex, List<NamedFaults> kinds, Pace pace, Seed seed) {
     int size = 1 + seed.child("size").below(STAGGERED_FAULTS_MAX);
-    Set<Fault.Family> families = EnumSet.noneOf(Fault.Family.class);
+    Set<Fault.Family> usedFamilies = EnumSet.noneOf(Fault.Family.class);
     List<NamedFaults> chosen =
         Stream.concat(Stream.of(kinds.get(roundIndex % kinds.size())), seed.shuffle(kinds).stream())
-            .filter(kind -> families.add(kind.family()))
+            .filter(kind -> usedFamilies.add(kind.family()))
             .limit(size)
             .toList();
     long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());

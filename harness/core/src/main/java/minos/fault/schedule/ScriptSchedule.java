@@ -1,11 +1,11 @@
 package minos.fault.schedule;
 
-import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
@@ -33,37 +33,43 @@ record ScriptSchedule(
   record Step(long nanos, FaultScript.Entry entry, FaultAction action) {}
 
   static FaultSchedule of(FaultScript script) {
-    List<FaultScript.Entry> entries = script.inOrder();
+    List<FaultScript.Entry> entries = script.entriesByStartTime();
     List<Step> steps = new ArrayList<>();
-    for (int number = 0; number < entries.size(); number++) {
-      FaultScript.Entry entry = entries.get(number);
+    for (int index = 0; index < entries.size(); index++) {
+      FaultScript.Entry entry = entries.get(index);
       steps.add(
           new Step(
               entry.startNanos(), entry, new FaultAction.Inject(entry.fault(), entry.trigger())));
       if (entry.endNanos().isPresent()) {
-        steps.add(new Step(entry.endNanos().getAsLong(), entry, healAction(entries, number)));
+        steps.add(new Step(entry.endNanos().getAsLong(), entry, healAction(entries, index)));
       }
     }
     // The sort is stable, so a fault of zero length is still injected before it is healed.
     steps.sort(Comparator.comparingLong(Step::nanos));
 
     ScriptSchedule first =
-        new ScriptSchedule(script, steps, /* stepsStarted= */ 0, /* shiftNanos= */ 0, NodeMapping.IDENTITY, StoreView.EMPTY);
+        new ScriptSchedule(
+            script,
+            steps,
+            /* stepsStarted= */ 0,
+            /* shiftNanos= */ 0,
+            NodeMapping.IDENTITY,
+            StoreView.EMPTY);
     return script.repeats() ? new RecoveryWait(first, OptionalLong.empty()) : first;
   }
 
   /** Heals the whole family, unless another fault in it must stay active. */
-  private static FaultAction healAction(List<FaultScript.Entry> entries, int number) {
-    Fault.Family family = entries.get(number).fault().family();
-    long end = entries.get(number).endNanos().orElseThrow();
-    IntPredicate hasStarted = i -> i < number || entries.get(i).startNanos() < end;
+  private static FaultAction healAction(List<FaultScript.Entry> entries, int index) {
+    Fault.Family family = entries.get(index).fault().family();
+    long end = entries.get(index).endNanos().orElseThrow();
+    IntPredicate hasStarted = i -> i < index || entries.get(i).startNanos() < end;
     boolean isLastInFamily =
         IntStream.range(0, entries.size())
             .filter(hasStarted)
             .mapToObj(entries::get)
             .noneMatch(other -> other.fault().family() == family && other.isActiveAt(end));
     return new FaultAction.Heal(
-        family, isLastInFamily ? OptionalLong.empty() : OptionalLong.of(number + 1L));
+        family, isLastInFamily ? OptionalLong.empty() : OptionalLong.of(index + 1L));
   }
 
   @Override
@@ -94,25 +100,26 @@ record ScriptSchedule(
       return nanos < due ? new Next.Wait(due, this) : begin(step, trigger, shiftNanos);
     }
     StoreEvent.Kind event = trigger.get().event();
-    long from = due - trigger.get().waitedNanos();
-    if (nanos < from) {
-      return new Next.Wait(from, this);
+    long waitStart = due - trigger.get().waitedNanos();
+    if (nanos < waitStart) {
+      return new Next.Wait(waitStart, this);
     }
-    boolean occurred = view.hasSeen(event, from);
+    boolean occurred = view.hasSeen(event, waitStart);
     long deadline = due + trigger.get().waitedNanos() + EVENT_GRACE_NANOS;
     if (!occurred && nanos < deadline) {
       return new Next.Await(event, deadline, this);
     }
     Optional<FaultTrigger> actualTrigger =
-        occurred ? Optional.of(new FaultTrigger(event, nanos - from)) : Optional.empty();
+        occurred ? Optional.of(new FaultTrigger(event, nanos - waitStart)) : Optional.empty();
     return begin(step, actualTrigger, /* shift= */ nanos - step.nanos());
   }
 
   private Next begin(Step step, Optional<FaultTrigger> trigger, long shift) {
     if (step.action() instanceof FaultAction.Heal(Fault.Family family, OptionalLong number)) {
-      long earlierFaults = (long) (stepsStarted / steps.size()) * script.entries().size();
+      long faultsInEarlierRounds = (long) (stepsStarted / steps.size()) * script.entries().size();
       return begin(
-          new FaultAction.Heal(family, number.stream().map(it -> it + earlierFaults).findFirst()),
+          new FaultAction.Heal(
+              family, number.stream().map(it -> it + faultsInEarlierRounds).findFirst()),
           shift,
           mapping);
     }
@@ -121,11 +128,12 @@ record ScriptSchedule(
         scriptedLeader.isPresent() && view.leader().isPresent()
             ? mapping.withLeader(scriptedLeader.get(), view.leader().get(), view.activeFaults())
             : mapping;
-    FaultScript.Entry entry =
+    FaultScript.Entry remappedEntry =
         step.entry()
             .renameNodes(name -> Optional.of(newMapping.resolve(name)))
             .orElse(step.entry());
-    Fault fault = newMapping.equals(NodeMapping.IDENTITY) ? step.entry().fault() : entry.fault();
+    Fault fault =
+        newMapping.equals(NodeMapping.IDENTITY) ? step.entry().fault() : remappedEntry.fault();
     return begin(new FaultAction.Inject(fault, trigger), shift, newMapping);
   }
 
@@ -134,7 +142,7 @@ record ScriptSchedule(
         new ScriptSchedule(script, steps, stepsStarted + 1, shift, newMapping, view);
     boolean endsRound = script.repeats() && rest.stepsStarted % steps.size() == 0;
     FaultSchedule remaining = endsRound ? new RecoveryWait(rest, OptionalLong.empty()) : rest;
-    return new Next.Begin(action, /* awaited= */ endsRound, false, remaining);
+    return new Next.Begin(action, /* awaited= */ endsRound, /* deferrable= */ false, remaining);
   }
 
   /**
@@ -160,17 +168,22 @@ record ScriptSchedule(
 
     @Override
     public Next next(long nanos) {
-      long from = since.orElse(nanos);
+      long waitStart = since.orElse(nanos);
       long deadline =
           Math.max(
-              from + round.view.failoverNanos() + EVENT_GRACE_NANOS,
-              round.view.recoveryDeadline(from));
-      if (!round.view.hasWriteSince(from) && nanos < deadline) {
+              waitStart + round.view.failoverNanos() + EVENT_GRACE_NANOS,
+              round.view.recoveryDeadline(waitStart));
+      if (!round.view.hasSuccessfulWriteSince(waitStart) && nanos < deadline) {
         return new Next.Await(
-            StoreEvent.Kind.WRITE, deadline, new RecoveryWait(round, OptionalLong.of(from)));
+            StoreEvent.Kind.WRITE, deadline, new RecoveryWait(round, OptionalLong.of(waitStart)));
       }
       return new ScriptSchedule(
-              round.script, round.steps, round.stepsStarted, /* shiftNanos= */ nanos, round.mapping, round.view)
+              round.script,
+              round.steps,
+              round.stepsStarted,
+              /* shiftNanos= */ nanos,
+              round.mapping,
+              round.view)
           .next(nanos);
     }
   }

@@ -26,10 +26,10 @@ public final class ScriptText {
    * One line for each fault: {@code 0.3 s later, after a write: kill n2 and n3 (followers), for 0.1
    * s}.
    */
-  public static List<String> of(FaultScript script) {
+  public static List<String> describe(FaultScript script) {
     List<String> lines = new ArrayList<>();
     long previousStart = 0;
-    for (FaultScript.Entry entry : script.inOrder()) {
+    for (FaultScript.Entry entry : script.entriesByStartTime()) {
       long gapNanos = entry.startNanos() - previousStart;
       String start = lines.isEmpty() ? "first" : Durations.readable(gapNanos) + " later";
       String trigger = entry.trigger().map(it -> ", " + describeTrigger(it.event())).orElse("");
@@ -59,11 +59,11 @@ public final class ScriptText {
   }
 
   private static String describeFault(FaultScript.Entry entry) {
-    if (!(entry.fault() instanceof Fault.Resolved chosen)) {
+    if (!(entry.fault() instanceof Fault.Resolved resolved)) {
       return entry.fault().label();
     }
-    String type = chosen.type().label();
-    FaultValue value = chosen.value();
+    String type = resolved.type().label();
+    FaultValue value = resolved.value();
     return switch (value) {
       case FaultValue.CutLinks(Grudge grudge) -> type + " " + describeLinks(grudge, entry.leader());
       case FaultValue.Changes(Map<String, NodeChange> changes) ->
@@ -83,24 +83,24 @@ public final class ScriptText {
 
   /** Describes the cut links, starting with the most isolated node, and a two-way cut only once. */
   private static String describeLinks(Grudge grudge, Optional<String> leader) {
-    Map<Set<String>, Set<String>> byDropped = new LinkedHashMap<>();
+    Map<Set<String>, Set<String>> receiversByDroppedSenders = new LinkedHashMap<>();
     new TreeMap<>(grudge.drops())
         .entrySet().stream()
             .filter(drops -> !drops.getValue().isEmpty())
             .sorted(Comparator.comparingInt(drops -> -drops.getValue().size()))
             .forEach(drops ->
-                byDropped
+                receiversByDroppedSenders
                     .computeIfAbsent(drops.getValue(), any -> new TreeSet<>())
                     .add(drops.getKey()));
     List<String> parts = new ArrayList<>();
     Set<Set<String>> described = new HashSet<>();
-    byDropped.forEach((dropped, receivers) -> {
-      boolean isMutual = dropped.equals(byDropped.get(receivers));
-      boolean isReverseDescribed = isMutual && described.contains(dropped);
+    receiversByDroppedSenders.forEach((senders, receivers) -> {
+      boolean isMutual = senders.equals(receiversByDroppedSenders.get(receivers));
+      boolean isReverseDescribed = isMutual && described.contains(senders);
       if (!isReverseDescribed) {
         parts.add(
             (isMutual ? "%s from %s" : "so that %s cannot hear %s")
-                .formatted(describeNodes(receivers, leader), describeNodes(dropped, leader)));
+                .formatted(describeNodes(receivers, leader), describeNodes(senders, leader)));
       }
       described.add(receivers);
     });

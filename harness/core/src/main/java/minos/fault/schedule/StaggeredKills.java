@@ -18,12 +18,12 @@ final class StaggeredKills {
   private StaggeredKills() {}
 
   /**
-   * @param number the round index, from 0; needed since {@link FaultAction.Heal#faultNumber} counts
-   *     across rounds
+   * @param roundIndex the round index, from 0; needed since {@link FaultAction.Heal#faultNumber}
+   *     counts across rounds
    */
-  static Round round(int number, List<String> nodes, Pace pace, Seed seed) {
+  static Round round(int roundIndex, List<String> nodes, Pace pace, Seed seed) {
     List<String> victims = seed.child("victims").shuffle(nodes).subList(0, nodes.size() / 2 + 1);
-    long firstFaultNumber = (long) number * victims.size() + 1;
+    long firstFaultNumber = (long) roundIndex * victims.size() + 1;
     List<Step> steps =
         seed.child("together").flip()
             ? overlappingKills(victims, firstFaultNumber, pace, seed)
@@ -38,9 +38,9 @@ final class StaggeredKills {
     Seed stepSeed = seed.child("steps");
     for (int i = 0; i < victims.size(); i++) {
       steps.add(Step.inject(i * gap + stepSeed.between(0, gap / 2), kill(victims.get(i))));
-      long restart =
+      long restartAt =
           pace.durationMin() / 2 + stepSeed.child("restart").between(0, pace.durationMin() / 2);
-      steps.add(restart(restart, firstFaultNumber + i));
+      steps.add(restart(restartAt, firstFaultNumber + i));
       stepSeed = stepSeed.next();
     }
 
@@ -62,7 +62,10 @@ final class StaggeredKills {
     return Fault.onNodes(BuiltInFaultType.KILL, List.of(node));
   }
 
-  private static Step restart(long nanos, long number) {
-    return new Step(nanos, new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(number)), true);
+  private static Step restart(long nanos, long faultNumber) {
+    return new Step(
+        nanos,
+        new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(faultNumber)),
+        /* awaited= */ true);
   }
 }

@@ -19,7 +19,8 @@ import minos.fault.Situation;
  * @param leader the current or last leader; empty if none was ever reported
  * @param events the latest event of each kind
  * @param activeFaults the unhealed faults
- * @param failoverNanos the time that the store may need to replace its leader; see {@link minos.cluster.capability.LeaderSource#takeover()}
+ * @param failoverNanos the time that the store may need to replace its leader; see {@link
+ *     minos.cluster.capability.LeaderSource#takeover()}
  */
 public record StoreView(
     Roles roles,
@@ -61,7 +62,8 @@ public record StoreView(
       Map<Situation, Integer> situations,
       Set<FaultType> avoidedTypes) {
 
-    static final TestCoverage EMPTY = new TestCoverage(List.of(), false, Map.of(), Set.of());
+    static final TestCoverage EMPTY =
+        new TestCoverage(List.of(), /* durabilityTested= */ false, Map.of(), Set.of());
   }
 
   /**
@@ -77,15 +79,15 @@ public record StoreView(
   }
 
   /** Whether a write invoked at or after this time has succeeded, so the store is serving again. */
-  boolean hasWriteSince(long sinceNanos) {
+  boolean hasSuccessfulWriteSince(long sinceNanos) {
     SeenEvent latest = events.get(StoreEvent.Kind.WRITE);
     return latest != null && latest.beganNanos() >= sinceNanos;
   }
 
   /**
    * The deadline for a successful write after all faults were healed at the given time. Each failed
-   * write postpones the deadline. Otherwise the next fault could revive a store that is stuck for good, for
-   * example by forcing an election, and the run would pass.
+   * write postpones the deadline. Otherwise the next fault could revive a store that is stuck for
+   * good, for example by forcing an election, and the run would pass.
    */
   long recoveryDeadline(long healedNanos) {
     boolean hasEverWritten = events.containsKey(StoreEvent.Kind.WRITE);

@@ -47,7 +47,8 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
     }
     // A store that still acknowledges writes has a leader, and needs no election.
     boolean isEventLikely =
-        view.hasMajority() && (event == StoreEvent.Kind.WRITE || !view.hasWriteSince(startNanos));
+        view.hasMajority()
+            && (event == StoreEvent.Kind.WRITE || !view.hasSuccessfulWriteSince(startNanos));
     return Math.min(
         ELECTIONS_TO_WAIT * (isEventLikely ? electionNanos() : loadUnitNanos()),
         view.failoverNanos() * 3 / 2);
@@ -55,17 +56,19 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
 
   /** Until when to wait for an armed fault, which fires at a later system call of its node. */
   long armedFaultDeadline() {
-    boolean isArmed =
+    boolean hasUnfiredFault =
         view.activeFaults().stream()
             .anyMatch(fault -> fault.fault().isArmed() && fault.value() == null);
-    if (!isArmed) {
+    if (!hasUnfiredFault) {
       return startNanos;
     }
     // A slow store may take as long to reconnect to a node as to elect a leader.
     long catchUpNanos =
         view.isSlow() ? Math.max(2 * loadUnitNanos(), electionNanos()) : 2 * loadUnitNanos();
     return startNanos
-        + (view.hasWriteSince(startNanos) ? catchUpNanos : eventTimeout(StoreEvent.Kind.WRITE));
+        + (view.hasSuccessfulWriteSince(startNanos)
+            ? catchUpNanos
+            : eventTimeout(StoreEvent.Kind.WRITE));
   }
 
   /**

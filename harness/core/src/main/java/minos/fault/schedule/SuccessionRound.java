@@ -48,11 +48,11 @@ final class SuccessionRound {
    * The chance that another system call fault hits the node in its next catch-up. Only slow stores
    * get this, since it saves them an election.
    */
-  private static final int REARM_PERCENT = 45;
+  private static final int REPEAT_SYSCALL_FAULT_PERCENT = 45;
 
   /**
-   * The chance that a slow store's nodes are isolated by a partition, and by no other fault. Restarts
-   * take most of such a store's time, so kills are reserved for the extra faults.
+   * The chance that a slow store's nodes are isolated by a partition, and by no other fault.
+   * Restarts take most of such a store's time, so kills are reserved for the extra faults.
    */
   private static final int PREFER_PARTITION_PERCENT = 70;
 
@@ -65,7 +65,7 @@ final class SuccessionRound {
   private final Predicate<FaultType> isolatesNodes;
   private final Predicate<FaultType> causesLag;
   private final Predicate<FaultType> isKill;
-  private final Predicate<FaultType> isCallFault;
+  private final Predicate<FaultType> isSyscallFault;
   private final Predicate<FaultType> damagesData;
 
   SuccessionRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
@@ -83,7 +83,7 @@ final class SuccessionRound {
     Predicate<FaultType> damagesSnapshot =
         type -> hasSnapshots() && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type);
     this.damagesData = isWipe.or(damagesSnapshot).and(targets::hitsMainRole);
-    this.isCallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    this.isSyscallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
   }
 
   /** A majority must remain without the lagging followers. */
@@ -117,7 +117,7 @@ final class SuccessionRound {
       crashInRecovery();
     }
     if (!plan.votersLeaveFirst()) {
-      steps.addLoadTime(1);
+      steps.runLoadUpToElectionTimes(1);
       voterHeals.add(isolate(lastVoter));
     }
     buildUpLag(plan.voterLag(), snapshotLagNanos);
@@ -149,10 +149,18 @@ final class SuccessionRound {
       return;
     }
     String victim = steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
-    rejoin(voterHeals, victim, extraFaults.get(RejoinPoint.ELECTION), false);
+    rejoin(
+        voterHeals,
+        victim,
+        extraFaults.get(RejoinPoint.ELECTION),
+        /* hasMajorityWithoutNode= */ false);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    steps.addLoadTime(1);
-    rejoin(List.of(leaderHeal), targets.leader(), extraFaults.get(RejoinPoint.LEADER_RETURN), true);
+    steps.runLoadUpToElectionTimes(1);
+    rejoin(
+        List.of(leaderHeal),
+        targets.leader(),
+        extraFaults.get(RejoinPoint.LEADER_RETURN),
+        /* hasMajorityWithoutNode= */ true);
   }
 
   /**
@@ -166,20 +174,20 @@ final class SuccessionRound {
             (chooser, type) -> Fault.onNodes(type, List.of(successor())));
     steps.addAll(voterHeals);
     steps.awaitElection();
-    steps.addLoadTime(1);
+    steps.runLoadUpToElectionTimes(1);
     steps.add(restore);
   }
 
   private void buildUpLag(Lag lag, long snapshotLagNanos) {
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     if (lag == Lag.DIFF) {
-      steps.sleepUpTo(300);
+      steps.sleepUpToMillis(300);
       return;
     }
     steps.add(new RoundStep.Sleep(snapshotLagNanos));
     if (maintenance.hasCustomFault() && steps.nextSeed().flip()) {
       // A custom fault such as a compaction may force a snapshot.
-      maintenance.addCustomFault(targets.leader(), false);
+      maintenance.addCustomFault(targets.leader(), /* isInterrupted= */ false);
     }
   }
 
@@ -194,11 +202,11 @@ final class SuccessionRound {
       String node,
       @Nullable ExtraFault extraFault,
       boolean hasMajorityWithoutNode) {
-    if (extraFault == ExtraFault.AT_CALL && faults.has(isCallFault)) {
-      RoundStep restart = rejoinWithCallFault(heals, node);
+    if (extraFault == ExtraFault.AT_CALL && faults.has(isSyscallFault)) {
+      RoundStep restart = rejoinWithSyscallFault(heals, node);
       boolean canRepeat = hasMajorityWithoutNode && targets.view().isSlow();
-      while (canRepeat && steps.percentChance(REARM_PERCENT)) {
-        restart = rejoinWithCallFault(List.of(restart), node);
+      while (canRepeat && steps.percentChance(REPEAT_SYSCALL_FAULT_PERCENT)) {
+        restart = rejoinWithSyscallFault(List.of(restart), node);
       }
       steps.add(restart);
       return;
@@ -208,34 +216,34 @@ final class SuccessionRound {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
       steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes));
     } else if (extraFault == ExtraFault.ACTION && maintenance.hasCustomFault()) {
-      steps.sleepUpTo(500);
+      steps.sleepUpToMillis(500);
       boolean isInterrupted = maintenance.canInterrupt() && steps.nextSeed().flip();
       maintenance.addCustomFault(node, isInterrupted);
     } else if (extraFault != null) {
-      steps.sleepUpTo(1_000);
+      steps.sleepUpToMillis(1_000);
       RoundStep heal =
           extraFault == ExtraFault.INTERRUPT_LEADER
               ? steps.inject(faults.draw(causesLag).orElseThrow(), DenseTargets::leader)
               : isolate(List.of(node));
-      steps.sleepUpTo(500);
+      steps.sleepUpToMillis(500);
       steps.add(heal);
     }
   }
 
   /** Returns the step that heals the system call fault. */
-  private RoundStep rejoinWithCallFault(List<RoundStep> heals, String node) {
-    FaultType type = faults.draw(isCallFault).orElseThrow();
-    RoundStep restart = outage.rejoinWithCallFault(heals, node, type);
+  private RoundStep rejoinWithSyscallFault(List<RoundStep> heals, String node) {
+    FaultType type = faults.draw(isSyscallFault).orElseThrow();
+    RoundStep restart = outage.rejoinWithSyscallFault(heals, node, type);
     if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().isSlow()) {
       steps.add(new RoundStep.Sleep(RETRY_NANOS));
     }
-    steps.addLoadTime(1);
+    steps.runLoadUpToElectionTimes(1);
     return restart;
   }
 
   private void crashInRecovery() {
     faults
-        .draw(isCallFault.and(OutageRound::isCrashAtCall))
+        .draw(isSyscallFault.and(OutageRound::isCrashAtCall))
         .ifPresent(type ->
             steps.add(steps.injectAtCall(type, successor(), CallPoint.Timing.AFTER_RESTART)));
   }

@@ -9,11 +9,12 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * Rounds that each have a quiet period and then one fault. A cycle injects every selected fault once, in random
- * order.
+ * Rounds that each have a quiet period and then one fault. A cycle injects every selected fault
+ * once, in random order.
  *
  * @param cycle the faults left in the current cycle
- * @param isFirstCycle whether this is the first cycle, which always completes and shortens its quiet periods if needed
+ * @param isFirstCycle whether this is the first cycle, which always completes and shortens its
+ *     quiet periods if needed
  * @param startNanos when the next fault begins; empty for after a random quiet period
  */
 record TurnRounds(
@@ -35,7 +36,13 @@ record TurnRounds(
     return kinds.isEmpty()
         ? FaultSchedule.NONE
         : RoundSchedule.of(
-            new TurnRounds(kinds, pace, seed, cycle, true, OptionalLong.of(pace.firstStart())));
+            new TurnRounds(
+                kinds,
+                pace,
+                seed,
+                cycle,
+                /* isFirstCycle= */ true,
+                OptionalLong.of(pace.firstStart())));
   }
 
   /**
@@ -46,39 +53,40 @@ record TurnRounds(
     Comparator<NamedFaults> powerLossFirst =
         Comparator.comparing(kind -> !kind.faults().getFirst().type().losesPower());
     List<NamedFaults> cycle =
-        seed.child("first round").shuffle(kinds).stream()
-            .sorted(powerLossFirst)
-            .toList();
+        seed.child("first round").shuffle(kinds).stream().sorted(powerLossFirst).toList();
     return RoundSchedule.of(
         new TurnRounds(
             kinds,
             pace,
             seed,
             cycle,
-            true,
+            /* isFirstCycle= */ true,
             OptionalLong.of(Math.min(pace.firstStart(), EARLY_START_NANOS))));
   }
 
   @Override
   public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
     if (cycle.isEmpty()) {
-      return new TurnRounds(kinds, pace, seed.next(), seed.shuffle(kinds), false, startNanos)
+      return new TurnRounds(
+              kinds, pace, seed.next(), seed.shuffle(kinds), /* isFirstCycle= */ false, startNanos)
           .draw(view, position, nanos);
     }
-    long planned =
+    long plannedStart =
         startNanos.orElseGet(() -> nanos + seed.between(pace.quietMin(), pace.quietMax()));
-    if (!isFirstCycle && planned > pace.lastStart()) {
+    if (!isFirstCycle && plannedStart > pace.lastStart()) {
       return Optional.empty();
     }
     Fault fault = cycle.getFirst().draw(seed.next());
     Seed nextSeed = seed.next().next();
     List<RoundStep> steps =
         List.of(
-            new RoundStep.Sleep(Math.min(planned, pace.lastStart()) - nanos),
-            new RoundStep.Perform(new FaultAction.Inject(fault), true, true),
+            new RoundStep.Sleep(Math.min(plannedStart, pace.lastStart()) - nanos),
+            new RoundStep.Perform(
+                new FaultAction.Inject(fault), /* awaited= */ true, /* deferrable= */ true),
             new RoundStep.Sleep(
                 nextSeed.child("lasts").between(pace.durationMin(), pace.durationMax())),
-            new RoundStep.Perform(new FaultAction.Heal(fault.family()), true, true));
+            new RoundStep.Perform(
+                new FaultAction.Heal(fault.family()), /* awaited= */ true, /* deferrable= */ true));
     return Optional.of(
         new DrawnRound(
             steps,

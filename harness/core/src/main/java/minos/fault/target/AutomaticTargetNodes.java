@@ -43,13 +43,13 @@ public enum AutomaticTargetNodes implements TargetNodes {
   }
 
   @Override
-  public boolean appliesToSize(int nodes) {
-    return size(nodes) > 0;
+  public boolean appliesToClusterSize(int nodeCount) {
+    return targetCount(nodeCount) > 0;
   }
 
   @Override
-  public int sizeMax(int nodes) {
-    return this == RANDOM || this == PRIMARIES ? nodes : size(nodes);
+  public int targetCountMax(int nodeCount) {
+    return this == RANDOM || this == PRIMARIES ? nodeCount : targetCount(nodeCount);
   }
 
   @Override
@@ -66,14 +66,14 @@ public enum AutomaticTargetNodes implements TargetNodes {
    * The number of nodes that are hit in a cluster of this size; the minimum if that number is
    * random.
    */
-  public int size(int nodes) {
+  public int targetCount(int nodeCount) {
     return switch (this) {
-      case ONE, LEADER, PRIMARIES, RANDOM -> Math.min(1, nodes);
-      case FOLLOWER -> Math.min(1, nodes - 1);
-      case MINORITY -> (nodes - 1) / 2;
-      case MINORITY_THIRD -> (nodes - 1) / 3;
-      case MAJORITY -> nodes / 2 + 1;
-      case ALL -> nodes;
+      case ONE, LEADER, PRIMARIES, RANDOM -> Math.min(1, nodeCount);
+      case FOLLOWER -> Math.min(1, nodeCount - 1);
+      case MINORITY -> (nodeCount - 1) / 2;
+      case MINORITY_THIRD -> (nodeCount - 1) / 3;
+      case MAJORITY -> nodeCount / 2 + 1;
+      case ALL -> nodeCount;
     };
   }
 
@@ -81,12 +81,14 @@ public enum AutomaticTargetNodes implements TargetNodes {
   @Override
   public Choice choose(List<String> nodes, List<String> primaries, Seed seed) {
     if (this == PRIMARIES && !primaries.isEmpty()) {
-      return new Choice(nodes.stream().filter(primaries::contains).toList(), /* notes= */ List.of());
+      return new Choice(
+          nodes.stream().filter(primaries::contains).toList(), /* notes= */ List.of());
     }
     if (this == LEADER && !primaries.isEmpty()) {
       return new Choice(List.of(primaries.getFirst()), /* notes= */ List.of());
     }
-    int size = this == RANDOM ? 1 + seed.child("how many").below(nodes.size()) : size(nodes.size());
+    int size =
+        this == RANDOM ? 1 + seed.child("how many").below(nodes.size()) : targetCount(nodes.size());
     List<String> candidates = new ArrayList<>(seed.shuffle(nodes));
     if (this == FOLLOWER && !primaries.isEmpty()) {
       candidates.remove(primaries.getFirst());

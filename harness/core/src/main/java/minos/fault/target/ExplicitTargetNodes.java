@@ -42,18 +42,19 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
   }
 
   @Override
-  public boolean appliesToSize(int nodeCount) {
-    return nodes.stream().allMatch(node -> Integer.parseInt(node.substring("n".length())) <= nodeCount);
+  public boolean appliesToClusterSize(int nodeCount) {
+    return nodes.stream()
+        .allMatch(node -> Integer.parseInt(node.substring("n".length())) <= nodeCount);
   }
 
   @Override
-  public int sizeMax(int nodeCount) {
+  public int targetCountMax(int nodeCount) {
     return nodes.size();
   }
 
   @Override
   public boolean canPartition(int nodeCount) {
-    return appliesToSize(nodeCount) && nodes.size() < nodeCount;
+    return appliesToClusterSize(nodeCount) && nodes.size() < nodeCount;
   }
 
   @Override

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import minos.cluster.Grudge;
 import minos.generate.Seed;
 
-/** The partition shapes that users select by name, such as {@code partition-ring}. The numbers are the smallest cluster size and the {@link #weight}. */
+/**
+ * The partition shapes that users select by name, such as {@code partition-ring}. The numbers are
+ * the smallest cluster size and the {@link #weight}.
+ */
 public enum NamedPartitionShape implements PartitionShape {
   ONE(2, 1, "isolates one node"),
   /** Separates a random minority from the rest; two halves if the number of nodes is even. */
@@ -52,8 +55,8 @@ public enum NamedPartitionShape implements PartitionShape {
   }
 
   @Override
-  public boolean canPartition(int nodes) {
-    return nodes >= nodesMin;
+  public boolean canPartition(int nodeCount) {
+    return nodeCount >= nodesMin;
   }
 
   @Override
@@ -130,13 +133,14 @@ public enum NamedPartitionShape implements PartitionShape {
         (node, other) -> node.equals(other) || links.contains(List.of(node, other));
     ToLongFunction<String> reachableCount =
         node -> nodes.stream().filter(other -> reaches.test(node, other)).count();
-    for (Seed draw = seed; ; draw = draw.next().next()) {
-      String node = Collections.min(draw.shuffle(nodes), Comparator.comparingLong(reachableCount));
+    for (Seed stepSeed = seed; ; stepSeed = stepSeed.next().next()) {
+      String node =
+          Collections.min(stepSeed.shuffle(nodes), Comparator.comparingLong(reachableCount));
       if (reachableCount.applyAsLong(node) > nodes.size() / 2) {
         return grudgeWhere(nodes, reaches.negate());
       }
       String other =
-          draw.next().shuffle(nodes).stream()
+          stepSeed.next().shuffle(nodes).stream()
               .filter(it -> !reaches.test(node, it))
               .min(Comparator.comparingLong(reachableCount))
               .orElseThrow();
@@ -173,14 +177,14 @@ public enum NamedPartitionShape implements PartitionShape {
    * @param drops whether the first node drops packets from the second
    */
   private static Grudge grudgeWhere(List<String> nodes, BiPredicate<String, String> drops) {
-    Map<String, Set<String>> all = new TreeMap<>();
+    Map<String, Set<String>> droppedByNode = new TreeMap<>();
     for (String node : nodes) {
-      all.put(
+      droppedByNode.put(
           node,
           nodes.stream()
               .filter(other -> !other.equals(node) && drops.test(node, other))
               .collect(Collectors.toSet()));
     }
-    return new Grudge(all);
+    return new Grudge(droppedByNode);
   }
 }

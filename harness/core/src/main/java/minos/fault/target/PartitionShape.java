@@ -14,7 +14,7 @@ import minos.generate.Seed;
 public sealed interface PartitionShape extends FaultTarget
     permits NamedPartitionShape, ExplicitTargetNodes {
   /** Whether the shape has an effect on this number of nodes. */
-  boolean canPartition(int nodes);
+  boolean canPartition(int nodeCount);
 
   /**
    * Returns which nodes drop whose packets.

@@ -1,12 +1,12 @@
 package minos.fault.target;
 
-import java.util.function.ToLongFunction;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import minos.cluster.Grudge;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
@@ -31,21 +31,21 @@ public final class RolePartitions {
    *
    * @param roleGrudge the partition within the role
    */
-  public static Grudge extendToCluster(Grudge roleGrudge, List<String> nodes, Roles roles) {
-    List<String> others =
-        partitionableNodes(roles).stream().filter(node -> !nodes.contains(node)).toList();
+  public static Grudge extendToCluster(Grudge roleGrudge, List<String> roleNodes, Roles roles) {
+    List<String> otherRoleNodes =
+        partitionableNodes(roles).stream().filter(node -> !roleNodes.contains(node)).toList();
     ToLongFunction<String> cutLinkCount =
         node ->
-            nodes.stream()
+            roleNodes.stream()
                 .filter(other -> roleGrudge.cuts(node, other) || roleGrudge.cuts(other, node))
                 .count();
-    String bestConnected = Collections.min(nodes, Comparator.comparingLong(cutLinkCount));
+    String bestConnected = Collections.min(roleNodes, Comparator.comparingLong(cutLinkCount));
     Map<String, Set<String>> drops = new HashMap<>();
-    others.forEach(
+    otherRoleNodes.forEach(
         node -> drops.put(node, roleGrudge.drops().getOrDefault(bestConnected, Set.of())));
-    nodes.stream()
+    roleNodes.stream()
         .filter(node -> roleGrudge.cuts(bestConnected, node))
-        .forEach(node -> drops.put(node, Set.copyOf(others)));
+        .forEach(node -> drops.put(node, Set.copyOf(otherRoleNodes)));
     return roleGrudge.and(new Grudge(drops));
   }
 }

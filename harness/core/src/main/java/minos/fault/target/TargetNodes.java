@@ -15,10 +15,10 @@ public sealed interface TargetNodes extends FaultTarget
   record Choice(List<String> nodes, List<String> notes) {}
 
   /** Whether the rule selects any node in a cluster of this size. */
-  boolean appliesToSize(int nodes);
+  boolean appliesToClusterSize(int nodeCount);
 
   /** The largest number of nodes that the rule selects. */
-  int sizeMax(int nodes);
+  int targetCountMax(int nodeCount);
 
   /**
    * Chooses nodes.

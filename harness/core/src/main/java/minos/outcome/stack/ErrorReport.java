@@ -62,9 +62,9 @@ public record ErrorReport(Signature signature, String text) {
    * Parses the last output of a server.
    *
    * @param status the exit status; used as the reason if the server printed none
-   * @param coreStack the stack of the crashed thread, from gdb; may be empty
+   * @param coreDumpStack the stack of the crashed thread, from gdb; may be empty
    */
-  public static ErrorReport ofCrash(String status, String output, String coreStack) {
+  public static ErrorReport ofCrash(String status, String output, String coreDumpStack) {
     Optional<CrashReasonFinder.Crash> crash = CrashReasonFinder.crashAtEnd(output);
     if (crash.isPresent() && SANITIZER_START.matcher(crash.get().report()).find()) {
       return ofSanitizer(crash.get().report());
@@ -73,9 +73,9 @@ public record ErrorReport(Signature signature, String text) {
     // A C assertion message already names its function, so ignore the core dump.
     boolean isAssertion = crash.filter(it -> it.reason().contains(": Assertion `")).isPresent();
     List<String> frames =
-        Stream.of(rootCause(report), report, isAssertion ? "" : coreStack)
+        Stream.of(rootCause(report), report, isAssertion ? "" : coreDumpStack)
             .map(text -> topFrames(StackFrames.splitStacks(text)))
-            .filter(found -> !found.isEmpty())
+            .filter(functions -> !functions.isEmpty())
             .findFirst()
             .orElse(List.of());
     Optional<String> message = crash.map(it -> withoutVaryingDetails(it.reason()));
@@ -86,7 +86,7 @@ public record ErrorReport(Signature signature, String text) {
     String text = crash.isPresent() ? report : lastLines(output, 5);
     return new ErrorReport(
         message.map(it -> Signature.of(it, frames)).orElse(new Signature(status, frames)),
-        excerpt((text + "\n" + coreStack).strip()));
+        excerpt((text + "\n" + coreDumpStack).strip()));
   }
 
   private static String lastLines(String text, int count) {
@@ -115,7 +115,7 @@ public record ErrorReport(Signature signature, String text) {
     return stacks.stream()
         .limit(2)
         .map(stack -> StackFrames.topFunctions(stack, SIGNATURE_FRAMES))
-        .filter(found -> !found.isEmpty())
+        .filter(functions -> !functions.isEmpty())
         .findFirst()
         .orElse(List.of());
   }

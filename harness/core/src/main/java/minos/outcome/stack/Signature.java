@@ -14,6 +14,7 @@ import minos.text.Sha256;
 public record Signature(String reason, List<String> frames) {
   /** Matches {@code /tmp/n2/} in {@code /tmp/n2/log}. */
   private static final Pattern FOLDERS = Pattern.compile("(?<![\\w.])\\.{0,2}/[\\w.@+/-]*/");
+
   private static final Pattern WORD = Pattern.compile("[\\w.+-]+");
 
   /** A counter from 10 to 15 in hex, such as ZooKeeper's epoch; not the article "a". */
@@ -22,6 +23,7 @@ public record Signature(String reason, List<String> frames) {
 
   /** A list of masked numbers, such as {@code N, N, N}. */
   private static final Pattern NUMBERS = Pattern.compile("N(?:\\W{1,3}N\\b){1,100}");
+
   private static final int REASON_LENGTH_MAX = 200;
 
   /** Turns {@code key k17 is missing in /tmp/n2/log} into {@code key N is missing in log}. */

@@ -80,7 +80,7 @@ final class StackFrames {
     List<String> all =
         FORMATS.stream()
             .map(format -> format.applicationFunctions(trace))
-            .filter(found -> !found.isEmpty())
+            .filter(functions -> !functions.isEmpty())
             .findFirst()
             .orElse(List.of());
     List<String> innermostFirst = trace.contains("(most recent call last)") ? all.reversed() : all;

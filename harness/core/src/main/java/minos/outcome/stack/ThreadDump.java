@@ -25,7 +25,7 @@ public final class ThreadDump {
 
   private ThreadDump() {}
 
-  private record Group(String node, List<String> frames, List<String> stacks) {
+  private record StackGroup(String node, List<String> frames, List<String> stacks) {
     String text() {
       return "%s, %d %s:\n%s"
           .formatted(
@@ -44,23 +44,25 @@ public final class ThreadDump {
    * @param dumps thread dumps by node
    */
   public static ErrorReport summarize(String reason, SortedMap<String, String> dumps) {
-    List<Group> blocked = groups(dumps, WAITS_FOR_LOCK.asPredicate());
-    List<String> frames =
+    List<StackGroup> blocked = groupStacks(dumps, WAITS_FOR_LOCK.asPredicate());
+    List<String> rarestTopFrames =
         blocked.stream()
             .filter(group -> group.stacks().size() == blocked.getFirst().stacks().size())
             .map(group -> group.frames().getFirst())
             .distinct()
             .sorted()
             .toList();
-    List<Group> shown = blocked.isEmpty() ? groups(dumps, /* filter= */ stack -> true) : blocked;
+    List<StackGroup> shown =
+        blocked.isEmpty() ? groupStacks(dumps, /* filter= */ stack -> true) : blocked;
     return new ErrorReport(
-        new Signature(reason, frames),
-        shown.stream().limit(STACKS_MAX).map(Group::text).collect(Collectors.joining("\n\n")));
+        new Signature(reason, rarestTopFrames),
+        shown.stream().limit(STACKS_MAX).map(StackGroup::text).collect(Collectors.joining("\n\n")));
   }
 
   /** Groups similar stacks of each node, the smallest group first. */
-  private static List<Group> groups(SortedMap<String, String> dumps, Predicate<String> filter) {
-    List<Group> groups = new ArrayList<>();
+  private static List<StackGroup> groupStacks(
+      SortedMap<String, String> dumps, Predicate<String> filter) {
+    List<StackGroup> groups = new ArrayList<>();
     dumps.forEach((node, dump) ->
         StackFrames.splitStacks(dump).stream()
             .filter(filter)
@@ -69,7 +71,7 @@ public final class ThreadDump {
                     stack -> StackFrames.topFunctions(stack, COMPARED_FRAMES),
                     LinkedHashMap::new,
                     Collectors.toList()))
-            .forEach((frames, stacks) -> groups.add(new Group(node, frames, stacks))));
+            .forEach((frames, stacks) -> groups.add(new StackGroup(node, frames, stacks))));
     groups.removeIf(group -> group.frames().isEmpty());
     groups.sort(Comparator.comparingInt(group -> group.stacks().size()));
     return groups;

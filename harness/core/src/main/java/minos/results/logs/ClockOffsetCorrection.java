@@ -58,14 +58,16 @@ public final class ClockOffsetCorrection {
   long toRunTime(String node, long nodeNanos, long previousNanos) {
     // No streams, since this runs for each line of a log.
     long lowerBound = previousNanos - TOLERANCE_NANOS;
-    long best = nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : NO_MATCH;
-    for (Map.Entry<Long, Long> measured : offsetsOf(node).entrySet()) {
-      long nanos = nodeNanos - measured.getValue();
-      boolean isNearMeasurement = Math.abs(nanos - measured.getKey()) <= MEASUREMENT_GAP_MAX_NANOS / 2;
+    long earliestMatch =
+        nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : NO_MATCH;
+    for (Map.Entry<Long, Long> offsetAtTime : offsetsOf(node).entrySet()) {
+      long nanos = nodeNanos - offsetAtTime.getValue();
+      boolean isNearMeasurement =
+          Math.abs(nanos - offsetAtTime.getKey()) <= MEASUREMENT_GAP_MAX_NANOS / 2;
       if (nanos >= lowerBound && isNearMeasurement) {
-        best = Math.min(best, nanos);
+        earliestMatch = Math.min(earliestMatch, nanos);
       }
     }
-    return best == NO_MATCH ? Math.max(nodeNanos, previousNanos) : best;
+    return earliestMatch == NO_MATCH ? Math.max(nodeNanos, previousNanos) : earliestMatch;
   }
 }

@@ -84,7 +84,8 @@ public final class LeadershipReader {
   public static List<Traced> read(RunFolder folder, RunInfo info, History history)
       throws FileAccessException {
     NodeLogs logs = NodeLogs.of(folder, info, history);
-    List<Traced> events = logs.events(line -> EVENT.matcher(line).find(), /* eventFilter= */ event -> true);
+    List<Traced> events =
+        logs.events(line -> EVENT.matcher(line).find(), /* eventFilter= */ event -> true);
     if (events.isEmpty()) {
       events = fromHistory(history);
     }

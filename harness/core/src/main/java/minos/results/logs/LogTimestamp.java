@@ -23,7 +23,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
    * Matches {@code 2026-11-21T07:00:02.250Z}; all numbers but the fraction have fixed positions and
    * widths.
    */
-  private static final Pattern TIME_OF_DAY =
+  private static final Pattern DATE_AND_TIME =
       Pattern.compile(
           "\\d{4}([-/])\\d\\d\\1\\d\\d[T"
               + " ]\\d\\d:\\d\\d:\\d\\d(?:[.,](\\d{1,9}))?(?:Z|\\+00:?00)?\\s*");
@@ -41,7 +41,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
         ? Optional.of(
             new LogTimestamp(
                 Math.round(Double.parseDouble(seconds.group(1)) * 1e9),
-                true,
+                /* hasMillis= */ true,
                 line.substring(seconds.end())))
         : Optional.empty();
   }
@@ -55,7 +55,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
     // An unanchored regex search would dominate the time to read a long log.
     for (int at = 0; at <= START_COLUMN_MAX && at + FIRST_COLON_INDEX < line.length(); at++) {
       if (line.charAt(at + FIRST_COLON_INDEX) == ':') {
-        Matcher time = TIME_OF_DAY.matcher(line).region(at, line.length());
+        Matcher time = DATE_AND_TIME.matcher(line).region(at, line.length());
         if (time.lookingAt()) {
           return parse(line, time, runStart);
         }

@@ -73,12 +73,14 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
 
   /** All lines in a period, given in nanoseconds since the run began, ordered by time. */
   public List<Line> linesBetween(long from, long to) throws FileAccessException {
-    return lines(new Selection(/* prefilter= */ text -> true, line -> line.nanos() >= from && line.nanos() <= to));
+    return lines(
+        new Selection(
+            /* prefilter= */ text -> true, line -> line.nanos() >= from && line.nanos() <= to));
   }
 
   /** The selected lines, ordered by time. */
   List<Line> lines(Selection selection) throws FileAccessException {
-    return read(selection, false).stream()
+    return read(selection, /* isVerbatim= */ false).stream()
         .flatMap(List::stream)
         .sorted(Comparator.comparingLong(Line::nanos)) // stable
         .toList();
@@ -86,7 +88,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
 
   /** The selected lines of each log, untruncated, with their timestamps and in file order. */
   public List<List<Line>> verbatimLogs(Selection selection) throws FileAccessException {
-    return read(selection, true);
+    return read(selection, /* isVerbatim= */ true);
   }
 
   /** Streams the lines that pass the prefilter, one log at a time. */
@@ -147,10 +149,10 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
 
   /** The run's start by the clock of a node's machine, which may be ahead of Minos's machine. */
   private Instant runStartOn(String node) {
-    String millis = info.clusterInfo().getOrDefault(NodeClock.OFFSET_FIELD + node, "");
+    String offsetMillis = info.clusterInfo().getOrDefault(NodeClock.OFFSET_FIELD + node, "");
     return info.loadStartTime()
         .orElseThrow()
-        .plusMillis(millis.matches("-?\\d{1,15}") ? Long.parseLong(millis) : 0);
+        .plusMillis(offsetMillis.matches("-?\\d{1,15}") ? Long.parseLong(offsetMillis) : 0);
   }
 
   private List<List<Line>> read(Selection selection, boolean isVerbatim)
@@ -194,7 +196,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
       throws IOException {
     List<Line> selected = new ArrayList<>();
     Instant runStart = runStartOn(node);
-    long localStartNanos =
+    long runStartEpochNanos =
         Duration.between(Instant.EPOCH, info.loadStartTime().orElseThrow()).toNanos();
     LogArrivalTimes arrivals = LogArrivalTimes.read(file);
     long lastNanos = EARLIEST_NANOS;
@@ -207,11 +209,11 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
             info.test().isSimulated()
                 ? LogTimestamp.parseSimulated(line)
                 : LogTimestamp.find(line, runStart);
-        OptionalLong micros = arrivals.microsAt(in.position());
+        OptionalLong arrivalEpochMicros = arrivals.microsAt(in.position());
         OptionalLong arrival =
-            micros.isEmpty()
+            arrivalEpochMicros.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(micros.getAsLong() * 1_000 - localStartNanos);
+                : OptionalLong.of(arrivalEpochMicros.getAsLong() * 1_000 - runStartEpochNanos);
         String text = line;
         if (timestamp.isPresent() && isTimestampReliable(node, timestamp.get(), arrival)) {
           lastNanos = correction.toRunTime(node, timestamp.get().nanos(), lastNanos);

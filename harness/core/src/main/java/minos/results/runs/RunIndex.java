@@ -49,16 +49,17 @@ public final class RunIndex {
     isCacheLoaded = true;
     Map<String, RunSummary> current = new HashMap<>();
     List<CandidateFolder> uncached = new ArrayList<>();
-    for (CandidateFolder each : candidates) {
-      RunSummary cached = cachedByPath.get(each.path());
-      if (cached != null && cached.modifiedMillis() == each.modifiedMillis()) {
-        current.put(each.path(), cached);
+    for (CandidateFolder candidate : candidates) {
+      RunSummary cached = cachedByPath.get(candidate.path());
+      if (cached != null && cached.modifiedMillis() == candidate.modifiedMillis()) {
+        current.put(candidate.path(), cached);
       } else {
-        uncached.add(each);
+        uncached.add(candidate);
       }
     }
     uncached.parallelStream()
-        .map(each -> RunSummaryReader.of(results, each.path(), each.modifiedMillis()))
+        .map(candidate ->
+            RunSummaryReader.readSummary(results, candidate.path(), candidate.modifiedMillis()))
         .flatMap(Optional::stream)
         .toList()
         .forEach(summary -> current.put(summary.path(), summary));
@@ -79,9 +80,9 @@ public final class RunIndex {
     try {
       for (Path testFolder : RunFolder.foldersIn(results)) {
         if (Files.exists(testFolder.resolve("run.json"))) {
-          add(/* parent= */ "", testFolder, candidates);
+          addCandidate(/* parent= */ "", testFolder, candidates);
         } else {
-          addAll(testFolder, candidates);
+          addRunsOfTest(testFolder, candidates);
         }
       }
     } catch (IOException e) {
@@ -90,18 +91,18 @@ public final class RunIndex {
     return candidates;
   }
 
-  private void addAll(Path testFolder, List<CandidateFolder> candidates) throws IOException {
+  private void addRunsOfTest(Path testFolder, List<CandidateFolder> candidates) throws IOException {
     String parent = testFolder.getFileName() + "/";
     try (DirectoryStream<Path> runs = Files.newDirectoryStream(testFolder)) {
       for (Path run : runs) {
         if (RunFolder.hasTimestampName(run)) {
-          add(parent, run, candidates);
+          addCandidate(parent, run, candidates);
         }
       }
     }
   }
 
-  private static void add(String parent, Path run, List<CandidateFolder> candidates)
+  private static void addCandidate(String parent, Path run, List<CandidateFolder> candidates)
       throws IOException {
     BasicFileAttributes attributes =
         Files.readAttributes(run, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
@@ -127,7 +128,9 @@ public final class RunIndex {
             RunFolder.hasTimestampName(other)
                 && other.getFileName().toString().compareTo(runName) < 0)
         .limit(maxCount)
-        .map(other -> RunSummaryReader.of(testFolder, other.getFileName().toString(), /* modifiedMillis= */ 0))
+        .map(other ->
+            RunSummaryReader.readSummary(
+                testFolder, other.getFileName().toString(), /* modifiedMillis= */ 0))
         .flatMap(Optional::stream)
         .toList();
   }

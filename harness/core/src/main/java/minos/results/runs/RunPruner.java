@@ -85,7 +85,8 @@ public record RunPruner(Path results, Instant now) {
         .filter(run -> !mayBeActive(run))
         .sorted(
             tooOldFirst
-                .thenComparing(run -> REMOVAL_ORDER.getOrDefault(run.outcome().verdict(), UNKNOWN_RANK))
+                .thenComparing(
+                    run -> REMOVAL_ORDER.getOrDefault(run.outcome().verdict(), UNKNOWN_RANK))
                 .thenComparing(RunSummary::started))
         .toList();
   }

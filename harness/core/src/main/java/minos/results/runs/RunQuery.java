@@ -88,7 +88,7 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
   }
 
   private static void requireKnownField(String term) {
-    Predicate<RunSummary> unused = predicate(term); // throws if the field is unknown
+    Predicate<RunSummary> unused = parseTerm(term); // throws if the field is unknown
   }
 
   private static void requireKnownSort(String sortField) {
@@ -105,13 +105,13 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
    */
   public List<RunSummary> select(List<RunSummary> runs) {
     Predicate<RunSummary> matchesAll =
-        terms.stream().map(RunQuery::predicate).reduce(run -> true, Predicate::and);
+        terms.stream().map(RunQuery::parseTerm).reduce(run -> true, Predicate::and);
     Sort<?> field =
         SORTS.stream().filter(it -> it.name().equals(sortField)).findFirst().orElseThrow();
     return runs.stream().filter(matchesAll).sorted(field.comparator(descending)).toList();
   }
 
-  private static Predicate<RunSummary> predicate(String term) {
+  private static Predicate<RunSummary> parseTerm(String term) {
     int equalsIndex = term.indexOf('=');
     if (equalsIndex <= 0) {
       String keyword = term.toLowerCase(Locale.ROOT);

@@ -86,16 +86,16 @@ public record RunSummary(
    * The summary of a run whose files cannot be read, from the name of its folder: {@code
    * raft-kv-register/20261222T001833.916}.
    */
-  static RunSummary unreadable(String path, long modified, String why) {
+  static RunSummary unreadable(String path, long modifiedMillis, String reason) {
     int slash = path.indexOf('/');
-    String name = path.substring(slash + 1);
-    String test = slash < 0 ? "" : path.substring(0, slash);
+    String folderName = path.substring(slash + 1);
+    String testName = slash < 0 ? "" : path.substring(0, slash);
     return new RunSummary(
         path,
-        modified,
-        startTimeOf(name),
-        new TestSetup(test, "", "", 0, "", "", 0, ""),
-        new Outcome(UNREADABLE, why, ""),
+        modifiedMillis,
+        startTimeOf(folderName),
+        new TestSetup(testName, "", "", 0, "", "", 0, ""),
+        new Outcome(UNREADABLE, reason, ""),
         new Metrics(0, null, null, null, null, 0));
   }
 

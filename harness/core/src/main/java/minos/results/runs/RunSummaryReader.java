@@ -26,7 +26,7 @@ final class RunSummaryReader {
    * @param path the run's folder, relative to the results folder
    * @return empty if the folder has no {@code run.json}
    */
-  static Optional<RunSummary> of(Path results, String path, long modifiedMillis) {
+  static Optional<RunSummary> readSummary(Path results, String path, long modifiedMillis) {
     Path folder = results.resolve(path);
     try {
       JsonNode run = read(StoredJsonFormat.RUN, folder);
@@ -61,7 +61,7 @@ final class RunSummaryReader {
       String path, long modifiedMillis, JsonNode run, JsonNode verdict, JsonNode figures) {
     JsonNode test = run.path("test");
     JsonNode contradiction = figures.path("contradiction");
-    String why = verdict.path("reasons").path(0).asText();
+    String firstReason = verdict.path("reasons").path(0).asText();
     String failure = verdict.path(VerdictJson.FAILURE).asText().replace('-', ' ');
     return new RunSummary(
         path,
@@ -78,7 +78,9 @@ final class RunSummaryReader {
             run.path("versions").path("minos").asText()),
         new RunSummary.Outcome(
             verdict.isMissingNode() ? RunSummary.UNFINISHED : verdict.path("verdict").asText(),
-            why.length() <= REASON_LENGTH_MAX ? why : why.substring(0, REASON_LENGTH_MAX) + "…",
+            firstReason.length() <= REASON_LENGTH_MAX
+                ? firstReason
+                : firstReason.substring(0, REASON_LENGTH_MAX) + "…",
             contradiction.path("rule").asText(failure)),
         new RunSummary.Metrics(
             figures.path("ops").asLong(),

@@ -38,7 +38,7 @@ final class BallastChanges {
   private static final int OVERHEAD_BYTES = 100;
 
   private final BallastLedger ledger;
-  private final int bytesMax;
+  private final int maxValueBytes;
   private final boolean supportsDeletes;
   private final boolean suspectsCorruption;
   private Seed seed;
@@ -46,7 +46,7 @@ final class BallastChanges {
 
   BallastChanges(BallastLedger ledger, BallastLimits limits, Seed seed) {
     this.ledger = ledger;
-    this.bytesMax = limits.valueBytes().orElse(0);
+    this.maxValueBytes = limits.valueBytes().orElse(0);
     this.supportsDeletes = limits.supportsDeletes();
     this.suspectsCorruption = limits.suspectsCorruption();
     this.seed = seed;
@@ -59,10 +59,10 @@ final class BallastChanges {
   BallastLedger.Change next() {
     totalBytes += OVERHEAD_BYTES;
     List<BallastLedger.Key> keys = ledger.keys();
-    if (suspectsCorruption && !hasWriteOnceValue(keys)) {
-      return write(ledger.addKey(), bytesMax, bytesMax);
+    if (suspectsCorruption && !hasAcknowledgedEvenKey(keys)) {
+      return write(ledger.addKey(), maxValueBytes, maxValueBytes);
     }
-    boolean mayBeLarge = bytesMax > MEDIUM_BYTES && totalBytes < TOTAL_BYTES_MAX / 2;
+    boolean mayBeLarge = maxValueBytes > MEDIUM_BYTES && totalBytes < TOTAL_BYTES_MAX / 2;
     boolean isLarge = mayBeLarge && oneIn(LARGE_VALUE_ONE_IN);
     boolean addsKey = oneIn(Math.max(4, keys.size() / KEY_GROWTH_SCALE));
     Optional<BallastLedger.Key> existingKey =
@@ -72,8 +72,8 @@ final class BallastChanges {
     }
     BallastLedger.Key key = existingKey.get();
     if (isLarge) {
-      int minSize = oneIn(LARGEST_VALUE_ONE_IN) ? bytesMax : MEDIUM_BYTES;
-      return write(key, minSize, bytesMax);
+      int minSize = oneIn(LARGEST_VALUE_ONE_IN) ? maxValueBytes : MEDIUM_BYTES;
+      return write(key, minSize, maxValueBytes);
     }
     boolean isDelete = supportsDeletes && oneIn(DELETE_ONE_IN);
     return isDelete ? ledger.beginDelete(key) : writeSmallOrMedium(key);
@@ -88,7 +88,7 @@ final class BallastChanges {
     return write(ledger.addKey(), MEDIUM_BYTES, MEDIUM_BYTES);
   }
 
-  private static boolean hasWriteOnceValue(List<BallastLedger.Key> keys) {
+  private static boolean hasAcknowledgedEvenKey(List<BallastLedger.Key> keys) {
     return IntStream.range(0, keys.size())
         .anyMatch(at -> at % 2 == 0 && keys.get(at).isAcknowledged());
   }
@@ -99,12 +99,12 @@ final class BallastChanges {
    */
   private Optional<BallastLedger.Key> pickKeyToOverwrite(boolean isLarge) {
     List<BallastLedger.Key> keys = ledger.keys();
-    int rewritable = keys.size() / 2;
-    if (rewritable == 0) {
+    int oddKeyCount = keys.size() / 2;
+    if (oddKeyCount == 0) {
       return Optional.empty();
     }
-    int first = nextSeed().below(isLarge ? Math.min(rewritable, LARGE_KEYS) : rewritable);
-    return IntStream.range(first, rewritable)
+    int first = nextSeed().below(isLarge ? Math.min(oddKeyCount, LARGE_KEYS) : oddKeyCount);
+    return IntStream.range(first, oddKeyCount)
         .mapToObj(index -> keys.get(1 + 2 * index))
         .filter(BallastLedger.Key::mayChange)
         .findFirst();
@@ -113,7 +113,7 @@ final class BallastChanges {
   /** Creates a write with a log-uniform size. */
   private BallastLedger.Change write(BallastLedger.Key key, int minSize, int maxSize) {
     double size = minSize * Math.pow((double) maxSize / minSize, nextSeed().uniform());
-    int bytes = (int) Math.min(bytesMax, Math.round(size));
+    int bytes = (int) Math.min(maxValueBytes, Math.round(size));
     totalBytes += bytes;
     return ledger.beginWrite(key, bytes);
   }

@@ -69,8 +69,8 @@ final class BallastLedger {
       return value.map(it -> it.matches(readValue)).orElse(readValue == null);
     }
 
-    private BackgroundResults.Answer toTimedOp() {
-      return new BackgroundResults.Answer(
+    private BackgroundResults.BallastOperation toAnswer() {
+      return new BackgroundResults.BallastOperation(
           call.endNanos(), request().f() + " of ballast at " + call.node() + ": ok");
     }
 
@@ -166,12 +166,12 @@ final class BallastLedger {
             BallastValue.describe(readValue),
             origin,
             expected);
-    List<BackgroundResults.Answer> timedOps = new ArrayList<>();
+    List<BackgroundResults.BallastOperation> answers = new ArrayList<>();
     if (lastAcknowledged != null) {
-      timedOps.add(lastAcknowledged.toTimedOp());
+      answers.add(lastAcknowledged.toAnswer());
     }
-    timedOps.add(
-        new BackgroundResults.Answer(
+    answers.add(
+        new BackgroundResults.BallastOperation(
             read.endNanos(),
             "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
     Rule rule = violatedRule(sourceWrite, readValue);
@@ -187,7 +187,7 @@ final class BallastLedger {
             read,
             BallastValue.abbreviate(readValue),
             sentence,
-            timedOps));
+            answers));
   }
 
   private static boolean isPossibleValue(Key key, @Nullable Object readValue) {

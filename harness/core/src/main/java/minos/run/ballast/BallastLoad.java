@@ -55,7 +55,7 @@ public final class BallastLoad implements AutoCloseable {
   private long deletes;
   private int largestBytes;
   private int pendingChanges;
-  private int pendingAtCutOffLeader;
+  private int pendingWritesAtCutOffLeader;
   private boolean isStopped;
 
   /**
@@ -133,19 +133,19 @@ public final class BallastLoad implements AutoCloseable {
   public void onLeaderCutOff(String node) {
     if (isStopped
         || !readers.containsKey(node)
-        || pendingAtCutOffLeader > 0
+        || pendingWritesAtCutOffLeader > 0
         || !changeGenerator.hasMore()) {
       return;
     }
     for (int writer = 0; writer < context.plan().clients(); writer++) {
       UnrecordedClient client = openClient();
-      pendingAtCutOffLeader++;
+      pendingWritesAtCutOffLeader++;
       send(
           changeGenerator.nextForCutOffLeader(),
           client,
           node,
           isAcknowledged -> {
-            pendingAtCutOffLeader--;
+            pendingWritesAtCutOffLeader--;
             context.time().after(0, client::close);
           });
     }
@@ -162,7 +162,7 @@ public final class BallastLoad implements AutoCloseable {
       return;
     }
     String node = writeNode;
-    long startNanos = nanos();
+    long startNanos = elapsedNanos();
     send(
         changeGenerator.next(),
         client,
@@ -170,7 +170,7 @@ public final class BallastLoad implements AutoCloseable {
         isAcknowledged -> {
           long pause = RETRY_NANOS;
           if (isAcknowledged) {
-            pause = backoffNanos(nanos() - startNanos);
+            pause = backoffNanos(elapsedNanos() - startNanos);
           } else if (node.equals(writeNode)) {
             List<String> nodes = context.nodes();
             writeNode = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
@@ -182,14 +182,14 @@ public final class BallastLoad implements AutoCloseable {
   private void send(
       BallastLedger.Change change, UnrecordedClient client, String node, Consumer<Boolean> onDone) {
     Invocation request = change.request();
-    long startNanos = nanos();
+    long startNanos = elapsedNanos();
     pendingChanges++;
     client.send(
         request,
         node,
         completion -> {
           pendingChanges--;
-          change.complete(BallastCall.of(node, startNanos, nanos(), completion));
+          change.complete(BallastCall.of(node, startNanos, elapsedNanos(), completion));
           boolean isAcknowledged = completion.type() == Op.Type.OK;
           if (isAcknowledged) {
             recordAcknowledged(request.value());
@@ -247,7 +247,7 @@ public final class BallastLoad implements AutoCloseable {
         return;
       }
       BallastLedger.Key key = drawn.get();
-      long startNanos = nanos();
+      long startNanos = elapsedNanos();
       client.send(
           key.beginRead(),
           node,
@@ -259,7 +259,7 @@ public final class BallastLoad implements AutoCloseable {
                   .check(
                       key,
                       completion.value(),
-                      BallastCall.of(node, startNanos, nanos(), completion))
+                      BallastCall.of(node, startNanos, elapsedNanos(), completion))
                   .filter(wrong -> context.plan().forbidsStaleReads() || !wrong.isStaleValue())
                   .ifPresent(violations::add);
               burstReadsLeft--;
@@ -329,10 +329,10 @@ public final class BallastLoad implements AutoCloseable {
         ledger.keys().size(),
         readBack.map(BallastReadBack::readKeyCount).orElse(0),
         readBack.map(BallastReadBack::fullyReadNodes).orElse(List.of()),
-        violations.isEmpty() ? List.of() : violations.getFirst().timedOps());
+        violations.isEmpty() ? List.of() : violations.getFirst().answers());
   }
 
-  private long nanos() {
+  private long elapsedNanos() {
     return context.clock().getAsLong();
   }
 

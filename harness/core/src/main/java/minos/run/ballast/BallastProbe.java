@@ -28,6 +28,7 @@ public final class BallastProbe {
   public static final long OPERATIONS_MAX = 1_000_000;
 
   private static final List<Integer> SIZES = List.of(32, 1 << 10, 16 << 10, 128 << 10, 1 << 20);
+
   /** The size that makes a {@link BallastValue} an integer instead of a string. */
   private static final int INTEGER_SIZE = 0;
 
@@ -87,7 +88,7 @@ public final class BallastProbe {
         time.nanos() + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), 4 * cluster.takeover().toNanos());
     Optional<String> failure = roundTrip(INTEGER_SIZE);
     while (failure.isPresent() && time.nanos() < deadline && !cluster.isExtinct()) {
-      if (awaitRetryDelay()) {
+      if (isStoppedDuringRetryDelay()) {
         break;
       }
       failure = roundTrip(INTEGER_SIZE);
@@ -114,7 +115,12 @@ public final class BallastProbe {
             "a string of %s was not read back at the start"
                 .formatted(BallastLimits.formatSize(size));
         return new Result(
-            new BallastLimits(OptionalInt.of(size), canDelete, Optional.of(reason), true), true);
+            new BallastLimits(
+                OptionalInt.of(size),
+                canDelete,
+                Optional.of(reason),
+                /* suspectsCorruption= */ true),
+            /* mayHaveBrokenStore= */ true);
       }
       if (failure.isPresent()) {
         String reason =
@@ -131,13 +137,14 @@ public final class BallastProbe {
       Completion unused = client.sendAndWait(BallastValue.deleteRequest(key), nodes.get(nodeIndex));
     }
     return new Result(
-        new BallastLimits(OptionalInt.of(acceptedBytes), canDelete, Optional.empty()), false);
+        new BallastLimits(OptionalInt.of(acceptedBytes), canDelete, Optional.empty()),
+        /* mayHaveBrokenStore= */ false);
   }
 
   /**
    * Whether the first string came back truncated. Other wrong results, such as 0, only mean that
-   * strings are unsupported. A value cut at its dash ({@code k1v1} of {@code k1v1-Qm3x}) does not count: a {@code \w+} pattern in the
-   * store description causes that.
+   * strings are unsupported. A value cut at its dash ({@code k1v1} of {@code k1v1-Qm3x}) does not
+   * count: a {@code \w+} pattern in the store description causes that.
    */
   private boolean isTruncated(@Nullable Object readValue, int size) {
     String written = new BallastValue(key, /* version= */ 1, size).content().toString();
@@ -181,7 +188,7 @@ public final class BallastProbe {
       if (isOk && isExpected.test(read.value())) {
         return Optional.empty();
       }
-      if (time.nanos() >= deadline || awaitRetryDelay()) {
+      if (time.nanos() >= deadline || isStoppedDuringRetryDelay()) {
         wrongRead = isOk ? Optional.of(read) : Optional.empty();
         return Optional.of(
             isOk
@@ -192,7 +199,7 @@ public final class BallastProbe {
   }
 
   /** Waits for the retry delay, or until the run is stopped. */
-  private boolean awaitRetryDelay() {
+  private boolean isStoppedDuringRetryDelay() {
     return time.await(RETRY_DELAY, isStopped);
   }
 }

@@ -31,8 +31,8 @@ final class BallastReadBack implements AutoCloseable {
   private final List<BallastViolation> violations;
   private final long timeoutNanos;
   private final List<NodeReads> nodes = new ArrayList<>();
-  private final Set<BallastLedger.Key> readKeys = new HashSet<>();
-  private long lastProgressNanos;
+  private final Set<BallastLedger.Key> keysReadAtAnyNode = new HashSet<>();
+  private long anyNodeProgressNanos;
 
   /**
    * Starts the reads at all nodes.
@@ -50,7 +50,7 @@ final class BallastReadBack implements AutoCloseable {
     this.ledger = ledger;
     this.violations = violations;
     this.timeoutNanos = timeout.toNanos();
-    this.lastProgressNanos = nanos();
+    this.anyNodeProgressNanos = elapsedNanos();
     for (String name : context.nodes()) {
       NodeReads node = new NodeReads(name, responsiveNodes.contains(name));
       nodes.add(node);
@@ -64,7 +64,7 @@ final class BallastReadBack implements AutoCloseable {
         new SideReaders(context.plan().clients(), context.clients(), context.time(), this);
     private final Map<Invocation, BallastLedger.Key> unread = new LinkedHashMap<>();
     private final Map<Invocation, Long> startTimes = new HashMap<>();
-    private long nodeProgressNanos = nanos();
+    private long nodeProgressNanos = elapsedNanos();
     private boolean hasAnswered;
 
     NodeReads(String name, boolean hasAnswered) {
@@ -81,7 +81,7 @@ final class BallastReadBack implements AutoCloseable {
 
     @Override
     public Invocation beforeSend(Invocation request) {
-      startTimes.put(request, nanos());
+      startTimes.put(request, elapsedNanos());
       return request;
     }
 
@@ -92,18 +92,18 @@ final class BallastReadBack implements AutoCloseable {
       hasAnswered |= isOk;
       BallastCall read =
           BallastCall.of(
-              name, Objects.requireNonNull(startTimes.remove(request)), nanos(), completion);
+              name, Objects.requireNonNull(startTimes.remove(request)), elapsedNanos(), completion);
       Optional<BallastViolation> violation =
           isOk ? ledger.check(key, completion.value(), read) : Optional.empty();
-      boolean mayBeStale =
+      boolean isAllowedStaleRead =
           !context.plan().forbidsStaleReads()
               && violation.filter(BallastViolation::isStaleValue).isPresent();
-      if (isOk && !mayBeStale) {
+      if (isOk && !isAllowedStaleRead) {
         violation.ifPresent(violations::add);
-        readKeys.add(key);
+        keysReadAtAnyNode.add(key);
         unread.remove(request);
-        nodeProgressNanos = nanos();
-        lastProgressNanos = nodeProgressNanos;
+        nodeProgressNanos = elapsedNanos();
+        anyNodeProgressNanos = nodeProgressNanos;
         return ReadBackLoop.Decision.CONTINUE;
       }
       if (shouldRetry(isOk)) {
@@ -119,11 +119,12 @@ final class BallastReadBack implements AutoCloseable {
      * node that answers.
      */
     private boolean shouldRetry(boolean hasAnsweredNow) {
-      boolean hasUnreadKeys = readKeys.size() < ledger.keys().size();
+      boolean hasUnreadKeys = keysReadAtAnyNode.size() < ledger.keys().size();
       if (!hasAnsweredNow && hasUnreadKeys) {
-        return nanos() - lastProgressNanos < timeoutNanos;
+        return elapsedNanos() - anyNodeProgressNanos < timeoutNanos;
       }
-      return nanos() - nodeProgressNanos < (hasAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
+      return elapsedNanos() - nodeProgressNanos
+          < (hasAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
     }
   }
 
@@ -132,14 +133,14 @@ final class BallastReadBack implements AutoCloseable {
   }
 
   int readKeyCount() {
-    return readKeys.size();
+    return keysReadAtAnyNode.size();
   }
 
   List<String> fullyReadNodes() {
     return nodes.stream().filter(node -> node.unread.isEmpty()).map(node -> node.name).toList();
   }
 
-  private long nanos() {
+  private long elapsedNanos() {
     return context.clock().getAsLong();
   }
 

@@ -28,7 +28,7 @@ record BallastViolation(
     BallastCall read,
     @Nullable Object readValue,
     String evidence,
-    List<BackgroundResults.Answer> timedOps) {
+    List<BackgroundResults.BallastOperation> answers) {
   /**
    * Reports identify operations by index, so ballast indices start above the indices of any
    * history.
@@ -62,27 +62,37 @@ record BallastViolation(
 
   BallastViolation withRemark(String remark) {
     return new BallastViolation(
-        rule, key, changes, read, readValue, evidence + " " + remark, timedOps);
+        rule, key, changes, read, readValue, evidence + " " + remark, answers);
   }
 
   Verdict verdict() {
-    List<Operation> core = new ArrayList<>();
+    List<Operation> operations = new ArrayList<>();
     for (BallastLedger.Change change : changes) {
       Invocation sent = change.request();
       Invocation abbreviated = new Invocation(sent.f(), key, BallastValue.abbreviate(sent.value()));
-      core.add(change.call().toOperation(nextIndex(core), WRITER_PROCESS, abbreviated, abbreviated.value()));
+      operations.add(
+          change
+              .call()
+              .toOperation(
+                  nextIndex(operations), WRITER_PROCESS, abbreviated, abbreviated.value()));
     }
     Invocation readRequest = new Invocation("read", key, null);
-    core.add(read.toOperation(nextIndex(core), READER_PROCESS, readRequest, readValue));
+    operations.add(read.toOperation(nextIndex(operations), READER_PROCESS, readRequest, readValue));
     List<String> explanation =
         List.of(
             "Cause: " + rule.title + ".",
             rule.explanation,
             "This key is ballast, which has one change at a time and is not in history.jsonl; its other operations were not kept. Process %s stands for its writers, and %s for its readers."
                 .formatted(WRITER_PROCESS, READER_PROCESS));
-    Certificate proof = new Certificate.Told(rule.title, core, Reason.of(evidence), true);
+    Certificate proof =
+        new Certificate.InProse(rule.title, operations, Reason.of(evidence), /* isTitled= */ true);
     Counterexample counterexample =
-        new Counterexample(core.getLast(), /* possible= */ List.of(), proof, () -> explanation, /* order= */ List::of);
+        new Counterexample(
+            operations.getLast(),
+            /* possible= */ List.of(),
+            proof,
+            () -> explanation,
+            /* order= */ List::of);
     return new Verdict(
         Validity.INVALID,
         BackgroundResults.BALLAST,

@@ -43,13 +43,13 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
   }
 
   /**
-   * Repeating scenarios start ballast at once. So do 75% of the runs of a store with slow failover, since they have
-   * time for only a few rounds of faults.
+   * Repeating scenarios start ballast at once. So do 75% of the runs of a store with slow failover,
+   * since they have time for only a few rounds of faults.
    */
   private boolean startsAtOnce() {
-    boolean isSlow = cluster.takeover().toNanos() >= StoreView.SLOW_FAILOVER_NANOS;
+    boolean hasSlowFailover = cluster.takeover().toNanos() >= StoreView.SLOW_FAILOVER_NANOS;
     return cluster.nodes().size() == 1
         || plan.faults().script().filter(FaultScript::repeats).isPresent()
-        || (isSlow && plan.background().seed().child("start").below(4) > 0);
+        || (hasSlowFailover && plan.background().seed().child("start").below(4) > 0);
   }
 }

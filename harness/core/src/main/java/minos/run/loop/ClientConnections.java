@@ -24,7 +24,7 @@ import minos.time.Time;
 final class ClientConnections {
   private static final Duration PREPARATION_TIMEOUT = Duration.ofSeconds(30);
 
-  private final ClientSource cluster;
+  private final ClientSource clientSource;
   private final int pipelineDepth;
   private final Map<Integer, Connection> currentConnections = new HashMap<>();
 
@@ -33,8 +33,8 @@ final class ClientConnections {
    *
    * @param pipelineDepth number of processes that share a connection; 1 for none
    */
-  ClientConnections(ClientSource cluster, int pipelineDepth) {
-    this.cluster = cluster;
+  ClientConnections(ClientSource clientSource, int pipelineDepth) {
+    this.clientSource = clientSource;
     this.pipelineDepth = pipelineDepth;
   }
 
@@ -44,19 +44,23 @@ final class ClientConnections {
    */
   List<Client> openAndWarmUp(RunPlan plan, Time time) {
     List<Client> clients =
-        IntStream.range(0, plan.clients().concurrency()).mapToObj(slot -> open(slot, /* process= */ slot)).toList();
+        IntStream.range(0, plan.clients().concurrency())
+            .mapToObj(slot -> open(slot, /* process= */ slot))
+            .toList();
     int stepsMax = 2; // The generator may pause before its first read.
     List<Invocation> reads =
         Lookahead.peekOperations(
             plan.operations().finalReads(), /* startNanos= */ 0, /* process= */ any -> 0, stepsMax);
-    int[] waiting = {0};
+    int[] unpreparedCount = {0};
     for (int process = 0; process < clients.size() && !reads.isEmpty(); process++) {
-      waiting[0]++;
-      Op read = NodeSwitchingGenerator.routeAnywhere(reads.getFirst()).op(/* index= */ 0, /* nanos= */ 0, process);
-      clients.get(process).prepare(read, () -> waiting[0]--);
+      unpreparedCount[0]++;
+      Op read =
+          NodeSwitchingGenerator.routeAnywhere(reads.getFirst())
+              .op(/* index= */ 0, /* nanos= */ 0, process);
+      clients.get(process).prepare(read, () -> unpreparedCount[0]--);
     }
-    if (waiting[0] > 0) {
-      boolean unused = time.await(PREPARATION_TIMEOUT, () -> waiting[0] == 0);
+    if (unpreparedCount[0] > 0) {
+      boolean unused = time.await(PREPARATION_TIMEOUT, () -> unpreparedCount[0] == 0);
     }
     return clients;
   }
@@ -68,11 +72,13 @@ final class ClientConnections {
    */
   Client open(int slot, int process) {
     if (pipelineDepth == 1) {
-      return cluster.open(process);
+      return clientSource.open(process);
     }
     Connection existing = currentConnections.get(connectionNumber(slot));
     Connection connection =
-        existing == null || existing.isAbandoned ? new Connection(cluster.open(process)) : existing;
+        existing == null || existing.isAbandoned
+            ? new Connection(clientSource.open(process))
+            : existing;
     currentConnections.put(connectionNumber(slot), connection);
     return connection.join();
   }

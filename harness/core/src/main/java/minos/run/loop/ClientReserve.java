@@ -53,7 +53,7 @@ final class ClientReserve {
     int idleClients = clientCount - pendingStartTimes.size();
     Long latestStart = pendingStartTimes.get(latestIndex);
     boolean isOnlyReserveIdle = idleClients <= clientCount / RESERVED_ONE_IN;
-    if (latestStart == null || !isOnlyReserveIdle || !areHalfOverdue(nanos)) {
+    if (latestStart == null || !isOnlyReserveIdle || !areMostClientsOverdue(nanos)) {
       return nanos;
     }
     // Spread the idle clients evenly over the time until the oldest operation times out.
@@ -62,7 +62,7 @@ final class ClientReserve {
   }
 
   /** Distinguishes a hang from saturation, where all clients are busy but each request is fast. */
-  private boolean areHalfOverdue(long nanos) {
+  private boolean areMostClientsOverdue(long nanos) {
     return pendingStartTimes.values().stream()
         .skip(clientCount / 2)
         .findFirst()

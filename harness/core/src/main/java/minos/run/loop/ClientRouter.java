@@ -38,6 +38,7 @@ final class ClientRouter {
 
   /** A slow node is avoided once 1/3 of the clients wait there for writes, or 1/10 for reads. */
   private static final int WRITE_BACKLOG_DIVISOR = 3;
+
   private static final int READ_BACKLOG_DIVISOR = 10;
 
   /** A CAS or transaction can fail on a healthy node, but rarely this often in a row. */
@@ -64,7 +65,10 @@ final class ClientRouter {
   private final RouteTable writes;
   private final Map<Integer, Integer> homeNodeByClient = new HashMap<>();
 
-  /** Clients that hold a lock; they stay at their node, since the lock may be tied to their connection. */
+  /**
+   * Clients that hold a lock; they stay at their node, since the lock may be tied to their
+   * connection.
+   */
   private final Set<Integer> lockHolders = new HashSet<>();
 
   /**
@@ -243,9 +247,9 @@ final class ClientRouter {
         lastSuccessOp = lastStartedOp;
         return;
       }
-      boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.mayWrite();
+      boolean isConditionalFailure = outcome == Op.Type.FAIL && effect.reads() && effect.mayWrite();
       // Any other failure marks the node as unresponsive at once.
-      failures = isConditional ? failures + 1 : CONDITIONAL_FAILURES_MAX;
+      failures = isConditionalFailure ? failures + 1 : CONDITIONAL_FAILURES_MAX;
       if (nextProbeOp != PROBE_NOW && failures >= CONDITIONAL_FAILURES_MAX) {
         int gap = outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL;
         nextProbeOp = lastStartedOp + (long) nodes.size() * gap;

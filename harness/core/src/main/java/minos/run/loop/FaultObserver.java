@@ -43,7 +43,7 @@ final class FaultObserver {
   private static final String UNKNOWN_NODE = "";
 
   private final Cluster cluster;
-  private final List<String> nodes;
+  private final List<String> clientNodes;
   private final OverwriteGuard overwriteGuard;
   private final StoreEvents events = new StoreEvents();
   private final Map<String, RequestTimes> requestsByNode = new HashMap<>();
@@ -57,7 +57,7 @@ final class FaultObserver {
 
   private long firstAckNanos = Long.MAX_VALUE;
   private long lastWriteStart = NEVER;
-  private long lastReadStart = NEVER;
+  private long lastChangedObjectReadStart = NEVER;
 
   /** Maps each node that should be down to the index of its fault. */
   private final Map<String, Integer> expectedDown = new HashMap<>();
@@ -76,7 +76,7 @@ final class FaultObserver {
   FaultObserver(Cluster cluster) {
     this.cluster = cluster;
     this.overwriteGuard = new OverwriteGuard(2 * cluster.takeover().toNanos());
-    this.nodes = cluster.roles().clientNodes();
+    this.clientNodes = cluster.roles().clientNodes();
   }
 
   /**
@@ -107,11 +107,12 @@ final class FaultObserver {
     }
     overwriteGuard.onSuccess(invocation);
     if (effect.reads()
-        && OperationEffect.accessedKeys(invocation, true).stream().anyMatch(this::isChanged)) {
-      lastReadStart = Math.max(lastReadStart, invocation.time());
+        && OperationEffect.accessedKeys(invocation, /* read= */ true).stream()
+            .anyMatch(this::isChanged)) {
+      lastChangedObjectReadStart = Math.max(lastChangedObjectReadStart, invocation.time());
     }
     if (effect.mayWrite()) {
-      changedObjects.addAll(OperationEffect.accessedKeys(invocation, false));
+      changedObjects.addAll(OperationEffect.accessedKeys(invocation, /* read= */ false));
       acknowledgedSlots.set(slot(nanos));
       firstAckNanos = Math.min(firstAckNanos, nanos);
       lastWriteStart = Math.max(lastWriteStart, invocation.time());
@@ -171,7 +172,7 @@ final class FaultObserver {
     if (fault.proven()
         && Set.of(Fault.Family.KILL, Fault.Family.PAUSE).contains(fault.fault().family())) {
       downSinceNanos = nanos;
-      boolean areAllDown = fault.nodes().containsAll(nodes);
+      boolean areAllDown = fault.nodes().containsAll(clientNodes);
       cluster.nodes().stream()
           .filter(node -> fault.nodes().contains(node.name()))
           .filter(node -> areAllDown || !node.isKnownToServe())
@@ -192,7 +193,7 @@ final class FaultObserver {
             .max();
     return healedNanos.isEmpty()
         ? hasAckedWrite()
-        : Math.min(lastWriteStart, lastReadStart) >= healedNanos.getAsLong();
+        : Math.min(lastWriteStart, lastChangedObjectReadStart) >= healedNanos.getAsLong();
   }
 
   /** A side of the fault that got no client requests while it was active, if any. */
@@ -214,7 +215,7 @@ final class FaultObserver {
     // Self-routing clients may have reached any node.
     return gotRequest.test(UNKNOWN_NODE)
         ? Optional.empty()
-        : fault.sides(nodes).stream()
+        : fault.sides(clientNodes).stream()
             .filter(side -> side.stream().noneMatch(gotRequest))
             .findFirst();
   }
@@ -222,10 +223,10 @@ final class FaultObserver {
   /** Adds the number of operations that began during the fault, after the time for a failover. */
   FaultRecord withOpsAfterFailover(FaultRecord fault) {
     long injectedNanos = Objects.requireNonNullElse(fault.injectedNanos(), 0L);
-    long from = Math.ceilDiv(injectedNanos + cluster.takeover().toNanos(), PERIOD_NANOS);
-    long to = (injectedNanos + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
+    long firstPeriod = Math.ceilDiv(injectedNanos + cluster.takeover().toNanos(), PERIOD_NANOS);
+    long endPeriod = (injectedNanos + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
     return fault.withOpsAfterFailover(
-        startsByPeriod.subMap(from, Math.max(from, to)).values().stream()
+        startsByPeriod.subMap(firstPeriod, Math.max(firstPeriod, endPeriod)).values().stream()
             .mapToLong(it -> it)
             .sum());
   }
@@ -263,7 +264,7 @@ final class FaultObserver {
     return sideWithoutRequests(fault)
         .map(side -> "no client asked " + String.join(" or ", side) + " during it")
         .or(() ->
-            lastReadStart < healedNanos
+            lastChangedObjectReadStart < healedNanos
                 ? Optional.of("no changed object was read after it")
                 : Optional.empty());
   }

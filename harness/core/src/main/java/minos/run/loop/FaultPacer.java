@@ -58,7 +58,7 @@ final class FaultPacer {
   private long waitedNanos;
   private int repeatCount;
 
-  private Optional<Round> round = Optional.empty();
+  private Optional<Round> latestRound = Optional.empty();
 
   /**
    * The start of the latest round.
@@ -95,16 +95,16 @@ final class FaultPacer {
   Next next(long nanos) {
     boolean mayAwaitFirstLeader =
         schedule.isReactive() && leaders.lastLeader().isEmpty() && nanos < failoverNanos;
-    if (mayAwaitFirstLeader && leaders.pollLeaderMissing()) {
+    if (mayAwaitFirstLeader && leaders.pollAndIsLeaderMissing()) {
       // Without a leader, the schedule's first fault would hit a random node.
       return new Next.Wait(nanos + POLL_NANOS, schedule);
     }
     FaultSchedule current = schedule.isReactive() ? schedule.withView(view(nanos)) : schedule;
     Next next = current.next(nanos - delayNanos);
     boolean isRoundOver = next instanceof Next.Done || beginsRound(next);
-    if (isRoundOver && mustRepeat()) {
-      Round repeated = round.orElseThrow();
-      round = Optional.empty();
+    if (isRoundOver && mustRepeatRound()) {
+      Round repeated = latestRound.orElseThrow();
+      latestRound = Optional.empty();
       repeatCount++;
       schedule = repeated.schedule();
       delayNanos = nanos - repeated.nanos();
@@ -116,13 +116,14 @@ final class FaultPacer {
         if (event == StoreEvent.Kind.LEADER) {
           leaders.expectElection();
         }
-        long nextPollNanos = event == StoreEvent.Kind.LEADER ? nanos + ELECTION_POLL_NANOS : Long.MAX_VALUE;
+        long nextPollNanos =
+            event == StoreEvent.Kind.LEADER ? nanos + ELECTION_POLL_NANOS : Long.MAX_VALUE;
         yield new Next.Await(event, Math.min(nextPollNanos, until + delayNanos), rest);
       }
       case Next.Begin begin ->
           schedule.isReactive()
-              ? retargetIfNeeded(begin)
-              : delayIfNeeded(retargetIfNeeded(begin), nanos);
+              ? retargetIfLeaderless(begin)
+              : delayIfNeeded(retargetIfLeaderless(begin), nanos);
       case Next.Done done -> done;
     };
   }
@@ -146,7 +147,7 @@ final class FaultPacer {
     return new StoreView(
         roles,
         leaders.lastLeader(),
-        observer.events().latest(delayNanos),
+        observer.events().latestShiftedBack(delayNanos),
         active,
         failoverNanos,
         new StoreView.TestCoverage(
@@ -166,7 +167,8 @@ final class FaultPacer {
       case Next.Await await -> schedule = await.remaining();
       case Next.Begin begin -> {
         if (beginsRound(begin)) {
-          round = Optional.of(new Round(schedule, nanos - delayNanos, nemesis.records().size()));
+          latestRound =
+              Optional.of(new Round(schedule, nanos - delayNanos, nemesis.records().size()));
         }
         waitedNanos = 0;
         schedule = begin.remaining();
@@ -182,7 +184,7 @@ final class FaultPacer {
    */
   boolean hasPendingFaults(long plannedNanos) {
     return schedule.hasPendingFaults()
-        || mustRepeat()
+        || mustRepeatRound()
         || (plan.faults().script().isEmpty() && hasLateFault(plannedNanos + delayNanos));
   }
 
@@ -224,7 +226,7 @@ final class FaultPacer {
         && begin.action() instanceof FaultAction.Inject;
   }
 
-  private Next.Begin retargetIfNeeded(Next.Begin begin) {
+  private Next.Begin retargetIfLeaderless(Next.Begin begin) {
     if (plan.faults().canTargetLeader() || !(begin.action() instanceof FaultAction.Inject inject)) {
       return begin;
     }
@@ -236,7 +238,7 @@ final class FaultPacer {
     boolean mustWait =
         begin.action() instanceof FaultAction.Inject inject
             ? waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.deferrable())
-            : waitedNanos < HEAL_WAIT_NANOS && begin.deferrable() && hasIdleSide();
+            : waitedNanos < HEAL_WAIT_NANOS && begin.deferrable() && hasSideWithoutRequests();
     if (!mustWait) {
       return begin;
     }
@@ -256,10 +258,10 @@ final class FaultPacer {
       return false;
     }
     boolean awaitsClients = deferrable && !observer.isReadyForFault(nemesis.records());
-    return awaitsClients || (fault.needsLeader() && leaders.pollLeaderMissing());
+    return awaitsClients || (fault.needsLeader() && leaders.pollAndIsLeaderMissing());
   }
 
-  private boolean hasIdleSide() {
+  private boolean hasSideWithoutRequests() {
     return nemesis.records().stream()
         .anyMatch(fault -> !fault.healed() && observer.sideWithoutRequests(fault).isPresent());
   }
@@ -267,12 +269,12 @@ final class FaultPacer {
   /**
    * Whether a fault of the latest round missed the leader, and no fault of its kind was effective.
    */
-  private boolean mustRepeat() {
-    if (round.isEmpty() || repeatCount == REPEATS_MAX || !leaders.reportsLeaders()) {
+  private boolean mustRepeatRound() {
+    if (latestRound.isEmpty() || repeatCount == REPEATS_MAX || !leaders.reportsLeaders()) {
       return false;
     }
     List<FaultRecord> faults = nemesis.records();
-    return faults.subList(round.get().faultsBefore(), faults.size()).stream()
+    return faults.subList(latestRound.get().faultsBefore(), faults.size()).stream()
         .filter(fault -> fault.exposure().missedLeader())
         .flatMap(fault ->
             plan.faults().kinds().stream()

@@ -12,8 +12,11 @@ public enum FinalCheck {
   /** The cluster recovers, even with a minority down: {@link ClusterRecoveryCheck}. */
   LIVENESS;
 
-  /** Whether {@link FinalRequestCheck} runs. Not with {@link #LIVENESS}: that check sends its own requests, and earlier ones would change its result. */
-  boolean sendsRequests() {
+  /**
+   * Whether {@link FinalRequestCheck} runs. Not with {@link #LIVENESS}: that check sends its own
+   * requests, and earlier ones would change its result.
+   */
+  boolean includesRequestCheck() {
     return this == REQUESTS || this == REQUESTS_AND_SETTLING;
   }
 }

@@ -68,7 +68,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private long limitNanos;
   private long deadlineNanos;
   private boolean isStopping;
-  private boolean hasFailed;
+  private boolean hasFailedRead;
   private long successfulReads;
   private @Nullable Long lastOkNanos;
   private @Nullable String lastError;
@@ -87,14 +87,14 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       LogicalProcesses processes,
       Time time,
       HistoryRecorder recorder,
-      Duration takeover) {
+      Duration failoverTime) {
     this.plan = plan;
     this.readDecorator = readDecorator;
     this.recorder = recorder;
     this.loop = new ReadBackLoop(this, processes, time, recorder::nanos, RETRY_NANOS);
     this.startNanos = recorder.nanos();
-    this.failoverNanos = takeover.toNanos();
-    this.limitNanos = plan.timeouts().recovery(takeover).toNanos();
+    this.failoverNanos = failoverTime.toNanos();
+    this.limitNanos = plan.timeouts().recovery(failoverTime).toNanos();
     this.deadlineNanos = startNanos + limitNanos;
   }
 
@@ -124,11 +124,11 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    * Extends the deadline when the workload pauses, such as between queue drains, since the store is
    * not to blame.
    */
-  private void extendForPause(long nanos) {
-    boolean isRetry = nanos <= RETRY_NANOS;
-    boolean hasOnlyFailed = hasFailed && successfulReads == 0;
+  private void extendForPause(long pauseNanos) {
+    boolean isRetry = pauseNanos <= RETRY_NANOS;
+    boolean hasOnlyFailed = hasFailedRead && successfulReads == 0;
     if (!isRetry && !hasOnlyFailed && !isStopping && !isPastDeadline()) {
-      deadlineNanos += nanos;
+      deadlineNanos += pauseNanos;
     }
   }
 
@@ -180,7 +180,9 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       enterStage(Stage.REST);
     }
     List<Invocation> rest = objectReads.readsFor(changed.unread()).toList();
-    return rest.isEmpty() ? Optional.empty() : Optional.of(new Round(Generators.each(rest), false));
+    return rest.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Round(Generators.each(rest), /* isRetry= */ false));
   }
 
   private void enterStage(Stage next) {
@@ -219,17 +221,21 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    * Returns the result. If reads are missing, it includes each node's last answer or process state.
    */
   RunResult.Reads result(List<Node> nodes, List<String> clientNodes) {
-    Map<String, String> byNode = new LinkedHashMap<>();
+    Map<String, String> statusByNode = new LinkedHashMap<>();
     for (Node node : hasMissingReads() ? nodes : List.<Node>of()) {
-      boolean isAnswerDue = !lastAnswers.isEmpty() && clientNodes.contains(node.name());
-      String defaultStatus = isAnswerDue ? "no answer" : "running";
-      byNode.put(
+      boolean shouldHaveAnswered = !lastAnswers.isEmpty() && clientNodes.contains(node.name());
+      String defaultStatus = shouldHaveAnswered ? "no answer" : "running";
+      statusByNode.put(
           node.name(),
           unavailableReason(node).orElse(lastAnswers.getOrDefault(node.name(), defaultStatus)));
     }
-    Long nanos = lastOkNanos == null ? null : Long.valueOf(lastOkNanos - startNanos);
+    Long nanosUntilLastOk = lastOkNanos == null ? null : Long.valueOf(lastOkNanos - startNanos);
     return new RunResult.Reads(
-        successfulReads, List.copyOf(missingReads), nanos, Optional.ofNullable(lastError), byNode);
+        successfulReads,
+        List.copyOf(missingReads),
+        nanosUntilLastOk,
+        Optional.ofNullable(lastError),
+        statusByNode);
   }
 
   @Override
@@ -242,7 +248,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
           node.toString(), completion.type() == Op.Type.OK ? "ok" : String.valueOf(error));
     }
     boolean isOk = completion.type() == Op.Type.OK;
-    hasFailed |= !isOk;
+    hasFailedRead |= !isOk;
     if (stage == Stage.WORKLOAD) {
       recordWorkloadRead(invocation, isOk);
     }
@@ -313,7 +319,11 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       return; // other nodes will be tried, or the user did not want to wait
     }
     missingReads.addAll(
-        Lookahead.peekOperations(remaining, recorder.nanos(), /* process= */ any -> 0, /* stepsMax= */ Integer.MAX_VALUE));
+        Lookahead.peekOperations(
+            remaining,
+            recorder.nanos(),
+            /* process= */ any -> 0,
+            /* stepsMax= */ Integer.MAX_VALUE));
   }
 
   /** Why a node cannot answer; empty if it is running. */

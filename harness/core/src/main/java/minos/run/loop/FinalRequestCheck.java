@@ -46,17 +46,17 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     if (!readsSucceeded || plan.operations().script().isPresent()) {
       return result;
     }
-    Map<String, String> unanswered = new TreeMap<>();
+    Map<String, String> errorsByF = new TreeMap<>();
     // Stores may deduplicate requests by index, so the index must differ from all earlier ones.
     long index = 2 * result.totalCounts().invoked() + UNUSED_PROCESS;
     for (List<Invocation> requests : sampleRequests(result, remainingLoad).values()) {
       String error = sendUntilAnswered(requests, index, recovery.limitNanos());
       if (!error.isEmpty()) {
-        unanswered.put(requests.getFirst().f(), error);
+        errorsByF.put(requests.getFirst().f(), error);
       }
       index += STEPS_MAX;
     }
-    return isStopped.getAsBoolean() ? result : result.withPersistentErrors(unanswered);
+    return isStopped.getAsBoolean() ? result : result.withPersistentErrors(errorsByF);
   }
 
   /** Sample requests by f, for each f that succeeded during the run and is not a final read. */
@@ -74,7 +74,8 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
    * of a workload may only read.
    */
   static List<Invocation> sample(Generator generator) {
-    return Lookahead.peekOperations(generator, /* startNanos= */ 0, position -> UNUSED_PROCESS + position, STEPS_MAX);
+    return Lookahead.peekOperations(
+        generator, /* startNanos= */ 0, position -> UNUSED_PROCESS + position, STEPS_MAX);
   }
 
   /** Sends requests until a server answers one; returns "" on an answer, or else the last error. */
@@ -82,9 +83,9 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     long deadline = time.nanos() + limitNanos;
     String error = "";
     for (int process = UNUSED_PROCESS; !isStopped.getAsBoolean(); process++) {
-      int attempt = (process - UNUSED_PROCESS) % requests.size();
-      Invocation request = requests.get(attempt);
-      Optional<Completion> completion = send(request, index + attempt, process);
+      int requestIndex = (process - UNUSED_PROCESS) % requests.size();
+      Invocation request = requests.get(requestIndex);
+      Optional<Completion> completion = send(request, index + requestIndex, process);
       if (completion.filter(reply -> isAnswer(request, reply)).isPresent()) {
         return "";
       }
@@ -111,7 +112,8 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   private Optional<Completion> send(Invocation request, long index, int process) {
     Completion[] reply = new Completion[1];
     try (Client client = cluster.open(process)) {
-      client.invoke(request.op(index, /* nanos= */ 0, process), completion -> reply[0] = completion);
+      client.invoke(
+          request.op(index, /* nanos= */ 0, process), completion -> reply[0] = completion);
       boolean unused =
           time.await(
               plan.timeouts().opTimeout(), () -> reply[0] != null || isStopped.getAsBoolean());

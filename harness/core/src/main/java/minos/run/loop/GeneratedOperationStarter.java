@@ -111,8 +111,8 @@ final class GeneratedOperationStarter implements OperationStarter {
 
   private void onCompletion(Invocation invocation, Completion completion, long beganNanos) {
     Optional<Invocation> reread =
-        rereads.flatMap(
-            it -> it.followUp(invocation, completion.type(), beganNanos, recorder.nanos()));
+        rereads.flatMap(it ->
+            it.recordAndNextRead(invocation, completion.type(), beganNanos, recorder.nanos()));
     if (reread.isPresent() && !queue.isEmpty()) {
       begin(reread.get()); // The process of the completed operation is idle.
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * operations of a run may not fit in memory.
  */
 final class HistoryRecorder implements Nemesis.LoadProgress {
-  private static final int LATENCY_DIGITS = 3;
+  private static final int LATENCY_SIGNIFICANT_DIGITS = 3;
 
   private final Time time;
   private final long startNanos;
@@ -98,12 +98,12 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
       changedObjects.onFailure(invocation);
     }
     if (op.type() == Op.Type.OK) {
-      boolean changes = OperationEffect.of(invocation.f(), invocation.value()).mayWrite();
+      boolean isWrite = OperationEffect.of(invocation.f(), invocation.value()).mayWrite();
       String answeringNode = String.valueOf(completion.extra().getOrDefault("node", node));
       changedObjects.onSuccess(invocation, completion.value(), answeringNode);
       successesByNode.merge(
           answeringNode,
-          new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
+          new Coverage.Successes(isWrite ? 0 : 1, isWrite ? 1 : 0),
           Coverage.Successes::plus);
       tally.latency.recordValue(op.time() - invocation.time());
     }
@@ -127,13 +127,14 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   RunResult.Operations operationStats(Coverage coverage) {
-    var all = new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
+    var stats =
+        new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
     tallies.forEach((f, tally) -> {
-      all.counts().put(f, tally.counts());
-      tally.firstError.ifPresent(error -> all.errors().put(f, error));
-      all.latencies().put(f, tally.latency);
+      stats.counts().put(f, tally.counts());
+      tally.firstError.ifPresent(error -> stats.errors().put(f, error));
+      stats.latencies().put(f, tally.latency);
     });
-    return all;
+    return stats;
   }
 
   /**
@@ -188,7 +189,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   private static final class Tally {
-    private final Histogram latency = new Histogram(LATENCY_DIGITS);
+    private final Histogram latency = new Histogram(LATENCY_SIGNIFICANT_DIGITS);
     private long begun;
     private long ok;
     private long fail;

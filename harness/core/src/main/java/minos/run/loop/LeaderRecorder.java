@@ -32,7 +32,10 @@ final class LeaderRecorder {
   /** Whether the leaders have changed since the pending poll began. */
   private boolean isPollStale;
 
-  /** Whether the latest poll found a leader. The polling task sets it, so in virtual time it is known before the poll's callback runs. */
+  /**
+   * Whether the latest poll found a leader. The polling task sets it, so in virtual time it is
+   * known before the poll's callback runs.
+   */
   private volatile boolean hasLeader;
 
   private Optional<String> lastLeader = Optional.empty();
@@ -49,8 +52,10 @@ final class LeaderRecorder {
     this.recorder = recorder;
   }
 
-  /** The leader in the latest poll; the one with the highest term if several nodes claim to lead. */
-  Optional<String> current() {
+  /**
+   * The leader in the latest poll; the one with the highest term if several nodes claim to lead.
+   */
+  Optional<String> currentLeader() {
     return leaders.stream().findFirst();
   }
 
@@ -92,7 +97,7 @@ final class LeaderRecorder {
   }
 
   /** Starts a poll, and returns whether the store has leaders but none is known now. */
-  boolean pollLeaderMissing() {
+  boolean pollAndIsLeaderMissing() {
     poll();
     return reportsLeaders() && !hasLeader;
   }
@@ -102,7 +107,10 @@ final class LeaderRecorder {
     return !isPolling;
   }
 
-  /** Polls if the pause after the last poll is over. Polling only at status updates would miss leaders that last less than a second. */
+  /**
+   * Polls if the pause after the last poll is over. Polling only at status updates would miss
+   * leaders that last less than a second.
+   */
   void pollIfDue() {
     if (cluster.answersWhoLeads() && recorder.nanos() >= nextPollNanos) {
       poll();
@@ -150,11 +158,11 @@ final class LeaderRecorder {
     boolean isElected = !reportedLeaders.isEmpty() && !leaders.contains(reportedLeaders.getFirst());
     leaders = reportedLeaders;
     if (!reportedLeaders.isEmpty()) {
-      if (lastLeader.isPresent() && !lastLeader.equals(current())) {
+      if (lastLeader.isPresent() && !lastLeader.equals(currentLeader())) {
         changeCount++;
         formerLeader = lastLeader;
       }
-      lastLeader = current();
+      lastLeader = currentLeader();
     }
     if (isElected) {
       StoreEvent election = new StoreEvent(StoreEvent.Kind.LEADER, reportedLeaders.getFirst());

@@ -34,7 +34,8 @@ final class LoadLength {
   }
 
   /**
-   * Whether a restart has failed and a node has crashed. Such a run cannot pass, so its load ends early. A failed restart alone may be transient.
+   * Whether a restart has failed and a node has crashed. Such a run cannot pass, so its load ends
+   * early. A failed restart alone may be transient.
    */
   private boolean hasCrashedAtRestart() {
     if (nemesis.failedRestarts() > seenRestartFailures) {
@@ -80,11 +81,11 @@ final class LoadLength {
 
   /** False if no write succeeded at all, since more time would not help. */
   private boolean needsMoreWrites() {
-    long changes =
+    long ackedWrites =
         recorder.successesByNode().values().stream().mapToLong(Coverage.Successes::changes).sum();
     return plan.faults().isDense()
         && plan.loadDuration().compareTo(EXTENDABLE_RUN_MIN) >= 0
-        && changes > 0
-        && changes < Coverage.ACKED_WRITES_MIN;
+        && ackedWrites > 0
+        && ackedWrites < Coverage.ACKED_WRITES_MIN;
   }
 }

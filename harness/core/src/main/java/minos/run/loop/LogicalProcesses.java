@@ -177,7 +177,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       int connection = connections.connectionNumber(process % slots.size());
       Optional<ClientRouter.RoutedOperation> routedOp =
           router.map(it -> it.begin(connection, invocation));
-      Invocation sent = routedOp.map(it -> switchNode(it.node(), invocation)).orElse(invocation);
+      Invocation sent = routedOp.map(it -> routeToNode(it.node(), invocation)).orElse(invocation);
       Pending operation =
           new Pending(recorder.recordInvocation(process, sent, node), onCompletion, routedOp);
       pending = operation;
@@ -207,13 +207,13 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
      * Uses a new process when a transaction switches nodes. The checker treats a process as a
      * session, and stores guarantee session order only per connection.
      */
-    private Invocation switchNode(String next, Invocation invocation) {
-      boolean changesNode = !node.isEmpty() && !node.equals(next);
+    private Invocation routeToNode(String nextNode, Invocation invocation) {
+      boolean changesNode = !node.isEmpty() && !node.equals(nextNode);
       if (invocation.f().equals("txn") && changesNode) {
         process += slots.size();
       }
-      node = next;
-      return NodeSwitchingGenerator.routeTo(next, invocation);
+      node = nextNode;
+      return NodeSwitchingGenerator.routeTo(nextNode, invocation);
     }
 
     private void onAnswer(Pending operation, Completion completion) {
@@ -237,7 +237,10 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       Op.Type type = operation.op.f().equals(READ) ? Op.Type.FAIL : Op.Type.INFO;
       Map<String, Object> extra = new TreeMap<>(Map.of("error", why));
       operation.routedOp.ifPresent(routedOp -> extra.put("node", routedOp.node()));
-      end(operation, new Completion(type, operation.op.value(), extra), true);
+      end(
+          operation,
+          new Completion(type, operation.op.value(), extra),
+          /* needsNewProcess= */ true);
     }
 
     private void end(Pending operation, Completion completion, boolean needsNewProcess) {

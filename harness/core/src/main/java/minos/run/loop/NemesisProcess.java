@@ -36,11 +36,14 @@ final class NemesisProcess {
   private final Runnable onFaultChange;
   private Time.@Nullable Timer timer;
 
-  /** The running calls to the nemesis (injections and healings), with the nodes and links that they affect. */
+  /**
+   * The running calls to the nemesis (injections and healings), with the nodes and links that they
+   * affect.
+   */
   private final Map<Call, FaultFootprint> runningCalls = new LinkedHashMap<>();
 
   /** Total time of the completed injections and healings. */
-  private long totalCallNanos;
+  private long completedCallNanos;
 
   /** The event that the schedule is waiting for. */
   private Optional<StoreEvent.Kind> awaitedEvent = Optional.empty();
@@ -148,7 +151,8 @@ final class NemesisProcess {
   }
 
   /**
-   * Runs when an armed fault, which waits for a system call of a server, has completed. Does not advance if the schedule is waiting for another action to complete.
+   * Runs when an armed fault, which waits for a system call of a server, has completed. Does not
+   * advance if the schedule is waiting for another action to complete.
    */
   private void advanceUnlessAwaiting() {
     if (!isAwaitingCall || runningCalls.isEmpty()) {
@@ -180,7 +184,7 @@ final class NemesisProcess {
   }
 
   /** Whether the schedule has ended and no call is running. */
-  boolean isOver() {
+  boolean hasFinished() {
     return stopped && !isBusy();
   }
 
@@ -202,7 +206,7 @@ final class NemesisProcess {
   }
 
   private long nanosSpentInCalls() {
-    return totalCallNanos + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum();
+    return completedCallNanos + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum();
   }
 
   /** How often a server did not start again after a fault. */
@@ -297,7 +301,7 @@ final class NemesisProcess {
       }
       recorder.recordNemesis(invocation, completion);
       runningCalls.remove(this);
-      totalCallNanos += elapsedNanos();
+      completedCallNanos += elapsedNanos();
       if (runningCalls.isEmpty() && action instanceof FaultAction.Inject && !isArmed()) {
         observer.onFaultInjected(nemesis.records(), recorder.nanos());
       }

@@ -112,7 +112,8 @@ final class ReplicaComparison implements AutoCloseable {
   }
 
   /**
-   * The client nodes that are running. A node that is down is no failure here: it may legitimately stay down, such as after damage to its files, and other checks report the rest.
+   * The client nodes that are running. A node that is down is no failure here: it may legitimately
+   * stay down, such as after damage to its files, and other checks report the rest.
    */
   private List<String> runningNodes() {
     return cluster.nodes().stream()
@@ -124,7 +125,10 @@ final class ReplicaComparison implements AutoCloseable {
 
   BackgroundResults.Replicas result() {
     List<String> agreeingNodes =
-        stateComparison.or(() -> convergence).map(ReplicaAgreement::agreeingNodes).orElse(List.of());
+        stateComparison
+            .or(() -> convergence)
+            .map(ReplicaAgreement::agreeingNodes)
+            .orElse(List.of());
     List<String> silentNodes =
         stateComparison.stream()
             .flatMap(comparison -> comparison.silentNodes().stream())

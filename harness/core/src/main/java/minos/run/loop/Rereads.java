@@ -76,7 +76,7 @@ final class Rereads {
    * Records a completion, and may return a read to start at once. That read bypasses the rate
    * limit, to finish before the next fault.
    */
-  Optional<Invocation> followUp(
+  Optional<Invocation> recordAndNextRead(
       Invocation invocation, Op.Type outcome, long startNanos, long nanos) {
     Object key = invocation.key();
     if (key == null) {

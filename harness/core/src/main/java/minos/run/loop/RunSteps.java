@@ -76,13 +76,13 @@ final class RunSteps {
   }
 
   /**
-   * Runs the event loop until the step is done. The first step of a phase runs at least one task, even
-   * if it is done already; simulated timestamps depend on that.
+   * Runs the event loop until the step is done. The first step of a phase runs at least one task,
+   * even if it is done already; simulated timestamps depend on that.
    */
   private void await(Step step, boolean beginsPhase) {
-    AtomicBoolean needsTask = new AtomicBoolean(beginsPhase);
+    AtomicBoolean mustRunOneTask = new AtomicBoolean(beginsPhase);
     time.runUntil(() -> {
-      if (needsTask.getAndSet(false)) {
+      if (mustRunOneTask.getAndSet(false)) {
         return false;
       }
       afterTask.run();

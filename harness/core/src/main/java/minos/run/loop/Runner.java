@@ -120,24 +120,24 @@ public final class Runner {
             .orElseGet(() -> generatedLoad().withRate(rate).withRereads(rereads));
     this.clockRecorder = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
-    var sideClients =
+    var unrecordedClients =
         new UnrecordedClient.Factory(cluster, time, plan.timeouts().opTimeout())
             .skipIndices(BallastProbe.OPERATIONS_MAX);
     this.ballastStarter = new BallastStarter(plan, cluster, time, recorder);
-    this.ballast = ballastStarter.create(sideClients);
+    this.ballast = ballastStarter.create(unrecordedClients);
     this.replicas =
-        new ReplicaComparison(plan, cluster, time, recorder.changedObjects(), sideClients);
+        new ReplicaComparison(plan, cluster, time, recorder.changedObjects(), unrecordedClients);
     LoadSurges surges = new LoadSurges(load, plan.clients().surgeFactor(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
     this.dispatcher =
         new RunEventDispatcher(plan.faults(), cluster, recorder, leaders, router, rereads);
-    Runnable onChange =
+    Runnable onFaultChange =
         () -> {
           dispatcher.onFaultsChanged(nemesis.records());
           load.shift(pacer.shiftNanos());
         };
     this.nemesisProcess =
-        new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.timeouts());
+        new NemesisProcess(nemesis, pacer, onFaultChange, time, recorder, surges, plan.timeouts());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
     dispatcher.watch(processes.reserve(), ballast);
@@ -243,7 +243,7 @@ public final class Runner {
         new Step(Phase.FINAL_READS, this::readBallastBack, isReadBackDone).unless(isCutShort),
         new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort),
         Step.afterHistory(this::endHistory),
-        Step.afterHistory(this::sendFinalRequests).unless(() -> !check.sendsRequests()),
+        Step.afterHistory(this::sendFinalRequests).unless(() -> !check.includesRequestCheck()),
         Step.afterHistory(
                 () -> settlingFailure = result.flatMap(recovery.orElseThrow()::checkSettling))
             .unless(() ->
@@ -282,7 +282,7 @@ public final class Runner {
 
   private boolean isLoadOver() {
     boolean scripted = plan.operations().script().isPresent() || plan.faults().script().isPresent();
-    boolean faultsPending = scripted && !nemesisProcess.isOver();
+    boolean faultsPending = scripted && !nemesisProcess.hasFinished();
     return loadLength.isLoadOver()
         || (load.isExhausted() && processes.pendingCount() == 0 && !faultsPending);
   }
@@ -326,7 +326,7 @@ public final class Runner {
     if (stopRequested) {
       finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_RECOVERY_NANOS));
     }
-    if (ticks.countTick(recorder.nanos())) {
+    if (ticks.tickBeginsSecond(recorder.nanos())) {
       completedInLastSecond = recorder.completedOps() - completedBeforeLastSecond;
       completedBeforeLastSecond = recorder.completedOps();
       reportStatus();
@@ -335,7 +335,7 @@ public final class Runner {
     } else {
       leaders.pollIfDue();
     }
-    time.after(ticks.planNext(recorder.nanos()), this::tick);
+    time.after(ticks.delayUntilNext(recorder.nanos()), this::tick);
   }
 
   private void reportStatus() {
@@ -346,7 +346,7 @@ public final class Runner {
             recorder.counts(),
             completedInLastSecond,
             nemesis.unhealedLabels(),
-            leaders.current()));
+            leaders.currentLeader()));
   }
 
   private RunResult collectResult() {
@@ -390,7 +390,7 @@ public final class Runner {
     return new BackgroundResults(
         ballast.map(BallastLoad::summary).orElse(BackgroundResults.Ballast.NONE),
         recorder.observer().events().maintenanceCounts(),
-        SystemCalls.Kinds.of(cluster.nodes()),
+        SystemCalls.Kinds.sharedBy(cluster.nodes()),
         dispatcher.situations(),
         replicas.result(),
         Stream.concat(ballast.flatMap(BallastLoad::verdict).stream(), replicas.verdict().stream())

@@ -18,9 +18,9 @@ import minos.time.Time;
 /** A run in the simulation that writes nothing to disk. */
 public record SimulatedRun(List<Op> history, RunResult result) {
 
-  public static SimulatedRun of(Test test, Workload workload, SystemUnderTest system)
+  public static SimulatedRun execute(Test test, Workload workload, SystemUnderTest system)
       throws ClusterFailed {
-    return of(test, workload, system, event -> {});
+    return execute(test, workload, system, event -> {});
   }
 
   /**
@@ -28,12 +28,13 @@ public record SimulatedRun(List<Op> history, RunResult result) {
    *
    * @param traceListener receives the messages and events of the nodes, on the calling thread
    */
-  public static SimulatedRun of(
+  public static SimulatedRun execute(
       Test test, Workload workload, SystemUnderTest system, Consumer<Traced> traceListener)
       throws ClusterFailed {
     List<Op> history = new ArrayList<>();
     RunResult result =
-        perform(new RunnableTest(test, workload, system), history::add, traceListener);
+        executeWithoutHistory(
+            new RunnableTest(test, workload, system), history::add, traceListener);
     return new SimulatedRun(history, result);
   }
 
@@ -43,10 +44,14 @@ public record SimulatedRun(List<Op> history, RunResult result) {
    * @param sink receives each line of the history; may end the run with a {@link
    *     RunAbortedException}
    */
-  public static RunResult perform(
+  public static RunResult executeWithoutHistory(
       RunnableTest run, Consumer<Op> sink, Consumer<Traced> traceListener) throws ClusterFailed {
     Time time = run.newEventLoop();
-    try (Cluster cluster = run.system().start(run.setup(run.test().name(), false, false), time)) {
+    try (Cluster cluster =
+        run.system()
+            .start(
+                run.setup(run.test().name(), /* keep= */ false, /* checksInvariants= */ false),
+                time)) {
       cluster.trace(traceListener);
       return new Runner(run.plan(cluster), cluster, time, sink, status -> {}).run();
     }

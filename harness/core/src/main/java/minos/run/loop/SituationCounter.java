@@ -32,7 +32,8 @@ final class SituationCounter {
   private final Set<String> lagging = new HashSet<>();
 
   /**
-   * For each node that has lagged since it was last leader, the situation to count if it is elected.
+   * For each node that has lagged since it was last leader, the situation to count if it is
+   * elected.
    */
   private final Map<String, Situation> situationIfElected = new HashMap<>();
 
@@ -43,6 +44,7 @@ final class SituationCounter {
   private final BitSet countedFaults = new BitSet();
 
   private String leader = "";
+
   /** Whether the current leader had lagged before its election. */
   private boolean hasLeaderLagged;
 
@@ -75,12 +77,12 @@ final class SituationCounter {
         value
             .callPoints()
             .filter(point -> point.action() != CallPoint.Action.GO_ON)
-            .forEach(point -> onCallFault(point, fault.nodes()));
+            .forEach(point -> onSystemCallFault(point, fault.nodes()));
       }
     }
   }
 
-  private void onCallFault(CallPoint point, Set<String> hitNodes) {
+  private void onSystemCallFault(CallPoint point, Set<String> hitNodes) {
     if (point.timing() == CallPoint.Timing.AFTER_RESTART) {
       count(Situation.STRUCK_IN_RECOVERY);
     } else if (isElecting) {

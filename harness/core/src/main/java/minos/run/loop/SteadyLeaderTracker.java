@@ -13,20 +13,20 @@ final class SteadyLeaderTracker {
 
   private final Cluster cluster;
   private String steadyNode = NO_NODE;
-  private long faultNanos;
+  private long lastFaultChangeNanos;
 
   SteadyLeaderTracker(Cluster cluster) {
     this.cluster = cluster;
   }
 
   void onFault(long nanos) {
-    faultNanos = nanos;
+    lastFaultChangeNanos = nanos;
     markSteady(NO_NODE);
   }
 
   /** If the store reports no leader, uses the node that acknowledged the write. */
   void onWrite(StoreView.SeenEvent write, Optional<String> leader) {
-    if (write.beganNanos() > faultNanos) {
+    if (write.beganNanos() > lastFaultChangeNanos) {
       markSteady(leader.orElse(write.node()));
     }
   }

@@ -59,7 +59,7 @@ final class StoreEvents {
   }
 
   /** The latest event of each kind, with the given lag subtracted from its times. */
-  Map<StoreEvent.Kind, StoreView.SeenEvent> latest(long lagNanos) {
+  Map<StoreEvent.Kind, StoreView.SeenEvent> latestShiftedBack(long lagNanos) {
     Map<StoreEvent.Kind, StoreView.SeenEvent> shifted = new EnumMap<>(latest);
     shifted.replaceAll((kind, seen) ->
         new StoreView.SeenEvent(

@@ -17,7 +17,7 @@ final class Ticks {
   private long longestDelayNanos;
 
   /** Counts a tick, and returns whether it is the first tick of a second. */
-  boolean countTick(long nanos) {
+  boolean tickBeginsSecond(long nanos) {
     longestDelayNanos = Math.max(longestDelayNanos, nanos - dueNanos);
     boolean beginsSecond = count % TICKS_PER_SECOND == 0;
     count++;
@@ -25,7 +25,7 @@ final class Ticks {
   }
 
   /** Records when the next tick is due, and returns the delay until then. */
-  long planNext(long nanos) {
+  long delayUntilNext(long nanos) {
     dueNanos = nanos + PERIOD_NANOS;
     return PERIOD_NANOS;
   }
@@ -39,12 +39,12 @@ final class Ticks {
       return Optional.empty();
     }
     return servers
-            .overload()
-            .map(load ->
-                String.format(
-                    Locale.ROOT,
-                    "%s, and Minos itself was held up for %.1f s",
-                    load,
-                    longestDelayNanos / 1e9));
+        .overload()
+        .map(load ->
+            String.format(
+                Locale.ROOT,
+                "%s, and Minos itself was held up for %.1f s",
+                load,
+                longestDelayNanos / 1e9));
   }
 }

@@ -56,7 +56,7 @@ public final class ChangedObjects {
 
   public void onInvocation(Op op) {
     if (!isLoadOver && OperationEffect.of(op.f(), op.value()).mayWrite()) {
-      for (Object key : OperationEffect.accessedKeys(op, false)) {
+      for (Object key : OperationEffect.accessedKeys(op, /* read= */ false)) {
         State state = objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra())));
         state.attemptedChanges++;
         state.unrejectedChanges++;
@@ -66,7 +66,7 @@ public final class ChangedObjects {
 
   public void onFailure(Op invocation) {
     if (!isLoadOver && OperationEffect.of(invocation.f(), invocation.value()).mayWrite()) {
-      OperationEffect.accessedKeys(invocation, false)
+      OperationEffect.accessedKeys(invocation, /* read= */ false)
           .forEach(key -> Objects.requireNonNull(objects.get(key)).unrejectedChanges--);
     }
   }
@@ -85,7 +85,7 @@ public final class ChangedObjects {
     if (!isLoadOver || !OperationEffect.of(invocation.f(), invocation.value()).reads()) {
       return;
     }
-    for (Object key : OperationEffect.accessedKeys(invocation, true)) {
+    for (Object key : OperationEffect.accessedKeys(invocation, /* read= */ true)) {
       State state = objects.get(key);
       if (key.equals(OperationEffect.NO_KEY)) {
         fullyReadNodes.add(node);

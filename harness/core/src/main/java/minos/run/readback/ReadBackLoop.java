@@ -109,7 +109,7 @@ public final class ReadBackLoop {
   private void handleAnswer(Invocation read, Completion answer) {
     switch (check.onAnswer(read, answer)) {
       case CONTINUE -> {}
-      case RETRY -> add(new Round(Generators.once(check.nextAttempt(read)), true));
+      case RETRY -> add(new Round(Generators.once(check.nextAttempt(read)), /* isRetry= */ true));
       case GIVE_UP -> queue.clear();
     }
   }

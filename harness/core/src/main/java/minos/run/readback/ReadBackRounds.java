@@ -44,15 +44,15 @@ public final class ReadBackRounds {
    * @param answeringNodes the nodes that have answered one of the workload's final reads
    */
   public ReadBackRounds(
-      Collection<String> names,
+      Collection<String> nodeNames,
       Set<String> answeringNodes,
-      Function<String, Stream<Invocation>> reads,
+      Function<String, Stream<Invocation>> readsForNode,
       long nanos,
       long failoverNanos) {
     this.failoverNanos = failoverNanos;
-    for (String name : names) {
+    for (String name : nodeNames) {
       NodeReads node = new NodeReads();
-      reads
+      readsForNode
           .apply(name)
           .map(read -> NodeSwitchingGenerator.routeTo(name, read))
           .forEach(node.pending::add);

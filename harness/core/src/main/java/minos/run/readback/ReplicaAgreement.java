@@ -47,7 +47,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   private Set<String> optionalNodes = Set.of();
 
   private Map<String, Completion> lastAnswers = Map.of();
-  private long lastChangeNanos;
+  private long lastProgressNanos;
   private boolean hasSeenValue;
   private @Nullable Object lastKey;
 
@@ -55,17 +55,17 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   public ReplicaAgreement(
       List<Invocation> pendingReads,
       List<String> nodes,
-      UnrecordedClient.Factory source,
+      UnrecordedClient.Factory clientFactory,
       Time time,
       Duration timeout) {
 
     this.time = time;
     this.timeoutNanos = timeout.toNanos();
-    this.lastChangeNanos = time.nanos();
-    this.deadlineNanos = lastChangeNanos + CATCH_UP_FACTOR * timeoutNanos;
+    this.lastProgressNanos = time.nanos();
+    this.deadlineNanos = lastProgressNanos + CATCH_UP_FACTOR * timeoutNanos;
     this.pendingReads = new ArrayDeque<>(pendingReads);
     this.nodes = new ArrayList<>(nodes);
-    this.readers = new SideReaders(nodes.size(), source, time, this);
+    this.readers = new SideReaders(nodes.size(), clientFactory, time, this);
     readers.start(/* firstRound= */ List.of());
   }
 
@@ -118,7 +118,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     boolean agree =
         isPastSettling && failingNodes(round).isEmpty() && nodesByAnswer(round).size() == 1;
     if (agree || !nodesByAnswer(round).equals(nodesByAnswer(lastAnswers))) {
-      lastChangeNanos = time.nanos();
+      lastProgressNanos = time.nanos();
     }
     lastAnswers = round;
     if (agree) {
@@ -129,7 +129,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   }
 
   private boolean hasStalled() {
-    return time.nanos() - lastChangeNanos >= timeoutNanos;
+    return time.nanos() - lastProgressNanos >= timeoutNanos;
   }
 
   /** Groups the nodes by their answer. */

@@ -28,8 +28,8 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   private boolean closed;
 
   public SideReaders(
-      int count, UnrecordedClient.Factory source, Time time, ReadBackLoop.Check check) {
-    this.clients = Stream.generate(source::open).limit(Math.max(1, count)).toList();
+      int count, UnrecordedClient.Factory clientFactory, Time time, ReadBackLoop.Check check) {
+    this.clients = Stream.generate(clientFactory::open).limit(Math.max(1, count)).toList();
     this.time = time;
     this.loop = new ReadBackLoop(check, this, time, time::nanos, RETRY_NANOS);
   }

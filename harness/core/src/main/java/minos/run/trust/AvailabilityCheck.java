@@ -16,10 +16,10 @@ public final class AvailabilityCheck {
   /**
    * Compares the share of successful operations with the minimum.
    *
-   * @param required the share of operations that must succeed
+   * @param requiredShare the share of operations that must succeed
    */
-  public static Verdict check(Counts operations, double required) {
-    if (operations.ok() >= required * operations.invoked()) {
+  public static Verdict check(Counts operations, double requiredShare) {
+    if (operations.ok() >= requiredShare * operations.invoked()) {
       return Verdict.valid(NAME);
     }
     String reason =
@@ -29,7 +29,9 @@ public final class AvailabilityCheck {
             operations.ok(),
             operations.invoked(),
             PERCENT * operations.ok() / operations.invoked(),
-            required == 1 ? "all" : String.format(Locale.ROOT, "%.2f %%", PERCENT * required));
+            requiredShare == 1
+                ? "all"
+                : String.format(Locale.ROOT, "%.2f %%", PERCENT * requiredShare));
     return Verdict.invalid(NAME, reason);
   }
 }

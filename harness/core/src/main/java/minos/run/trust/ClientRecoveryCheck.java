@@ -67,7 +67,9 @@ public record ClientRecoveryCheck(
     if (!recovery.areRequestsFailing()) {
       OptionalLong unknownTime = OptionalLong.empty();
       String noReport = "";
-      hang = hang.with(HUNG_REPLICA, Finding.Evidence.at(hungNodes().getFirst(), unknownTime, noReport));
+      hang =
+          hang.with(
+              HUNG_REPLICA, Finding.Evidence.at(hungNodes().getFirst(), unknownTime, noReport));
     }
     return outcome.withFindings(List.of(hang));
   }
@@ -92,7 +94,8 @@ public record ClientRecoveryCheck(
 
   /**
    * The running nodes that answered clients earlier, but now answer neither reads nor the {@code
-   * state} request that compares replicas. Failing reads alone prove nothing: many stores serve them only at the leader.
+   * state} request that compares replicas. Failing reads alone prove nothing: many stores serve
+   * them only at the leader.
    */
   private List<String> hungNodes() {
     Coverage coverage = result.operations().coverage();

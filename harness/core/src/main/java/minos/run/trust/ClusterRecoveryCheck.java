@@ -26,8 +26,9 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * Long enough for several message delays, even with a request to a removed node. Must be below the
-   * clients' own timeout of 1 s, since a client that times out completes its operation, which would look like a response.
+   * Long enough for several message delays, even with a request to a removed node. Must be below
+   * the clients' own timeout of 1 s, since a client that times out completes its operation, which
+   * would look like a response.
    */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(900);
 
@@ -135,7 +136,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private boolean sendAndAwait(Invocation invocation, int process) {
     boolean[] answered = {false};
     try (Client client = cluster.open(process)) {
-      client.invoke(invocation.op(/* index= */ 0, /* nanos= */ 0, process), done -> answered[0] = true);
+      client.invoke(
+          invocation.op(/* index= */ 0, /* nanos= */ 0, process), done -> answered[0] = true);
       return cluster.await(RESPONSE_TIMEOUT, () -> answered[0]);
     }
   }

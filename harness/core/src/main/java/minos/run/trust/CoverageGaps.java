@@ -21,8 +21,9 @@ import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
 
 /**
- * Lists a run's coverage gaps with reasons: too little data, short faults, or weak checks. Applies only to stores
- * that have a description. Ballast is the background load of many keys and large values.
+ * Lists a run's coverage gaps with reasons: too little data, short faults, or weak checks. Applies
+ * only to stores that have a description. Ballast is the background load of many keys and large
+ * values.
  *
  * @param isUserWorkload whether the user wrote the workload; its values are then opaque to Minos
  */
@@ -40,7 +41,7 @@ record CoverageGaps(
             maintenanceGaps(),
             ballastGaps(),
             replicaGaps(),
-            sizeGaps(),
+            collectionSizeGaps(),
             outageGaps(),
             checkerGaps())
         .flatMap(entries -> entries);
@@ -66,7 +67,7 @@ record CoverageGaps(
     long changes = result.operations().coverage().total().changes();
     return result.faultPlan().isDense() && changes < Coverage.ACKED_WRITES_MIN
         ? Stream.of(
-            entry(
+            objectGap(
                 Importance.HIGH,
                 "many changes",
                 "the store acknowledged only " + changes,
@@ -78,11 +79,11 @@ record CoverageGaps(
     if (!result.faultPlan().isDense() || nodeCount < 3 || !result.servers().reportsLeader()) {
       return Stream.empty();
     }
-    boolean hasCallFaults =
+    boolean hasSystemCallFaults =
         result.faultPlan().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
     return Stream.of(Situation.values())
         .filter(it -> !background().situations().containsKey(it))
-        .filter(it -> hasCallFaults || !it.needsCallFault())
+        .filter(it -> hasSystemCallFaults || !it.needsCallFault())
         // A missing snapshot install has its own entry.
         .filter(it ->
             it != Situation.LED_AFTER_SNAPSHOT
@@ -102,7 +103,7 @@ record CoverageGaps(
     if (written.changes() == 0) {
       boolean isOff = limits.equals(BallastLimits.OFF);
       return Stream.of(
-          entry(
+          objectGap(
               Importance.HIGH,
               "many keys and large values",
               limits
@@ -119,12 +120,13 @@ record CoverageGaps(
               written.keys() - written.readBack(),
               written.keys());
       entries.add(
-          entry(Importance.REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
+          objectGap(
+              Importance.REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
     }
     boolean wasSizeReduced = limits.reductionReason().isPresent();
     if (wasSizeReduced || written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {
       entries.add(
-          entry(
+          objectGap(
               Importance.HIGH,
               "large values",
               limits
@@ -136,7 +138,7 @@ record CoverageGaps(
     }
     if (!limits.supportsDeletes()) {
       entries.add(
-          entry(
+          objectGap(
               Importance.LOW,
               "deleted keys",
               "no delete succeeded at the start, or there is none",
@@ -148,7 +150,7 @@ record CoverageGaps(
   private Stream<NotTested> maintenanceGaps() {
     if (!result.faultPlan().schedule().isReactive() && plan.ballast().valueBytes().isEmpty()) {
       return Stream.of(
-          entry(
+          objectGap(
               Importance.HIGH,
               "snapshots",
               "Minos looks for them only with ballast or dense faults",
@@ -164,11 +166,11 @@ record CoverageGaps(
                 .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::includes);
     List<NotTested> entries = new ArrayList<>();
     if (!hasSnapshot) {
-      entries.add(entry(Importance.HIGH, "snapshots", noneSeenReason, LOWER_THRESHOLD_REMEDY));
+      entries.add(objectGap(Importance.HIGH, "snapshots", noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
     if (nodeCount > 1 && background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
       entries.add(
-          entry(
+          objectGap(
               hasSnapshot ? Importance.HIGH : Importance.LOW,
               "catching up by a snapshot",
               "no node's output said that it received one",
@@ -177,7 +179,7 @@ record CoverageGaps(
     if (background().eventCount(StoreEvent.Kind.LOG_ROLL) == 0
         && background().eventCount(StoreEvent.Kind.COMPACTION) == 0) {
       entries.add(
-          entry(
+          objectGap(
               Importance.LOW,
               "compactions and new log files",
               noneSeenReason,
@@ -202,13 +204,13 @@ record CoverageGaps(
                 "describe 'state'"));
   }
 
-  private Stream<NotTested> sizeGaps() {
+  private Stream<NotTested> collectionSizeGaps() {
     String reason = "the workload keeps them short, and ballast has only registers";
     if (successfulOperations("enqueue", "append").findAny().isEmpty()) {
       return Stream.empty();
     }
     return Stream.of(
-        entry(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
+        objectGap(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
   }
 
   private Stream<NotTested> outageGaps() {
@@ -253,7 +255,8 @@ record CoverageGaps(
     return new NotTested(Kind.OPERATIONS, Importance.HIGH, what, reason, CUSTOM_CHECKER_REMEDY);
   }
 
-  private static NotTested entry(Importance importance, String what, String reason, String remedy) {
+  private static NotTested objectGap(
+      Importance importance, String what, String reason, String remedy) {
     return new NotTested(Kind.OBJECTS, importance, what, reason, remedy);
   }
 }

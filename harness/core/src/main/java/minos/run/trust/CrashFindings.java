@@ -19,7 +19,7 @@ record CrashFindings(List<FaultRecord> faults) {
   private static final long SIMULTANEOUS_NANOS = 1_000_000_000;
 
   /** Returns the findings; a repeated crash is reported once per node. */
-  List<Finding> of(List<ServerExit> exits) {
+  List<Finding> findingsFor(List<ServerExit> exits) {
     Map<List<Object>, Finding> distinct = new LinkedHashMap<>();
     List<ServerExit> inTimeOrder =
         exits.stream()
@@ -33,8 +33,8 @@ record CrashFindings(List<FaultRecord> faults) {
   }
 
   /**
-   * The stack from the exit's core dump, or else from that of a simultaneous crash: replicas often crash on the same entry, and
-   * overwrite each other's core dumps.
+   * The stack from the exit's core dump, or else from that of a simultaneous crash: replicas often
+   * crash on the same entry, and overwrite each other's core dumps.
    */
   private static String coreStack(ServerExit exit, List<ServerExit> all) {
     return Stream.concat(
@@ -65,7 +65,7 @@ record CrashFindings(List<FaultRecord> faults) {
             : " " + describeTiming(exit.node(), exit.nanos().getAsLong(), earlierFaults);
     ErrorReport report = ErrorReport.ofCrash(exit.cause(), exit.output(), coreStack);
     String sentence = exit.message().endsWith(".") ? exit.message() : exit.message() + ".";
-    return Finding.of(RunCheck.NODES, false, List.of(prefix + sentence + when))
+    return Finding.of(RunCheck.NODES, /* isViolation= */ false, List.of(prefix + sentence + when))
         .with(report.signature(), Finding.Evidence.at(exit.node(), exit.nanos(), report.text()));
   }
 

@@ -29,7 +29,7 @@ final class FaultScriptDeviations {
    * that order.
    */
   static List<String> describe(FaultScript script, RunResult result) {
-    List<FaultScript.Entry> scripted = script.inOrder();
+    List<FaultScript.Entry> scripted = script.entriesByStartTime();
     List<String> reasons = new ArrayList<>();
     boolean hasFixedTimes = !script.hasTriggers();
     for (int number = 0; number < Math.min(scripted.size(), result.faults().size()); number++) {

@@ -61,15 +61,15 @@ record FaultTrustCheck(RunResult result) {
   /** Whether some selected kind had an effective and observed fault. */
   private boolean hasTestedKind() {
     return result.faultPlan().kinds().stream()
-        .anyMatch(kind -> !completedFaults(kind).isEmpty() && whyUntested(kind).isEmpty());
+        .anyMatch(kind -> !provenAndHealedFaults(kind).isEmpty() && whyUntested(kind).isEmpty());
   }
 
   /** Whether some fault kind never had an effect; machine overload cannot explain this. */
   boolean hasIneffectiveKind() {
     return result.faultPlan().kinds().stream()
-        .filter(kind -> !completedFaults(kind).isEmpty())
+        .filter(kind -> !provenAndHealedFaults(kind).isEmpty())
         .anyMatch(kind ->
-            completedFaults(kind).stream()
+            provenAndHealedFaults(kind).stream()
                 .allMatch(fault -> whyIneffective(kind, fault).isPresent()));
   }
 
@@ -113,7 +113,7 @@ record FaultTrustCheck(RunResult result) {
   /** Why a kind's first fault did not count; empty if any of its faults counted. */
   private Optional<String> whyUntested(NamedFaults kind) {
     List<Optional<String>> reasons =
-        completedFaults(kind).stream().map(fault -> whyNotCounted(kind, fault)).toList();
+        provenAndHealedFaults(kind).stream().map(fault -> whyNotCounted(kind, fault)).toList();
     boolean anyCounted = reasons.stream().anyMatch(Optional::isEmpty);
     return reasons.isEmpty() || anyCounted ? Optional.empty() : reasons.getFirst();
   }
@@ -146,7 +146,7 @@ record FaultTrustCheck(RunResult result) {
         && result.recovery().reads().missing().isEmpty();
   }
 
-  private List<FaultRecord> completedFaults(NamedFaults kind) {
+  private List<FaultRecord> provenAndHealedFaults(NamedFaults kind) {
     return faultsOf(kind).stream().filter(fault -> fault.proven() && fault.healed()).toList();
   }
 

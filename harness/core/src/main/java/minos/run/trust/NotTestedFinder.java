@@ -81,7 +81,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             "%,d of %,d were not read in the end",
             readBack.changed() - readBack.anywhere(),
             readBack.changed());
-    boolean isComplete =
+    boolean didFinalReadsFinish =
         !result.stopped()
             && result.recovery().reads().missing().isEmpty()
             && run.test().clients().ops().isEmpty();
@@ -90,8 +90,10 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             Kind.OBJECTS,
             Importance.HIGH,
             "changed objects",
-            isComplete ? count + ", since the workload has no final read for them" : count,
-            isComplete ? "use a workload that reads them" : "let a new run end by itself"));
+            didFinalReadsFinish ? count + ", since the workload has no final read for them" : count,
+            didFinalReadsFinish
+                ? "use a workload that reads them"
+                : "let a new run end by itself"));
   }
 
   /**
@@ -127,12 +129,12 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
 
   /** If the run had no power loss, {@link UntestedFaults} reports the reason. */
   private Stream<NotTested> durabilityGaps(RunResult result) {
-    List<FaultRecord> losses =
+    List<FaultRecord> powerLosses =
         result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
     List<FaultRecord> totalLosses =
-        losses.stream().filter(fault -> fault.isTotalPowerLoss(run.test().roles())).toList();
+        powerLosses.stream().filter(fault -> fault.isTotalPowerLoss(run.test().roles())).toList();
     boolean hasTestedTotalLoss = !UntestedFaults.testedFaults(totalLosses).isEmpty();
-    if (losses.isEmpty() || hasTestedTotalLoss) {
+    if (powerLosses.isEmpty() || hasTestedTotalLoss) {
       return Stream.empty();
     }
     if (totalLosses.isEmpty()) {
@@ -145,7 +147,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               "use --faults power-loss-all"));
     }
     // A simulated power loss spares some data, which can hide a missing sync.
-    Optional<SystemCalls.Spared> preserved =
+    Optional<SystemCalls.Spared> sparedData =
         result.operations().coverage().background().calls().spared().stream()
             .filter(SystemCalls.Spared::mayHideMissingSync)
             .sorted()
@@ -153,10 +155,10 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return Stream.of(
         new NotTested(
             Kind.FAULTS,
-            preserved.isPresent() ? Importance.REQUIRED : Importance.HIGH,
+            sparedData.isPresent() ? Importance.REQUIRED : Importance.HIGH,
             DURABILITY,
             UntestedFaults.whyNotCounted(totalLosses.getFirst()),
-            preserved
+            sparedData
                 .map(SystemCalls.Spared::remedy)
                 .orElse("see the power loss of all nodes in faults.json")));
   }

@@ -45,25 +45,32 @@ public record RunObservations(
               AvailabilityCheck.check(result.totalCounts(), requiredAvailability.get()));
     }
     return checksNodes
-        ? outcome.mapFindings(RunCheck.NODES, Finding::asViolation).withFindings(internalFindings())
+        ? outcome
+            .mapFindings(RunCheck.NODES, Finding::asViolation)
+            .withFindings(invariantAndLivenessFindings())
         : outcome;
   }
 
-  private List<Finding> internalFindings() {
+  private List<Finding> invariantAndLivenessFindings() {
     Optional<Finding> invariantFinding =
         violatedInvariant
             .map(RunObservations::finding)
             .or(() ->
-                settlingFailure.map(why -> Finding.of(RunCheck.INVARIANTS, true, List.of(why))));
+                settlingFailure.map(
+                    why -> Finding.of(RunCheck.INVARIANTS, /* isViolation= */ true, List.of(why))));
     Optional<Finding> livenessFinding =
         livenessFailure.map(why ->
             Finding.of(
-                RunCheck.LIVENESS, true, List.of("The nodes did not recover: " + why + ".")));
+                RunCheck.LIVENESS,
+                /* isViolation= */ true,
+                List.of("The nodes did not recover: " + why + ".")));
     return Stream.concat(invariantFinding.stream(), livenessFinding.stream()).toList();
   }
 
   private static Finding finding(Sighting violation) {
-    return Finding.of(RunCheck.INVARIANTS, true, List.of(violation.sentence()))
-        .with(new ErrorReport(Signature.of(violation.property(), /* frames= */ List.of()), /* text= */ ""));
+    return Finding.of(RunCheck.INVARIANTS, /* isViolation= */ true, List.of(violation.sentence()))
+        .with(
+            new ErrorReport(
+                Signature.of(violation.property(), /* frames= */ List.of()), /* text= */ ""));
   }
 }

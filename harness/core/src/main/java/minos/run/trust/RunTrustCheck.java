@@ -42,18 +42,18 @@ public final class RunTrustCheck {
     }
     outcome =
         outcome
-            .withFindings(new CrashFindings(result.faults()).of(result.servers().exits()))
+            .withFindings(new CrashFindings(result.faults()).findingsFor(result.servers().exits()))
             .withDoubts(faultCheck.doubts())
             .withDoubts(progressDoubts(result))
             .withDoubts(earlyStopDoubts(result));
-    boolean isExplained =
+    boolean hasCauseOtherThanOverload =
         result.stopped()
             || !outcome.findings().isEmpty()
             || faultCheck.hasIneffectiveKind()
             || noSuccessReasons(result).findAny().isPresent();
     outcome = ClientRecoveryCheck.addTo(outcome, result);
     Optional<String> overload = result.servers().overload();
-    if (outcome.validity() == Validity.VALID || isExplained || overload.isEmpty()) {
+    if (outcome.validity() == Validity.VALID || hasCauseOtherThanOverload || overload.isEmpty()) {
       return outcome;
     }
     String why = "The machine was overloaded, which may explain this: " + overload.get() + ".";
@@ -91,7 +91,7 @@ public final class RunTrustCheck {
                       + " --concurrency.")));
     }
     doubts.addAll(
-        Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, describeStalls(result).toList()));
+        Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, describeOutages(result).toList()));
     return doubts;
   }
 
@@ -163,10 +163,10 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Describes each outage. Counts only requests sent after the failover time; earlier requests may time out at the old
-   * leader.
+   * Describes each outage. Counts only requests sent after the failover time; earlier requests may
+   * time out at the old leader.
    */
-  private static Stream<String> describeStalls(RunResult result) {
+  private static Stream<String> describeOutages(RunResult result) {
     return faultsWithOutage(result)
         .filter(fault -> fault.availability().opsAfterFailover() >= OPERATIONS_MIN)
         .map(fault ->

@@ -20,7 +20,6 @@ import minos.untested.NotTested;
 /**
  * Finds the topics (categories of faults, such as partitions) that a run has not tested, and why.
  *
- *
  * @param describedStore empty unless the user has described the store
  */
 record UntestedFaults(
@@ -77,7 +76,8 @@ record UntestedFaults(
 
   /**
    * If Minos chose the faults, partitions and the families in the store description are required.
-   * One tested fault satisfies its whole built-in family: log damage also counts for snapshot damage, since a short run may take no snapshot.
+   * One tested fault satisfies its whole built-in family: log damage also counts for snapshot
+   * damage, since a short run may take no snapshot.
    */
   private NotTested markIfRequired(FaultTopic topic, NotTested entry, List<Fault> testedFaults) {
     Fault.Family family = topic.family();
@@ -111,13 +111,13 @@ record UntestedFaults(
 
   private NotTested whyNotSelected(FaultTopic topic) {
     if (isExcluded(topic)) {
-      return entry(topic, "left out by --faults or by a quarantine", "use --faults available");
+      return gap(topic, "left out by --faults or by a quarantine", "use --faults available");
     }
     if (coversTopic(plan.unscheduled(), topic)) {
-      return entry(topic, "the schedule has no place for it", "use another --fault-schedule");
+      return gap(topic, "the schedule has no place for it", "use another --fault-schedule");
     }
     if (support.exemptFamilies().contains(topic.family())) {
-      return entry(
+      return gap(
           topic,
           "'promises' leaves it out",
           "add it to 'faults' there if the store should survive it");
@@ -126,16 +126,16 @@ record UntestedFaults(
     Optional<FaultType> usable =
         topic.types().stream().filter(type -> support.whyUnavailable(type).isEmpty()).findFirst();
     if (usable.isEmpty()) {
-      return entry(
+      return gap(
           topic,
           support.whyUnavailable(topic.types().getFirst()).orElseThrow(),
           describedStore.isPresent() ? topic.remedy() : "see: minos list faults");
     }
     if (topic.types().stream().noneMatch(support::hasEnoughNodes)) {
-      return entry(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
+      return gap(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
     }
 
-    return entry(
+    return gap(
         topic,
         "not selected",
         usable.get().isSurvivable()
@@ -150,7 +150,7 @@ record UntestedFaults(
             .findFirst()
             .map(UntestedFaults::whyNotCounted)
             .orElse("not scheduled in this run");
-    return entry(
+    return gap(
         topic,
         reason,
         topic.equals(BugClass.DAMAGED_SNAPSHOTS.topic())
@@ -169,7 +169,7 @@ record UntestedFaults(
         .orElseThrow();
   }
 
-  private static NotTested entry(FaultTopic topic, String reason, String remedy) {
+  private static NotTested gap(FaultTopic topic, String reason, String remedy) {
     return new NotTested(NotTested.Kind.FAULTS, topic.importance(), topic.name(), reason, remedy);
   }
 }

@@ -48,7 +48,7 @@ class KnownSequencesTest {
   @Test
   void comes_to_every_sequence_of_the_selected_faults() {
     for (List<String> sequence : KnownSequences.names()) {
-      List<NamedFaults> selected = NamedFaults.of(sequence, FIVE);
+      List<NamedFaults> selected = NamedFaults.resolveNames(sequence, FIVE);
 
       Set<Fault> begun = new HashSet<>(faults(selected, new Seed(2)));
 
@@ -148,7 +148,7 @@ class KnownSequencesTest {
       List<String> nodes = Deployment.nodeNames(size);
       List<Fault> faults =
           faults(
-              NamedFaults.of(MembershipSplit.FAULTS, new FaultSupport(size, Map.of())),
+              NamedFaults.resolveNames(MembershipSplit.FAULTS, new FaultSupport(size, Map.of())),
               nodes,
               new Seed(size));
       int change =
@@ -158,7 +158,7 @@ class KnownSequencesTest {
               .findFirst()
               .orElseThrow();
       Set<String> voters = new TreeSet<>(nodes);
-      voters.removeAll(FaultFootprint.nodes(faults.get(change)));
+      voters.removeAll(FaultFootprint.knownTargetNodes(faults.get(change)));
 
       Set<String> old = majority(faults.get(change + 1), nodes);
       Set<String> others = new TreeSet<>(voters);

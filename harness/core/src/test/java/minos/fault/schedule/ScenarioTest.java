@@ -84,7 +84,7 @@ class ScenarioTest {
         List.of(
             "first: partition the leader n1 from the follower n2 and the follower n3, for 3.00 s",
             "1.00 s later: kill the follower n2 and the follower n3, for 1.00 s"),
-        ScriptText.of(new FaultScript("test", List.of(CUT, KILL))));
+        ScriptText.describe(new FaultScript("test", List.of(CUT, KILL))));
   }
 
   /** The first actions in a store that always serves, and has one leader. */

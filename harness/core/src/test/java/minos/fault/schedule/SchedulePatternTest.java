@@ -315,7 +315,7 @@ class SchedulePatternTest {
   private static List<NamedFaults> kinds(SchedulePattern rhythm) {
     return rhythm.fixedFaults().isEmpty()
         ? NamedFaults.parse("partition,kill,pause", FIVE)
-        : NamedFaults.of(rhythm.fixedFaults(), FIVE);
+        : NamedFaults.resolveNames(rhythm.fixedFaults(), FIVE);
   }
 
   private static List<Step> steps(SchedulePattern rhythm, Optional<Duration> interval, Seed seed) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class SignatureTest {
   private static String sample(String name) {
-    return BundledText.of(SignatureTest.class, name + ".txt");
+    return BundledText.read(SignatureTest.class, name + ".txt");
   }
 
   private static Signature ofCrash(String output) {

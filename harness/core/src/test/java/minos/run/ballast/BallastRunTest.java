@@ -164,7 +164,7 @@ class BallastRunTest {
     assertLinesMatch(
         Stream.of("write of ballast at n.: ok", "read of ballast at n4: nothing"),
         result.operations().coverage().background().ballast().contradiction().stream()
-            .map(BackgroundResults.Answer::what));
+            .map(BackgroundResults.BallastOperation::what));
   }
 
   @Test

@@ -37,7 +37,7 @@ class LeaderRecorderTest {
     assertEquals(
         List.of(List.of("n1"), List.of("n2"), List.of()), history.stream().map(Op::value).toList());
     assertEquals(List.of(Op.LEADERS), history.stream().map(Op::f).distinct().toList());
-    assertEquals(Optional.empty(), leaders.current());
+    assertEquals(Optional.empty(), leaders.currentLeader());
   }
 
   @Test
@@ -45,7 +45,7 @@ class LeaderRecorderTest {
     ask();
 
     assertEquals(List.of(), history);
-    assertEquals(Optional.of("n1"), leaders.current());
+    assertEquals(Optional.of("n1"), leaders.currentLeader());
   }
 
   private void ask() {

@@ -25,16 +25,16 @@ class RereadsTest {
   private void write(long key, Op.Type outcome, long tookNanos) {
     assertEquals(
         Optional.empty(),
-        rereads.followUp(new Invocation("write", key, 1L), outcome, 0, tookNanos));
+        rereads.recordAndNextRead(new Invocation("write", key, 1L), outcome, 0, tookNanos));
   }
 
   /** The keys that are read one after the other once a read has succeeded. */
   private List<Object> chain(long nanos) {
     List<Object> keys = new ArrayList<>();
     Invocation first = new Invocation("read", 99L, null);
-    for (Optional<Invocation> next = rereads.followUp(first, Op.Type.OK, nanos, nanos);
+    for (Optional<Invocation> next = rereads.recordAndNextRead(first, Op.Type.OK, nanos, nanos);
         next.isPresent();
-        next = rereads.followUp(next.get(), Op.Type.OK, nanos, nanos)) {
+        next = rereads.recordAndNextRead(next.get(), Op.Type.OK, nanos, nanos)) {
       keys.add(next.get().key());
     }
     return keys;
@@ -77,7 +77,8 @@ class RereadsTest {
     List<Invocation> reads =
         LongStream.rangeClosed(1, 5)
             .mapToObj(key ->
-                rereads.followUp(new Invocation("write", key, 1L), Op.Type.OK, SECOND, SECOND))
+                rereads.recordAndNextRead(
+                    new Invocation("write", key, 1L), Op.Type.OK, SECOND, SECOND))
             .flatMap(Optional::stream)
             .toList();
 

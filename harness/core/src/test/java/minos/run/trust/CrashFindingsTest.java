@@ -25,7 +25,7 @@ class CrashFindingsTest {
             new ServerExit(
                 "n2", "n2 exited", status, OptionalLong.of(apart.toNanos()), output, ""));
     return new CrashFindings(List.of())
-        .of(exits).stream().map(it -> it.signature()).distinct().count();
+        .findingsFor(exits).stream().map(it -> it.signature()).distinct().count();
   }
 
   @Test

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 public final class CheckOptions {
   public static final String MODEL_PROGRAM = "--model-program";
 
-private static final String DEFAULT_PROGRAM_MODEL_NAME = "own";
+  private static final String DEFAULT_PROGRAM_MODEL_NAME = "own";
 
   @Option(
       names = "--model",
@@ -154,7 +154,7 @@ private static final String DEFAULT_PROGRAM_MODEL_NAME = "own";
     }
     if (modelName != null) {
       // Loading throws if the model or its initial value is invalid.
-Model<?> unused = loadModel(requestedModel(modelName));
+      Model<?> unused = loadModel(requestedModel(modelName));
     }
     consistency.validate();
     if (usesKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
@@ -182,7 +182,8 @@ Model<?> unused = loadModel(requestedModel(modelName));
    */
   public List<ChosenChecker> checkersForHistory(String file, Columns columns, JepsenTest test)
       throws BadArguments {
-    return chooseCheckers(file, columns, test, /* runModel= */ Optional.empty(), Linearizability::ofRecorded);
+    return chooseCheckers(
+        file, columns, test, /* runModel= */ Optional.empty(), Linearizability::ofRecorded);
   }
 
   /**
@@ -193,8 +194,8 @@ Model<?> unused = loadModel(requestedModel(modelName));
   public List<ChosenChecker> checkersForRun(String folder, Columns columns, Checker runChecker)
       throws BadArguments {
     Optional<String> runModel =
-        runChecker instanceof Linearizability linear
-            ? Models.named(linear.model().name()).map(Model::name)
+        runChecker instanceof Linearizability linearizability
+            ? Models.named(linearizability.model().name()).map(Model::name)
             : Optional.empty();
     return chooseCheckers(folder, columns, JepsenTest.NONE, runModel, Linearizability::new);
   }
@@ -231,7 +232,7 @@ Model<?> unused = loadModel(requestedModel(modelName));
               consistency.property()));
     }
     boolean needsRealTime = modelName != null || consistency.needsRealTime();
-if (needsRealTime && !columns.hasRealTime()) {
+    if (needsRealTime && !columns.hasRealTime()) {
       throw new BadArguments(
           file
               + " has only the order of transactions within each session, not in real time; use"
@@ -245,10 +246,13 @@ if (needsRealTime && !columns.hasRealTime()) {
       List<ChosenChecker> choices = new ArrayList<>();
       for (AssumedModel assumed : assumedModels(columns, runModel)) {
         Model<?> objectModel = loadModel(assumed);
-        Checker linear = checkerChoice().fastestChecker(checkerFactory.apply(objectModel), columns);
+        Checker linearizability =
+            checkerChoice().fastestChecker(checkerFactory.apply(objectModel), columns);
         choices.add(
             new ChosenChecker(
-                consistency.checker(objectModel, linear), assumed, consistency.property()));
+                consistency.checker(objectModel, linearizability),
+                assumed,
+                consistency.property()));
       }
       return choices;
     } catch (UncheckableHistoryException e) {

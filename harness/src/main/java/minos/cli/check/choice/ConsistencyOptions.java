@@ -89,15 +89,17 @@ final class ConsistencyOptions {
   /** Whether the check needs a model of the objects. */
   boolean needsModel() {
     boolean hasOnlyAggregateChecks = consistency == null && !checks.isEmpty();
-return !isTransactional() && !hasOnlyAggregateChecks;
+    return !isTransactional() && !hasOnlyAggregateChecks;
   }
 
   /** Whether the check depends on the real-time order of operations across processes. */
   boolean needsRealTime() {
     if (consistency == null || consistency.startsWith("strong-session-")) {
-  return false;
-}
-return consistency.startsWith("strong-") || consistency.startsWith("strict-") || !isTransactional();
+      return false;
+    }
+    return consistency.startsWith("strong-")
+        || consistency.startsWith("strict-")
+        || !isTransactional();
   }
 
   private boolean isTransactional() {
@@ -118,7 +120,7 @@ return consistency.startsWith("strong-") || consistency.startsWith("strict-") ||
             ? ""
             : consistency.substring(InstalledExtensions.STALENESS_PREFIX.length());
     boolean isVersionCount = bound.matches("[0-9]{1,4}");
-if (isVersionCount) {
+    if (isVersionCount) {
       return Optional.of(model -> BoundedStaleness.byVersions(model, Integer.parseInt(bound)));
     }
     try {
@@ -158,16 +160,16 @@ if (isVersionCount) {
   /**
    * Returns the checker for these options and a model.
    *
-   * @param linear the linearizability checker, which is the default
+   * @param linearizability the linearizability checker, which is the default
    */
-  Checker checker(Model<?> model, Checker linear) {
+  Checker checker(Model<?> model, Checker linearizability) {
     if (InstalledExtensions.SEQUENTIAL.equals(consistency)) {
       return withAggregates(Optional.of(new SequentialConsistency(model)));
     }
     return withAggregates(
         isBoundedStaleness()
             ? stalenessCheckerFactory().map(factory -> factory.apply(model))
-            : Optional.of(linear));
+            : Optional.of(linearizability));
   }
 
   private Checker withAggregates(Optional<Checker> mainChecker) {

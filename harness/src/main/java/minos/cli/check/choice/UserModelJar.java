@@ -51,7 +51,7 @@ final class UserModelJar {
       URLClassLoader loader = new URLClassLoader(urls, Model.class.getClassLoader());
       for (Model<?> model : ServiceLoader.load(Model.class, loader)) {
         boolean isFromJar = loader.equals(model.getClass().getClassLoader());
-if (isFromJar) {
+        if (isFromJar) {
           models.add(model);
         }
       }

@@ -84,11 +84,11 @@ public sealed interface CheckInput {
       return List.of(new HistoryFile(path));
     }
     List<CheckInput> inputs = new ArrayList<>();
-    addAll(path, inputs, skipWarnings);
+    collectInputs(path, inputs, skipWarnings);
     return inputs;
   }
 
-  private static void addAll(Path folder, List<CheckInput> inputs, List<String> skipWarnings)
+  private static void collectInputs(Path folder, List<CheckInput> inputs, List<String> skipWarnings)
       throws FileAccessException {
     if (isRun(folder)) {
       inputs.add(new RecordedRun(folder.toString()));
@@ -109,13 +109,13 @@ public sealed interface CheckInput {
     for (Path path : FileAccessException.readOrThrow(folder, Folders::children)) {
       // Skips symlinks: the target of results/latest is found anyway.
       if (Files.isDirectory(path) && !Files.isSymbolicLink(path)) {
-        addAll(path, inputs, skipWarnings);
+        collectInputs(path, inputs, skipWarnings);
       } else if (Files.isRegularFile(path)) {
         String name = path.getFileName().toString();
         boolean isHistory =
             HistoryFormat.ofFileName(name).isPresent() || name.matches(DBCOP_FILE_REGEX);
         boolean isJepsenResults = name.equals("results.edn");
-if (isHistory && !isJepsenResults) {
+        if (isHistory && !isJepsenResults) {
           inputs.add(new HistoryFile(path));
         } else {
           skippedNames.add(name);

@@ -67,7 +67,9 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     /** The notes about other checkers, for the verdict line. */
     public String notes() {
       return checkerNote
-          + jepsen.map(jepsenResults -> comparison(jepsenResults, verdict.validity())).orElse("");
+          + jepsen
+              .map(jepsenResults -> jepsenComparisonNote(jepsenResults, verdict.validity()))
+              .orElse("");
     }
   }
 
@@ -110,7 +112,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     }
 
     /** The verdict for the most likely model, with a part for each object. */
-    public Verdict firstVerdict() {
+    public Verdict mostLikelyModelVerdict() {
       return results.getFirst().verdict();
     }
 
@@ -172,7 +174,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   }
 
   /** Describes how a verdict compares with Jepsen's, for the verdict line. */
-  private static String comparison(JepsenResults jepsenResults, Validity validity) {
+  private static String jepsenComparisonNote(JepsenResults jepsenResults, Validity validity) {
     String checkers =
         jepsenResults.checkers().isEmpty()
             ? ""
@@ -181,7 +183,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       return " · Jepsen's results.edn agrees";
     }
     boolean hasOnlyOverallVerdict = jepsenResults.fields().size() == 1;
-if (hasOnlyOverallVerdict) {
+    if (hasOnlyOverallVerdict) {
       return " · Jepsen's results.edn has no checker's result";
     }
     if (jepsenResults.hasStatelessModel()) {

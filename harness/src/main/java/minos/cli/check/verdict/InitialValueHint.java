@@ -52,8 +52,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   /** The suggestion for a violation, if there is one. */
   Optional<Hint> suggestFor(Verdict verdict) {
     Optional<Hint> sharedValueHint =
-        mostFrequentUnexplained(verdict)
-            .or(this::mostFrequentUnwritten)
+        mostFrequentInCounterexamples(verdict)
+            .or(this::mostFrequentUnwrittenRead)
             .flatMap(value -> tryInitialValue(value, verdict));
     if (sharedValueHint.isPresent() && sharedValueHint.get().makesValid()) {
       return sharedValueHint;
@@ -69,7 +69,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     if (!hasRegisters()) {
       return Optional.empty();
     }
-    Map<String, Object> values = new TreeMap<>();
+    Map<String, Object> initialValues = new TreeMap<>();
     Set<String> seenRegisters = new HashSet<>();
     for (int event = 0; event < columns.events(); event++) {
       int operation = Events.operationOf(columns.event(event));
@@ -77,39 +77,40 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         continue;
       }
       // A write counts from its completion, and a read from its invocation.
-boolean isCompletion = Events.isCompletion(columns.event(event));
+      boolean isCompletion = Events.isCompletion(columns.event(event));
       if (isCompletion) {
         microOps(columns.argument(operation), "w")
             .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));
       } else {
-        microOps(columns.result(operation), "r").forEach(read -> {
-  String register = String.valueOf(read.getFirst());
-  boolean isFirstAccess = seenRegisters.add(register);
-  if (isFirstAccess && read.getLast() != null) {
-    values.put(register, read.getLast());
-  }
-});
+        microOps(columns.result(operation), "r")
+            .forEach(read -> {
+              String register = String.valueOf(read.getFirst());
+              boolean isFirstAccess = seenRegisters.add(register);
+              if (isFirstAccess && read.getLast() != null) {
+                initialValues.put(register, read.getLast());
+              }
+            });
       }
     }
-    return values.isEmpty() || values.size() > LISTED_REGISTERS_MAX
+    return initialValues.isEmpty() || initialValues.size() > LISTED_REGISTERS_MAX
         ? Optional.empty()
-        : tryInitialValue(values, verdict).filter(Hint::makesValid);
+        : tryInitialValue(initialValues, verdict).filter(Hint::makesValid);
   }
 
   /** Whether the operations may be transactions on named registers. */
-private boolean hasRegisters() {
+  private boolean hasRegisters() {
     return !(checker instanceof Linearizability linear) || linear.model() instanceof MultiRegister;
   }
 
   /** The value that the most counterexamples report as read but never written. */
-  private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
+  private static Optional<Object> mostFrequentInCounterexamples(Verdict verdict) {
     return mostFrequent(
         Verdicts.counterexamples(verdict)
             .flatMap(example -> unexplainedValue(example.certificate()).stream()));
   }
 
   /** The most common value among reads with no matching write to their register. */
-  private Optional<Object> mostFrequentUnwritten() {
+  private Optional<Object> mostFrequentUnwrittenRead() {
     if (!hasRegisters()) {
       return Optional.empty();
     }
@@ -146,11 +147,13 @@ private boolean hasRegisters() {
   }
 
   /** The value that was read although no write explains it, if the certificate reports one. */
-private static Optional<Object> unexplainedValue(Certificate certificate) {
-    if (certificate instanceof Certificate.Unfounded unfounded) {
+  private static Optional<Object> unexplainedValue(Certificate certificate) {
+    if (certificate instanceof Certificate.UnwrittenValue unfounded) {
       return Optional.ofNullable(unfounded.value());
     }
-    if (certificate instanceof Certificate.Miscounted miscounted && miscounted.isTooMany() && miscounted.count() <= 0) {
+    if (certificate instanceof Certificate.Miscounted miscounted
+        && miscounted.isTooHigh()
+        && miscounted.bound() <= 0) {
       return miscounted.read().completion().flatMap(read -> Optional.ofNullable(read.value()));
     }
     return Optional.empty();
@@ -165,22 +168,22 @@ private static Optional<Object> unexplainedValue(Certificate certificate) {
     if (trialChecker.isEmpty()) {
       return Optional.empty();
     }
-boolean canBePassedAsOption = value.equals(CheckerChoice.parseInitial(text, hasRegisters()));
-if (!canBePassedAsOption) {
+    boolean canBePassedAsOption = value.equals(CheckerChoice.parseInitial(text, hasRegisters()));
+    if (!canBePassedAsOption) {
       return Optional.empty();
     }
-boolean isShellSafe = text.matches("[\\w.,=-]+");
+    boolean isShellSafe = text.matches("[\\w.,=-]+");
     String hint =
         "If the initial value was %s, add --initial %s"
-            .formatted(
-                OperationFormatter.value(value),
-                isShellSafe ? text : "'" + text + "'");
+            .formatted(OperationFormatter.value(value), isShellSafe ? text : "'" + text + "'");
     Verdict trial = new TimedCheck(limits).check(columns, trialChecker.get()).verdict();
     return switch (trial.validity()) {
       case VALID ->
           Optional.of(
-              new Hint(Reason.of(hint, ": the history is then ", checker.name(), "."), true));
-      case UNKNOWN -> Optional.of(new Hint(Reason.of(hint, "."), false));
+              new Hint(
+                  Reason.of(hint, ": the history is then ", checker.name(), "."),
+                  /* makesValid= */ true));
+      case UNKNOWN -> Optional.of(new Hint(Reason.of(hint, "."), /* makesValid= */ false));
       case INVALID ->
           isImprovement(trial, before)
               ? Contradiction.of(trial)
@@ -188,7 +191,7 @@ boolean isShellSafe = text.matches("[\\w.,=-]+");
                       new Hint(
                           Reason.of(
                               hint, ", but this violation remains: ", remaining.sentenceWithKey()),
-                          false))
+                          /* makesValid= */ false))
               : Optional.empty();
     };
   }
@@ -203,10 +206,11 @@ boolean isShellSafe = text.matches("[\\w.,=-]+");
     }
     Map<Object, Long> violationsBefore = violationIndexes(before);
     Map<Object, Long> violationsAfter = violationIndexes(trial);
-    boolean noneIsEarlierOrNew = violationsAfter.entrySet().stream()
+    boolean noneIsEarlierOrNew =
+        violationsAfter.entrySet().stream()
             .allMatch(entry ->
                 entry.getValue() >= violationsBefore.getOrDefault(entry.getKey(), Long.MAX_VALUE));
-return noneIsEarlierOrNew && !violationsAfter.equals(violationsBefore);
+    return noneIsEarlierOrNew && !violationsAfter.equals(violationsBefore);
   }
 
   private static boolean hasGarbageReads(Verdict verdict) {
@@ -238,7 +242,7 @@ return noneIsEarlierOrNew && !violationsAfter.equals(violationsBefore);
                 .flatMap(each -> startingWith(each, value).stream())
                 .toList();
         boolean allSupportValue = adjusted.size() == fallback.checkers().size();
-yield allSupportValue
+        yield allSupportValue
             ? Optional.of(new FallbackChecker(fallback.name(), adjusted))
             : Optional.empty();
       }

@@ -87,10 +87,10 @@ public record ViolationHints(
             .flatMap(example -> example.core().stream())
             .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
     if (!involvesNilRead || choice.model().source() == AssumedModel.Source.RUN) {
-  return Optional.empty();
-}
-if (!(choice.checker() instanceof Linearizability linear
-            && linear.model() instanceof OneValue model)) {
+      return Optional.empty();
+    }
+    if (!(choice.checker() instanceof Linearizability linear
+        && linear.model() instanceof OneValue model)) {
       return Optional.empty();
     }
     return Models.named(model.name(), choice.model().initial(), NilReads.ANY)
@@ -118,12 +118,12 @@ if (!(choice.checker() instanceof Linearizability linear
   }
 
   /**
- * Tries weaker isolation levels if Jepsen found the transactions valid. Jepsen's results do not
- * record which level it tested.
- */
+   * Tries weaker isolation levels if Jepsen found the transactions valid. Jepsen's results do not
+   * record which level it tested.
+   */
   private Optional<String> weakerIsolationHint() {
     boolean isLevelInferred = choice.model().source() == AssumedModel.Source.OPERATIONS;
-if (!jepsenTest.passed() || !isLevelInferred || !hasTransactions()) {
+    if (!jepsenTest.passed() || !isLevelInferred || !hasTransactions()) {
       return Optional.empty();
     }
     return Stream.of("serializable", "snapshot-isolation", "read-committed", "read-uncommitted")
@@ -135,10 +135,10 @@ if (!jepsenTest.passed() || !isLevelInferred || !hasTransactions()) {
   }
 
   private boolean hasTransactions() {
-  return new TransactionSteps(columns).countKeys() > 0;
-}
+    return new TransactionSteps(columns).countKeys() > 0;
+  }
 
-private boolean passes(Checker checker) {
+  private boolean passes(Checker checker) {
     return new TimedCheck(limits).check(columns, checker.brief()).verdict().validity()
         == Validity.VALID;
   }

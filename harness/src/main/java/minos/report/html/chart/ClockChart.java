@@ -20,7 +20,7 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   private static final long GAP_NANOS = 2_500_000_000L;
 
   private static final double NAME_WIDTH = 18;
-private static final int LINE_STYLE_COUNT = 6;
+  private static final int LINE_STYLE_COUNT = 6;
 
   /**
    * Label a line only if its peak exceeds this fraction of the largest offset, to avoid overlaps.
@@ -28,17 +28,18 @@ private static final int LINE_STYLE_COUNT = 6;
   private static final double LABEL_THRESHOLD = 0.1;
 
   public void draw(MarkupWriter markup) {
-    double max = Math.max(1, maxOffsetMillis());
+    double maxMillis = Math.max(1, maxOffsetMillis());
     Svg.open(markup, BOTTOM + 20, "Clock offset of each node over time");
     ChartFrame.drawBands(markup, axis, clockFaults(), TOP - 14, BOTTOM);
     ChartFrame.drawAxis(markup, axis, TOP, BOTTOM);
     markup.open("g", "class", "axis");
     for (double fraction : new double[] {-1, 0, 1}) {
-      Svg.gridLine(markup, y(fraction * max, max), label(fraction * max, max));
+      Svg.gridLine(
+          markup, y(fraction * maxMillis, maxMillis), label(fraction * maxMillis, maxMillis));
     }
     markup.close();
     for (int i = 0; i < lines.size(); i++) {
-      drawLine(markup, lines.get(i), i, max);
+      drawLine(markup, lines.get(i), i, maxMillis);
     }
     markup.close();
   }
@@ -55,28 +56,28 @@ private static final int LINE_STYLE_COUNT = 6;
         .orElse(0);
   }
 
-  private static double y(double millis, double max) {
+  private static double y(double millis, double maxMillis) {
     double half = (BOTTOM - TOP) / 2 - MARGIN;
-    return (TOP + BOTTOM) / 2 - millis / max * half;
+    return (TOP + BOTTOM) / 2 - millis / maxMillis * half;
   }
 
-  private static String label(double millis, double max) {
+  private static String label(double millis, double maxMillis) {
     if (millis == 0) {
       return "0";
     }
-    return max >= 1000
+    return maxMillis >= 1000
         ? String.format(Locale.ROOT, "%+.1f s", millis / 1000)
         : String.format(Locale.ROOT, "%+.0f ms", millis);
   }
 
   /** Labels the line at its largest offset; dashes distinguish lines that overlap. */
-  private void drawLine(MarkupWriter markup, ClockOffsets line, int index, double max) {
+  private void drawLine(MarkupWriter markup, ClockOffsets line, int index, double maxMillis) {
     StringBuilder path = new StringBuilder();
     Reading peak = line.readings().getFirst();
     Reading previous = null;
     for (Reading reading : line.readings()) {
       boolean joined = previous != null && reading.nanos() - previous.nanos() <= GAP_NANOS;
-      double y = y(reading.millis(), max);
+      double y = y(reading.millis(), maxMillis);
       path.append(joined ? "L" : "M")
           .append(String.format(Locale.ROOT, "%.1f %.1f", axis.x(reading.nanos()), y));
       peak = Math.abs(reading.millis()) > Math.abs(peak.millis()) ? reading : peak;
@@ -84,16 +85,24 @@ private static final int LINE_STYLE_COUNT = 6;
     }
     String cssClass = "clock c" + index % LINE_STYLE_COUNT;
     markup.open("g");
-    markup.textTag("title", line.node() + ": at most " + label(peak.millis(), max));
+    markup.textTag("title", line.node() + ": at most " + label(peak.millis(), maxMillis));
     markup.emptyTag("path", "class", cssClass, "d", path);
     for (Reading reading : line.readings()) {
       double x = axis.x(reading.nanos());
       markup.emptyTag(
-          "circle", "class", cssClass + " dot", "cx", x, "cy", y(reading.millis(), max), "r", 2);
+          "circle",
+          "class",
+          cssClass + " dot",
+          "cx",
+          x,
+          "cy",
+          y(reading.millis(), maxMillis),
+          "r",
+          2);
     }
-    if (Math.abs(peak.millis()) > LABEL_THRESHOLD * max) {
+    if (Math.abs(peak.millis()) > LABEL_THRESHOLD * maxMillis) {
       double x = Math.min(axis.x(peak.nanos()) + 5, ChartFrame.RIGHT - NAME_WIDTH);
-      markup.textTag("text", line.node(), "x", x, "y", y(peak.millis(), max) + 4);
+      markup.textTag("text", line.node(), "x", x, "y", y(peak.millis(), maxMillis) + 4);
     }
     markup.close();
   }

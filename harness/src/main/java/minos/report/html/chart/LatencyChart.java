@@ -80,7 +80,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     grids.forEach((outcome, grid) -> {
       long count = completed.stream().filter(span -> span.outcome() == outcome).count();
       boolean isAlwaysDrawn = outcome == Op.Type.OK || count <= RARE_OUTCOME_MAX;
-double minShare = isAlwaysDrawn ? 0 : MIN_SHARE_OF_CELL;
+      double minShare = isAlwaysDrawn ? 0 : MIN_SHARE_OF_CELL;
       paths.put(outcome, cellPath(grid, totals, minShare, width, height));
     });
     return paths;
@@ -125,7 +125,7 @@ double minShare = isAlwaysDrawn ? 0 : MIN_SHARE_OF_CELL;
       for (int power = minExponent; power <= maxExponent; power++) {
         long latency = (long) Math.pow(10, power);
         String label = Durations.readable(latency).replaceAll("\\.0+ ", " "); // 1.00 ms -> 1 ms
-Svg.gridLine(markup, y(latency), label);
+        Svg.gridLine(markup, y(latency), label);
       }
       markup.close();
     }

@@ -19,10 +19,11 @@ import minos.report.picture.TimeAxis;
 record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double bottom) {
   private static final int COLUMNS = 256;
   private static final double BAR_HEIGHT_MIN = 2.5;
-private static final double COLUMN_GAP = 0.6;
+  private static final double COLUMN_GAP = 0.6;
 
-/** The share of the chart's height that the tallest column fills. */
-private static final double HEIGHT_SHARE = 0.94;
+  /** The share of the chart's height that the tallest column fills. */
+  private static final double HEIGHT_SHARE = 0.94;
+
   private static final List<Op.Type> STACKING_ORDER =
       List.of(Op.Type.OK, Op.Type.FAIL, Op.Type.INFO);
 
@@ -33,8 +34,8 @@ private static final double HEIGHT_SHARE = 0.94;
     counts.values().forEach(series -> Arrays.setAll(sums, i -> sums[i] + series[i]));
     int maxCount = Math.max(1, Arrays.stream(sums).max().orElse(1));
     double maxPerSecond = maxCount * 1e9 / columnNanos;
-drawScale(markup, maxPerSecond);
-    double[] stacked = new double[COLUMNS];
+    drawScale(markup, maxPerSecond);
+    double[] stackedHeights = new double[COLUMNS];
     for (Op.Type outcome : STACKING_ORDER) {
       int[] outcomeCounts = counts.getOrDefault(outcome, new int[COLUMNS]);
       StringBuilder path = new StringBuilder();
@@ -42,8 +43,8 @@ drawScale(markup, maxPerSecond);
         if (outcomeCounts[i] > 0) {
           double height =
               Math.max(BAR_HEIGHT_MIN, (bottom - top) * HEIGHT_SHARE * outcomeCounts[i] / maxCount);
-          path.append(columnPath(i, stacked[i], height));
-          stacked[i] += height;
+          path.append(columnPath(i, stackedHeights[i], height));
+          stackedHeights[i] += height;
         }
       }
       if (!path.isEmpty()) {
@@ -59,7 +60,7 @@ drawScale(markup, maxPerSecond);
       long endNanos = span.lastKnownTime();
       int column = (int) ((endNanos - axis.from()) / columnNanos);
       int[] series = counts.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS]);
-series[Math.clamp(column, 0, COLUMNS - 1)]++;
+      series[Math.clamp(column, 0, COLUMNS - 1)]++;
     }
     return counts;
   }
@@ -72,13 +73,14 @@ series[Math.clamp(column, 0, COLUMNS - 1)]++;
         Locale.ROOT, "M%.1f %.1fv%.1fh%.1fv%.1fz", x, y, -height, width - COLUMN_GAP, height);
   }
 
-  private void drawScale(MarkupWriter markup, double perSecond) {
+  private void drawScale(MarkupWriter markup, double maxPerSecond) {
     markup.open("g", "class", "axis");
     for (double fraction : new double[] {0, 0.5, 1}) {
       double y = bottom - fraction * (bottom - top) * HEIGHT_SHARE;
 
       String label =
-          String.format(Locale.ROOT, perSecond < 10 ? "%.1f/s" : "%,.0f/s", fraction * perSecond);
+          String.format(
+              Locale.ROOT, maxPerSecond < 10 ? "%.1f/s" : "%,.0f/s", fraction * maxPerSecond);
       Svg.gridLine(markup, y, label);
     }
     markup.close();

@@ -9,7 +9,7 @@ import minos.report.run.Timeline;
 /** Draws the whole run: latencies above, outcomes below, faults behind both. */
 public final class OverviewChart {
   private static final double BANDS_TOP = 2;
-private static final double TOP = 16;
+  private static final double TOP = 16;
   private static final double LATENCY_BOTTOM = 216;
   private static final double OUTCOME_TOP = 232;
   private static final double BOTTOM = 322;

@@ -12,7 +12,7 @@ public enum PageScript {
   private final String text;
 
   PageScript(String file) {
-    text = BundledText.of(PageScript.class, file);
+    text = BundledText.read(PageScript.class, file);
   }
 
   public String text() {

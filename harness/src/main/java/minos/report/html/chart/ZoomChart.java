@@ -45,15 +45,15 @@ public final class ZoomChart {
   private static final double LANE_HEIGHT = 22;
 
   private static final int SIDE_LABEL_CHARS = 24;
-private static final int LANE_NAME_CHARS = 13;
-private static final long NANOS_PER_MICRO = 1_000;
+  private static final int LANE_NAME_CHARS = 13;
+  private static final long NANOS_PER_MICRO = 1_000;
 
-/** The drawing order of operations. Earlier layers get label space first. */
-private enum Layer {
-  BACKGROUND,
-  ILLEGAL_OPERATION,
-  REST_OF_CONTRADICTION
-}
+  /** The drawing order of operations. Earlier layers get label space first. */
+  private enum Layer {
+    BACKGROUND,
+    ILLEGAL_OPERATION,
+    REST_OF_CONTRADICTION
+  }
 
   private final Timeline timeline;
   private final MarkupWriter markup;
@@ -66,11 +66,13 @@ private enum Layer {
    */
   private final Map<Integer, Integer> processByClient = new HashMap<>();
 
-  private final LabelSpace labels = new LabelSpace();
+  private final LabelSpace labelSpace = new LabelSpace();
   private final List<OperationSpan> drawnSpans;
   private final int operationsOnKey;
+
   /** The row of each fault's strip; empty if the faults are drawn as full-height bands. */
-private final List<Integer> faultRows;
+  private final List<Integer> faultRows;
+
   private final double nodesTop;
   private final double lanesTop;
   private final double bottom;
@@ -85,7 +87,7 @@ private final List<Integer> faultRows;
     this.markup = markup;
     ZoomWindow window = ZoomWindow.of(timeline);
     axis = TimeAxis.linear(window.from(), window.to());
-    List<OperationSpan> spans = timeline.spansOf(window.key(timeline));
+    List<OperationSpan> spans = timeline.spansOf(window.keyToShow(timeline));
     operationsOnKey = spans.size();
     List<OperationSpan> nearbySpans = nearest(spans, window);
     TreeSet<Integer> clients =
@@ -113,7 +115,7 @@ private final List<Integer> faultRows;
    * window.
    */
   private List<OperationSpan> nearest(List<OperationSpan> spans, ZoomWindow window) {
-    Set<Long> core =
+    Set<Long> contradictionIndexes =
         timeline.contradiction().stream()
             .flatMap(contradiction -> contradiction.operations().stream())
             .map(OperationSpan::index)
@@ -121,14 +123,14 @@ private final List<Integer> faultRows;
     return spans.stream()
         .sorted(
             Comparator.comparingLong(
-                span -> core.contains(span.index()) ? -1 : window.distance(span)))
+                span -> contradictionIndexes.contains(span.index()) ? -1 : window.distance(span)))
         .limit(OPS_MAX)
         .toList();
   }
 
   /**
-   * The client of an operation. After an unknown outcome, process p continues as p + clientCount. If
-   * the client count is unknown, each process counts as a client.
+   * The client of an operation. After an unknown outcome, process p continues as p + clientCount.
+   * If the client count is unknown, each process counts as a client.
    */
   private int client(OperationSpan span) {
     return timeline.clientCount() == 0 ? span.process() : span.process() % timeline.clientCount();
@@ -143,8 +145,16 @@ private final List<Integer> faultRows;
     List<Object> attributes = new ArrayList<>(List.of("id", "zoom"));
     attributes.addAll(List.of("data-left", ChartFrame.LEFT, "data-right", ChartFrame.RIGHT));
     attributes.addAll(
-        List.of("data-top", nodesTop, "data-bottom", bottom, "data-end", timeline.end() / NANOS_PER_MICRO));
-    attributes.addAll(List.of("data-from", axis.from() / NANOS_PER_MICRO, "data-to", axis.to() / NANOS_PER_MICRO));
+        List.of(
+            "data-top",
+            nodesTop,
+            "data-bottom",
+            bottom,
+            "data-end",
+            timeline.end() / NANOS_PER_MICRO));
+    attributes.addAll(
+        List.of(
+            "data-from", axis.from() / NANOS_PER_MICRO, "data-to", axis.to() / NANOS_PER_MICRO));
     Svg.open(
         markup,
         bottom + 22,
@@ -192,7 +202,8 @@ private final List<Integer> faultRows;
         openGroup(
             "node " + period.state().name().toLowerCase(Locale.ROOT),
             period.from(),
-            period.to(), /* label= */ "");
+            period.to(),
+            /* label= */ "");
         markup.textTag(
             "title",
             period.description()
@@ -225,13 +236,13 @@ private final List<Integer> faultRows;
     return cssClass.endsWith(" core") ? Layer.REST_OF_CONTRADICTION : Layer.BACKGROUND;
   }
 
-private boolean isInContradiction(OperationSpan span) {
-  return layer(span) != Layer.BACKGROUND;
-}
+  private boolean isInContradiction(OperationSpan span) {
+    return layer(span) != Layer.BACKGROUND;
+  }
 
   private void reserveBarSpace(OperationSpan span) {
     if (isVisible(span.from(), span.waitedUntil())) {
-      labels.reserve(lane(span), axis.x(span.from()), axis.x(span.waitedUntil()));
+      labelSpace.reserve(lane(span), axis.x(span.from()), axis.x(span.waitedUntil()));
     }
   }
 
@@ -254,7 +265,8 @@ private boolean isInContradiction(OperationSpan span) {
    * end (omitted if it has none), and {@code data-l} its label.
    */
   private void openGroup(String cssClass, long from, long to, String label) {
-    List<Object> attributes = new ArrayList<>(List.of("class", cssClass, "data-a", from / NANOS_PER_MICRO));
+    List<Object> attributes =
+        new ArrayList<>(List.of("class", cssClass, "data-a", from / NANOS_PER_MICRO));
     if (to != Long.MAX_VALUE) {
       attributes.addAll(List.of("data-b", Math.max(from, to) / NANOS_PER_MICRO));
     }
@@ -300,8 +312,8 @@ private boolean isInContradiction(OperationSpan span) {
       double width = sideLabel.length() * CHARACTER_WIDTH;
       double right = axis.x(span.waitedUntil()) + 6;
       boolean overflowsRight = right + width > ChartFrame.RIGHT;
-double x = overflowsRight ? left - 6 - width : right;
-      if (labels.tryReserve(lane, x, x + width)) {
+      double x = overflowsRight ? left - 6 - width : right;
+      if (labelSpace.tryReserve(lane, x, x + width)) {
         markup.textTag("text", sideLabel, "x", x, "y", y, "class", "over");
       }
     }

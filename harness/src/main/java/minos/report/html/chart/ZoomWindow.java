@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record ZoomWindow(long from, long to) {
   private static final int FALLBACK_OP_COUNT = 24;
   private static final long WIDTH_MIN_NANOS = 1_000_000;
-private static final long MARGIN_MIN_NANOS = 20_000_000;
+  private static final long MARGIN_MIN_NANOS = 20_000_000;
   private static final long MARGIN_MAX_NANOS = 2_000_000_000;
 
   /** Padding on both sides of a recovery period. */
@@ -66,17 +66,19 @@ private static final long MARGIN_MIN_NANOS = 20_000_000;
 
   private static ZoomWindow firstOperations(Timeline timeline) {
     Object key = timeline.spans().isEmpty() ? null : timeline.spans().getFirst().invocation().key();
-    List<OperationSpan> first = timeline.spansOf(key).stream().limit(FALLBACK_OP_COUNT).toList();
-    long last = first.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(timeline.end());
+    List<OperationSpan> firstSpans =
+        timeline.spansOf(key).stream().limit(FALLBACK_OP_COUNT).toList();
+    long lastNanos =
+        firstSpans.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(timeline.end());
     long latestEnd = Math.max(WIDTH_MIN_NANOS, timeline.end());
-return new ZoomWindow(0, Math.clamp(last, WIDTH_MIN_NANOS, latestEnd));
+    return new ZoomWindow(0, Math.clamp(lastNanos, WIDTH_MIN_NANOS, latestEnd));
   }
 
-  private static ZoomWindow around(long from, long to, long end) {
+  private static ZoomWindow around(long from, long to, long runEnd) {
     long margin = Math.clamp((to - from) / 2, MARGIN_MIN_NANOS, MARGIN_MAX_NANOS);
     long start = Math.max(0, from - margin);
-    long paddedEnd = Math.min(end, to + margin);
-return new ZoomWindow(start, Math.max(start + MARGIN_MIN_NANOS, paddedEnd));
+    long paddedEnd = Math.min(runEnd, to + margin);
+    return new ZoomWindow(start, Math.max(start + MARGIN_MIN_NANOS, paddedEnd));
   }
 
   /**
@@ -85,7 +87,7 @@ return new ZoomWindow(start, Math.max(start + MARGIN_MIN_NANOS, paddedEnd));
    *
    * @return null if there is only one object
    */
-  public @Nullable Object key(Timeline timeline) {
+  public @Nullable Object keyToShow(Timeline timeline) {
     if (timeline.contradiction().isPresent()) {
       return timeline.contradiction().get().key();
     }

@@ -32,7 +32,7 @@ final class SpaceTimeDiagram {
   private static final double RIGHT_MARGIN = 64;
 
   private static final double TOP = 22;
-private static final double HEADINGS_HEIGHT = 26;
+  private static final double HEADINGS_HEIGHT = 26;
   private static final double BAR_WIDTH = 9;
 
   private static final double CHARACTER_WIDTH = 5.3;
@@ -97,9 +97,9 @@ private static final double HEADINGS_HEIGHT = 26;
     states.forEach(this::drawStates);
     excerpt.period().cuts().forEach(cut -> drawGap(cut, width));
     excerpt.messages().forEach(this::drawMessageArrows);
-    boolean hasClientMessages = excerpt.messages().stream()
-        .anyMatch(message -> TraceLanes.isClient(message.sent().from()));
-if (!hasClientMessages) {
+    boolean hasClientMessages =
+        excerpt.messages().stream().anyMatch(message -> TraceLanes.isClient(message.sent().from()));
+    if (!hasClientMessages) {
       excerpt.operations().forEach(this::drawRequestArrows);
     }
     excerpt.operations().forEach(this::drawOperation);
@@ -211,10 +211,10 @@ if (!hasClientMessages) {
     Svg.line(markup, lanes.x(from), y, tipX, y, "marker-end", "url(#arrow)");
   }
 
-/** An arrow ends at the near edge of the receiver's bar. */
-private static double arrowTipX(double senderX, double receiverX) {
-  return receiverX + Math.signum(senderX - receiverX) * BAR_WIDTH / 2;
-}
+  /** An arrow ends at the near edge of the receiver's bar. */
+  private static double arrowTipX(double senderX, double receiverX) {
+    return receiverX + Math.signum(senderX - receiverX) * BAR_WIDTH / 2;
+  }
 
   private void openMessageGroup(Message message) {
     String cssClass = "m t" + messageTypes.indexOf(message.type());
@@ -223,14 +223,17 @@ private static double arrowTipX(double senderX, double receiverX) {
 
   /** Writes the name of a message at the end of its arrow. */
   private void drawMessageLabel(Message message) {
-    List<Long> ends = new ArrayList<>(message.receiveTimes());
-    message.lost().ifPresent(lost -> ends.add(lost.nanos()));
-    for (long end : ends) {
-      if (excerpt.shows(end)) {
+    List<Long> arrowEndTimes = new ArrayList<>(message.receiveTimes());
+    message.lost().ifPresent(lost -> arrowEndTimes.add(lost.nanos()));
+    for (long endNanos : arrowEndTimes) {
+      if (excerpt.shows(endNanos)) {
         double senderX = lanes.x(message.sent().from());
         double receiverX = lanes.x(message.sent().to());
         boolean fromLeft = senderX <= receiverX;
-        double arrowEndX = message.lost().isPresent() ? senderX + LOST_ARROW_FRACTION * (receiverX - senderX) : receiverX;
+        double arrowEndX =
+            message.lost().isPresent()
+                ? senderX + LOST_ARROW_FRACTION * (receiverX - senderX)
+                : receiverX;
         double x = fromLeft ? arrowEndX - 12 : arrowEndX + 12;
         openMessageGroup(message);
         String name = shortened(message.type(), /* margin= */ 30);
@@ -238,7 +241,7 @@ private static double arrowTipX(double senderX, double receiverX) {
             markup,
             name,
             x,
-            axis.y(end) - 2,
+            axis.y(endNanos) - 2,
             "text-anchor",
             fromLeft ? "end" : "start",
             "class",
@@ -270,15 +273,15 @@ private static double arrowTipX(double senderX, double receiverX) {
   }
 
   private String cssClass(OperationSpan span) {
-  String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
-  if (focus.illegalIndices().contains(span.index())) {
-    return outcome + " refused";
+    String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
+    if (focus.illegalIndices().contains(span.index())) {
+      return outcome + " refused";
+    }
+    boolean isBackground = !focus.contradiction().isEmpty() && !focus.isInContradiction(span);
+    return isBackground ? outcome + " dim" : outcome;
   }
-  boolean isBackground = !focus.contradiction().isEmpty() && !focus.isInContradiction(span);
-  return isBackground ? outcome + " dim" : outcome;
-}
 
-/** Writes the events of all nodes; events of one node at the same instant share a line. */
+  /** Writes the events of all nodes; events of one node at the same instant share a line. */
   private void drawNodeEvents() {
     Map<String, List<TracedNodeEvent>> byNodeAndTime = new LinkedHashMap<>();
     for (TracedNodeEvent event : excerpt.nodeEvents()) {

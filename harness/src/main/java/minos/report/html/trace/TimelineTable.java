@@ -19,8 +19,8 @@ import minos.trace.TracedNodeEvent;
  */
 final class TimelineTable {
   private static final int OPERATIONS_MAX = 60;
-private static final int CLIENT_COLUMN = 0;
-private static final int ALL_COLUMNS = -1;
+  private static final int CLIENT_COLUMN = 0;
+  private static final int ALL_COLUMNS = -1;
 
   /**
    * A row of the table.
@@ -46,26 +46,25 @@ private static final int ALL_COLUMNS = -1;
   }
 
   void write(MarkupWriter markup) {
-    log.forEach(line -> add(line.nanos(), line.node(), line.text(), "says"));
+    log.forEach(line -> addNodeRow(line.nanos(), line.node(), line.text(), "says"));
     addOperationRows();
-    long first = rows.stream().mapToLong(Row::nanos).min().orElse(focus.from());
-    long last = rows.stream().mapToLong(Row::nanos).max().orElse(focus.to());
+    long firstNanos = rows.stream().mapToLong(Row::nanos).min().orElse(focus.from());
+    long lastNanos = rows.stream().mapToLong(Row::nanos).max().orElse(focus.to());
     for (TracedNodeEvent event : trace.nodeEvents()) {
       boolean changesLeadership = event.beginsLeadership() || event.endsLeadership();
-if (changesLeadership && event.nanos() >= first
-          && event.nanos() <= last) {
-        add(event.nanos(), event.node(), event.describe(), "leads");
+      if (changesLeadership && event.nanos() >= firstNanos && event.nanos() <= lastNanos) {
+        addNodeRow(event.nanos(), event.node(), event.describe(), "leads");
       }
     }
     trace.faults().stream()
         .map(fault -> FaultPeriod.of(fault, trace.end()))
-        .filter(fault -> fault.overlaps(first, last))
-        .forEach(fault -> addFaultRows(fault, first, last));
+        .filter(fault -> fault.overlaps(firstNanos, lastNanos))
+        .forEach(fault -> addFaultRows(fault, firstNanos, lastNanos));
     rows.sort(Comparator.comparingLong(Row::nanos)); // the sort is stable
     writeTable(markup);
   }
 
-  private void add(long nanos, String node, String text, String cssClass) {
+  private void addNodeRow(long nanos, String node, String text, String cssClass) {
     rows.add(new Row(nanos, trace.nodes().indexOf(node) + 1, text, cssClass));
   }
 
@@ -94,10 +93,11 @@ if (changesLeadership && event.nanos() >= first
     }
   }
 
-  private void addFaultRows(FaultPeriod fault, long first, long last) {
-    String since = fault.from() < first ? " since " + formatSeconds(fault.from()) : "";
-    rows.add(new Row(Math.max(first, fault.from()), ALL_COLUMNS, fault.label() + since, "fault"));
-    if (fault.to() <= last) {
+  private void addFaultRows(FaultPeriod fault, long firstNanos, long lastNanos) {
+    String since = fault.from() < firstNanos ? " since " + formatSeconds(fault.from()) : "";
+    rows.add(
+        new Row(Math.max(firstNanos, fault.from()), ALL_COLUMNS, fault.label() + since, "fault"));
+    if (fault.to() <= lastNanos) {
       rows.add(new Row(fault.to(), ALL_COLUMNS, "end of " + fault.label(), "fault"));
     }
   }

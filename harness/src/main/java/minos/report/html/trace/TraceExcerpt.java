@@ -104,43 +104,51 @@ record TraceExcerpt(
             ? spans.stream().limit(FALLBACK_OP_COUNT).toList()
             : contradictionSpans;
     Set<Integer> clients = clients(focusOps, focus);
-    List<Long> anchors = anchors(trace, focusOps, focus);
-    List<Message> nearest = sortedByDistance(collectMessages(trace, focus, clients), anchors);
-    Set<String> nodes = nodes(trace, nearest);
-    List<Message> eligible = nearest.stream().filter(message -> hasLanes(message, nodes)).toList();
-    List<Message> drawn =
+    List<Long> anchorTimes = anchorTimes(trace, focusOps, focus);
+    List<Message> nearestFirst =
+        sortedByDistance(collectMessages(trace, focus, clients), anchorTimes);
+    Set<String> nodes = nodes(trace, nearestFirst);
+    List<Message> eligible =
+        nearestFirst.stream().filter(message -> hasLanes(message, nodes)).toList();
+    List<Message> drawnMessages =
         eligible.stream()
             .limit(MESSAGES_MAX)
             .sorted(Comparator.comparingLong(message -> message.sent().nanos()))
             .toList();
-    NavigableSet<Long> eventTimes = new TreeSet<>(anchors);
+    NavigableSet<Long> eventTimes = new TreeSet<>(anchorTimes);
     eventTimes.addAll(faultBoundaries(trace, eventTimes));
-    drawn.forEach(message -> message.eventTimes().filter(focus::contains).forEach(eventTimes::add));
-    List<Message> omitted = eligible.subList(drawn.size(), eligible.size());
-List<Cut> cuts = cuts(eventTimes, omitted);
+    drawnMessages.forEach(
+        message -> message.eventTimes().filter(focus::contains).forEach(eventTimes::add));
+    List<Message> omitted = eligible.subList(drawnMessages.size(), eligible.size());
+    List<Cut> cuts = cuts(eventTimes, omitted);
     Period period =
         eventTimes.isEmpty()
             ? new Period(cuts, focus.from(), focus.from())
             : new Period(cuts, eventTimes.first(), eventTimes.last());
     LongPredicate isDrawn = nanos -> !eventTimes.isEmpty() && period.shows(nanos);
-    List<OperationSpan> drawnOperations = spans.stream()
+    List<OperationSpan> drawnOperations =
+        spans.stream()
             .filter(span -> clients.contains(span.process()))
             .filter(span ->
                 focusOps.contains(span)
                     || isDrawn.test(span.from())
                     || isDrawn.test(span.waitedUntil()))
             .toList();
-List<TracedNodeEvent> drawnNodeEvents = trace.nodeEvents().stream()
+    List<TracedNodeEvent> drawnNodeEvents =
+        trace.nodeEvents().stream()
             .filter(
                 nodeEvent -> nodes.contains(nodeEvent.node()) && isDrawn.test(nodeEvent.nanos()))
-            .sorted(Comparator.comparingLong(nodeEvent -> distance(nodeEvent.nanos(), anchors)))
+            .sorted(Comparator.comparingLong(nodeEvent -> distance(nodeEvent.nanos(), anchorTimes)))
             .limit(NODE_EVENTS_MAX)
             .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
             .toList();
-return new TraceExcerpt(
+    return new TraceExcerpt(
         clients.stream().sorted().toList(),
         trace.nodes().stream().filter(nodes::contains).toList(),
-        drawn, drawnOperations, drawnNodeEvents, period);
+        drawnMessages,
+        drawnOperations,
+        drawnNodeEvents,
+        period);
   }
 
   /** Whether a moment is within the drawn part. */
@@ -175,23 +183,23 @@ return new TraceExcerpt(
   }
 
   /** The times to focus on: the contradiction's operations and leader changes. */
-  private static List<Long> anchors(
+  private static List<Long> anchorTimes(
       RunTrace trace, List<OperationSpan> focusOps, TraceFocus focus) {
-    List<Long> anchors = new ArrayList<>();
+    List<Long> anchorTimes = new ArrayList<>();
     for (OperationSpan span : focusOps) {
-      anchors.add(span.from());
-      if (span.to() != Long.MAX_VALUE) {
-        anchors.add(span.to());
+      anchorTimes.add(span.from());
+      if (span.latestEffectTime() != Long.MAX_VALUE) {
+        anchorTimes.add(span.latestEffectTime());
       }
     }
-    long start = anchors.stream().mapToLong(Long::longValue).min().orElse(focus.from());
-    long end = anchors.stream().mapToLong(Long::longValue).max().orElse(focus.from());
+    long start = anchorTimes.stream().mapToLong(Long::longValue).min().orElse(focus.from());
+    long end = anchorTimes.stream().mapToLong(Long::longValue).max().orElse(focus.from());
     trace.nodeEvents().stream()
         .filter(nodeEvent ->
             nodeEvent.beginsLeadership() && nodeEvent.nanos() >= start && nodeEvent.nanos() <= end)
         .map(TracedNodeEvent::nanos)
-        .forEach(anchors::add);
-    return anchors.stream().filter(focus::contains).toList();
+        .forEach(anchorTimes::add);
+    return anchorTimes.stream().filter(focus::contains).toList();
   }
 
   private static List<Message> collectMessages(
@@ -233,28 +241,32 @@ return new TraceExcerpt(
                 || clients.stream().anyMatch(id -> endpoint.equals(CLIENT_PREFIX + id)));
   }
 
-  private static List<Message> sortedByDistance(List<Message> messages, List<Long> anchors) {
+  private static List<Message> sortedByDistance(List<Message> messages, List<Long> anchorTimes) {
     record Ranked(Message message, long distance) {}
     return messages.stream()
         .map(message ->
             new Ranked(
                 message,
-                message.eventTimes().mapToLong(time -> distance(time, anchors)).min().orElse(0)))
+                message
+                    .eventTimes()
+                    .mapToLong(time -> distance(time, anchorTimes))
+                    .min()
+                    .orElse(0)))
         .sorted(Comparator.comparingLong(Ranked::distance))
         .map(Ranked::message)
         .toList();
   }
 
-  private static long distance(long nanos, List<Long> anchors) {
-    return anchors.stream().mapToLong(anchor -> Math.abs(anchor - nanos)).min().orElse(nanos);
+  private static long distance(long nanos, List<Long> anchorTimes) {
+    return anchorTimes.stream().mapToLong(anchor -> Math.abs(anchor - nanos)).min().orElse(nanos);
   }
 
   /** The nodes to draw. If there are too many, keeps the endpoints of the nearest messages. */
-  private static Set<String> nodes(RunTrace trace, List<Message> nearest) {
+  private static Set<String> nodes(RunTrace trace, List<Message> nearestFirst) {
     if (trace.nodes().size() <= NODES_MAX) {
       return Set.copyOf(trace.nodes());
     }
-    return nearest.stream()
+    return nearestFirst.stream()
         .flatMap(message -> Stream.of(message.sent().from(), message.sent().to()))
         .filter(trace.nodes()::contains)
         .distinct()
@@ -268,14 +280,16 @@ return new TraceExcerpt(
   }
 
   /** Cuts out each gap between drawn times in which an omitted message was sent. */
-private static List<Cut> cuts(NavigableSet<Long> eventTimes, List<Message> omitted) {
+  private static List<Cut> cuts(NavigableSet<Long> eventTimes, List<Message> omitted) {
     Map<Long, Cut> cuts = new TreeMap<>();
     for (Message message : omitted) {
       Long from = eventTimes.floor(message.sent().nanos());
       Long to = eventTimes.higher(message.sent().nanos());
       if (from != null && to != null) {
         cuts.merge(
-            from, new Cut(from, to, /* messages= */ 1), (cut, added) -> new Cut(from, to, cut.messages() + 1));
+            from,
+            new Cut(from, to, /* messages= */ 1),
+            (cut, added) -> new Cut(from, to, cut.messages() + 1));
       }
     }
     return List.copyOf(cuts.values());

@@ -34,7 +34,7 @@ public record TraceFocus(
   }
 
   /** When the contradiction's last operation ended; {@code from} if there is no contradiction. */
-  public long focusNanos() {
+  public long contradictionEndNanos() {
     return contradiction.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(from);
   }
 }

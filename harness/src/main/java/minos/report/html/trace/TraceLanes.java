@@ -57,15 +57,15 @@ record TraceLanes(List<String> names, double left, double width) {
   }
 
   /** Labels are written in columns: column i is the space to the left of lane i. */
-int columnLeftOf(String name) {
-  return indexOf(name);
-}
+  int columnLeftOf(String name) {
+    return indexOf(name);
+  }
 
-int columnRightOf(String name) {
-  return indexOf(name) + 1;
-}
+  int columnRightOf(String name) {
+    return indexOf(name) + 1;
+  }
 
-/** The column for a message's label: next to the receiver's lane, on the sender's side. */
+  /** The column for a message's label: next to the receiver's lane, on the sender's side. */
   int labelColumn(String from, String to) {
     return x(from) <= x(to) ? columnLeftOf(to) : columnRightOf(to);
   }

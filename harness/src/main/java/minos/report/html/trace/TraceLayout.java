@@ -58,7 +58,7 @@ final class TraceLayout {
         lastYByColumn.put(mark.column(), y + (stackedLabels - 1) * LABEL_HEIGHT);
       } else if (stackedLabels == 1) {
         // The first label moves its time down, below any earlier label that it would overlap.
-for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
+        for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
           if (columnsOverlap(mark.column(), label.getKey())) {
             y = Math.max(y, label.getValue() + LABEL_HEIGHT);
           }
@@ -70,10 +70,10 @@ for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
   }
 
   private static boolean columnsOverlap(int column, int otherColumn) {
-  return column == otherColumn || column == ALL_COLUMNS || otherColumn == ALL_COLUMNS;
-}
+    return column == otherColumn || column == ALL_COLUMNS || otherColumn == ALL_COLUMNS;
+  }
 
-/** The position by elapsed time, before making room for labels. */
+  /** The position by elapsed time, before making room for labels. */
   private double timeBasedY(long nanos, List<TraceExcerpt.Cut> cuts, double top) {
     Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
     if (before == null) {
@@ -85,7 +85,7 @@ for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
     boolean crossesCut =
         cuts.stream().anyMatch(each -> each.from() < nanos && each.to() > before.getKey());
     double elapsedMillis = (nanos - before.getKey()) / 1e6;
-double spacing = Math.clamp(elapsedMillis * PIXELS_PER_MILLI, SPACING_MIN, SPACING_MAX);
+    double spacing = Math.clamp(elapsedMillis * PIXELS_PER_MILLI, SPACING_MIN, SPACING_MAX);
     return before.getValue() + (crossesCut ? CUT_HEIGHT : spacing);
   }
 
@@ -107,11 +107,11 @@ double spacing = Math.clamp(elapsedMillis * PIXELS_PER_MILLI, SPACING_MIN, SPACI
     Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
     Map.Entry<Long, Double> after = yByNanos.ceilingEntry(nanos);
     if (after == null) {
-  return bottom();
-}
-if (before == null) {
-  return after.getValue();
-}
+      return bottom();
+    }
+    if (before == null) {
+      return after.getValue();
+    }
     long gap = after.getKey() - before.getKey();
     double fraction = gap == 0 ? 0 : (double) (nanos - before.getKey()) / gap;
     return before.getValue() + fraction * (after.getValue() - before.getValue());
@@ -120,11 +120,11 @@ if (before == null) {
   /** The times that get a label on the axis, chosen to be far enough apart. */
   List<Long> ticks() {
     List<Long> ticks = new ArrayList<>();
-    double last = Double.NEGATIVE_INFINITY;
+    double lastTickY = Double.NEGATIVE_INFINITY;
     for (Map.Entry<Long, Double> each : yByNanos.entrySet()) {
-      if (each.getValue() - last >= TICK_SPACING) {
+      if (each.getValue() - lastTickY >= TICK_SPACING) {
         ticks.add(each.getKey());
-        last = each.getValue();
+        lastTickY = each.getValue();
       }
     }
     return ticks;

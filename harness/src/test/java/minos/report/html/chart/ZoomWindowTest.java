@@ -16,11 +16,11 @@ class ZoomWindowTest {
 
   @Test
   void has_the_key_that_was_used_most_around_the_slowest_recovery() {
-    assertEquals(16L, ZoomWindow.of(timeline).key(timeline));
+    assertEquals(16L, ZoomWindow.of(timeline).keyToShow(timeline));
   }
 
   @Test
   void has_the_nearest_key_if_no_client_was_active_in_it() {
-    assertEquals(29L, new ZoomWindow(40_000_000_000L, 41_000_000_000L).key(timeline));
+    assertEquals(29L, new ZoomWindow(40_000_000_000L, 41_000_000_000L).keyToShow(timeline));
   }
 }

@@ -73,7 +73,7 @@ final class ClusterStart {
     roles
         .nodes(role -> role.use() == NodeRole.Use.HELPER)
         .forEach(node -> servers.node(node).allowCleanExit());
-    for (StartOrder.Stage stage : StartOrder.of(store)) {
+    for (StartOrder.Stage stage : StartOrder.stagesOf(store)) {
       await(stage.awaitHealthy(), probe::isHealthy);
       await(stage.awaitReady(), probe::hasStarted);
       List<String> headStartNodes =

@@ -68,7 +68,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   private final Optional<ClientPrograms> programs;
   private final Optional<ClientProgramPool> clientPool;
-  private final UnaryOperator<Client> positionTracker;
+  private final UnaryOperator<Client> offsetTracker;
   private final UnaryOperator<Client> answerGuard = AnswerGuard.wrapperForRun();
   private final RunKeys keys;
 
@@ -126,7 +126,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.clientPool =
         programs.map(it ->
             new ClientProgramPool(store.clients().program().orElseThrow(), placeholders, it, time));
-    this.positionTracker = OffsetTrackingClient.of(setup.workload(), time);
+    this.offsetTracker = OffsetTrackingClient.wrapperForRun(setup.workload(), time);
   }
 
   private List<String> faultTargetNodes() {
@@ -185,22 +185,22 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     if (!setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE)) {
       return Map.of();
     }
-    AtomicBoolean proven = new AtomicBoolean();
-    Thread ignored = Thread.startVirtualThread(() -> sendRequestsUntil(proven));
+    AtomicBoolean isVerificationOver = new AtomicBoolean();
+    Thread ignored = Thread.startVirtualThread(() -> sendRequestsUntil(isVerificationOver));
     try {
       return servers.prepareClocks(faultTargetNodes());
     } finally {
-      proven.set(true);
+      isVerificationOver.set(true);
     }
   }
 
-  private void sendRequestsUntil(AtomicBoolean proven) {
+  private void sendRequestsUntil(AtomicBoolean isVerificationOver) {
     boolean ignored =
         Polling.until(
             CLOCK_PROOF_TIMEOUT,
             () -> {
               faultTargetNodes().forEach(probe::sendNoOpRequest);
-              return proven.get();
+              return isVerificationOver.get();
             });
   }
 
@@ -210,7 +210,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   @Override
-  public Optional<Members> members(Cluster any) {
+  public Optional<Members> members(Cluster cluster) {
     return members;
   }
 
@@ -229,7 +229,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
                 new DescribedStoreClient(
                     store, placeholders.clientFacingServers(), sender, process, time));
     Client withRunKeys = keys.wrap(withStateQuery(client, process));
-    return positionTracker.apply(answerGuard.apply(withRunKeys));
+    return offsetTracker.apply(answerGuard.apply(withRunKeys));
   }
 
   /** Wraps a client so that {@code state} requests bypass it and go directly to the server. */

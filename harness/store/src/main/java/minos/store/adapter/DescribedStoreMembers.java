@@ -32,9 +32,7 @@ final class DescribedStoreMembers implements Members {
   /** The spare nodes that have not been started, in their order. */
   private final List<String> unstartedSpares = new ArrayList<>();
 
-  /**
-   * The nodes that may be learners, even if the request failed: it may still have taken effect.
-   */
+  /** The nodes that may be learners, even if the request failed: it may still have taken effect. */
   private final Set<String> learners = new HashSet<>();
 
   /** The voters according to the requests that have succeeded. */
@@ -162,9 +160,9 @@ final class DescribedStoreMembers implements Members {
         case REMOVE -> {
           knownVoters.remove(node);
           learners.remove(node);
-          requireVoterStatus(node, false);
+          requireVoterStatus(node, /* isVoter= */ false);
         }
-        case ADD_LEARNER -> requireVoterStatus(node, false);
+        case ADD_LEARNER -> requireVoterStatus(node, /* isVoter= */ false);
         case TRANSFER -> {
           if (!Polling.until(CHANGE_TIMEOUT, () -> isLeader(node).orElse(true))) {
             throw new FaultNotInjected("accepted, but it does not lead");
@@ -191,7 +189,7 @@ final class DescribedStoreMembers implements Members {
       sender.addServer(node);
       // Wait for the node: the next fault assumes that all voters can vote.
       boolean unused = Polling.untilWithBackoff(CHANGE_TIMEOUT, () -> servers.isServing(node));
-      requireVoterStatus(node, true);
+      requireVoterStatus(node, /* isVoter= */ true);
     }
   }
 

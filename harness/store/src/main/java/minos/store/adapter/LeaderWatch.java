@@ -109,6 +109,7 @@ final class LeaderWatch implements AutoCloseable {
     private final Semaphore wakeUp = new Semaphore(0);
     private Optional<Claim> claim = Optional.empty();
     private OptionalLong pollStartedAt = OptionalLong.empty();
+
     /** The usual time that the server takes to answer; negative before its first answer. */
     private long latencyNanos = -1;
 
@@ -135,7 +136,8 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     /**
-     * Returns the time until the next poll. The pause grows with the latency, since slow polls are expensive. Followers are polled less often while there is a leader.
+     * Returns the time until the next poll. The pause grows with the latency, since slow polls are
+     * expensive. Followers are polled less often while there is a leader.
      */
     private long pauseNanos() {
       if (time.nanos() < fastPollingUntil && claim().isEmpty()) {

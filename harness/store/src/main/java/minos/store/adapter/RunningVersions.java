@@ -72,11 +72,11 @@ final class RunningVersions implements NodeVersions {
 
   @Override
   public void awaitService(Node node) throws FaultNotInjected {
-    boolean ready =
+    boolean endedInTime =
         Polling.until(
             version(node.name()).server().startTimeout(),
             () -> node.state().isGone() || isServing.test(node.name()));
-    if (!ready || node.state().isGone()) {
+    if (!endedInTime || node.state().isGone()) {
       throw new FaultNotInjected(
           "%s does not serve with version %s: %s"
               .formatted(node.name(), version(node.name()).name(), node.lastWords()));

@@ -121,7 +121,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   /**
-   * Whether the server listens on 127.0.0.1. Reads the sockets of process 1, since the {@code cat} command may have no entry of its own in the container's /proc.
+   * Whether the server listens on 127.0.0.1. Reads the sockets of process 1, since the {@code cat}
+   * command may have no entry of its own in the container's /proc.
    */
   private static boolean listensOnLoopback(Host host, ServerLocation server) {
     try {

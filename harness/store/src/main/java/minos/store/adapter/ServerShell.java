@@ -41,7 +41,9 @@ record ServerShell(
     if (noOp.isProgramMissing()) {
       return command.placeholders().contains(Placeholders.DATA)
           ? new FinishedCommand(
-              text, "the command uses {data}, so it needs 'sh' in the image, which has none", /* output= */ "")
+              text,
+              "the command uses {data}, so it needs 'sh' in the image, which has none",
+              /* output= */ "")
           : runLocally(command, node);
     }
     CommandResult result = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", text);
@@ -51,7 +53,7 @@ record ServerShell(
   private FinishedCommand runLocally(TextTemplate command, String node) {
     ServerLocation server = ClusterPlaceholders.find(externalLocations, node);
     String text = command.asScript().fill(Placeholders.clientValues(server, List.of(command)));
-    RequestResult result = sender.run(List.of("sh", "-c", text), COMMAND_TIMEOUT);
+    RequestResult result = sender.runCommand(List.of("sh", "-c", text), COMMAND_TIMEOUT);
     return result instanceof RequestResult.Answer answer
         ? FinishedCommand.exited(text, answer.status(), answer.text() + " " + answer.errors())
         : new FinishedCommand(text, result.describe(), /* output= */ "");

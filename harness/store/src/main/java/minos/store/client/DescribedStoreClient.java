@@ -67,7 +67,7 @@ public final class DescribedStoreClient implements Client {
   public void invoke(Op invocation, Consumer<Completion> done) {
     currentServer = Client.position(invocation, nodeNames, currentServer);
     ExchangeLog log = new ExchangeLog(RECORDED_LENGTH);
-    send(invocation, /* attempt= */ 1, log, completion -> done.accept(log.addTo(completion)));
+    send(invocation, /* attempt= */ 1, log, completion -> done.accept(log.attachTo(completion)));
   }
 
   private void send(Op op, int attempt, ExchangeLog log, Consumer<Completion> done) {

@@ -62,7 +62,9 @@ public final class ExternalProgramClient implements Client {
     }
     // A read changes nothing, so an unanswered read counts as failed.
     Op.Type type =
-        StoreOperations.mayChangeState(StoreOperations.name(op)) ? result.type() : Op.Type.FAIL;
+        StoreOperations.mayChangeState(StoreOperations.operationName(op))
+            ? result.type()
+            : Op.Type.FAIL;
     String error = result.error().isEmpty() ? "no reason given" : result.error();
     return StoreOperations.errorCompletion(type, op, error, node);
   }

@@ -130,7 +130,7 @@ final class LogClient extends OffsetTrackingClient {
       byLog.forEach((log, messages) -> {
         for (List<?> message : parsePairs(messages, FORMAT_HINT)) {
           received.computeIfAbsent(String.valueOf(log), any -> new ArrayList<>()).add(message);
-          offsets.merge(String.valueOf(log), position(message) + 1, Math::max);
+          offsets.merge(String.valueOf(log), positionOf(message) + 1, Math::max);
         }
       });
       return !before.equals(offsets);

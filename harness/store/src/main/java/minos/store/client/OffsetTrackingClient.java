@@ -42,7 +42,7 @@ public abstract class OffsetTrackingClient implements Client {
   }
 
   /** Returns a function that wraps the plain clients of one run as its workload requires. */
-  public static UnaryOperator<Client> of(String workload, Time time) {
+  public static UnaryOperator<Client> wrapperForRun(String workload, Time time) {
     Map<String, Long> logEnds = new TreeMap<>();
     WatchClient.SharedState watchState =
         new WatchClient.SharedState(new HashSet<>(), new AtomicLong());
@@ -128,7 +128,7 @@ public abstract class OffsetTrackingClient implements Client {
             .formatted(ClientProgramProtocol.toJson(result), formatHint));
   }
 
-  static long position(List<?> pair) {
+  static long positionOf(List<?> pair) {
     return (Long) pair.getFirst();
   }
 

@@ -37,6 +37,7 @@ public final class RunKeys {
 
   private final StoreDescription store;
   private final String prefix;
+
   /** Added to each key; 0 if keys stay unchanged. */
   private final long offset;
 
@@ -79,7 +80,15 @@ public final class RunKeys {
 
   /** The operation that deletes a register. */
   public static Op deleteOp(long key) {
-    return new Op(/* index= */ 0, /* time= */ 0, /* process= */ 0, Op.Type.INVOKE, "delete", key, /* value= */ null, /* extra= */ Map.of());
+    return new Op(
+        /* index= */ 0,
+        /* time= */ 0,
+        /* process= */ 0,
+        Op.Type.INVOKE,
+        "delete",
+        key,
+        /* value= */ null,
+        /* extra= */ Map.of());
   }
 
   /** The operations that delete the run's registers. */
@@ -118,7 +127,8 @@ public final class RunKeys {
    * Translates the keys of an operation for the store. An operation without a key, as in the bank
    * workload, gets the run's first key.
    *
-   * @throws IllegalArgumentException if the operation could touch other data. The check before the run may have missed this operation, since it only looks at samples.
+   * @throws IllegalArgumentException if the operation could touch other data. The check before the
+   *     run may have missed this operation, since it only looks at samples.
    */
   public Op toStore(Op op) {
     if (offset == 0) {

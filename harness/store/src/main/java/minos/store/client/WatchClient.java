@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchClient extends OffsetTrackingClient {
   private final SharedState shared;
-  private long position;
+  private long resumeRevision;
 
   /**
    * The state that all watch clients of a run share.
@@ -34,7 +34,7 @@ final class WatchClient extends OffsetTrackingClient {
   WatchClient(Client delegate, Time time, SharedState shared) {
     super(delegate, time);
     this.shared = shared;
-    this.position = shared.latestRevision.get();
+    this.resumeRevision = shared.latestRevision.get();
   }
 
   @Override
@@ -46,12 +46,12 @@ final class WatchClient extends OffsetTrackingClient {
   public void invoke(Op op, Consumer<Completion> done) {
     switch (op.f()) {
       case "watch" -> {
-        Watch watch = new Watch(op, position);
+        Watch watch = new Watch(op, resumeRevision);
         readOnce(
             watch,
             answer -> {
-              position = watch.lastRevision;
-              shared.latestRevision.set(position);
+              resumeRevision = watch.lastRevision;
+              shared.latestRevision.set(resumeRevision);
               done.accept(answer);
             });
       }
@@ -91,7 +91,7 @@ final class WatchClient extends OffsetTrackingClient {
       for (List<?> change :
           parsePairs(result, "a watch returns pairs of revision and value: [[8, 3], [9, 4]]")) {
         changes.add(change);
-        lastRevision = Math.max(lastRevision, position(change));
+        lastRevision = Math.max(lastRevision, positionOf(change));
       }
       return lastRevision > before;
     }

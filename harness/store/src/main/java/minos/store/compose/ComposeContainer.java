@@ -52,7 +52,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
         writable.stream().filter(mount -> !isBindMount(mount)).map(ComposeService.Mount::target);
     Stream<String> emptyLocalFolders =
         writable.stream()
-            .filter(mount -> isBindMount(mount) && isEmpty(Path.of(mount.source())))
+            .filter(mount -> isBindMount(mount) && isMissingOrEmpty(Path.of(mount.source())))
             .map(ComposeService.Mount::target);
     Stream<String> imageVolumes = image.volumes().stream().filter(it -> !mounted.contains(it));
     return Stream.of(serviceVolumes, emptyLocalFolders, imageVolumes).flatMap(it -> it).toList();
@@ -62,7 +62,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
     return !mount.source().isEmpty();
   }
 
-  static boolean isEmpty(Path folder) {
+  static boolean isMissingOrEmpty(Path folder) {
     try {
       return !Files.exists(folder) || Folders.children(folder).isEmpty();
     } catch (IOException e) {
@@ -86,7 +86,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
       }
     }
     return new ContainerSettings(
-        false,
+        /* settableClocks= */ false,
         service.network().hostNames(),
         readOnly,
         service.program().user().orElse(""),
@@ -120,7 +120,8 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
 
   private List<ComposeService.Mount> bindMounts(List<String> dataFolders) {
     return service.mounts().stream()
-        .filter(mount -> isBindMount(mount) && !dataFolders.contains(Path.of(mount.target()).toString()))
+        .filter(mount ->
+            isBindMount(mount) && !dataFolders.contains(Path.of(mount.target()).toString()))
         .toList();
   }
 }

@@ -1,6 +1,5 @@
 package minos.store.compose;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.text.ClosestMatch;
@@ -72,8 +72,14 @@ public record ComposeFile(
     // Compose has substituted the variables; this only turns its escaped "$$" back into "$".
     YamlNode resolved =
         new ComposeVariables(path.toString(), Map.of())
-            .resolve(YamlParser.readWithAliases(path.toString(), composeOutput, /* emptyFileHint= */ ""));
-    return parse(path, restoreOrder(sourceTree, resolved), variables(path, overrides), /* ignoredFeatures= */ List.of());
+            .resolve(
+                YamlParser.readWithAliases(
+                    path.toString(), composeOutput, /* emptyFileHint= */ ""));
+    return parse(
+        path,
+        restoreOrder(sourceTree, resolved),
+        variables(path, overrides),
+        /* ignoredFeatures= */ List.of());
   }
 
   /** Reads a file without Compose. */
@@ -159,26 +165,27 @@ public record ComposeFile(
             .filter(image ->
                 service.image().build().isEmpty() && image.name().equals(service.image().name()))
             .findFirst()
-            .map(service::with)
+            .map(service::withImage)
             .orElse(service));
   }
 
   /** Restores the source file's order and line numbers on the resolved services. */
   private static YamlNode restoreOrder(YamlNode sourceTree, YamlNode resolved) {
-    Map<String, YamlNode.Entry> model = new LinkedHashMap<>(entries(resolved));
-    Map<String, YamlNode.Entry> unordered = entriesUnder(resolved, SERVICES);
+    Map<String, YamlNode.Entry> topLevel = new LinkedHashMap<>(entries(resolved));
+    Map<String, YamlNode.Entry> resolvedServices = entriesUnder(resolved, SERVICES);
     Map<String, YamlNode.Entry> services = new LinkedHashMap<>();
     for (var source : entriesUnder(sourceTree, SERVICES).entrySet()) {
-      YamlNode.Entry service = unordered.get(source.getKey());
+      YamlNode.Entry service = resolvedServices.get(source.getKey());
       if (service != null) {
         services.put(
             source.getKey(), new YamlNode.Entry(source.getValue().line(), service.value()));
       }
     }
-    unordered.forEach(
+    resolvedServices.forEach(
         (name, entry) -> services.putIfAbsent(name, new YamlNode.Entry(FIRST_LINE, entry.value())));
-    model.put(SERVICES, new YamlNode.Entry(FIRST_LINE, new YamlNode.Mapping(FIRST_LINE, services)));
-    return new YamlNode.Mapping(FIRST_LINE, model);
+    topLevel.put(
+        SERVICES, new YamlNode.Entry(FIRST_LINE, new YamlNode.Mapping(FIRST_LINE, services)));
+    return new YamlNode.Mapping(FIRST_LINE, topLevel);
   }
 
   private static Map<String, YamlNode.Entry> entriesUnder(YamlNode node, String key) {

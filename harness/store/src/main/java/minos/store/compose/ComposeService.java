@@ -116,8 +116,8 @@ public record ComposeService(
         .toList();
   }
 
-  ComposeService with(Image other) {
+  ComposeService withImage(Image newImage) {
     return new ComposeService(
-        name, location, other, program, mounts, network, startup, ignoredKeys);
+        name, location, newImage, program, mounts, network, startup, ignoredKeys);
   }
 }

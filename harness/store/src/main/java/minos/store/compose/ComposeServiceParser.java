@@ -72,7 +72,7 @@ record ComposeServiceParser(
             service.string("working_dir")),
         mounts(),
         new ComposeService.Network(ports(), hostNames(), address()),
-        parseStart(),
+        parseStartup(),
         ignoredKeys());
   }
 
@@ -98,7 +98,7 @@ record ComposeServiceParser(
     return section.hasMapping(key) && section.section(key).keys().isEmpty();
   }
 
-  private ComposeService.Startup parseStart() {
+  private ComposeService.Startup parseStartup() {
     Optional<String> replicas = service.string("scale");
     for (YamlFields deploy : mappings(service, "deploy")) {
       replicas = replicas.isPresent() ? replicas : deploy.string("replicas");
@@ -188,7 +188,11 @@ record ComposeServiceParser(
 
   private ImageBuild parseBuild(YamlNode node) {
     if (node instanceof YamlNode.Scalar context) {
-      return parseBuild(context.text(), ImageBuild.DOCKERFILE, /* arguments= */ Map.of(), /* target= */ Optional.empty());
+      return parseBuild(
+          context.text(),
+          ImageBuild.DOCKERFILE,
+          /* arguments= */ Map.of(),
+          /* target= */ Optional.empty());
     }
     YamlFields build = service.firstSection("build");
     return parseBuild(
@@ -227,16 +231,17 @@ record ComposeServiceParser(
   private Map<String, String> environment() {
     Map<String, String> variables = new LinkedHashMap<>();
     for (YamlNode each : service.elements("env_file")) {
-      boolean isDetailed = each instanceof YamlNode.Mapping;
-      YamlFields details = isDetailed ? service.section("env_file", each) : service;
-      String file = isDetailed ? details.requiredString("path", /* example= */ "store.env") : each.text();
+      boolean isLongSyntax = each instanceof YamlNode.Mapping;
+      YamlFields details = isLongSyntax ? service.section("env_file", each) : service;
+      String file =
+          isLongSyntax ? details.requiredString("path", /* example= */ "store.env") : each.text();
       Path path = folder.resolve(file);
-      boolean isOptional = isDetailed && details.string("required").orElse("").equals("false");
+      boolean isOptional = isLongSyntax && details.string("required").orElse("").equals("false");
       if (isOptional && !Files.exists(path)) {
         continue;
       }
       try {
-        if (isDetailed && details.string("format").orElse("").equals("raw")) {
+        if (isLongSyntax && details.string("format").orElse("").equals("raw")) {
           EnvironmentFile.readRawInto(variables, path);
         } else {
           EnvironmentFile.readInto(variables, path, hostVariables);
@@ -279,7 +284,10 @@ record ComposeServiceParser(
       if (each instanceof YamlNode.Mapping) {
         YamlFields mount = service.section("volumes", each);
         String type = mount.string("type").orElse("volume");
-        String source = type.equals("bind") ? path(mount.requiredString("source", /* example= */ "./config")) : "";
+        String source =
+            type.equals("bind")
+                ? resolveHostPath(mount.requiredString("source", /* example= */ "./config"))
+                : "";
         String volume = type.equals("volume") ? mount.string("source").orElse("") : "";
         if (!type.equals("tmpfs")) {
           mounts.add(
@@ -289,7 +297,7 @@ record ComposeServiceParser(
                   mount.requiredString("target", /* example= */ "/data"),
                   mount.flag("read_only")));
         }
-        } else {
+      } else {
         mounts.add(parseShortMount(each.text()));
       }
     }
@@ -300,16 +308,17 @@ record ComposeServiceParser(
   private ComposeService.Mount parseShortMount(String text) {
     String[] parts = text.split(":", 3);
     if (parts.length == 1) {
-      return new ComposeService.Mount(/* source= */ "", /* volume= */ "", parts[0], false);
+      return new ComposeService.Mount(
+          /* source= */ "", /* volume= */ "", parts[0], /* readOnly= */ false);
     }
     boolean readOnly = parts.length == 3 && List.of(parts[2].split(",")).contains("ro");
     boolean isPath = parts[0].matches("[~./].*");
     return isPath
-        ? new ComposeService.Mount(path(parts[0]), /* volume= */ "", parts[1], readOnly)
+        ? new ComposeService.Mount(resolveHostPath(parts[0]), /* volume= */ "", parts[1], readOnly)
         : new ComposeService.Mount(/* source= */ "", parts[0], parts[1], readOnly);
   }
 
-  private String path(String text) {
+  private String resolveHostPath(String text) {
     return text.startsWith("~")
         ? System.getProperty("user.home") + text.substring(1)
         : folder.resolve(text).normalize().toString();

@@ -16,7 +16,8 @@ import minos.yaml.YamlNode;
  */
 record ComposeVariables(String file, Map<String, String> values) {
   /**
-   * Matches {@code $$}, {@code $NAME} and {@code ${NAME}}. If the name has an operator such as {@code :-}, stops after it, since the operand may nest variables.
+   * Matches {@code $$}, {@code $NAME} and {@code ${NAME}}. If the name has an operator such as
+   * {@code :-}, stops after it, since the operand may nest variables.
    */
   private static final Pattern VARIABLE =
       Pattern.compile(
@@ -41,13 +42,13 @@ record ComposeVariables(String file, Map<String, String> values) {
     YamlNode.Entry merged = entries.remove(MERGE);
     entries.replaceAll((key, entry) -> new YamlNode.Entry(entry.line(), resolve(entry.value())));
     if (merged != null) {
-      List<YamlNode> parts =
+      List<YamlNode> mergeSources =
           merged.value() instanceof YamlNode.Sequence sequence
               ? sequence.elements()
               : List.of(merged.value());
-      for (YamlNode part : parts) {
-        if (resolve(part) instanceof YamlNode.Mapping other) {
-          other.entries().forEach(entries::putIfAbsent);
+      for (YamlNode mergeSource : mergeSources) {
+        if (resolve(mergeSource) instanceof YamlNode.Mapping sourceMapping) {
+          sourceMapping.entries().forEach(entries::putIfAbsent);
         }
       }
     }
@@ -98,7 +99,8 @@ record ComposeVariables(String file, Map<String, String> values) {
     if (variable.group("dollar") != null) {
       return "$";
     }
-    String name = variable.group("bare") != null ? variable.group("bare") : variable.group("braced");
+    String name =
+        variable.group("bare") != null ? variable.group("bare") : variable.group("braced");
     String value = values.getOrDefault(name, "");
     String operator = variable.group("operator");
     if (operator == null) {

@@ -10,7 +10,10 @@ import minos.text.TextFiles;
 
 /** Reads a file of environment variables, {@code NAME=value}, as Compose does. */
 final class EnvironmentFile {
-  /** Matches {@code NAME}, {@code NAME=value} or {@code export NAME="value"}. A quoted value may span lines. */
+  /**
+   * Matches {@code NAME}, {@code NAME=value} or {@code export NAME="value"}. A quoted value may
+   * span lines.
+   */
   private static final Pattern ENTRY =
       Pattern.compile(
           "^[ \\t]*(?:export[ \\t]+)?(?<name>[^\\s=:#]+)[ \\t]*(?:[=:][ \\t]*"

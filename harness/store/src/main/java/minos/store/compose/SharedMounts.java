@@ -41,7 +41,7 @@ final class SharedMounts {
     if (!mount.volume().isEmpty()) {
       return Optional.of("the volume " + mount.volume());
     }
-    return !mount.source().isEmpty() && ComposeContainer.isEmpty(Path.of(mount.source()))
+    return !mount.source().isEmpty() && ComposeContainer.isMissingOrEmpty(Path.of(mount.source()))
         ? Optional.of("the folder " + mount.source())
         : Optional.empty();
   }

@@ -73,12 +73,7 @@ public record BuiltInClientDescription(
             .toList();
     return protocol.driver(
         new DriverSettings(
-            driverServers,
-            user,
-            password,
-            store.isolation(),
-            store.clients().connection(),
-            prefix),
+            driverServers, user, password, store.isolation(), store.clients().connection(), prefix),
         time);
   }
 }

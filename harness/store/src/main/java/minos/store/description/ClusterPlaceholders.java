@@ -108,7 +108,7 @@ public record ClusterPlaceholders(
 
   /** The name that other servers use for a server. */
   public String memberName(String node) {
-    return store.roleOf(node).server().member(internal(node));
+    return store.roleOf(node).server().memberName(internal(node));
   }
 
   public ServerLocation internal(String node) {

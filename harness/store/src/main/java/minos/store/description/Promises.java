@@ -62,7 +62,7 @@ public record Promises(
           /* queueChecks= */ Optional.empty(),
           /* staleReads= */ Optional.empty(),
           defaultFamilies,
-          false);
+          /* survivesEmptyDisk= */ false);
     }
     YamlFields section = root.firstSection(KEY);
     section.requireKnownKeys(TXN, QUEUE, WorkloadSettings.READS, FAULTS, EMPTY_DISK);
@@ -107,7 +107,9 @@ public record Promises(
     if (level.isEmpty()) {
       List<String> allowed = Isolation.all().stream().map(Isolation::name).toList();
       String suggestion =
-          ClosestMatch.of(name, allowed).map(match -> "; did you mean '" + match + "'?").orElse(";");
+          ClosestMatch.find(name, allowed)
+              .map(match -> "; did you mean '" + match + "'?")
+              .orElse(";");
       throw section.error(
           TXN,
           "is '%s', not an isolation level%s 'minos list consistency' shows all"

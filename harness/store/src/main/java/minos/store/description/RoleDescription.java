@@ -125,7 +125,7 @@ public record RoleDescription(
         || server().hasPeers()
         || services.size() > 1
         || requests.readyCheck().stream()
-            .anyMatch(call -> call.request().contains(Placeholders.MEMBERS));
+            .anyMatch(call -> call.request().hasPlaceholder(Placeholders.MEMBERS));
   }
 
   RoleDescription withNodes(List<String> nodes) {
@@ -154,8 +154,7 @@ public record RoleDescription(
         .forEach(port ->
             numbers.put(
                 port.name(),
-                port.numberAt(nodeNumber(node), numbers)
-                    .orElse(firstPort + numbers.size())));
+                port.numberAt(nodeNumber(node), numbers).orElse(firstPort + numbers.size())));
     return numbers;
   }
 
@@ -175,6 +174,7 @@ public record RoleDescription(
             .filter(ServerPort::optional)
             .map(ServerPort::name)
             .collect(Collectors.toSet());
-    return new ServerLocation(node, number, address, data, ports, /* relayPorts= */ ports, optional);
+    return new ServerLocation(
+        node, number, address, data, ports, /* relayPorts= */ ports, optional);
   }
 }

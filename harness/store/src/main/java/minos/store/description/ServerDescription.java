@@ -113,7 +113,7 @@ public record ServerDescription(
             .map(it -> program.folder.resolve(it.fill(values.asStrings())))
             .orElse(program.folder);
     List<String> serverArgv = argv(values).stream().map(this::absoluteIfFile).toList();
-    argv.addAll(withPrepareScript(serverArgv, values, false));
+    argv.addAll(withPrepareScript(serverArgv, values, /* needsSync= */ false));
     return StoreCommandFactory.of(argv, program.folder, environment(values)).inFolder(folder);
   }
 
@@ -127,10 +127,11 @@ public record ServerDescription(
 
   /** Expands {@code command} and {@code arguments}. */
   public List<String> argv(PlaceholderValues values) {
-    int index = Integer.parseInt(values.scalars().getOrDefault(Placeholders.INDEX, "1"));
-    List<TextTemplate> command = program.commands.get(Math.min(index, program.commands.size()) - 1);
+    int nodeNumber = Integer.parseInt(values.scalars().getOrDefault(Placeholders.INDEX, "1"));
+    List<TextTemplate> serverCommand =
+        program.commands.get(Math.min(nodeNumber, program.commands.size()) - 1);
     return Stream.concat(
-            values.fillArgv(command).stream(), values.fillArgv(program.arguments).stream())
+            values.fillArgv(serverCommand).stream(), values.fillArgv(program.arguments).stream())
         .toList();
   }
 
@@ -180,7 +181,7 @@ public record ServerDescription(
    * The name that other servers use for this server; its address if the description does not define
    * one.
    */
-  String member(ServerLocation server) {
+  String memberName(ServerLocation server) {
     return memberTemplate.map(it -> it.fill(Placeholders.values(server))).orElse(server.address());
   }
 }

@@ -38,12 +38,14 @@ public final class StartOrder {
    *
    * @throws IllegalArgumentException with file and line if nodes wait for one another
    */
-  public static List<Stage> of(StoreDescription store) {
+  public static List<Stage> stagesOf(StoreDescription store) {
     StartOrder order = new StartOrder(store);
     return order.nodes.stream()
         .collect(
             Collectors.groupingBy(
-                node -> order.stageIndex(node, /* dependents= */ List.of()), TreeMap::new, Collectors.toList()))
+                node -> order.stageIndex(node, /* dependents= */ List.of()),
+                TreeMap::new,
+                Collectors.toList()))
         .values()
         .stream()
         .map(order::stage)
@@ -54,7 +56,7 @@ public final class StartOrder {
     return new Stage(
         stageNodes,
         stageNodes.stream()
-            .flatMap(node -> dependencies(node, condition -> condition != Condition.STARTED))
+            .flatMap(node -> composeDependencies(node, condition -> condition != Condition.STARTED))
             .distinct()
             .toList(),
         stageNodes.stream().flatMap(this::predecessors).distinct().toList());
@@ -79,7 +81,7 @@ public final class StartOrder {
     }
     if (!stageByNode.containsKey(node)) {
       int stageIndex =
-          Stream.concat(predecessors(node), dependencies(node, any -> true))
+          Stream.concat(predecessors(node), composeDependencies(node, any -> true))
               .mapToInt(earlier -> stageIndex(earlier, path) + 1)
               .max()
               .orElse(0);
@@ -96,12 +98,15 @@ public final class StartOrder {
   }
 
   /** The nodes that the node's service names in {@code depends_on}, with a matching condition. */
-  private Stream<String> dependencies(String node, Predicate<Condition> conditionFilter) {
-    Map<String, Condition> services =
+  private Stream<String> composeDependencies(String node, Predicate<Condition> conditionFilter) {
+    Map<String, Condition> conditionByService =
         service(node).map(it -> it.startup().dependencies()).orElse(Map.of());
     return nodes.stream()
         .filter(other ->
-            service(other).map(it -> services.get(it.name())).filter(conditionFilter).isPresent());
+            service(other)
+                .map(it -> conditionByService.get(it.name()))
+                .filter(conditionFilter)
+                .isPresent());
   }
 
   private Optional<ComposeService> service(String node) {

@@ -51,7 +51,7 @@ public record StoreClients(
   }
 
   boolean supports(Op op) {
-    String name = StoreOperations.name(op);
+    String name = StoreOperations.operationName(op);
     return driver
         .map(it -> it.supports(StoreOperations.objectKind(op), name))
         .orElseGet(() -> operations().contains(name));
@@ -64,7 +64,9 @@ public record StoreClients(
    */
   public RequestDescription requestFor(Op op) {
     RequestDescription request =
-        op.f().equals(Client.STATE) ? state.orElse(null) : requests.get(StoreOperations.name(op));
+        op.f().equals(Client.STATE)
+            ? state.orElse(null)
+            : requests.get(StoreOperations.operationName(op));
     if (request == null) {
       throw new IllegalArgumentException(
           "the description has no request for '%s'; add it below 'operations'".formatted(op.f()));
@@ -77,20 +79,21 @@ public record StoreClients(
     if (driver.isPresent() || op.f().equals(Client.STATE)) {
       return Optional.empty(); // Drivers prefix all keys, and the state request is read-only.
     }
-    String name = StoreOperations.name(op);
+    String name = StoreOperations.operationName(op);
     Object key = op.key();
     if (key != null && !(key instanceof Long || key instanceof String)) {
       return Optional.of("the key of '%s' is neither an integer nor a string".formatted(name));
     }
-    boolean isInValue = EmbeddedKeys.hasKeysInValue(op);
+    boolean hasKeysInValue = EmbeddedKeys.hasKeysInValue(op);
     RequestDescription call = requests.get(name);
     if (call == null) {
       // A client program would ignore a key that Minos adds to a keyless operation.
-      boolean hasKey = key != null || isInValue || EmbeddedKeys.readsAllAccounts(op);
-      return hasKey ? Optional.empty()
+      boolean hasKey = key != null || hasKeysInValue || EmbeddedKeys.readsAllAccounts(op);
+      return hasKey
+          ? Optional.empty()
           : Optional.of("the operation '%s' has no key".formatted(name));
     }
-    String placeholder = isInValue ? "value" : "key";
+    String placeholder = hasKeysInValue ? "value" : "key";
     // A read may also be a range scan from the run's first key.
     boolean isKeyedRead = name.equals("read") && call.request().sendsArgument("key");
     return call.request().sendsArgument(placeholder) || isKeyedRead

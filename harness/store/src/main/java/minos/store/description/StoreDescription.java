@@ -99,7 +99,7 @@ public record StoreDescription(
    * unchanged.
    */
   public StoreDescription withNodes(List<String> nodes) {
-    return hasRoles() ? this : with(List.of(roles.getFirst().withNodes(nodes)));
+    return hasRoles() ? this : withRoles(List.of(roles.getFirst().withNodes(nodes)));
   }
 
   public RoleDescription role(String name) {
@@ -143,14 +143,15 @@ public record StoreDescription(
 
   /** A copy in which all roles except helpers use the given image. */
   public StoreDescription withImage(String imageName) {
-    StoreImage chosen = new StoreImage(imageName, /* build= */ Optional.empty(), "--image " + imageName);
-    return with(
+    StoreImage chosen =
+        new StoreImage(imageName, /* build= */ Optional.empty(), "--image " + imageName);
+    return withRoles(
         roles.stream()
             .map(role -> role.role().use() == NodeRole.Use.HELPER ? role : role.withImage(chosen))
             .toList());
   }
 
-  private StoreDescription with(List<RoleDescription> newRoles) {
+  private StoreDescription withRoles(List<RoleDescription> newRoles) {
     return new StoreDescription(
         source,
         name,

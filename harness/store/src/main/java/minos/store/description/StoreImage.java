@@ -39,7 +39,8 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
   /** A hash of the build options, since services may build different images from one folder. */
   private static int optionsHash(ImageBuild build) {
     boolean hasDefaultOptions = build.equals(new ImageBuild(build.context()));
-    return hasDefaultOptions ? 0
+    return hasDefaultOptions
+        ? 0
         : List.of(build.dockerfile(), build.arguments(), build.target()).hashCode();
   }
 
@@ -49,15 +50,16 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
         .image()
         .build()
         .map(build -> fromBuild(store, build, location))
-        .orElseGet(
-            () -> new StoreImage(service.image().name().orElseThrow(), /* build= */ Optional.empty(), location));
+        .orElseGet(() ->
+            new StoreImage(
+                service.image().name().orElseThrow(), /* build= */ Optional.empty(), location));
   }
 
   /** Builds or pulls the image, unless the engine has it. */
   public ImageDefaults buildOrPull(Engine engine, StartProgress progress) throws ClusterFailed {
     try {
       if (build.isPresent()) {
-        BuiltImages.ensure(
+        BuiltImages.buildIfChanged(
             name,
             build.get().context(),
             () -> Images.id(engine, name),
@@ -69,7 +71,7 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
                     /* labels= */ Map.of(),
                     Images.steps(name, progress, line -> LOG.info("{}", line))));
       } else {
-        ImagePuller.ensure(engine, name, progress);
+        ImagePuller.pullIfMissing(engine, name, progress);
       }
     } catch (ClusterFailed e) {
       throw new ClusterFailed(location + ": " + e.getMessage(), e);

@@ -76,16 +76,15 @@ public record StoreWorkloads(StoreDescription store) {
       return Optional.empty();
     }
     try {
-      return sampleOps(workload).stream().flatMap(op -> store.whyUnsafe(op).stream())
-          .findFirst();
+      return sampleOps(workload).stream().flatMap(op -> store.whyUnsafe(op).stream()).findFirst();
     } catch (ClientContractViolationException e) {
       return Optional.empty(); // The generator failed; its first real use reports that.
     }
   }
 
   private boolean isSupported(String workload) {
-    return userDefined(workload).isPresent()
-        || (hasOperations(workload)
+    return customWorkload(workload).isPresent()
+        || (supportsAllOperations(workload)
             && Objects.requireNonNull(Installed.BY_NAME.get(workload))
                 .appliesTo(store.isolation()));
   }
@@ -115,7 +114,7 @@ public record StoreWorkloads(StoreDescription store) {
     if (isSupported(workload)) {
       return whyUnsafe(workload).orElseThrow();
     }
-    if (hasOperations(workload)) {
+    if (supportsAllOperations(workload)) {
       return "%s promises only %s".formatted(file, store.isolation().name());
     }
     return store.clients().operations().isEmpty()
@@ -123,7 +122,7 @@ public record StoreWorkloads(StoreDescription store) {
         : "%s defines only %s".formatted(file, String.join(", ", store.clients().operations()));
   }
 
-  private boolean hasOperations(String workload) {
+  private boolean supportsAllOperations(String workload) {
     return isInstalled(workload)
         && sampleOps(workload).stream().allMatch(store.clients()::supports);
   }
@@ -132,7 +131,7 @@ public record StoreWorkloads(StoreDescription store) {
    * One sample of each operation that a workload sends to the store, in order of first appearance.
    */
   public List<Op> sampleOps(String workload) {
-    Optional<Workload> custom = userDefined(workload);
+    Optional<Workload> custom = customWorkload(workload);
     if (custom.isPresent()) {
       return sample(custom.get());
     }
@@ -147,7 +146,7 @@ public record StoreWorkloads(StoreDescription store) {
         .toList();
   }
 
-  public Optional<Workload> userDefined(String workload) {
+  public Optional<Workload> customWorkload(String workload) {
     return store.clients().customWorkloads().stream()
         .filter(it -> it.name().equals(workload))
         .findFirst();

@@ -61,26 +61,27 @@ public final class BlockingClient implements Client {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     int serverIndex = Client.position(invocation, nodes, defaultServer);
-perform(serverIndex, invocation, REDIRECTS_MAX, done);
+    perform(serverIndex, invocation, REDIRECTS_MAX, done);
   }
 
   /**
    * Performs an operation and follows redirects. A redirect is not a retry, because the first
    * server did nothing.
    */
-  private void perform(int server, Op op, int redirectsLeft, Consumer<Completion> done) {
+  private void perform(int serverIndex, Op op, int redirectsLeft, Consumer<Completion> done) {
     ServerSession session =
-        sessions.computeIfAbsent(server, any -> new ServerSession(servers.get(server), opener));
+        sessions.computeIfAbsent(
+            serverIndex, any -> new ServerSession(servers.get(serverIndex), opener));
     offload(
         session,
         op,
         answer -> {
           if (answer.shouldDisconnect()) {
-  discard(server, session);
-}
-          Optional<Integer> next = answer.redirect().flatMap(this::serverAt);
-          if (next.isPresent() && redirectsLeft > 0 && !threads.isShutdown()) {
-            perform(next.get(), op, redirectsLeft - 1, done);
+            discard(serverIndex, session);
+          }
+          Optional<Integer> redirectTarget = answer.redirect().flatMap(this::indexOfServerAt);
+          if (redirectTarget.isPresent() && redirectsLeft > 0 && !threads.isShutdown()) {
+            perform(redirectTarget.get(), op, redirectsLeft - 1, done);
           } else {
             done.accept(answer.completion());
           }
@@ -88,14 +89,14 @@ perform(serverIndex, invocation, REDIRECTS_MAX, done);
   }
 
   /** Drops the client's reference to a session, unless another operation has already done so. */
-private void discard(int serverIndex, ServerSession session) {
-  if (sessions.remove(serverIndex, session)) {
-    threads.execute(session::release);
+  private void discard(int serverIndex, ServerSession session) {
+    if (sessions.remove(serverIndex, session)) {
+      threads.execute(session::release);
+    }
   }
-}
 
-/** Performs the operation on a worker thread, then runs the callback on the event loop. */
-private void offload(ServerSession session, Op op, Consumer<Answer> callback) {
+  /** Performs the operation on a worker thread, then runs the callback on the event loop. */
+  private void offload(ServerSession session, Op op, Consumer<Answer> callback) {
     session.retain();
     threads.execute(() -> {
       try {
@@ -119,7 +120,7 @@ private void offload(ServerSession session, Op op, Consumer<Answer> callback) {
    * Finds a redirect's target. Matches by port if the port is unique, since a host may have several
    * addresses. Otherwise matches the whole address.
    */
-  private Optional<Integer> serverAt(String address) {
+  private Optional<Integer> indexOfServerAt(String address) {
     String port = address.substring(address.lastIndexOf(':') + 1);
     List<Integer> samePort = indicesOf(candidate -> candidate.endsWith(":" + port));
     return samePort.size() == 1

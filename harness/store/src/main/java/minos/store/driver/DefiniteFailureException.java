@@ -19,17 +19,20 @@ public final class DefiniteFailureException extends Exception {
    * fail, too.
    */
   public static DefiniteFailureException dueToState(String message) {
-    return new DefiniteFailureException(message, false, /* redirectAddress= */ Optional.empty());
+    return new DefiniteFailureException(
+        message, /* mayWorkElsewhere= */ false, /* redirectAddress= */ Optional.empty());
   }
 
   /** Creates a failure for an operation that this server refused, but another server may accept. */
   static DefiniteFailureException refusedByServer(String message) {
-    return new DefiniteFailureException(message, true, /* redirectAddress= */ Optional.empty());
+    return new DefiniteFailureException(
+        message, /* mayWorkElsewhere= */ true, /* redirectAddress= */ Optional.empty());
   }
 
   /** Creates a failure because the object is on another server. */
   static DefiniteFailureException movedTo(String redirectAddress, String message) {
-    return new DefiniteFailureException(message, true, Optional.of(redirectAddress));
+    return new DefiniteFailureException(
+        message, /* mayWorkElsewhere= */ true, Optional.of(redirectAddress));
   }
 
   /** Whether the client should try another server. */

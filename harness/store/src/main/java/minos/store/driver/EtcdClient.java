@@ -30,7 +30,8 @@ final class EtcdClient implements Client {
   /**
    * Creates a client that uses a shared gateway.
    *
-   * @param defaultServer the index of the server for operations that name no node, modulo the number of servers
+   * @param defaultServer the index of the server for operations that name no node, modulo the
+   *     number of servers
    */
   EtcdClient(
       EtcdGateway gateway,
@@ -50,7 +51,7 @@ final class EtcdClient implements Client {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     DriverSettings.Server server = servers.get(Client.position(invocation, nodes, defaultServer));
-    if (StoreOperations.objectKind(invocation).equals(EtcdRevisions.OBJECT)) {
+    if (StoreOperations.objectKind(invocation).equals(EtcdRevisions.OBJECT_KIND)) {
       time.offload(
           () -> revisions.perform(invocation, server),
           result -> done.accept(completion(invocation, server.node(), result)));
@@ -63,23 +64,23 @@ final class EtcdClient implements Client {
           changes -> done.accept(completion(invocation, server.node(), changes)));
       return;
     }
-    EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation, gateway.prefix());
+    EtcdOperationTranslator translator = EtcdOperationTranslator.of(invocation, gateway.prefix());
     time.offload(
-        () -> gateway.send(server, call.path(), call.body()),
-        answer -> done.accept(completion(call, server.node(), answer)));
+        () -> gateway.send(server, translator.path(), translator.body()),
+        answer -> done.accept(completion(translator, server.node(), answer)));
   }
 
   private static Completion completion(
-      EtcdOperationTranslator call, String node, Attempt<EtcdGateway.Answer> attempt) {
+      EtcdOperationTranslator translator, String node, Attempt<EtcdGateway.Answer> attempt) {
     return switch (attempt) {
       case Attempt.Succeeded<EtcdGateway.Answer>(EtcdGateway.Answer answer) ->
-          call.completion(answer, node);
+          translator.completion(answer, node);
       case Attempt.Failed<EtcdGateway.Answer>(ConnectException unsent) ->
-          call.unsentOutcome(String.valueOf(unsent.getMessage()), node);
+          translator.unsentOutcome(String.valueOf(unsent.getMessage()), node);
       case Attempt.Failed<EtcdGateway.Answer>(UnreadableAnswerException unreadable) ->
-          call.unreadableOutcome(String.valueOf(unreadable.getMessage()), node);
+          translator.unreadableOutcome(String.valueOf(unreadable.getMessage()), node);
       case Attempt.Failed<EtcdGateway.Answer>(Exception other) ->
-          call.unclearOutcome(other.toString(), node);
+          translator.ambiguousOutcome(other.toString(), node);
     };
   }
 
@@ -88,12 +89,12 @@ final class EtcdClient implements Client {
       case Attempt.Succeeded<T>(T result) ->
           new Completion(Op.Type.OK, result, Map.of("node", node));
       case Attempt.Failed<T>(Exception e) -> {
-  boolean mayHaveWritten = op.f().equals("txn") && !(e instanceof ConnectException);
-  yield new Completion(
-      mayHaveWritten ? Op.Type.INFO : Op.Type.FAIL,
-      /* value= */ null,
-      new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
-}
+        boolean mayHaveWritten = op.f().equals("txn") && !(e instanceof ConnectException);
+        yield new Completion(
+            mayHaveWritten ? Op.Type.INFO : Op.Type.FAIL,
+            /* value= */ null,
+            new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
+      }
     };
   }
 

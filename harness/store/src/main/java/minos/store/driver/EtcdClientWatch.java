@@ -17,23 +17,27 @@ final class EtcdClientWatch implements AutoCloseable {
   private final EtcdGateway gateway;
   private volatile Optional<EtcdWatch> current = Optional.empty();
   private volatile boolean closed;
-  private String node = "";
+  private String currentNode = "";
 
   EtcdClientWatch(EtcdGateway gateway) {
     this.gateway = gateway;
   }
 
   /**
-   * Waits for the changes after a revision, and returns them as [revision, value] pairs. The list is empty only if the server has no such changes.
+   * Waits for the changes after a revision, and returns them as [revision, value] pairs. The list
+   * is empty only if the server has no such changes.
    */
   synchronized List<List<?>> receiveChanges(DriverSettings.Server server, long afterRevision)
       throws IOException, InterruptedException {
     Optional<EtcdWatch> reusable =
-        current.filter(
-            it -> node.equals(server.node()) && it.position() == afterRevision && !it.hasEnded());
+        current.filter(it ->
+            currentNode.equals(server.node())
+                && it.lastConsumedRevision() == afterRevision
+                && !it.hasEnded());
     // A silent watch can mean no changes or a paused server, so ask the server in that case.
     boolean expectsChanges =
-        reusable.filter(EtcdWatch::hasResponses).isPresent() || hasChanges(server, afterRevision);
+        reusable.filter(EtcdWatch::hasResponses).isPresent()
+            || serverHasChanges(server, afterRevision);
     EtcdWatch watch = reusable.isPresent() ? reusable.get() : open(server, afterRevision);
     List<List<?>> changes = watch.drain(expectsChanges ? gateway.timeout() : SHORT_WAIT);
     if (changes.isEmpty() && expectsChanges) {
@@ -48,7 +52,8 @@ final class EtcdClientWatch implements AutoCloseable {
         .toList();
   }
 
-  private boolean hasChanges(DriverSettings.Server server, long afterRevision) throws IOException {
+  private boolean serverHasChanges(DriverSettings.Server server, long afterRevision)
+      throws IOException {
     ObjectNode rangeRequest = EtcdOperationTranslator.prefixRange(gateway.prefix() + PREFIX);
     return gateway
         .call(server, "/v3/kv/range", rangeRequest.put("serializable", true).put("keys_only", true))
@@ -61,9 +66,15 @@ final class EtcdClientWatch implements AutoCloseable {
     current.ifPresent(EtcdWatch::close);
     current = Optional.empty();
     EtcdWatch watch =
-        new EtcdWatch(gateway, server, gateway.prefix() + PREFIX, afterRevision, false, /* extraWatches= */ 0);
+        new EtcdWatch(
+            gateway,
+            server,
+            gateway.prefix() + PREFIX,
+            afterRevision,
+            /* notifiesProgress= */ false,
+            /* extraWatches= */ 0);
     current = Optional.of(watch);
-    node = server.node();
+    currentNode = server.node();
     if (closed) {
       watch.close();
     }

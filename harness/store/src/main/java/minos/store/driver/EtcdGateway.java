@@ -25,7 +25,7 @@ import minos.store.http.HttpClientPool;
 final class EtcdGateway implements AutoCloseable {
 
   private static final int OK = 200;
-private static final String NO_TOKEN = "";
+  private static final String NO_TOKEN = "";
 
   private final DriverSettings settings;
   private final HttpClientPool http;
@@ -59,7 +59,7 @@ private static final String NO_TOKEN = "";
     return settings.prefix();
   }
 
-  void removeAll(DriverSettings.Server server) throws IOException {
+  void deleteKeysWithPrefix(DriverSettings.Server server) throws IOException {
     Answer answer =
         send(
             server, "/v3/kv/deleterange", EtcdOperationTranslator.prefixRange(prefix()).toString());
@@ -77,7 +77,7 @@ private static final String NO_TOKEN = "";
     String token =
         Optional.ofNullable(tokens.get(server.node()))
             .map(login -> login.exceptionally(failure -> NO_TOKEN).join())
-.orElse(NO_TOKEN);
+            .orElse(NO_TOKEN);
     return http.stream(request(server, path, body, token), timeout());
   }
 
@@ -87,7 +87,7 @@ private static final String NO_TOKEN = "";
   JsonNode call(DriverSettings.Server server, String path, JsonNode request) throws IOException {
     Answer answer = send(server, path, request.toString());
     boolean succeeded = answer.body().has("header");
-if (!succeeded) {
+    if (!succeeded) {
       throw new IOException(answer.error());
     }
     return answer.body();

@@ -34,9 +34,9 @@ record EtcdOperationTranslator(
   private static final int OK = 200;
 
   /** The value of every key of a set; only the key matters. */
-private static final String SET_MEMBER_MARKER = "in";
+  private static final String SET_MEMBER_MARKER = "in";
 
-/** The sentinel result of a compare-and-set that found another value. */
+  /** The sentinel result of a compare-and-set that found another value. */
   private static final Object CAS_MISMATCH = new Object();
 
   /**
@@ -60,7 +60,11 @@ private static final String SET_MEMBER_MARKER = "in";
     return switch (op.f()) {
       case "read", "get" ->
           new EtcdOperationTranslator(
-              op, RANGE_PATH, requestWithKey(key).toString(), false, body -> parseValue(op, body));
+              op,
+              RANGE_PATH,
+              requestWithKey(key).toString(),
+              /* isMutation= */ false,
+              body -> parseValue(op, body));
       case "write", "put" -> put(op, key, OperationArguments.stringValue(op));
       case "delete" -> mutation(op, "/v3/kv/deleterange", requestWithKey(key));
       case "cas" -> compareAndSet(op, key);
@@ -76,7 +80,11 @@ private static final String SET_MEMBER_MARKER = "in";
       case "read" -> {
         ObjectNode request = prefixRange(prefix).put("keys_only", true);
         yield new EtcdOperationTranslator(
-            op, RANGE_PATH, request.toString(), false, body -> elements(body, prefix));
+            op,
+            RANGE_PATH,
+            request.toString(),
+            /* isMutation= */ false,
+            body -> parseSetElements(body, prefix));
       }
       default ->
           throw new IllegalArgumentException("etcd sets support add and read, not " + op.f());
@@ -88,7 +96,8 @@ private static final String SET_MEMBER_MARKER = "in";
   }
 
   private static EtcdOperationTranslator mutation(Op op, String path, ObjectNode body) {
-    return new EtcdOperationTranslator(op, path, body.toString(), true, answer -> op.value());
+    return new EtcdOperationTranslator(
+        op, path, body.toString(), /* isMutation= */ true, answer -> op.value());
   }
 
   private static EtcdOperationTranslator compareAndSet(Op op, String key) {
@@ -111,7 +120,7 @@ private static final String SET_MEMBER_MARKER = "in";
         op,
         "/v3/kv/txn",
         transaction.toString(),
-        true,
+        /* isMutation= */ true,
         body -> body.path("succeeded").asBoolean() ? op.value() : CAS_MISMATCH);
   }
 
@@ -119,8 +128,8 @@ private static final String SET_MEMBER_MARKER = "in";
   static ObjectNode prefixRange(String prefix) {
     int last = prefix.length() - 1;
     // The exclusive end is the prefix with its last character incremented: "ab" gives "ac".
-String rangeEnd = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
-return requestWithKey(prefix).put("range_end", Base64Text.encode(rangeEnd));
+    String rangeEnd = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
+    return requestWithKey(prefix).put("range_end", Base64Text.encode(rangeEnd));
   }
 
   static ObjectNode requestWithKey(String key) {
@@ -134,10 +143,10 @@ return requestWithKey(prefix).put("range_end", Base64Text.encode(rangeEnd));
     }
     String text = Base64Text.decode(entry.path("value").asText());
     // Ballast (background data outside the history) is a string; all other values are numbers.
-return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
+    return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
   }
 
-  private static List<Long> elements(JsonNode body, String prefix) {
+  private static List<Long> parseSetElements(JsonNode body, String prefix) {
     return body.path("kvs")
         .valueStream()
         .map(entry -> Base64Text.decode(entry.path("key").asText()).substring(prefix.length()))
@@ -150,7 +159,7 @@ return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
   Completion completion(EtcdGateway.Answer answer, String node) {
     JsonNode body = answer.body();
     if (answer.status() != OK || body.has("error")) {
-      return unclearOutcome(answer.error(), node);
+      return ambiguousOutcome(answer.error(), node);
     }
     if (!body.isObject()) {
       return unreadableOutcome("HTTP 200, but no JSON object", node);
@@ -166,12 +175,12 @@ return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
   }
 
   /** The outcome after an ambiguous error: fail for a read, info for a write. */
-  Completion unclearOutcome(String why, String node) {
+  Completion ambiguousOutcome(String why, String node) {
     return StoreOperations.errorCompletion(isMutation ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
   }
 
   Completion unreadableOutcome(String why, String node) {
-    return UnreadableAnswerException.mark(unclearOutcome(why, node));
+    return UnreadableAnswerException.mark(ambiguousOutcome(why, node));
   }
 
   /** Returns the outcome of an operation whose request was never sent. */

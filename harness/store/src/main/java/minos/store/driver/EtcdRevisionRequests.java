@@ -23,7 +23,7 @@ record EtcdRevisionRequests(String prefix) {
    * @param range either one key, or at most {@code "limit"} keys from {@code "from"} (inclusive) to
    *     {@code "to"} (exclusive)
    */
-  ObjectNode range(JsonNode range) {
+  ObjectNode rangeRequest(JsonNode range) {
     if (range.has("key")) {
       return requestWithKey(range.get("key"));
     }
@@ -35,11 +35,11 @@ record EtcdRevisionRequests(String prefix) {
         : request;
   }
 
-  ObjectNode transaction(JsonNode transaction) {
+  ObjectNode transactionRequest(JsonNode transaction) {
     ObjectNode request = JsonTrees.newObject();
     for (JsonNode condition : transaction.path("if")) {
       // A condition is [key, "version" or "revision", expected number].
-boolean isVersion = condition.path(1).asText().equals("version");
+      boolean isVersion = condition.path(1).asText().equals("version");
       request
           .withArray("compare")
           .add(
@@ -48,12 +48,14 @@ boolean isVersion = condition.path(1).asText().equals("version");
                   .put(isVersion ? "version" : "mod_revision", condition.path(2).asLong()));
     }
     transaction.path("then").forEach(step -> request.withArray("success").add(stepRequest(step)));
-transaction.path("else").forEach(step -> request.withArray("failure").add(stepRequest(step)));
+    transaction.path("else").forEach(step -> request.withArray("failure").add(stepRequest(step)));
     return request;
   }
 
-  /** Translates {@code ["put", key, value]}, {@code ["delete", key]} or {@code ["range", range]}. */
-private JsonNode stepRequest(JsonNode step) {
+  /**
+   * Translates {@code ["put", key, value]}, {@code ["delete", key]} or {@code ["range", range]}.
+   */
+  private JsonNode stepRequest(JsonNode step) {
     ObjectNode request = JsonTrees.newObject();
     return switch (step.path(0).asText()) {
       case "put" ->
@@ -61,7 +63,7 @@ private JsonNode stepRequest(JsonNode step) {
               "request_put",
               requestWithKey(step.path(1)).put("value", Base64Text.encode(step.path(2).asText())));
       case "delete" -> request.set("request_delete_range", requestWithKey(step.path(1)));
-      case "range" -> request.set("request_range", range(step.path(1)));
+      case "range" -> request.set("request_range", rangeRequest(step.path(1)));
       default -> throw new IllegalArgumentException("unknown step of a txn: " + step);
     };
   }
@@ -77,8 +79,8 @@ private JsonNode stepRequest(JsonNode step) {
             .valueStream()
             .map(entry ->
                 List.of(
-                    key(entry, prefix),
-                    value(entry),
+                    parseKey(entry, prefix),
+                    parseValue(entry),
                     entry.path("mod_revision").asLong(),
                     entry.path("version").asLong()))
             .toList();
@@ -91,16 +93,16 @@ private JsonNode stepRequest(JsonNode step) {
       if (step.has("response_range")) {
         results.add(rangeResult(step.get("response_range")));
       } else if (step.has("response_put")) {
-  results.add(null);
-} else {
-  results.add(step.path("response_delete_range").path("deleted").asLong());
-}
+        results.add(null);
+      } else {
+        results.add(step.path("response_delete_range").path("deleted").asLong());
+      }
     }
     return new TreeMap<>(
         Map.of("succeeded", answer.path("succeeded").asBoolean(), "results", results));
   }
 
-  static String key(JsonNode entry, String prefix) {
+  static String parseKey(JsonNode entry, String prefix) {
     String key = Base64Text.decode(entry.path("key").asText());
     return key.startsWith(prefix) ? key.substring(prefix.length()) : key;
   }
@@ -109,9 +111,9 @@ private JsonNode stepRequest(JsonNode step) {
    * Parses a value. Clients write only numbers, so anything else stays a string for the checker to
    * flag.
    */
-  static Object value(JsonNode entry) {
+  static Object parseValue(JsonNode entry) {
     String text = Base64Text.decode(entry.path("value").asText());
     boolean isLong = text.matches("-?[0-9]{1,18}");
-return isLong ? (Object) Long.valueOf(text) : text;
+    return isLong ? (Object) Long.valueOf(text) : text;
   }
 }

@@ -20,21 +20,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Executes the {@code revisions} workload for all clients of a run. Blocking and thread-safe.
  *
- * <p>An operation's {@code "back"} argument says how many revisions to go back from the latest revision that any client has seen. A negative number targets a future revision.
+ * <p>An operation's {@code "back"} argument says how many revisions to go back from the latest
+ * revision that any client has seen. A negative number targets a future revision.
  *
  * <p>Watches are kept per server, not per client. They must survive a partition, during which
  * clients move to other servers.
  */
 final class EtcdRevisions implements AutoCloseable {
-  static final String OBJECT = "revisions";
+  static final String OBJECT_KIND = "revisions";
   private static final Duration SHORT_WAIT = Duration.ofMillis(2);
 
-/** In a range request, etcd reads revision 0 as the current revision. */
-private static final long CURRENT_REVISION = 0;
+  /** In a range request, etcd reads revision 0 as the current revision. */
+  private static final long CURRENT_REVISION = 0;
 
   private final EtcdGateway gateway;
   private final EtcdRevisionRequests requests;
-  private final Map<String, WatchSlot> slots = new ConcurrentHashMap<>();
+  private final Map<String, WatchSlot> watchSlots = new ConcurrentHashMap<>();
   private final AtomicLong latestRevision = new AtomicLong(1);
   private final AtomicLong lastChangeRevision = new AtomicLong();
 
@@ -49,7 +50,7 @@ private static final long CURRENT_REVISION = 0;
 
   EtcdRevisions(EtcdGateway gateway) {
     this.gateway = gateway;
-    this.requests = new EtcdRevisionRequests(gateway.prefix() + OBJECT + "/");
+    this.requests = new EtcdRevisionRequests(gateway.prefix() + OBJECT_KIND + "/");
   }
 
   /**
@@ -81,23 +82,24 @@ private static final long CURRENT_REVISION = 0;
 
   private Object transaction(DriverSettings.Server server, JsonNode transaction)
       throws IOException {
-    JsonNode answer = send(server, "/v3/kv/txn", requests.transaction(transaction));
+    JsonNode answer = send(server, "/v3/kv/txn", requests.transactionRequest(transaction));
     Map<String, Object> result = requests.transactionResult(answer);
     result.put("revision", revisionOf(answer));
     if (answer.path("responses").valueStream().anyMatch(EtcdRevisions::changedAnyKey)) {
-  lastChangeRevision.accumulateAndGet(revisionOf(answer), Math::max);
-}
-return result;
-}
+      lastChangeRevision.accumulateAndGet(revisionOf(answer), Math::max);
+    }
+    return result;
+  }
 
-private static boolean changedAnyKey(JsonNode response) {
-  return response.has("response_put") || response.at("/response_delete_range/deleted").asLong() > 0;
-}
+  private static boolean changedAnyKey(JsonNode response) {
+    return response.has("response_put")
+        || response.at("/response_delete_range/deleted").asLong() > 0;
+  }
 
   private Object range(DriverSettings.Server server, JsonNode range) throws IOException {
     long atRevision = range.has("back") ? resolveRevision(range) : CURRENT_REVISION;
     JsonNode answer =
-        send(server, "/v3/kv/range", requests.range(range).put("revision", atRevision));
+        send(server, "/v3/kv/range", requests.rangeRequest(range).put("revision", atRevision));
     Map<String, Object> result = requests.rangeResult(answer);
     result.put("revision", revisionOf(answer));
     if (atRevision != CURRENT_REVISION) {
@@ -119,7 +121,8 @@ private static boolean changedAnyKey(JsonNode response) {
   private Object watch(DriverSettings.Server server, JsonNode argument)
       throws IOException, InterruptedException {
     WatchSlot slot =
-        slots.computeIfAbsent(server.node() + " " + argument.path("id"), any -> new WatchSlot());
+        watchSlots.computeIfAbsent(
+            server.node() + " " + argument.path("id"), any -> new WatchSlot());
     if (!slot.lock.tryLock()) {
       throw new IOException("another client waits for this watch");
     }
@@ -129,7 +132,7 @@ private static boolean changedAnyKey(JsonNode response) {
         long afterRevision =
             watch == null || argument.has("back")
                 ? startRevision(argument) - 1
-                : Math.max(watch.position(), compactedRevision.get() - 1);
+                : Math.max(watch.lastConsumedRevision(), compactedRevision.get() - 1);
         Optional.ofNullable(watch).ifPresent(EtcdWatch::close);
         watch =
             new EtcdWatch(
@@ -137,25 +140,27 @@ private static boolean changedAnyKey(JsonNode response) {
                 server,
                 requests.prefix(),
                 afterRevision,
-                true,
+                /* notifiesProgress= */ true,
                 /* extraWatches= */ argument.path("others").asInt());
         slot.watch = watch;
       }
-      long afterRevision = watch.position();
+      long afterRevision = watch.lastConsumedRevision();
       List<List<?>> changes = watch.drain(SHORT_WAIT);
       if (changes.isEmpty()) {
         // A paused server is silent, too, so silence must not count as an answer.
         throw new IOException("nothing has arrived");
       }
       return new TreeMap<>(
-          Map.of("start", watch.startRevision(), "after", afterRevision, "changes", changes));
+          Map.of("start", watch.openedAfterRevision(), "after", afterRevision, "changes", changes));
     } finally {
       slot.lock.unlock();
     }
   }
 
   /**
-   * Returns a watch's first revision. An {@code "others"} argument (the number of extra watches on the stream) mimics a reconnecting client that is unaware of compactions. The revision may then be compacted already, so that the store has to cancel the watches.
+   * Returns a watch's first revision. An {@code "others"} argument (the number of extra watches on
+   * the stream) mimics a reconnecting client that is unaware of compactions. The revision may then
+   * be compacted already, so that the store has to cancel the watches.
    */
   private long startRevision(JsonNode watch) {
     return watch.has("others")
@@ -168,14 +173,20 @@ private static boolean changedAnyKey(JsonNode response) {
     long targetRevision = lastChangeRevision.get();
     List<List<?>> changes = new ArrayList<>();
     try (EtcdWatch watch =
-        new EtcdWatch(gateway, server, requests.prefix(), afterRevision, false, /* extraWatches= */ 0)) {
-      while (watch.position() < targetRevision) {
+        new EtcdWatch(
+            gateway,
+            server,
+            requests.prefix(),
+            afterRevision,
+            /* notifiesProgress= */ false,
+            /* extraWatches= */ 0)) {
+      while (watch.lastConsumedRevision() < targetRevision) {
         List<List<?>> received = watch.drain(gateway.timeout());
-changes.addAll(received);
-if (received.isEmpty()) {
+        changes.addAll(received);
+        if (received.isEmpty()) {
           throw new IOException(
               "the watch stays at revision %d, but %d was acknowledged"
-                  .formatted(watch.position(), targetRevision));
+                  .formatted(watch.lastConsumedRevision(), targetRevision));
         }
       }
     }
@@ -195,6 +206,8 @@ if (received.isEmpty()) {
 
   @Override
   public void close() {
-    slots.values().forEach(slot -> Optional.ofNullable(slot.watch).ifPresent(EtcdWatch::close));
+    watchSlots
+        .values()
+        .forEach(slot -> Optional.ofNullable(slot.watch).ifPresent(EtcdWatch::close));
   }
 }

@@ -26,8 +26,8 @@ final class EtcdWatch implements AutoCloseable {
   private final InputStream body;
   private final BlockingQueue<List<List<?>>> responses = new LinkedBlockingQueue<>();
   private final Thread reader;
-  private final long startRevision;
-  private long position;
+  private final long openedAfterRevision;
+  private long lastConsumedRevision;
 
   /**
    * Opens the watch.
@@ -45,7 +45,7 @@ final class EtcdWatch implements AutoCloseable {
       boolean notifiesProgress,
       int extraWatches)
       throws IOException {
-    ObjectNode create =
+    ObjectNode mainWatch =
         EtcdOperationTranslator.prefixRange(prefix)
             .put("start_revision", afterRevision + 1)
             .put("progress_notify", notifiesProgress);
@@ -53,30 +53,32 @@ final class EtcdWatch implements AutoCloseable {
         EtcdOperationTranslator.prefixRange(prefix + "unused")
             .put("start_revision", afterRevision + 1);
     this.prefix = prefix;
-    this.startRevision = afterRevision;
-    this.position = afterRevision;
-    String requests = createRequest(create) + createRequest(extraWatch).repeat(extraWatches)
-   + (notifiesProgress ? "{\"progress_request\": {}}" : "");
-this.body = gateway.stream(server, "/v3/watch", requests);
-this.reader = Thread.startVirtualThread(this::readLoop);
-}
+    this.openedAfterRevision = afterRevision;
+    this.lastConsumedRevision = afterRevision;
+    String requests =
+        createRequest(mainWatch)
+            + createRequest(extraWatch).repeat(extraWatches)
+            + (notifiesProgress ? "{\"progress_request\": {}}" : "");
+    this.body = gateway.stream(server, "/v3/watch", requests);
+    this.reader = Thread.startVirtualThread(this::readLoop);
+  }
 
-private static String createRequest(ObjectNode watch) {
-  return JsonTrees.newObject().set("create_request", watch).toString();
-}
+  private static String createRequest(ObjectNode watch) {
+    return JsonTrees.newObject().set("create_request", watch).toString();
+  }
 
-/** Whether an event from {@link #drain} is a change rather than a progress notification. */
-static boolean isChange(List<?> event) {
-  return event.size() > 1;
-}
+  /** Whether an event from {@link #drain} is a change rather than a progress notification. */
+  static boolean isChange(List<?> event) {
+    return event.size() > 1;
+  }
 
-  long startRevision() {
-    return startRevision;
+  long openedAfterRevision() {
+    return openedAfterRevision;
   }
 
   /** The revision of the last consumed change; initially {@code afterRevision}. */
-  long position() {
-    return position;
+  long lastConsumedRevision() {
+    return lastConsumedRevision;
   }
 
   /**
@@ -102,10 +104,10 @@ static boolean isChange(List<?> event) {
       events.addAll(response);
     }
     for (List<?> event : events) {
-  if (isChange(event)) {
-    position = (Long) event.getFirst();
-  }
-}
+      if (isChange(event)) {
+        lastConsumedRevision = (Long) event.getFirst();
+      }
+    }
     return events;
   }
 
@@ -130,7 +132,7 @@ static boolean isChange(List<?> event) {
           isCreated = true;
         } else if (isCreated) {
           List<?> progressNotification = List.of(result.path("header").path("revision").asLong());
-responses.add(List.<List<?>>of(progressNotification));
+          responses.add(List.<List<?>>of(progressNotification));
         }
       }
     } catch (IOException e) {
@@ -142,8 +144,10 @@ responses.add(List.<List<?>>of(progressNotification));
     JsonNode entry = event.path("kv");
     return Arrays.asList(
         entry.path("mod_revision").asLong(),
-        event.path("type").asText().equals("DELETE") ? null : EtcdRevisionRequests.value(entry),
-        EtcdRevisionRequests.key(entry, prefix));
+        event.path("type").asText().equals("DELETE")
+            ? null
+            : EtcdRevisionRequests.parseValue(entry),
+        EtcdRevisionRequests.parseKey(entry, prefix));
   }
 
   @Override

@@ -71,7 +71,8 @@ final class RedisConnection implements StoreConnection {
       throws IOException, DefiniteFailureException {
     String user = settings.user();
     String password = settings.password();
-    RespConnection resp = new RespConnection(address(server.address()), CONNECT_TIMEOUT, settings);
+    RespConnection resp =
+        new RespConnection(parseAddress(server.address()), CONNECT_TIMEOUT, settings);
     RedisConnection connection = new RedisConnection(resp, settings.prefix(), asksRole);
     try {
       if (!password.isEmpty() || !user.isEmpty()) {
@@ -83,7 +84,7 @@ final class RedisConnection implements StoreConnection {
     } catch (IOException | DefiniteFailureException e) {
       resp.close();
       boolean serverHungUp = e instanceof EOFException || e instanceof SocketException;
-if (connection.lacksRoleCommand && serverHungUp) {
+      if (connection.lacksRoleCommand && serverHungUp) {
         return open(server, settings, /* asksRole= */ false); // Some servers hang up on ROLE.
       }
       throw e;
@@ -98,12 +99,12 @@ if (connection.lacksRoleCommand && serverHungUp) {
     if (!asksRole) {
       return;
     }
-    Object reply = resp.send(List.of(List.of("ROLE"))).getFirst();
-    lacksRoleCommand = reply instanceof RespConnection.ErrorReply it && it.code().equals("ERR");
+    Object roleReply = resp.send(List.of(List.of("ROLE"))).getFirst();
+    lacksRoleCommand = roleReply instanceof RespConnection.ErrorReply it && it.code().equals("ERR");
     Object role =
-        reply instanceof List<?> parts && !parts.isEmpty() ? parts.getFirst() : roleInHello();
+        roleReply instanceof List<?> parts && !parts.isEmpty() ? parts.getFirst() : roleInHello();
     if (role == null
-        && reply instanceof RespConnection.ErrorReply error
+        && roleReply instanceof RespConnection.ErrorReply error
         && REFUSAL_CODES.contains(error.code())) {
       throw DefiniteFailureException.refusedByServer(
           "cannot tell whether this server is a master: " + error.message());
@@ -126,7 +127,7 @@ if (connection.lacksRoleCommand && serverHungUp) {
    *
    * @throws IllegalArgumentException if the string is not {@code host:port}
    */
-  static InetSocketAddress address(String text) {
+  static InetSocketAddress parseAddress(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
       throw new IllegalArgumentException("'" + text + "' is not an address such as 127.0.0.1:6379");
@@ -136,7 +137,8 @@ if (connection.lacksRoleCommand && serverHungUp) {
   }
 
   /**
-   * Performs an operation. Checks the role again after a read, since a demoted master refuses writes but keeps its connections and answers reads.
+   * Performs an operation. Checks the role again after a read, since a demoted master refuses
+   * writes but keeps its connections and answers reads.
    */
   @Override
   public @Nullable Object perform(Op op) throws IOException, DefiniteFailureException {
@@ -176,9 +178,9 @@ if (connection.lacksRoleCommand && serverHungUp) {
       case "monotonic read" -> MapValuedOps.requestedCounters(op, readHash(key));
       case "id generate" -> call(List.of("INCR", key));
       case "log send" -> {
-        List<?> message = OperationArguments.casPair(op);
-        String log = prefix + HASH_TAG + "log:" + message.getFirst();
-        Object length = call(List.of("RPUSH", log, String.valueOf(message.getLast())));
+        List<?> logAndMessage = OperationArguments.casPair(op);
+        String log = prefix + HASH_TAG + "log:" + logAndMessage.getFirst();
+        Object length = call(List.of("RPUSH", log, String.valueOf(logAndMessage.getLast())));
         yield OperationArguments.requireLong(op, length) - 1; // The new message's offset.
       }
       case "log poll" -> poll(op);
@@ -213,10 +215,10 @@ if (connection.lacksRoleCommand && serverHungUp) {
 
   private Object poll(Op op) throws IOException, DefiniteFailureException {
     List<List<String>> commands = new ArrayList<>();
-for (Map.Entry<?, ?> offsetByLog : MapValuedOps.fields(op).entrySet()) {
-  String key = prefix + HASH_TAG + "log:" + offsetByLog.getKey();
-  commands.add(List.of("LRANGE", key, String.valueOf(offsetByLog.getValue()), "-1"));
-}
+    for (Map.Entry<?, ?> offsetByLog : MapValuedOps.fields(op).entrySet()) {
+      String key = prefix + HASH_TAG + "log:" + offsetByLog.getKey();
+      commands.add(List.of("LRANGE", key, String.valueOf(offsetByLog.getValue()), "-1"));
+    }
     Iterator<@Nullable Object> replies =
         (commands.isEmpty() ? List.<@Nullable Object>of() : pipeline(commands)).iterator();
     return MapValuedOps.pollResult(op, (log, from) -> parseValues(replies.next()));
@@ -233,7 +235,7 @@ for (Map.Entry<?, ?> offsetByLog : MapValuedOps.fields(op).entrySet()) {
         return exchange.perform();
       } catch (IOException | DefiniteFailureException e) {
         boolean isDueToState = e instanceof DefiniteFailureException it && !it.mayWorkElsewhere();
-if (!isDueToState) {
+        if (!isDueToState) {
           // The transaction may still be open, and the server would only queue further commands.
           resp.close();
         }
@@ -258,15 +260,16 @@ if (!isDueToState) {
    */
   private @Nullable Object compareAndSet(Op op, String key)
       throws IOException, DefiniteFailureException {
-    List<?> pair = OperationArguments.casPair(op);
+    List<?> expectedAndNew = OperationArguments.casPair(op);
     List<@Nullable Object> replies =
         pipeline(List.of(List.of("WATCH", key), List.of("GET", key), List.of("MULTI")));
     Object currentValue = parseValue(replies.get(1));
-    if (!Objects.equals(pair.getFirst(), currentValue)) {
+    if (!Objects.equals(expectedAndNew.getFirst(), currentValue)) {
       Object ignored = call(List.of("DISCARD"));
       throw DefiniteFailureException.dueToState("found " + currentValue);
     }
-    if (execTransaction(List.of(List.of("SET", key, String.valueOf(pair.getLast())))).isEmpty()) {
+    if (execTransaction(List.of(List.of("SET", key, String.valueOf(expectedAndNew.getLast()))))
+        .isEmpty()) {
       throw DefiniteFailureException.dueToState("the value changed meanwhile");
     }
     return op.value();
@@ -274,7 +277,7 @@ if (!isDueToState) {
 
   private Object transaction(Op op) throws IOException, DefiniteFailureException {
     boolean usesLists = op.extra().getOrDefault("object", "list").equals("list");
-    List<TransactionStep> steps = TransactionStep.of(op);
+    List<TransactionStep> steps = TransactionStep.stepsOf(op);
     List<List<String>> commands = new ArrayList<>();
     for (TransactionStep step : steps) {
       String key = prefix + HASH_TAG + (usesLists ? "list:" : "register:") + step.key();
@@ -311,9 +314,9 @@ if (!isDueToState) {
    */
   private Optional<List<?>> execTransaction(List<List<String>> commands)
       throws IOException, DefiniteFailureException {
-    List<List<String>> all = new ArrayList<>(commands);
-    all.add(List.of("EXEC"));
-    Object result = pipeline(all).getLast();
+    List<List<String>> commandsAndExec = new ArrayList<>(commands);
+    commandsAndExec.add(List.of("EXEC"));
+    Object result = pipeline(commandsAndExec).getLast();
     if (result == null) {
       return Optional.empty();
     }
@@ -339,13 +342,13 @@ if (!isDueToState) {
     for (Object reply : replies) {
       if (reply instanceof RespConnection.ErrorReply error) {
         boolean execSucceeded = replies.getLast() instanceof List<?>;
-if (execSucceeded) {
+        if (execSucceeded) {
           throw new IOException(
               "a transaction was executed without one of its commands: " + error.message());
         }
         if (error.code().equals("MOVED")) {
           String newAddress = error.message().substring(error.message().lastIndexOf(' ') + 1);
-throw DefiniteFailureException.movedTo(newAddress, error.message());
+          throw DefiniteFailureException.movedTo(newAddress, error.message());
         }
         if (REFUSAL_CODES.contains(error.code())) {
           throw DefiniteFailureException.refusedByServer(error.message());

@@ -73,7 +73,7 @@ final class RespConnection implements AutoCloseable {
     CompletableFuture<Boolean> ownRepliesRead = new CompletableFuture<>();
     try {
       boolean earlierRepliesWereRead = enqueue(commands, ownRepliesRead).join();
-if (!earlierRepliesWereRead) {
+      if (!earlierRepliesWereRead) {
         // The next reply could belong to an earlier command.
         throw new IOException("an earlier command on the same connection got no reply");
       }
@@ -94,17 +94,17 @@ if (!earlierRepliesWereRead) {
     allRepliesRead = ownRepliesRead;
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     for (List<String> command : commands) {
-      write(request, "*" + command.size());
+      writeLine(request, "*" + command.size());
       for (String argument : command) {
-        write(request, "$" + argument.getBytes(StandardCharsets.UTF_8).length);
-        write(request, argument);
+        writeLine(request, "$" + argument.getBytes(StandardCharsets.UTF_8).length);
+        writeLine(request, argument);
       }
     }
     request.writeTo(out);
     return earlierRepliesRead;
   }
 
-  private static void write(ByteArrayOutputStream request, String line) {
+  private static void writeLine(ByteArrayOutputStream request, String line) {
     request.writeBytes((line + "\r\n").getBytes(StandardCharsets.UTF_8));
   }
 
@@ -112,7 +112,7 @@ if (!earlierRepliesWereRead) {
     String line = readLine();
     String payload = line.isEmpty() ? "" : line.substring(1);
     char type = line.isEmpty() ? ' ' : line.charAt(0);
-return switch (type) {
+    return switch (type) {
       case '+' -> payload;
       case '-' -> new ErrorReply(payload);
       case ':' -> parseLong(payload);
@@ -129,7 +129,7 @@ return switch (type) {
     }
     try (AnswerBuffer text = new AnswerBuffer()) {
       boolean hasAllBytes = text.addFrom(in, size);
-if (!hasAllBytes || !readLine().isEmpty()) {
+      if (!hasAllBytes || !readLine().isEmpty()) {
         throw new EOFException("the reply is incomplete");
       }
       return text.drain();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * client and all its operations have released it. Thread-safe.
  */
 final class ServerSession {
-private static final Optional<String> NO_REDIRECT = Optional.empty();
+  private static final Optional<String> NO_REDIRECT = Optional.empty();
 
   private final DriverSettings.Server server;
   private final StoreConnection.Opener opener;
@@ -60,12 +60,13 @@ private static final Optional<String> NO_REDIRECT = Optional.empty();
       openConnection = ensureConnected();
     } catch (Exception e) {
       // The operation was not sent.
-      return new Answer(errorCompletion(Op.Type.FAIL, op, e), true, NO_REDIRECT);
+      return new Answer(
+          errorCompletion(Op.Type.FAIL, op, e), /* shouldDisconnect= */ true, NO_REDIRECT);
     }
     try {
-      Completion done =
+      Completion success =
           new Completion(Op.Type.OK, openConnection.perform(op), Map.of("node", server.node()));
-      return new Answer(done, false, NO_REDIRECT);
+      return new Answer(success, /* shouldDisconnect= */ false, NO_REDIRECT);
     } catch (DefiniteFailureException e) {
       return new Answer(
           errorCompletion(Op.Type.FAIL, op, e), e.mayWorkElsewhere(), e.redirectAddress());
@@ -73,14 +74,14 @@ private static final Optional<String> NO_REDIRECT = Optional.empty();
       throw e;
     } catch (Exception e) {
       Op.Type type = isReadOnly(op) ? Op.Type.FAIL : Op.Type.INFO;
-      return new Answer(errorCompletion(type, op, e), true, NO_REDIRECT);
+      return new Answer(errorCompletion(type, op, e), /* shouldDisconnect= */ true, NO_REDIRECT);
     }
   }
 
   static boolean isReadOnly(Op op) {
     return switch (op.f()) {
       case "read", "get", "poll" -> true;
-      case "txn" -> TransactionStep.of(op).stream().allMatch(TransactionStep::isRead);
+      case "txn" -> TransactionStep.stepsOf(op).stream().allMatch(TransactionStep::isRead);
       default -> false;
     };
   }

@@ -36,7 +36,7 @@ final class SqlConnection implements StoreConnection {
       Set.of(COMPLETION_UNKNOWN_STATE, "57014", "70100");
 
   /** The warning of MySQL and MariaDB that a rollback has left changes behind. */
-  private static final int INCOMPLETE_ROLLBACK = 1196;
+  private static final int INCOMPLETE_ROLLBACK_WARNING = 1196;
 
   private final Connection connection;
   private final SqlTables tables;
@@ -134,25 +134,26 @@ final class SqlConnection implements StoreConnection {
     try {
       result = statements.perform(op);
     } catch (SQLException e) {
-      boolean isRollbackConfirmed = rollBack() && connection.isValid(timeoutSeconds);
-      boolean hadNoEffect = !statements.hasSentWrite() || (isRollbackConfirmed && isUndone(e));
-if (!hadNoEffect) {
+      boolean isRollbackConfirmed = tryRollBack() && connection.isValid(timeoutSeconds);
+      boolean hadNoEffect =
+          !statements.hasSentWrite() || (isRollbackConfirmed && rollbackUndidAllWrites(e));
+      if (!hadNoEffect) {
         throw e;
       }
       throw isRollbackConfirmed && impliesRollback(e)
           ? DefiniteFailureException.dueToState(describe(e))
           : DefiniteFailureException.refusedByServer(describe(e));
     } catch (DefiniteFailureException e) {
-      boolean ignored = rollBack();
+      boolean ignored = tryRollBack();
       throw e;
     }
     try {
       connection.commit();
     } catch (SQLException e) {
       if (impliesRollback(e)) {
-        boolean isConnectionAlive = rollBack();
-throw isConnectionAlive
-? DefiniteFailureException.dueToState(describe(e))
+        boolean isConnectionAlive = tryRollBack();
+        throw isConnectionAlive
+            ? DefiniteFailureException.dueToState(describe(e))
             : DefiniteFailureException.refusedByServer(describe(e));
       }
       throw e;
@@ -161,7 +162,7 @@ throw isConnectionAlive
   }
 
   /** Whether the rollback after this error has undone all writes. */
-  private boolean isUndone(SQLException e) throws SQLException {
+  private boolean rollbackUndidAllWrites(SQLException e) throws SQLException {
     return !INTERRUPTED_STATES.contains(String.valueOf(e.getSQLState()))
         && connection.getMetaData().supportsTransactions()
         && !wasRollbackIncomplete;
@@ -178,14 +179,17 @@ throw isConnectionAlive
   }
 
   /**
-   * Rolls back. Returns false if the connection is broken, in which case the server rolls back by itself.
+   * Rolls back. Returns false if the connection is broken, in which case the server rolls back by
+   * itself.
    */
-  private boolean rollBack() {
+  private boolean tryRollBack() {
     try {
       connection.rollback();
       wasRollbackIncomplete = false;
-      for (SQLWarning each = connection.getWarnings(); each != null; each = each.getNextWarning()) {
-        wasRollbackIncomplete |= each.getErrorCode() == INCOMPLETE_ROLLBACK;
+      for (SQLWarning warning = connection.getWarnings();
+          warning != null;
+          warning = warning.getNextWarning()) {
+        wasRollbackIncomplete |= warning.getErrorCode() == INCOMPLETE_ROLLBACK_WARNING;
       }
       return true;
     } catch (SQLException e) {

@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class SqlStatements {
   private static final int VARIANT_COUNT = 6;
-private static final int SECONDARY_INDEX_VARIANT = 4;
-private static final int KEY_RANGE_VARIANT = 5;
+  private static final int SECONDARY_INDEX_VARIANT = 4;
+  private static final int KEY_RANGE_VARIANT = 5;
 
-/** The row of {@code minos_counter} that generates ids. */
-private static final long ID_COUNTER_KEY = 0;
+  /** The row of {@code minos_counter} that generates ids. */
+  private static final long ID_COUNTER_KEY = 0;
 
-// SQL expressions for the new value of an existing row.
-private static final String SET_TO_OPERAND = "?";
-private static final String ADD_OPERAND = "val + ?";
+  // SQL expressions for the new value of an existing row.
+  private static final String SET_TO_OPERAND = "?";
+  private static final String ADD_OPERAND = "val + ?";
 
   private final Connection connection;
   private final SqlTables tables;
@@ -81,12 +81,12 @@ private static final String ADD_OPERAND = "val + ?";
       case "rows insert" -> insertIfAbsent(op);
       case "id generate" -> {
         updateOrInsert("minos_counter", ADD_OPERAND, ID_COUNTER_KEY, 1L);
-yield readValue("minos_counter", ID_COUNTER_KEY);
+        yield readValue("minos_counter", ID_COUNTER_KEY);
       }
       case "log send" -> {
-        List<?> message = OperationArguments.casPair(op);
-        append(message.getFirst(), message.getLast());
-        yield readList(message.getFirst()).size() - 1L; // The new message's offset.
+        List<?> logAndMessage = OperationArguments.casPair(op);
+        append(logAndMessage.getFirst(), logAndMessage.getLast());
+        yield readList(logAndMessage.getFirst()).size() - 1L; // The new message's offset.
       }
       case "log poll" ->
           MapValuedOps.pollResult(
@@ -101,7 +101,10 @@ yield readValue("minos_counter", ID_COUNTER_KEY);
     switch (object + " " + op.f()) {
       case "register write", "register put" ->
           updateOrInsert(
-              "minos_register", SET_TO_OPERAND, key, OperationArguments.requireLong(op, op.value()));
+              "minos_register",
+              SET_TO_OPERAND,
+              key,
+              OperationArguments.requireLong(op, op.value()));
       case "register delete" -> update("DELETE FROM minos_register WHERE id = ?", key);
       case "ballast write" ->
           updateOrInsert("minos_ballast", SET_TO_OPERAND, key, OperationArguments.stringValue(op));
@@ -124,10 +127,10 @@ yield readValue("minos_counter", ID_COUNTER_KEY);
   private @Nullable Object transfer(Op op) throws SQLException {
     long amount = MapValuedOps.longField(op, "amount");
     long from = MapValuedOps.longField(op, "from");
-long to = MapValuedOps.longField(op, "to");
-// Update the accounts in ascending order, so that transfers never deadlock.
-Map<Long, Long> changeByAccount = new TreeMap<>(Map.of(from, -amount, to, amount));
-for (Map.Entry<Long, Long> change : changeByAccount.entrySet()) {
+    long to = MapValuedOps.longField(op, "to");
+    // Update the accounts in ascending order, so that transfers never deadlock.
+    Map<Long, Long> changeByAccount = new TreeMap<>(Map.of(from, -amount, to, amount));
+    for (Map.Entry<Long, Long> change : changeByAccount.entrySet()) {
       long unused = addToCounter(change.getKey(), change.getValue());
     }
     return op.value();
@@ -165,7 +168,7 @@ for (Map.Entry<Long, Long> change : changeByAccount.entrySet()) {
   private Object transaction(Op op) throws SQLException {
     boolean usesLists = op.extra().getOrDefault("object", "list").equals("list");
     List<Object> completedSteps = new ArrayList<>();
-    for (TransactionStep step : TransactionStep.of(op)) {
+    for (TransactionStep step : TransactionStep.stepsOf(op)) {
       completedSteps.add(step.withResult(perform(step, usesLists)));
     }
     return completedSteps;
@@ -184,16 +187,21 @@ for (Map.Entry<Long, Long> change : changeByAccount.entrySet()) {
   }
 
   private @Nullable Object compareAndSet(Op op) throws SQLException, DefiniteFailureException {
-    List<?> pair = OperationArguments.casPair(op);
+    List<?> expectedAndNew = OperationArguments.casPair(op);
     String sql = "UPDATE minos_register SET val = ? WHERE id = ? AND val = ?";
-    if (update(sql, pair.getLast(), op.key(), pair.getFirst()) == 0) {
+    if (update(sql, expectedAndNew.getLast(), op.key(), expectedAndNew.getFirst()) == 0) {
       throw DefiniteFailureException.dueToState("another value");
     }
     return op.value();
   }
 
   private void append(@Nullable Object key, @Nullable Object value) throws SQLException {
-    updateOrInsert("minos_list", "CONCAT(val, ?)", key, /* initialValue= */ String.valueOf(value), /* operand= */ "," + value);
+    updateOrInsert(
+        "minos_list",
+        "CONCAT(val, ?)",
+        key,
+        /* initialValue= */ String.valueOf(value),
+        /* operand= */ "," + value);
   }
 
   private void updateOrInsert(
@@ -203,7 +211,8 @@ for (Map.Entry<Long, Long> change : changeByAccount.entrySet()) {
   }
 
   /**
-   * Updates a row, or inserts it if it does not exist. Without an upsert, this takes two statements, and the transaction fails if another client inserts the row between them.
+   * Updates a row, or inserts it if it does not exist. Without an upsert, this takes two
+   * statements, and the transaction fails if another client inserts the row between them.
    *
    * @param updateExpression the SQL expression for the new {@code val} of an existing row, with
    *     {@code operand} as its parameter
@@ -217,25 +226,29 @@ for (Map.Entry<Long, Long> change : changeByAccount.entrySet()) {
       throws SQLException {
     String insert = "INSERT INTO " + table + " (id, val) VALUES (?, ?)";
     boolean prefersUpsert = variant % 2 != 0;
-String upsert = prefersUpsert ? upsertClause(table, updateExpression) : "";
-if (!upsert.isEmpty()) {
-  int ignored = update(insert + upsert, key, initialValue, operand);
-  return;
-}
-int updatedRows = update("UPDATE " + table + " SET val = " + updateExpression + " WHERE id = ?", operand, key);
-if (updatedRows == 0) {
-  int ignored = update(insert, key, initialValue);
-}
-}
+    String upsert = prefersUpsert ? upsertClause(table, updateExpression) : "";
+    if (!upsert.isEmpty()) {
+      int ignored = update(insert + upsert, key, initialValue, operand);
+      return;
+    }
+    int updatedRows =
+        update(
+            "UPDATE " + table + " SET val = " + updateExpression + " WHERE id = ?", operand, key);
+    if (updatedRows == 0) {
+      int ignored = update(insert, key, initialValue);
+    }
+  }
 
-/** The clause that turns an INSERT into an upsert; empty if none is known for this database. */
-private String upsertClause(String table, String updateExpression) throws SQLException {
-  return switch (connection.getMetaData().getDatabaseProductName()) {
-    case "PostgreSQL" -> " ON CONFLICT (id) DO UPDATE SET val = " + updateExpression.replace("val", table + ".val");
-    case "MariaDB", "MySQL" -> " ON DUPLICATE KEY UPDATE val = " + updateExpression;
-    default -> "";
-  };
-}
+  /** The clause that turns an INSERT into an upsert; empty if none is known for this database. */
+  private String upsertClause(String table, String updateExpression) throws SQLException {
+    return switch (connection.getMetaData().getDatabaseProductName()) {
+      case "PostgreSQL" ->
+          " ON CONFLICT (id) DO UPDATE SET val = "
+              + updateExpression.replace("val", table + ".val");
+      case "MariaDB", "MySQL" -> " ON DUPLICATE KEY UPDATE val = " + updateExpression;
+      default -> "";
+    };
+  }
 
   private @Nullable Object readValue(String table, @Nullable Object key) throws SQLException {
     String select = "SELECT val FROM " + table + " WHERE ";

@@ -16,7 +16,7 @@ final class SqlTables {
   /**
    * The DDL, for databases with {@code IF NOT EXISTS}, such as PostgreSQL, MariaDB, MySQL and H2.
    */
-  private static final List<String> STATEMENTS =
+  private static final List<String> CREATE_REQUIRED_TABLES =
       List.of(
           "CREATE TABLE IF NOT EXISTS minos_register (id BIGINT PRIMARY KEY, val BIGINT, UNIQUE"
               + " (val, id))",
@@ -32,7 +32,7 @@ final class SqlTables {
 
   private final Set<String> attemptedServers = new HashSet<>();
   private final String prefix;
-  private boolean created;
+  private boolean requiredTablesExist;
 
   /**
    * Does not create any table yet.
@@ -51,9 +51,11 @@ final class SqlTables {
   void drop(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       for (String sql :
-          Stream.concat(STATEMENTS.stream(), Stream.of(CREATE_BALLAST_TABLE)).toList()) {
-        String dropTable = sql.replaceFirst("CREATE TABLE IF NOT EXISTS (\\w+).*", "DROP TABLE IF EXISTS $1");
-boolean ignored = statement.execute(withRunPrefix(dropTable));
+          Stream.concat(CREATE_REQUIRED_TABLES.stream(), Stream.of(CREATE_BALLAST_TABLE))
+              .toList()) {
+        String dropTable =
+            sql.replaceFirst("CREATE TABLE IF NOT EXISTS (\\w+).*", "DROP TABLE IF EXISTS $1");
+        boolean ignored = statement.execute(withRunPrefix(dropTable));
       }
     }
   }
@@ -69,10 +71,10 @@ boolean ignored = statement.execute(withRunPrefix(dropTable));
     try (Statement statement = connection.createStatement()) {
       String product = connection.getMetaData().getDatabaseProductName();
       boolean isSqlServer = product.contains("SQL Server");
-      for (String sql : STATEMENTS) {
+      for (String sql : CREATE_REQUIRED_TABLES) {
         boolean ignored = statement.execute(withRunPrefix(isSqlServer ? forSqlServer(sql) : sql));
       }
-      created = true;
+      requiredTablesExist = true;
       // The table for ballast (background data) comes last and may fail: only it needs TEXT.
       String ballast =
           product.matches("MySQL|MariaDB")
@@ -81,7 +83,7 @@ boolean ignored = statement.execute(withRunPrefix(dropTable));
       boolean ignored =
           statement.execute(withRunPrefix(isSqlServer ? forSqlServer(ballast) : ballast));
     } catch (SQLException e) {
-      if (!created) {
+      if (!requiredTablesExist) {
         throw e;
       }
     }

@@ -59,7 +59,7 @@ public record StoreDriver(
       }
     }
     boolean anySucceeded = errors.size() < servers.size();
-return anySucceeded ? Optional.empty() : Optional.of(errors.getLast());
+    return anySucceeded ? Optional.empty() : Optional.of(errors.getLast());
   }
 
   @Override

@@ -49,8 +49,8 @@ public enum StoreProtocol {
     return exampleAddress;
   }
 
-  public boolean supports(String objectKind, String name) {
-    return List.of(operations.split(", ", -1)).contains(objectKind + " " + name);
+  public boolean supports(String objectKind, String operationName) {
+    return List.of(operations.split(", ", -1)).contains(objectKind + " " + operationName);
   }
 
   /** Why the client cannot use these TLS settings, as a sentence fragment; empty if it can. */
@@ -64,7 +64,7 @@ public enum StoreProtocol {
       case JDBC -> {
         boolean hasOnlyCa = !tls.hasClientCertificate() && tls.serverName().isEmpty();
         boolean isKnownDriver = !SqlConnection.tlsProperties(address, tls).isEmpty();
-if (isKnownDriver && hasOnlyCa) {
+        if (isKnownDriver && hasOnlyCa) {
           yield Optional.empty();
         }
         yield Optional.of(
@@ -101,7 +101,7 @@ if (isKnownDriver && hasOnlyCa) {
     try {
       switch (this) {
         case REDIS -> {
-          var ignored = RedisConnection.address(address);
+          var ignored = RedisConnection.parseAddress(address);
         }
         case JDBC -> {
           var ignored = DriverManager.getDriver(address);
@@ -138,8 +138,8 @@ if (isKnownDriver && hasOnlyCa) {
         yield new StoreDriver(
             settings.servers(),
             process -> new EtcdClient(gateway, revisions, settings.servers(), process, time),
-            gateway::removeAll,
-/* onClose= */ () -> {
+            gateway::deleteKeysWithPrefix,
+            /* onClose= */ () -> {
               revisions.close();
               gateway.close();
             });

@@ -18,15 +18,15 @@ record TransactionStep(String f, Object key, @Nullable Object value) {
    *
    * @throws IllegalArgumentException if the value of the operation is not a transaction
    */
-  static List<TransactionStep> of(Op op) {
+  static List<TransactionStep> stepsOf(Op op) {
     List<TransactionStep> steps = new ArrayList<>();
-    if (op.value() instanceof List<?> all) {
-      for (Object each : all) {
-        if (each instanceof List<?> step && step.size() == 3 && step.get(1) != null) {
+    if (op.value() instanceof List<?> rawSteps) {
+      for (Object rawStep : rawSteps) {
+        if (rawStep instanceof List<?> step && step.size() == 3 && step.get(1) != null) {
           steps.add(new TransactionStep(String.valueOf(step.getFirst()), step.get(1), step.get(2)));
         }
       }
-      if (steps.size() == all.size()) {
+      if (steps.size() == rawSteps.size()) {
         return steps;
       }
     }

@@ -27,13 +27,13 @@ public final class GrpcClient implements AutoCloseable {
   /**
    * A gRPC call to send.
    *
-   * @param definition the method's definition; empty to look it up by server reflection
+   * @param resolveMethod the method's definition; empty to look it up by server reflection
    * @param mayChangeState if true, even a streaming call waits for the final status
    */
   public record Call(
       String server,
       String method,
-      Optional<GrpcMethod> definition,
+      Optional<GrpcMethod> resolveMethod,
       Map<String, String> headers,
       String body,
       boolean mayChangeState) {}
@@ -76,7 +76,7 @@ public final class GrpcClient implements AutoCloseable {
   }
 
   private Response send(Call call, GrpcConnection connection, Duration timeout) throws IOException {
-    if (!connection.connect(timeout)) {
+    if (!connection.tryConnect(timeout)) {
       throw new ConnectException(
           "no gRPC connection to %s, %s"
               .formatted(
@@ -86,7 +86,7 @@ public final class GrpcClient implements AutoCloseable {
     GrpcMethod method;
     byte[] request;
     try {
-      method = definition(call, connection, timeout);
+      method = resolveMethod(call, connection, timeout);
       request = method.encode(call.body());
     } catch (IOException | IllegalArgumentException e) {
       throw new ConnectException(
@@ -95,19 +95,19 @@ public final class GrpcClient implements AutoCloseable {
                   e.getMessage(), "the server's reflection did not answer"));
     }
     boolean awaitsStatus = call.mayChangeState() || !method.returnsStream();
-return response(
-method,
-connection.call(
-call.method(),
-awaitsStatus,
+    return response(
+        method,
+        connection.call(
+            call.method(),
+            awaitsStatus,
             GrpcConnection.metadata(call.headers()),
             request,
             timeout));
   }
 
-  private GrpcMethod definition(Call call, GrpcConnection connection, Duration timeout)
+  private GrpcMethod resolveMethod(Call call, GrpcConnection connection, Duration timeout)
       throws IOException {
-    GrpcMethod method = call.definition().orElse(reflectedMethods.get(call.method()));
+    GrpcMethod method = call.resolveMethod().orElse(reflectedMethods.get(call.method()));
     if (method == null) {
       method = new ServerReflection(connection, call.headers(), timeout).fetchMethod(call.method());
       reflectedMethods.put(call.method(), method);
@@ -119,15 +119,18 @@ awaitsStatus,
       throws IOException {
     Status status = reply.status();
     if (!status.isOk()) {
-      String error = status.getCode() + (status.getDescription() == null ? "" : ": " + status.getDescription());
-return new Response(status.getCode().value(), /* json= */ "", error);
+      String error =
+          status.getCode()
+              + (status.getDescription() == null ? "" : ": " + status.getDescription());
+      return new Response(status.getCode().value(), /* json= */ "", error);
     }
     if (reply.message().isEmpty() && !method.returnsStream()) {
       throw new IOException("the server sent OK without a message");
     }
     try {
-      String json = reply.message().isEmpty() ? "" : method.decode(reply.message().get().toByteArray());
-return new Response(Status.Code.OK.value(), json, /* error= */ "");
+      String json =
+          reply.message().isEmpty() ? "" : method.decode(reply.message().get().toByteArray());
+      return new Response(Status.Code.OK.value(), json, /* error= */ "");
     } catch (InvalidProtocolBufferException e) {
       throw new UnreadableAnswerException(
           "the answer does not fit its .proto file: " + e.getMessage());

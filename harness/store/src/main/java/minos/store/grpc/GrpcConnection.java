@@ -69,7 +69,7 @@ final class GrpcConnection {
     if (tls.isEmpty()) {
       // Some servers announce a stream limit that overflows an int in OkHttp. These sockets patch
       // that setting in the raw bytes, which works only without TLS.
-builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
+      builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
     } else {
       builder.sslSocketFactory(tls.get().context().getSocketFactory());
       tls.get()
@@ -81,7 +81,7 @@ builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
   }
 
   /** Waits until calls can be sent; false if the server has refused, or not answered in time. */
-  boolean connect(Duration timeout) {
+  boolean tryConnect(Duration timeout) {
     CompletableFuture<Boolean> isReady = new CompletableFuture<>();
     watchConnectivity(isReady);
     return isReady.completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS).join();
@@ -123,7 +123,7 @@ builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
     if (!awaitsStatus) {
       call.cancel("only the first message counts", null);
     }
-    if (reply.status().isOk() || receiver.hasTrailers) {
+    if (reply.status().isOk() || receiver.serverSentStatus) {
       return reply;
     }
     throw switch (reply.status().getCode()) {
@@ -191,7 +191,7 @@ builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
      * Whether the server itself sent the status. The library also reports a broken connection as
      * {@code UNAVAILABLE}, which must not count as a definite failure.
      */
-    private volatile boolean hasTrailers;
+    private volatile boolean serverSentStatus;
 
     Receiver(boolean awaitsStatus) {
       this.awaitsStatus = awaitsStatus;
@@ -205,7 +205,7 @@ builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
           return new ClientStreamTracer() {
             @Override
             public void inboundTrailers(Metadata trailers) {
-              hasTrailers = true;
+              serverSentStatus = true;
             }
           };
         }

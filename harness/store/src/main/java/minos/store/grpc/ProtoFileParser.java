@@ -30,11 +30,12 @@ import java.util.regex.Pattern;
  * gogo.proto}, are often missing anyway.
  */
 final class ProtoFileParser {
-  private static final Pattern MAP = Pattern.compile("map<(.+), (.+)>");
-  private static final Pattern SCALAR =
+  private static final Pattern MAP_TYPE = Pattern.compile("map<(.+), (.+)>");
+  private static final Pattern SCALAR_TYPE =
       Pattern.compile("double|float|bool|string|bytes|([us]?int|s?fixed)(32|64)");
+
   /** Matches a line such as {@code edition = "2023"}. */
-private static final Pattern EDITION = Pattern.compile("(?m)^[ \\t]*edition\\s*=\\s*\"\\d+\"");
+  private static final Pattern EDITION = Pattern.compile("(?m)^[ \\t]*edition\\s*=\\s*\"\\d+\"");
 
   private final boolean isProto3;
 
@@ -58,7 +59,7 @@ private static final Pattern EDITION = Pattern.compile("(?m)^[ \\t]*edition\\s*=
       throw new IllegalArgumentException(e.getMessage(), e);
     }
     boolean isProto3 = file.getSyntax() == Syntax.PROTO_3 && !EDITION.matcher(text).find();
-return new ProtoFileParser(isProto3).convertFile(name, file);
+    return new ProtoFileParser(isProto3).convertFile(name, file);
   }
 
   private FileDescriptorProto convertFile(String name, ProtoFileElement file) {
@@ -71,11 +72,12 @@ return new ProtoFileParser(isProto3).convertFile(name, file);
             .addAllDependency(file.getPublicImports());
     addTypes(file.getTypes(), proto::addMessageType, proto::addEnumType);
     for (ServiceElement service : file.getServices()) {
-      ServiceDescriptorProto.Builder methods = proto.addServiceBuilder().setName(service.getName());
+      ServiceDescriptorProto.Builder serviceProto =
+          proto.addServiceBuilder().setName(service.getName());
       service
           .getRpcs()
           .forEach(rpc ->
-              methods
+              serviceProto
                   .addMethodBuilder()
                   .setName(rpc.getName())
                   .setInputType(rpc.getRequestType())
@@ -124,7 +126,7 @@ return new ProtoFileParser(isProto3).convertFile(name, file);
 
   private static FieldDescriptorProto.Builder addField(
       DescriptorProto.Builder message, FieldElement field) {
-    Matcher map = MAP.matcher(field.getType());
+    Matcher map = MAP_TYPE.matcher(field.getType());
     String type = field.getType();
     if (map.matches()) {
       // Protobuf represents map<K, V> as a repeated message with the fields key and value.
@@ -150,7 +152,7 @@ return new ProtoFileParser(isProto3).convertFile(name, file);
             .setName(name)
             .setNumber(number)
             .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL);
-    return SCALAR.matcher(type).matches()
+    return SCALAR_TYPE.matcher(type).matches()
         ? field.setType(FieldDescriptorProto.Type.valueOf("TYPE_" + type.toUpperCase(Locale.ROOT)))
         : field.setTypeName(type);
   }

@@ -76,17 +76,18 @@ public final class ProtoFiles {
     return IntStream.range(0, importPath.getNameCount())
         .mapToObj(skipped -> importPath.subpath(skipped, importPath.getNameCount()))
         .flatMap(suffix -> importCandidates(suffix, importerPath))
-.filter(it -> Files.isRegularFile(it) && !it.equals(importerPath))
-.findFirst()
-.map(this::parse);
-}
+        .filter(it -> Files.isRegularFile(it) && !it.equals(importerPath))
+        .findFirst()
+        .map(this::parse);
+  }
 
-private Stream<Path> importCandidates(Path suffix, Path importerPath) {
-  Stream<Path> ancestors = Stream.iterate(importerPath.getParent(), Objects::nonNull, Path::getParent);
-  return Stream.concat(
-      ancestors.map(folder -> folder.resolve(suffix).normalize()),
-      files.stream().filter(file -> file.endsWith(suffix)));
-}
+  private Stream<Path> importCandidates(Path suffix, Path importerPath) {
+    Stream<Path> ancestors =
+        Stream.iterate(importerPath.getParent(), Objects::nonNull, Path::getParent);
+    return Stream.concat(
+        ancestors.map(folder -> folder.resolve(suffix).normalize()),
+        files.stream().filter(file -> file.endsWith(suffix)));
+  }
 
   private FileDescriptorProto parse(Path file) {
     return parsed.computeIfAbsent(file, any -> ProtoFileParser.parse(file.toString(), text(file)));

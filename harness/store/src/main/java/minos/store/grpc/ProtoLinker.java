@@ -73,11 +73,11 @@ final class ProtoLinker {
           file.getName() + " imports itself; remove one import of the cycle");
     }
     Set<FileDescriptor> dependencies = new LinkedHashSet<>();
-    List<String> missing = new ArrayList<>();
+    List<String> missingImports = new ArrayList<>();
     for (String name : file.getDependencyList()) {
       Optional.ofNullable(WELL_KNOWN.get(name))
           .or(() -> imports.find(name, file).map(this::link))
-          .ifPresentOrElse(dependencies::add, () -> missing.add(name));
+          .ifPresentOrElse(dependencies::add, () -> missingImports.add(name));
     }
     // Treat all imports as public, so that real public imports need no special handling.
     FileDescriptorProto.Builder proto =
@@ -87,17 +87,20 @@ final class ProtoLinker {
             .clearWeakDependency()
             .clearExtension();
     for (FileDescriptor dependency : dependencies) {
-  int index = proto.getDependencyCount();
-  proto.addPublicDependency(index).addDependency(dependency.getName());
-}
+      int index = proto.getDependencyCount();
+      proto.addPublicDependency(index).addDependency(dependency.getName());
+    }
     try {
       FileDescriptor descriptor =
           FileDescriptor.buildFrom(proto.build(), dependencies.toArray(FileDescriptor[]::new));
       linked.put(file.getName(), descriptor);
       return descriptor;
     } catch (DescriptorValidationException e) {
-      String hint = missing.isEmpty() ? "" : " Add the folder that has " + String.join(" or ", missing) + " to 'proto'";
-throw new IllegalArgumentException(file.getName() + ": " + e.getMessage() + hint, e);
+      String hint =
+          missingImports.isEmpty()
+              ? ""
+              : " Add the folder that has " + String.join(" or ", missingImports) + " to 'proto'";
+      throw new IllegalArgumentException(file.getName() + ": " + e.getMessage() + hint, e);
     }
   }
 

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 record ServerReflection(GrpcConnection server, Map<String, String> headers, Duration timeout) {
   private static final List<String> VERSIONS = List.of("v1", "v1alpha");
   // Field numbers in gRPC's reflection.proto.
-private static final int FILE_BY_FILENAME = 3;
+  private static final int FILE_BY_FILENAME = 3;
   private static final int FILE_CONTAINING_SYMBOL = 4;
   private static final int FILE_DESCRIPTOR_RESPONSE = 4;
   private static final int FILE_DESCRIPTOR_PROTO = 1;
@@ -37,7 +37,8 @@ private static final int FILE_BY_FILENAME = 3;
   GrpcMethod fetchMethod(String name) throws IOException {
     Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
     String serviceName = name.substring(0, name.indexOf('/'));
-Deque<FileDescriptorProto> pendingFiles = new ArrayDeque<>(fetchFiles(FILE_CONTAINING_SYMBOL, serviceName));
+    Deque<FileDescriptorProto> pendingFiles =
+        new ArrayDeque<>(fetchFiles(FILE_CONTAINING_SYMBOL, serviceName));
     Set<String> requestedNames =
         pendingFiles.stream()
             .map(FileDescriptorProto::getName)
@@ -51,7 +52,7 @@ Deque<FileDescriptorProto> pendingFiles = new ArrayDeque<>(fetchFiles(FILE_CONTA
         }
       }
     }
-    FileDescriptorProto service =
+    FileDescriptorProto serviceFile =
         files.values().stream()
             .filter(it -> GrpcMethod.namesIn(it).contains(name))
             .findFirst()
@@ -60,26 +61,26 @@ Deque<FileDescriptorProto> pendingFiles = new ArrayDeque<>(fetchFiles(FILE_CONTA
                     "the server has no method " + name + "; write it as package.Service/Method"));
     return GrpcMethod.of(
         name,
-        service,
+        serviceFile,
         new ProtoLinker((imported, importer) -> Optional.ofNullable(files.get(imported))));
   }
 
-  private List<FileDescriptorProto> fetchFiles(int field, String name) throws IOException {
+  private List<FileDescriptorProto> fetchFiles(int requestField, String name) throws IOException {
     byte[] request =
         UnknownFieldSet.newBuilder()
-            .mergeLengthDelimitedField(field, ByteString.copyFromUtf8(name))
+            .mergeLengthDelimitedField(requestField, ByteString.copyFromUtf8(name))
             .build()
             .toByteArray();
     for (String version : VERSIONS) {
       GrpcConnection.Reply reply =
           server.call(
               "grpc.reflection." + version + ".ServerReflection/ServerReflectionInfo",
-              false,
+              /* awaitsStatus= */ false,
               GrpcConnection.metadata(headers),
               request,
               timeout);
       if (reply.message().isPresent()) {
-        return files(reply.message().get());
+        return parseFiles(reply.message().get());
       }
       if (reply.status().getCode() != Status.Code.UNIMPLEMENTED) {
         throw new IOException("its reflection answered " + reply.status().getCode());
@@ -89,17 +90,17 @@ Deque<FileDescriptorProto> pendingFiles = new ArrayDeque<>(fetchFiles(FILE_CONTA
         "the server has no reflection; name its .proto files in 'proto'");
   }
 
-  private static List<FileDescriptorProto> files(ByteString response) throws IOException {
+  private static List<FileDescriptorProto> parseFiles(ByteString response) throws IOException {
     List<FileDescriptorProto> files = new ArrayList<>();
-    for (ByteString descriptors : field(response, FILE_DESCRIPTOR_RESPONSE)) {
-      for (ByteString file : field(descriptors, FILE_DESCRIPTOR_PROTO)) {
+    for (ByteString descriptors : fieldValues(response, FILE_DESCRIPTOR_RESPONSE)) {
+      for (ByteString file : fieldValues(descriptors, FILE_DESCRIPTOR_PROTO)) {
         files.add(FileDescriptorProto.parseFrom(file));
       }
     }
     return files;
   }
 
-  private static List<ByteString> field(ByteString message, int number) throws IOException {
+  private static List<ByteString> fieldValues(ByteString message, int number) throws IOException {
     return UnknownFieldSet.parseFrom(message).getField(number).getLengthDelimitedList();
   }
 }

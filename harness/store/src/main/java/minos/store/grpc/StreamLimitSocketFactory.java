@@ -20,8 +20,9 @@ final class StreamLimitSocketFactory extends SocketFactory {
   private static final int HEADER_BYTES = 9;
   private static final int FRAME_TYPE_OFFSET = 3;
 
-/** A setting is a 16-bit id and an unsigned 32-bit value. */
-private static final int SETTING_BYTES = 6;
+  /** A setting is a 16-bit id and an unsigned 32-bit value. */
+  private static final int SETTING_BYTES = 6;
+
   private static final byte SETTINGS_FRAME = 4;
   private static final short MAX_CONCURRENT_STREAMS = 3;
 
@@ -32,15 +33,15 @@ private static final int SETTING_BYTES = 6;
       return header;
     }
     int payloadLength = ByteBuffer.wrap(header).getInt() >>> Byte.SIZE; // The first three bytes.
-byte[] settings = in.readNBytes(payloadLength);
+    byte[] settings = in.readNBytes(payloadLength);
     ByteBuffer frame =
         ByteBuffer.allocate(HEADER_BYTES + settings.length).put(header).put(settings);
     for (int offset = HEADER_BYTES;
         offset + SETTING_BYTES <= frame.limit();
         offset += SETTING_BYTES) {
       int valueOffset = offset + Short.BYTES;
-if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS && frame.getInt(valueOffset) < 0) {
-frame.putInt(valueOffset, Integer.MAX_VALUE);
+      if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS && frame.getInt(valueOffset) < 0) {
+        frame.putInt(valueOffset, Integer.MAX_VALUE);
       }
     }
     return frame.array();

@@ -65,7 +65,7 @@ final class DeadlineStream extends FilterInputStream {
       throw new SocketTimeoutException("Read timed out");
     }
     long millisLeft = (deadlineNanos - clock.nanos()) / 1_000_000;
-socket.setSoTimeout((int) Math.max(1, millisLeft));
+    socket.setSoTimeout((int) Math.max(1, millisLeft));
     int count = in.read(bytes, from, length);
     lastReadNanos = clock.nanos();
     if (count < 0 && isInHeader) {

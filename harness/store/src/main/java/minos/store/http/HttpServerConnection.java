@@ -53,8 +53,8 @@ final class HttpServerConnection implements AutoCloseable {
     this.tcpSocket = tcpSocket;
     this.in = new DeadlineStream(socket);
     // The overrides make HttpCore read through the stream with the deadline.
-this.http =
-new DefaultBHttpClientConnection(
+    this.http =
+        new DefaultBHttpClientConnection(
             Http1Config.custom()
                 .setMaxLineLength(HEADER_LINE_MAX)
                 .setMaxHeaderCount(HEADERS_MAX)
@@ -109,10 +109,10 @@ new DefaultBHttpClientConnection(
       String body = entity == null ? "" : AnswerBuffer.readAll(entity.getContent());
       isReusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(sent, response, context);
       boolean isFramed = entity == null || entity.isChunked() || entity.getContentLength() >= 0;
-return new Response(
-response.getCode(),
-body,
-isFramed,
+      return new Response(
+          response.getCode(),
+          body,
+          isFramed,
           Optional.ofNullable(response.getFirstHeader(HttpHeaders.LOCATION)).map(Header::getValue));
     } catch (HttpException e) {
       throw new IOException("the response is not HTTP: " + e.getMessage(), e);
@@ -143,8 +143,8 @@ isFramed,
   private static ClassicHttpRequest toHttpRequest(Request request) {
     URI uri = request.uri();
     String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
-String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
-ClassicHttpRequest encoded = new BasicClassicHttpRequest(request.method(), path + query);
+    String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+    ClassicHttpRequest encoded = new BasicClassicHttpRequest(request.method(), path + query);
     encoded.setHeader(
         HttpHeaders.HOST, uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
     encoded.setHeader(HttpHeaders.USER_AGENT, "minos");
@@ -163,7 +163,8 @@ ClassicHttpRequest encoded = new BasicClassicHttpRequest(request.method(), path 
   }
 
   /**
-   * Returns false for a stale connection, such as one to a killed server. A write on that connection would end with an unknown outcome.
+   * Returns false for a stale connection, such as one to a killed server. A write on that
+   * connection would end with an unknown outcome.
    */
   boolean isStillOpen() {
     return in.hasJustRead() || in.probeIdle();

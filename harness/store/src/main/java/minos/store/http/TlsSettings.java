@@ -35,7 +35,8 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public record TlsSettings(
     SSLContext context, Path ca, boolean hasClientCertificate, Optional<String> serverName) {
-  private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
+  private static final Pattern PEM_PRIVATE_KEY =
+      Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
   private static final char[] NO_PASSWORD = {};
 
   /** The PEM files with which clients log in. */
@@ -86,7 +87,7 @@ public record TlsSettings(
 
   private static PrivateKey readKey(Path file, String algorithm)
       throws IOException, GeneralSecurityException {
-    Matcher key = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    Matcher key = PEM_PRIVATE_KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (!key.find()) {
       throw new GeneralSecurityException(
           file
@@ -108,10 +109,11 @@ public record TlsSettings(
         settings
             .map(it -> it.context.getSocketFactory())
             .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
-    Optional<String> name = settings.isPresent() ? settings.get().serverName : Optional.of(host);
+    Optional<String> nameToVerify =
+        settings.isPresent() ? settings.get().serverName : Optional.of(host);
     SSLSocket socket =
-        (SSLSocket) factory.createSocket(plain, name.orElse(host), plain.getPort(), true);
-    if (name.isPresent()) {
+        (SSLSocket) factory.createSocket(plain, nameToVerify.orElse(host), plain.getPort(), true);
+    if (nameToVerify.isPresent()) {
       SSLParameters parameters = socket.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
       socket.setSSLParameters(parameters);

@@ -14,8 +14,9 @@ final class AttachmentParser {
   static final String KEY = "attach";
 
   /** Matches a host and a port, such as {@code db1:2379} or {@code [::1]:2379}. */
-private static final Pattern ADDRESS =
+  private static final Pattern ADDRESS =
       Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]*|\\[[0-9a-fA-F:]+\\]):(\\d{1,5})");
+
   private static final List<String> SERVER_START_KEYS =
       List.of("command", "image", "build", "versions", "count", "compose", "joins");
   private static final int PORT_MAX = 65_535;
@@ -41,38 +42,41 @@ private static final Pattern ADDRESS =
     }
     boolean arePods = fields.hasMapping(KEY);
     int portsNumberedByAddress = arePods ? 0 : 1;
-Optional<ServerPort> portWithoutNumber =
-ports.stream().skip(portsNumberedByAddress).filter(port -> port.number().isEmpty()).findFirst();
+    Optional<ServerPort> portWithoutNumber =
+        ports.stream()
+            .skip(portsNumberedByAddress)
+            .filter(port -> port.number().isEmpty())
+            .findFirst();
     if (portWithoutNumber.isPresent()) {
       throw fields.error(
           KEY,
           "needs the number of the port %s; write 'ports: [{%1$s: 2379}]'"
               .formatted(portWithoutNumber.get().name()));
     }
-    return Optional.of(arePods ? pods(fields.firstSection(KEY)) : addresses(fields));
+    return Optional.of(arePods ? parsePods(fields.firstSection(KEY)) : parseAddresses(fields));
   }
 
-  private static Attachment addresses(YamlFields fields) {
-    List<Attachment.Address> all = new ArrayList<>();
+  private static Attachment parseAddresses(YamlFields fields) {
+    List<Attachment.Address> addresses = new ArrayList<>();
     for (String text : fields.strings(KEY)) {
-      Matcher parts = ADDRESS.matcher(text);
-      if (!parts.matches() || Integer.parseInt(parts.group(2)) > PORT_MAX) {
+      Matcher hostAndPort = ADDRESS.matcher(text);
+      if (!hostAndPort.matches() || Integer.parseInt(hostAndPort.group(2)) > PORT_MAX) {
         throw fields.error(KEY, "has '" + text + "'; use a host and a port, such as db1:2379");
       }
       Attachment.Address address =
-          new Attachment.Address(parts.group(1), Integer.parseInt(parts.group(2)));
-      if (all.contains(address)) {
+          new Attachment.Address(hostAndPort.group(1), Integer.parseInt(hostAndPort.group(2)));
+      if (addresses.contains(address)) {
         throw fields.error(KEY, "has '" + text + "' twice; list each server once");
       }
-      all.add(address);
+      addresses.add(address);
     }
-    return new Attachment.Addresses(all);
+    return new Attachment.Addresses(addresses);
   }
 
-  private static Attachment pods(YamlFields section) {
+  private static Attachment parsePods(YamlFields section) {
     section.requireKnownKeys("selector", "namespace", "pods");
     String selector = section.requiredString("selector", /* example= */ "app=etcd");
-String count = section.requiredString("pods", /* example= */ "3");
+    String count = section.requiredString("pods", /* example= */ "3");
     section.stringMatching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
     return new Attachment.SelectedPods(
         section.string("namespace").orElse(""), selector, Integer.parseInt(count));

@@ -56,27 +56,28 @@ record ClientDescriptionParser(
   static final List<String> KEYS = List.of(CLIENT, OPERATIONS, TLS, TIMEOUT, WORKLOADS, STATE);
 
   StoreClients parse() {
-    Optional<BuiltInClientDescription> driver = driver();
-    Optional<ClientProgramDescription> program = driver.isPresent() ? Optional.empty() : program();
+    Optional<BuiltInClientDescription> builtInClient = builtInClient();
+    Optional<ClientProgramDescription> program =
+        builtInClient.isPresent() ? Optional.empty() : program();
     ConnectionSettings connection = new ConnectionSettings(timeout(), tls());
-    Optional<String> obstacle =
-        driver.flatMap(it ->
+    Optional<String> tlsProblem =
+        builtInClient.flatMap(it ->
             connection.tls().flatMap(tls -> it.protocol().tlsProblem(it.address().text(), tls)));
-    if (obstacle.isPresent()) {
-      throw root.error(TLS, obstacle.get());
+    if (tlsProblem.isPresent()) {
+      throw root.error(TLS, tlsProblem.get());
     }
     return new StoreClients(
         requests(),
         program,
-        driver,
+        builtInClient,
         connection,
         workloads(),
-        context.requestParser().statusRequest(root, STATE, placeholders.ofServer("key")));
+        context.requestParser().statusRequest(root, STATE, placeholders.namesForServer("key")));
   }
 
   private Map<String, RequestDescription> requests() {
     Map<String, RequestDescription> requests = new LinkedHashMap<>();
-    addRequests(root, StoreOperations.TOP_LEVEL, requests);
+    addRequests(root, StoreOperations.TOP_LEVEL_OPERATIONS, requests);
     if (root.hasMapping(OPERATIONS)) {
       addRequests(root.section(OPERATIONS), root.section(OPERATIONS).keys(), requests);
     }
@@ -86,17 +87,17 @@ record ClientDescriptionParser(
   private void addRequests(
       YamlFields section, Collection<String> names, Map<String, RequestDescription> requests) {
     for (String name : names) {
-      Optional<RequestDescription> call =
-          context.requestParser().operation(section, name, placeholders.ofServer());
-      if (call.isEmpty()) {
-  continue;
-}
-if (root.has(CLIENT)) {
+      Optional<RequestDescription> request =
+          context.requestParser().operation(section, name, placeholders.namesForServer());
+      if (request.isEmpty()) {
+        continue;
+      }
+      if (root.has(CLIENT)) {
         throw section.error(
             name, "and 'client' cannot be combined; the client carries out all operations");
       }
-      RequestDescription earlier = requests.put(name, call.get());
-if (earlier != null) {
+      RequestDescription earlier = requests.put(name, request.get());
+      if (earlier != null) {
         throw section.error(name, "has a request at the top level, too; keep one");
       }
     }
@@ -105,7 +106,7 @@ if (earlier != null) {
   /** Returns the client program; empty if the file has none. */
   private Optional<ClientProgramDescription> program() {
     Optional<String> command = root.string(CLIENT);
-    Set<String> operations = operations();
+    Set<String> operations = listedOperationNames();
     if (command.isEmpty()) {
       if (!operations.isEmpty()) {
         throw root.error(OPERATIONS, "needs 'client', the program that carries them out");
@@ -121,12 +122,13 @@ if (earlier != null) {
         new ClientProgramDescription(
             root.location(CLIENT),
             context.folder(),
-            Placeholders.parseCommand(root, CLIENT, command.get(), placeholders.ofCommand(false)),
+            Placeholders.parseCommand(
+                root, CLIENT, command.get(), placeholders.namesForCommand(false)),
             operations));
   }
 
   /** Returns the built-in client; empty if the file names no protocol. */
-  private Optional<BuiltInClientDescription> driver() {
+  private Optional<BuiltInClientDescription> builtInClient() {
     if (!root.hasMapping(CLIENT)) {
       return Optional.empty();
     }
@@ -147,18 +149,18 @@ if (earlier != null) {
             section,
             protocol.label(),
             section.requiredString(protocol.label(), protocol.exampleAddress()),
-            placeholders.ofCommand(false));
+            placeholders.namesForCommand(false));
     return Optional.of(
         new BuiltInClientDescription(
             root.location(CLIENT),
             protocol,
             address,
-            Placeholders.withEnvironment(section, USER, section.string(USER).orElse("")),
-            Placeholders.withEnvironment(section, PASSWORD, section.string(PASSWORD).orElse("")),
-            operations()));
+            Placeholders.expandEnvironment(section, USER, section.string(USER).orElse("")),
+            Placeholders.expandEnvironment(section, PASSWORD, section.string(PASSWORD).orElse("")),
+            listedOperationNames()));
   }
 
-  private Set<String> operations() {
+  private Set<String> listedOperationNames() {
     return root.hasMapping(OPERATIONS) ? Set.of() : new LinkedHashSet<>(root.strings(OPERATIONS));
   }
 
@@ -166,7 +168,7 @@ if (earlier != null) {
     if (!root.has(TIMEOUT)) {
       return Optional.empty();
     }
-    Duration timeout = ServerDescriptionParser.duration(root, TIMEOUT, Duration.ZERO);
+    Duration timeout = ServerDescriptionParser.parseDuration(root, TIMEOUT, Duration.ZERO);
     if (timeout.toMillis() < 1 || timeout.toMinutes() >= 10) {
       throw root.error(TIMEOUT, "must be at least 1ms, and less than 10m");
     }
@@ -181,9 +183,11 @@ if (earlier != null) {
     section.requireKnownKeys("ca", "cert", "key", "server-name");
     Optional<TlsSettings.Identity> client =
         section.has("cert") || section.has("key")
-? Optional.of(new TlsSettings.Identity(file(section, "cert"), file(section, "key")))
-: Optional.empty();
-    Path ca = file(section, "ca");
+            ? Optional.of(
+                new TlsSettings.Identity(
+                    existingFile(section, "cert"), existingFile(section, "key")))
+            : Optional.empty();
+    Path ca = existingFile(section, "ca");
     Optional<String> serverName = section.string("server-name");
     try {
       return Optional.of(TlsSettings.read(ca, client, serverName));
@@ -192,9 +196,9 @@ if (earlier != null) {
     }
   }
 
-  private Path file(YamlFields section, String key) {
+  private Path existingFile(YamlFields section, String key) {
     String name = section.requiredString(key, /* example= */ "certs/" + key + ".pem");
-    Path file = context.folder().resolve(Placeholders.withEnvironment(section, key, name));
+    Path file = context.folder().resolve(Placeholders.expandEnvironment(section, key, name));
     if (!Files.isRegularFile(file)) {
       throw section.error(key, "is '" + name + "', which cannot be read");
     }
@@ -227,14 +231,13 @@ if (earlier != null) {
   }
 
   private static boolean isBuiltInName(String name) {
-  return StoreWorkloads.isInstalled(name) || StoreOperations.BUILT_IN_OBJECTS.contains(name);
-}
+    return StoreWorkloads.isInstalled(name) || StoreOperations.BUILT_IN_OBJECTS.contains(name);
+  }
 
-private UserProgram program(YamlFields section, String key) {
-String command = section.requiredString(key, /* example= */ "python3 " + key + ".py");
-List<String> argv =
-Placeholders.parseCommand(section, key, command, /* knownNames= */ List.of())
-            .stream()
+  private UserProgram program(YamlFields section, String key) {
+    String command = section.requiredString(key, /* example= */ "python3 " + key + ".py");
+    List<String> argv =
+        Placeholders.parseCommand(section, key, command, /* knownNames= */ List.of()).stream()
             .map(argument -> argument.fill(Map.of()))
             .toList();
     return new UserProgram(

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
 import minos.untested.NotTested;
@@ -19,9 +18,9 @@ import minos.yaml.YamlFields;
  * Parses {@code compose}, {@code profiles} and {@code nodes} in a store description, which select
  * services of a compose file.
  *
- * @param compose empty if the description names no such file
+ * @param composeFile empty if the description names no such file
  */
-record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profiles) {
+record ComposeSelectionParser(Optional<ComposeFile> composeFile, List<String> profiles) {
   static final String NODES = "nodes";
 
   private static final String COMPOSE = "compose";
@@ -30,11 +29,12 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
 
   static ComposeSelectionParser of(YamlFields root, DescriptionContext context) {
     if (!root.has(COMPOSE)) {
-      return new ComposeSelectionParser(/* compose= */ Optional.empty(), /* profiles= */ List.of());
+      return new ComposeSelectionParser(
+          /* composeFile= */ Optional.empty(), /* profiles= */ List.of());
     }
-    for (String other : List.of("image", "build", "arguments")) {
-      if (root.has(other)) {
-        throw root.error(other, "and 'compose' exclude each other; keep one");
+    for (String conflictingKey : List.of("image", "build", "arguments")) {
+      if (root.has(conflictingKey)) {
+        throw root.error(conflictingKey, "and 'compose' exclude each other; keep one");
       }
     }
     String name = root.requiredString(COMPOSE, /* example= */ "docker-compose.yml");
@@ -57,11 +57,12 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   /**
    * The services listed in a role's {@code nodes}. Defaults to the service with the role's name.
    *
-   * @param role empty if there are no roles; {@link ComposeFile#likelyNodes} then picks the default, the largest group of services
+   * @param role empty if there are no roles; {@link ComposeFile#likelyNodes} then picks the
+   *     default, the largest group of services
    */
   List<ComposeService> services(YamlFields fields, String role) {
     List<String> names = fields.strings(NODES);
-    if (compose.isEmpty()) {
+    if (composeFile.isEmpty()) {
       if (!names.isEmpty()) {
         throw fields.error(
             NODES,
@@ -70,12 +71,12 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
       }
       return List.of();
     }
-    ComposeFile file = compose.get();
+    ComposeFile file = composeFile.get();
     if (names.isEmpty() && role.isEmpty()) {
-  names = file.likelyNodes(profiles);
-} else if (names.isEmpty() && file.serviceNames().contains(role)) {
-  names = List.of(role);
-}
+      names = file.likelyNodes(profiles);
+    } else if (names.isEmpty() && file.serviceNames().contains(role)) {
+      names = List.of(role);
+    }
     if (names.isEmpty() && role.isEmpty()) {
       throw fields.error(
           COMPOSE,
@@ -111,13 +112,13 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
    * @return fewer than requested if several services have too few replicas
    */
   List<ComposeService> instances(List<ComposeService> services, OptionalInt requestedCount) {
-    String project = compose.map(ComposeFile::project).orElse("");
+    String project = composeFile.map(ComposeFile::project).orElse("");
     return services.stream()
         .flatMap(service -> {
-  int replicas = service.startup().replicas();
-  int count = services.size() == 1 ? requestedCount.orElse(replicas) : replicas;
-  return service.instances(count, project).stream();
-})
+          int replicas = service.startup().replicas();
+          int count = services.size() == 1 ? requestedCount.orElse(replicas) : replicas;
+          return service.instances(count, project).stream();
+        })
         .limit(requestedCount.orElse(Integer.MAX_VALUE))
         .toList();
   }
@@ -125,7 +126,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   /** The names of the services that Compose would start besides these. */
   List<String> unselectedServices(Collection<ComposeService> chosen) {
     Set<String> names = chosen.stream().map(ComposeService::name).collect(Collectors.toSet());
-    return compose.stream()
+    return composeFile.stream()
         .flatMap(file -> file.startedServices(profiles).stream())
         .map(ComposeService::name)
         .filter(name -> !names.contains(name))
@@ -134,16 +135,16 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
 
   /** Lists the parts of the compose file that a run with these services does not use. */
   List<NotTested> unusedParts(List<ComposeService> started) {
-    if (compose.isEmpty()) {
+    if (composeFile.isEmpty()) {
       return List.of();
     }
-    String file = compose.get().file();
+    String file = composeFile.get().file();
     List<NotTested> entries = new ArrayList<>();
     for (String service : unselectedServices(started)) {
       String why = "in " + file + ", but not started";
       entries.add(notTested("the service " + service, why, "with 'roles', all are started"));
     }
-    List<String> ignored = compose.get().ignoredFeatures(started);
+    List<String> ignored = composeFile.get().ignoredFeatures(started);
     if (!ignored.isEmpty()) {
       entries.add(
           notTested(

@@ -24,8 +24,9 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
   static final String KEY = "variables";
 
   private static final String VARY = "vary";
+
   /** Matches {@code {var.sync}}, unless it follows a dollar sign. */
-private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
+  private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
 
   /**
    * Parses the variables; each defaults to its first value.
@@ -48,7 +49,7 @@ private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{var\\.([\\w
         }
         String value = overrides.getOrDefault(name, choices.getFirst());
         boolean allowsOnlyChoices = section.node(name).orElseThrow() instanceof YamlNode.Sequence;
-if (allowsOnlyChoices && !choices.contains(value)) {
+        if (allowsOnlyChoices && !choices.contains(value)) {
           throw new IllegalArgumentException(
               "--var %s=%s: %s allows %s"
                   .formatted(name, value, section.location(name), String.join(", ", choices)));
@@ -102,7 +103,7 @@ if (allowsOnlyChoices && !choices.contains(value)) {
       // YAML parses an unquoted {var.sync} as a mapping.
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries)
           when entries.size() == 1 && firstKey(entries).startsWith("var.") ->
-new YamlNode.Scalar(line, substitute(file, line, "{" + firstKey(entries) + "}"));
+          new YamlNode.Scalar(line, substitute(file, line, "{" + firstKey(entries) + "}"));
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries) -> {
         Map<String, YamlNode.Entry> filled = new LinkedHashMap<>(entries);
         filled.replaceAll((key, it) -> new YamlNode.Entry(it.line(), substitute(file, it.value())));
@@ -112,10 +113,10 @@ new YamlNode.Scalar(line, substitute(file, line, "{" + firstKey(entries) + "}"))
   }
 
   private static String firstKey(Map<String, YamlNode.Entry> entries) {
-  return entries.keySet().iterator().next();
-}
+    return entries.keySet().iterator().next();
+  }
 
-String substitute(String file, int line, String text) {
+  String substitute(String file, int line, String text) {
     Matcher reference = REFERENCE.matcher(text);
     StringBuilder filled = new StringBuilder();
     while (reference.find()) {

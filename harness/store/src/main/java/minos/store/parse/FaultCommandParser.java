@@ -39,16 +39,21 @@ record FaultCommandParser(YamlFields root, List<String> knownPlaceholders) {
 
   private FaultCommand fault(YamlFields section, String name) {
     if (section.node(name).orElseThrow() instanceof YamlNode.Scalar) {
-      TextTemplate command = Placeholders.template(section, name, knownPlaceholders).orElseThrow();
-      return new FaultCommand(command, /* proof= */ Optional.empty(), /* heal= */ Optional.empty(), false);
+      TextTemplate command =
+          Placeholders.optionalTemplate(section, name, knownPlaceholders).orElseThrow();
+      return new FaultCommand(
+          command,
+          /* proof= */ Optional.empty(),
+          /* heal= */ Optional.empty(),
+          /* mayCrashServer= */ false);
     }
     YamlFields fields = section.section(name);
     fields.requireKnownKeys(COMMAND, "proof", "heal", "crashes");
     String unused = fields.requiredString(COMMAND, /* example= */ "./ctl " + name + " {id}");
     return new FaultCommand(
-        Placeholders.template(fields, COMMAND, knownPlaceholders).orElseThrow(),
-        Placeholders.template(fields, "proof", knownPlaceholders),
-        Placeholders.template(fields, "heal", knownPlaceholders),
+        Placeholders.optionalTemplate(fields, COMMAND, knownPlaceholders).orElseThrow(),
+        Placeholders.optionalTemplate(fields, "proof", knownPlaceholders),
+        Placeholders.optionalTemplate(fields, "heal", knownPlaceholders),
         fields.flag("crashes"));
   }
 }

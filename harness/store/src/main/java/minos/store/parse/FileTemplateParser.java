@@ -31,8 +31,8 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
     for (YamlFields section : role.sections(KEY)) {
       for (String target : section.keys()) {
         boolean isPlainPath = target.matches("/?[\\w.@-]+(/[\\w.@-]+)*");
-boolean hasDotSegment = target.matches("(.*/)?\\.\\.?(/.*)?");
-if (!isPlainPath || hasDotSegment || (target.startsWith("/") && !hasImage)) {
+        boolean hasDotSegment = target.matches("(.*/)?\\.\\.?(/.*)?");
+        if (!isPlainPath || hasDotSegment || (target.startsWith("/") && !hasImage)) {
           throw section.error(
               target,
               "is not the name of a file in {data}, such as store.conf; only containers can have"
@@ -46,13 +46,13 @@ if (!isPlainPath || hasDotSegment || (target.startsWith("/") && !hasImage)) {
 
   private String loadContent(YamlFields section, String target) {
     String source = section.requiredString(target, /* example= */ "store.conf.in");
-boolean isMultiline = source.contains("\n");
-boolean isSingleWord = source.matches("[\\w./@~-]+");
-boolean namesFile = !isMultiline && (isSingleWord || Files.exists(context.file(source)));
-if (!namesFile) {
-  int firstLine = section.line(target) + (isMultiline ? 1 : 0);
-  return fillAndValidate(section.file(), firstLine, source + "\n");
-}
+    boolean isMultiline = source.contains("\n");
+    boolean isSingleWord = source.matches("[\\w./@~-]+");
+    boolean namesFile = !isMultiline && (isSingleWord || Files.exists(context.file(source)));
+    if (!namesFile) {
+      int firstLine = section.line(target) + (isMultiline ? 1 : 0);
+      return fillAndValidate(section.file(), firstLine, source + "\n");
+    }
     Path file = context.file(source);
     try {
       if (Files.size(file) > BYTES_MAX) {

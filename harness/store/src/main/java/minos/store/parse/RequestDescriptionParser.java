@@ -36,8 +36,10 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
 
   static final String PROTO = "proto";
   private static final String GRPC = "grpc";
+
   /** Matches {@code localhost:2379/kv.v1.KV/Get}. */
-private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?<method>[\\w.]+/\\w+)");
+  private static final Pattern GRPC_CALL =
+      Pattern.compile("(?<server>[^/\\s]+)/(?<method>[\\w.]+/\\w+)");
 
   /**
    * Creates a parser for the files listed under {@code proto}, if any.
@@ -79,7 +81,8 @@ private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?
   /** Parses a status query such as {@code leads}; empty if the file has none. */
   Optional<RequestDescription> statusRequest(
       YamlFields root, String key, List<String> knownPlaceholders) {
-    return parseDescription(root, key, knownPlaceholders, false, true);
+    return parseDescription(
+        root, key, knownPlaceholders, /* isMutation= */ false, /* returnsValue= */ true);
   }
 
   /** Parses the requests that change the members, or {@code automatic}. */
@@ -98,10 +101,15 @@ private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?
     section.requireKnownKeys(
         Stream.concat(Stream.of(Change.values()).map(Change::label), Stream.of("list")).toList());
     List<String> knownPlaceholders =
-        placeholders.ofServer(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID);
+        placeholders.namesForServer(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID);
     Map<Change, RequestDescription> changes = new EnumMap<>(Change.class);
     for (Change change : Change.values()) {
-      parseDescription(section, change.label(), knownPlaceholders, true, false)
+      parseDescription(
+              section,
+              change.label(),
+              knownPlaceholders,
+              /* isMutation= */ true,
+              /* returnsValue= */ false)
           .ifPresent(request -> changes.put(change, request));
     }
     if (!changes.containsKey(Change.ADD) || !changes.containsKey(Change.REMOVE)) {
@@ -109,7 +117,8 @@ private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?
           MEMBERS, "needs 'add' and 'remove', each with 'http:' or 'command:' below it");
     }
     return Optional.of(
-        new MembershipRequests(changes, statusRequest(section, "list", placeholders.ofServer())));
+        new MembershipRequests(
+            changes, statusRequest(section, "list", placeholders.namesForServer())));
   }
 
   /**
@@ -120,14 +129,20 @@ private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?
     Optional<TextTemplate> script =
         section.has("http") || section.has(GRPC)
             ? Optional.empty()
-            : Placeholders.template(section, "command", knownPlaceholders);
+            : Placeholders.optionalTemplate(section, "command", knownPlaceholders);
     RequestTemplate request =
         script.isPresent()
             ? new RequestTemplate.Command(
                 List.of(new TextTemplate("set -e; " + script.get().text()).asScript()))
-            : request(section, knownPlaceholders, true);
+            : request(section, knownPlaceholders, /* isMutation= */ true);
     return new RequestDescription(
-        request, true, false, conditions(section, "ok"), /* fail= */ List.of(), /* absent= */ List.of(), /* valueLocator= */ Optional.empty());
+        request,
+        /* mayChangeState= */ true,
+        /* returnsValue= */ false,
+        answerPatterns(section, "ok"),
+        /* fail= */ List.of(),
+        /* absent= */ List.of(),
+        /* valueLocator= */ Optional.empty());
   }
 
   private Optional<RequestDescription> parseDescription(
@@ -147,9 +162,9 @@ private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?
             request(section, knownPlaceholders, isMutation),
             isMutation,
             returnsValue,
-            conditions(section, "ok"),
-            conditions(section, "fail"),
-            conditions(section, "absent"),
+            answerPatterns(section, "ok"),
+            answerPatterns(section, "fail"),
+            answerPatterns(section, "absent"),
             valueLocator(section, knownPlaceholders)));
   }
 
@@ -169,14 +184,20 @@ private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?
       return new RequestTemplate.Command(
           Placeholders.parseCommand(section, "command", command.get(), knownPlaceholders));
     }
-    String[] parts = http.orElse("").split("\\s+", 2);
-    if (parts.length < 2 || !parts[0].matches("[A-Z]+") || !parts[1].startsWith("http")) {
+    String[] methodAndUrl = http.orElse("").split("\\s+", 2);
+    if (methodAndUrl.length < 2
+        || !methodAndUrl[0].matches("[A-Z]+")
+        || !methodAndUrl[1].startsWith("http")) {
       throw section.error("http", "is not a request such as 'PUT http://{address}:{client}/{key}'");
     }
 
-    TextTemplate url = Placeholders.validatedTemplate(section, "http", parts[1], knownPlaceholders);
+    TextTemplate url =
+        Placeholders.validatedTemplate(section, "http", methodAndUrl[1], knownPlaceholders);
     return new RequestTemplate.Http(
-        parts[0], url, Placeholders.template(section, "body", knownPlaceholders), headers(section));
+        methodAndUrl[0],
+        url,
+        Placeholders.optionalTemplate(section, "body", knownPlaceholders),
+        headers(section));
   }
 
   private RequestTemplate grpc(
@@ -197,9 +218,9 @@ private static final Pattern GRPC_CALL = Pattern.compile("(?<server>[^/\\s]+)/(?
     }
     return new RequestTemplate.Grpc(
         Placeholders.validatedTemplate(section, GRPC, call.group("server"), knownPlaceholders),
-call.group("method"),
+        call.group("method"),
         definition,
-        Placeholders.template(section, "body", knownPlaceholders),
+        Placeholders.optionalTemplate(section, "body", knownPlaceholders),
         headers(section),
         isMutation);
   }
@@ -207,27 +228,28 @@ call.group("method"),
   private static Map<String, String> headers(YamlFields section) {
     Map<String, String> headers = new LinkedHashMap<>();
     for (String header : section.strings("headers")) {
-      String[] parts = header.split(":\\s*", 2);
-      if (parts.length < 2) {
+      String[] nameAndValue = header.split(":\\s*", 2);
+      if (nameAndValue.length < 2) {
         throw section.error("headers", "has '" + header + "'; use the form 'Accept: text/plain'");
       }
-      headers.put(parts[0], Placeholders.withEnvironment(section, "headers", parts[1]));
+      headers.put(
+          nameAndValue[0], Placeholders.expandEnvironment(section, "headers", nameAndValue[1]));
     }
     return headers;
   }
 
-  private static List<AnswerPattern> conditions(YamlFields section, String key) {
-    return section.elements(key).stream().map(each -> condition(section, key, each)).toList();
+  private static List<AnswerPattern> answerPatterns(YamlFields section, String key) {
+    return section.elements(key).stream().map(each -> answerPattern(section, key, each)).toList();
   }
 
-  private static AnswerPattern condition(YamlFields section, String key, YamlNode node) {
+  private static AnswerPattern answerPattern(YamlFields section, String key, YamlNode node) {
     if (node instanceof YamlNode.Scalar) {
       return new AnswerPattern(
           Optional.of(status(section, key, node.text(), section.has(GRPC))),
           /* required= */ Optional.empty(),
-/* forbidden= */ Optional.empty());
-}
-YamlFields fields = section.section(key, node);
+          /* forbidden= */ Optional.empty());
+    }
+    YamlFields fields = section.section(key, node);
     fields.requireKnownKeys("status", "has", "lacks");
     return new AnswerPattern(
         fields.string("status").map(text -> status(fields, "status", text, section.has(GRPC))),
@@ -257,23 +279,26 @@ YamlFields fields = section.section(key, node);
   }
 
   private static Optional<Pattern> pattern(YamlFields section, String key) {
-    return section.string(key).map(text -> section.pattern(key, text, Pattern.DOTALL));
+    return section.string(key).map(text -> section.compileRegex(key, text, Pattern.DOTALL));
   }
 
   private static Optional<RequestDescription.ValueLocator> valueLocator(
       YamlFields section, List<String> knownPlaceholders) {
-    List<String> allowedPlaceholders = knownPlaceholders.contains("key") ? List.of("key", "value") : List.of("value");
-Optional<TextTemplate> template = Placeholders.template(section, "value", allowedPlaceholders);
-if (template.isEmpty()) {
-  return Optional.empty();
-}
-String text = template.get().text();
-// Allowed are a JSON pointer, "|base64" alone, and a string that contains {value}.
-if (!text.matches("/.*|\\|base64|.*\\{value}.*")) {
+    List<String> allowedPlaceholders =
+        knownPlaceholders.contains("key") ? List.of("key", "value") : List.of("value");
+    Optional<TextTemplate> template =
+        Placeholders.optionalTemplate(section, "value", allowedPlaceholders);
+    if (template.isEmpty()) {
+      return Optional.empty();
+    }
+    String text = template.get().text();
+    // Allowed are a JSON pointer, "|base64" alone, and a string that contains {value}.
+    if (!text.matches("/.*|\\|base64|.*\\{value}.*")) {
       throw section.error(
           "value", "is not a JSON pointer such as /kvs/0/value, nor a text such as 'is {value}'");
     }
     TextTemplate pointer = new TextTemplate(text.replaceFirst("\\|base64$", ""));
-return Optional.of(new RequestDescription.ValueLocator(pointer, text.endsWith(TextTemplate.BASE64)));
+    return Optional.of(
+        new RequestDescription.ValueLocator(pointer, text.endsWith(TextTemplate.BASE64_MODIFIER)));
   }
 }

@@ -56,13 +56,16 @@ record RoleParser(
   private static final List<String> ROLE_ONLY_KEYS =
       List.of(COUNT, AFTER, JOINS, ONCE, ComposeSelectionParser.NODES);
 
-  /** The only top-level keys that a helper role (one that is never a target of faults) inherits. The rest apply to the store's servers. */
+  /**
+   * The only top-level keys that a helper role (one that is never a target of faults) inherits. The
+   * rest apply to the store's servers.
+   */
   private static final List<String> HELPER_INHERITED_KEYS = List.of("image", "build", "start");
 
   private static final int NODES_MAX = 99;
 
-/** The role's name in a file without {@code roles}, and for a plain {@code --nodes N}. */
-private static final String UNNAMED = "";
+  /** The role's name in a file without {@code roles}, and for a plain {@code --nodes N}. */
+  private static final String UNNAMED = "";
 
   /** A role with its own and inherited settings, before nodes are assigned. */
   private record Draft(
@@ -76,8 +79,9 @@ private static final String UNNAMED = "";
   List<RoleDescription> parse() {
     List<Draft> drafts =
         root.has(KEY)
-? drafts()
-: List.of(new Draft(UNNAMED, root, NodeRole.Use.SERVER, compose.services(root, UNNAMED)));
+            ? drafts()
+            : List.of(
+                new Draft(UNNAMED, root, NodeRole.Use.SERVER, compose.services(root, UNNAMED)));
     List<String> roleNames =
         drafts.stream().map(Draft::name).filter(name -> !name.isEmpty()).toList();
     for (String name : nodeCounts.keySet()) {
@@ -95,7 +99,7 @@ private static final String UNNAMED = "";
     int firstNodeNumber = 1;
     for (Draft draft : drafts) {
       boolean isDefaultRole = draft.name.equals(clientRoles.getFirst());
-OptionalInt requestedCount = nodeCount(draft, isDefaultRole);
+      OptionalInt requestedCount = requestedNodeCount(draft, isDefaultRole);
       List<ComposeService> services = compose.instances(draft.services, requestedCount);
       int count = draft.services.isEmpty() ? requestedCount.orElse(1) : services.size();
       if (count < requestedCount.orElse(0) && !draft.name.isEmpty()) {
@@ -108,15 +112,13 @@ OptionalInt requestedCount = nodeCount(draft, isDefaultRole);
                     count));
       }
       boolean runChoosesNodes = draft.name.isEmpty() && services.isEmpty();
-NodeRole role =
-new NodeRole(
-draft.name,
-runChoosesNodes
-? List.of()
-: Deployment.nodeNames(firstNodeNumber, count),
+      NodeRole role =
+          new NodeRole(
+              draft.name,
+              runChoosesNodes ? List.of() : Deployment.nodeNames(firstNodeNumber, count),
               draft.use,
               clientRoles.contains(draft.name),
-              hasLeader(draft, clientRoles));
+              canFindLeader(draft, clientRoles));
       roles.add(buildRole(draft, role, services, rolePlaceholders, roleNames));
       firstNodeNumber += count;
     }
@@ -128,12 +130,12 @@ runChoosesNodes
     int nodesSoFar = 0;
     for (Draft draft : drafts) {
       Placeholders placeholders = parserWithoutRolePlaceholders(draft).placeholders();
-      names.addAll(placeholders.ofRole(draft.name, draft.fields.has("member")));
+      names.addAll(placeholders.namesForRole(draft.name, draft.fields.has("member")));
       int count =
-          nodeCount(draft, draft.name.equals(defaultRole))
+          requestedNodeCount(draft, draft.name.equals(defaultRole))
               .orElse(Math.max(1, compose.instances(draft.services, OptionalInt.empty()).size()));
       Deployment.nodeNames(nodesSoFar + 1, count).stream()
-          .flatMap(placeholders::ofNode)
+          .flatMap(placeholders::namesForNode)
           .forEach(names::add);
       nodesSoFar += count;
     }
@@ -141,10 +143,10 @@ runChoosesNodes
   }
 
   private static ServerDescriptionParser parserWithoutRolePlaceholders(Draft draft) {
-  return new ServerDescriptionParser(draft.fields, draft.services, List.of());
-}
+    return new ServerDescriptionParser(draft.fields, draft.services, List.of());
+  }
 
-private List<Draft> drafts() {
+  private List<Draft> drafts() {
     if (root.has(ComposeSelectionParser.NODES)) {
       throw root.error(
           ComposeSelectionParser.NODES, "and 'roles' exclude each other; move it into a role");
@@ -160,17 +162,20 @@ private List<Draft> drafts() {
             ComposeSelectionParser.NODES, "has a service that is named twice; keep it in one role");
       }
     }
-    for (String other : compose.unselectedServices(chosen)) {
+    for (String unselectedService : compose.unselectedServices(chosen)) {
       YamlFields helperFields = withOnlyKeys(root, HELPER_INHERITED_KEYS);
-      if (rolesSection.has(other)) {
+      if (rolesSection.has(unselectedService)) {
         throw rolesSection.error(
-            other,
+            unselectedService,
             "is also the name of a service that is in no role; add that to a role, or rename this"
                 + " one");
       }
       drafts.add(
           new Draft(
-              other, helperFields, NodeRole.Use.HELPER, compose.services(helperFields, other)));
+              unselectedService,
+              helperFields,
+              NodeRole.Use.HELPER,
+              compose.services(helperFields, unselectedService)));
     }
     return drafts;
   }
@@ -180,22 +185,23 @@ private List<Draft> drafts() {
       throw rolesSection.error(name, "is not a name for a role; use letters, digits and -");
     }
     YamlFields roleFields = ownFields(rolesSection, name);
-    Optional<String> spareFor = roleFields.string(JOINS);
-    if (spareFor.isPresent()
-        && (rolesSection.node(spareFor.get()).isEmpty()
-            || ownFields(rolesSection, spareFor.get()).has(JOINS))) {
+    Optional<String> joinedRole = roleFields.string(JOINS);
+    if (joinedRole.isPresent()
+        && (rolesSection.node(joinedRole.get()).isEmpty()
+            || ownFields(rolesSection, joinedRole.get()).has(JOINS))) {
       throw roleFields.error(
-          JOINS, "is '" + spareFor.get() + "'; name the role whose spare nodes these are");
+          JOINS, "is '" + joinedRole.get() + "'; name the role whose spare nodes these are");
     }
-    boolean hasNoFaults = roleFields.node(FaultCommandParser.KEY).map(YamlNode::text).orElse("").equals("none");
-boolean isHelper = roleFields.flag(ONCE) || hasNoFaults;
+    boolean hasNoFaults =
+        roleFields.node(FaultCommandParser.KEY).map(YamlNode::text).orElse("").equals("none");
+    boolean isHelper = roleFields.flag(ONCE) || hasNoFaults;
     YamlFields inherited = withOnlyKeys(root, isHelper ? HELPER_INHERITED_KEYS : SERVER_KEYS);
     NodeRole.Use use = isHelper ? NodeRole.Use.HELPER : NodeRole.Use.SERVER;
-    if (spareFor.isPresent()) {
+    if (joinedRole.isPresent()) {
       use = NodeRole.Use.SPARE;
       inherited =
           StoreVersionParser.merge(
-              inherited, withOnlyKeys(ownFields(rolesSection, spareFor.get()), SERVER_KEYS));
+              inherited, withOnlyKeys(ownFields(rolesSection, joinedRole.get()), SERVER_KEYS));
     }
     YamlFields merged = StoreVersionParser.merge(inherited, roleFields);
     return new Draft(name, merged, use, compose.services(merged, name));
@@ -205,13 +211,11 @@ boolean isHelper = roleFields.flag(ONCE) || hasNoFaults;
   private static YamlFields ownFields(YamlFields rolesSection, String name) {
     YamlNode node = rolesSection.node(name).orElseThrow();
     boolean isBlank = node instanceof YamlNode.Scalar scalar && scalar.text().isEmpty();
-YamlFields keys =
-rolesSection.section(
-name,
-isBlank ? new YamlNode.Mapping(rolesSection.line(name), Map.of())
-                : node);
-    keys.requireKnownKeys(Stream.concat(ROLE_ONLY_KEYS.stream(), SERVER_KEYS.stream()).toList());
-    return keys;
+    YamlFields fields =
+        rolesSection.section(
+            name, isBlank ? new YamlNode.Mapping(rolesSection.line(name), Map.of()) : node);
+    fields.requireKnownKeys(Stream.concat(ROLE_ONLY_KEYS.stream(), SERVER_KEYS.stream()).toList());
+    return fields;
   }
 
   private static YamlFields withOnlyKeys(YamlFields fields, List<String> keysToKeep) {
@@ -248,7 +252,7 @@ isBlank ? new YamlNode.Mapping(rolesSection.line(name), Map.of())
    *
    * @param isDefault whether a plain {@code --nodes N} applies to this role
    */
-  private OptionalInt nodeCount(Draft draft, boolean isDefault) {
+  private OptionalInt requestedNodeCount(Draft draft, boolean isDefault) {
     Optional<Attachment> attached = parserWithoutRolePlaceholders(draft).attachment();
     if (attached.isPresent() && !draft.name.isEmpty()) {
       return OptionalInt.of(attached.get().count());
@@ -278,15 +282,15 @@ isBlank ? new YamlNode.Mapping(rolesSection.line(name), Map.of())
    * Whether Minos can find the role's leader. The patterns in {@code events} apply only to the
    * first role that clients talk to.
    */
-  private boolean hasLeader(Draft draft, List<String> clientRoles) {
+  private boolean canFindLeader(Draft draft, List<String> clientRoles) {
     if (draft.use != NodeRole.Use.SERVER) {
-  return false;
-}
-if (draft.fields.has("leads")) {
-  return true;
-}
-return draft.name.equals(clientRoles.getFirst())
-&& ServerLogFormatParser.parseFormat(root).filter(ServerLogFormat::hasRoles).isPresent();
+      return false;
+    }
+    if (draft.fields.has("leads")) {
+      return true;
+    }
+    return draft.name.equals(clientRoles.getFirst())
+        && ServerLogFormatParser.parseFormat(root).filter(ServerLogFormat::hasRoles).isPresent();
   }
 
   private RoleDescription buildRole(
@@ -296,21 +300,21 @@ return draft.name.equals(clientRoles.getFirst())
       List<String> rolePlaceholders,
       List<String> roleNames) {
     YamlFields fields = draft.fields;
-    ServerDescriptionParser server =
+    ServerDescriptionParser serverParser =
         new ServerDescriptionParser(fields, draft.services, rolePlaceholders);
-    Placeholders placeholders = server.placeholders();
+    Placeholders placeholders = serverParser.placeholders();
     boolean isJob =
         fields.flag(ONCE)
             || services.stream()
-                .anyMatch(it -> compose.compose().orElseThrow().isAwaitedJob(it.name()));
+                .anyMatch(it -> compose.composeFile().orElseThrow().isAwaitedJob(it.name()));
     RoleDescription.Requests requests =
         new RoleDescription.Requests(
             readyRequest(fields, placeholders),
-            context.requestParser().statusRequest(fields, "leads", placeholders.ofServer()),
+            context.requestParser().statusRequest(fields, "leads", placeholders.namesForServer()),
             context.requestParser().members(fields, placeholders),
             draft.use == NodeRole.Use.HELPER
                 ? Map.of()
-                : new FaultCommandParser(fields, placeholders.ofServer()).faults());
+                : new FaultCommandParser(fields, placeholders.namesForServer()).faults());
     return new RoleDescription(
         role,
         fields,
@@ -318,7 +322,7 @@ return draft.name.equals(clientRoles.getFirst())
             StoreDescriptionParser.validatedNames(fields, AFTER, "role", roleNames),
             fields.string(JOINS),
             isJob && draft.use == NodeRole.Use.HELPER,
-            server.attachment()),
+            serverParser.attachment()),
         new StoreVersionParser(fields, context, services, rolePlaceholders).versions(),
         services,
         requests);
@@ -333,11 +337,13 @@ return draft.name.equals(clientRoles.getFirst())
       start.requireKnownKeys(
           "within", "head-start", "ready", StoreVersionParser.INITIAL_VERSIONS_KEY);
       Optional<RequestDescription> ready =
-          context.requestParser().statusRequest(start, "ready", placeholders.ofCommand(true));
+          context.requestParser().statusRequest(start, "ready", placeholders.namesForCommand(true));
       if (ready.isPresent()) {
         return ready;
       }
     }
-    return context.requestParser().statusRequest(fields, "ready", placeholders.ofCommand(true));
+    return context
+        .requestParser()
+        .statusRequest(fields, "ready", placeholders.namesForCommand(true));
   }
 }

@@ -32,9 +32,10 @@ final class SecretFinder {
   private static final String VALUE = "(?:\"([^\"\\n]+)\"|'([^'\\n]+)'|([^\\s\"'&;,}\\]]+))";
 
   /** Stands for the key of a string that is not the value of a mapping entry. */
-private static final String NO_KEY = "";
+  private static final String NO_KEY = "";
 
-private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + SECRET_NAME + "|pass|pwd)");
+  private static final Pattern SECRET_KEY =
+      Pattern.compile("(?i)(?:.*" + SECRET_NAME + "|pass|pwd)");
   private static final List<Pattern> INLINE_SECRET_PATTERNS =
       Stream.of(
               "(?i)"
@@ -97,7 +98,7 @@ private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + SECRET_NAME + "
 
   private void search(String key, String text) {
     secrets.addAll(new TextTemplate(text).environment().values());
-    if (KEY.matcher(key).matches()) {
+    if (SECRET_KEY.matcher(key).matches()) {
       add(text);
     }
     INLINE_SECRET_PATTERNS.stream()
@@ -112,8 +113,8 @@ private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + SECRET_NAME + "
       secrets.add(literal);
       // For a cookie such as session=abcd1234, also add the value alone.
       secrets.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", ""));
-boolean isValidUrlEncoding = literal.matches("([^%]|%\\p{XDigit}{2})*");
-if (isValidUrlEncoding) {
+      boolean isValidUrlEncoding = literal.matches("([^%]|%\\p{XDigit}{2})*");
+      if (isValidUrlEncoding) {
         secrets.add(URLDecoder.decode(literal, StandardCharsets.UTF_8));
       }
     }

@@ -52,8 +52,10 @@ final class ServerDescriptionParser {
   private static final Duration DEFAULT_START_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration DEFAULT_ATTACH_TIMEOUT = Duration.ofSeconds(10);
   private static final int PORT_MAX = 65_535;
+
   /** Matches a port that is relative to another number, such as {@code {client|+1}}. */
-private static final Pattern DERIVED_PORT = Pattern.compile("\\{(?<base>[a-z0-9-]+)\\|(?<offset>[+-]\\d{1,5})}");
+  private static final Pattern DERIVED_PORT =
+      Pattern.compile("\\{(?<base>[a-z0-9-]+)\\|(?<offset>[+-]\\d{1,5})}");
 
   private final YamlFields root;
   private final List<ServerPort> ports;
@@ -77,7 +79,7 @@ private static final Pattern DERIVED_PORT = Pattern.compile("\\{(?<base>[a-z0-9-
           services.stream()
               .limit(1)
               .flatMap(service -> service.network().ports().stream().limit(1))
-              .map(port -> new ServerPort("client", false, OptionalInt.of(port)))
+              .map(port -> new ServerPort("client", /* optional= */ false, OptionalInt.of(port)))
               .toList();
     }
     this.placeholders = Placeholders.of(ports, root).withRolePlaceholders(rolePlaceholders);
@@ -101,11 +103,13 @@ private static final Pattern DERIVED_PORT = Pattern.compile("\\{(?<base>[a-z0-9-
    * @param hasImage whether the servers have an image, which makes the command optional
    */
   ServerDescription parse(DescriptionContext context, boolean hasImage) {
-    Optional<TextTemplate> member = Placeholders.template(root, "member", placeholders.ofServer());
-    List<String> knownPlaceholders = placeholders.ofCommand(member.isPresent());
+    Optional<TextTemplate> member =
+        Placeholders.optionalTemplate(root, "member", placeholders.namesForServer());
+    List<String> knownPlaceholders = placeholders.namesForCommand(member.isPresent());
     boolean needsSingleCommand = !hasImage && !isAttached() && root.elements("command").size() < 2;
-if (needsSingleCommand) {
-String unused = root.requiredString("command", /* example= */ "./store --port {client} --data {data}");
+    if (needsSingleCommand) {
+      String unused =
+          root.requiredString("command", /* example= */ "./store --port {client} --data {data}");
     }
     List<List<TextTemplate>> commands =
         root.strings("command").stream()
@@ -114,13 +118,13 @@ String unused = root.requiredString("command", /* example= */ "./store --port {c
     return new ServerDescription(
         new ServerDescription.Program(
             context.folder(),
-            Placeholders.template(root, "folder", placeholders.ofServer()),
+            Placeholders.optionalTemplate(root, "folder", placeholders.namesForServer()),
             commands.isEmpty() ? List.of(List.of()) : commands,
             Placeholders.parseCommand(
                 root, "arguments", root.string("arguments").orElse(""), knownPlaceholders),
             environment(knownPlaceholders),
-            Placeholders.template(root, "prepare", knownPlaceholders),
-            /* refusesRoot= */ !parseAlwaysFlag(root, "as-root", /* defaultValue= */ "always")),
+            Placeholders.optionalTemplate(root, "prepare", knownPlaceholders),
+            /* refusesRoot= */ !isSetToAlways(root, "as-root", /* defaultValue= */ "always")),
         ports,
         member,
         new ServerFiles(
@@ -130,7 +134,8 @@ String unused = root.requiredString("command", /* example= */ "./store --port {c
             new FileTemplateParser(context, knownPlaceholders).parse(root, hasImage)),
         startDuration("within", isAttached() ? DEFAULT_ATTACH_TIMEOUT : DEFAULT_START_TIMEOUT),
         startDuration("head-start", Duration.ZERO),
-        /* autoRestarts= */ expectedExit().isPresent() || parseAlwaysFlag(root, "restart", /* defaultValue= */ "never"),
+        /* autoRestarts= */ expectedExit().isPresent()
+            || isSetToAlways(root, "restart", /* defaultValue= */ "never"),
         expectedExit(),
         machine(context));
   }
@@ -143,7 +148,7 @@ String unused = root.requiredString("command", /* example= */ "./store --port {c
     YamlFields section = root.firstSection("restart");
     section.requireKnownKeys("expected");
     String regex = section.requiredString("expected", /* example= */ "lost the quorum");
-return Optional.of(section.pattern("expected", regex, /* flags= */ 0));
+    return Optional.of(section.compileRegex("expected", regex, /* flags= */ 0));
   }
 
   private MachineSetup machine(DescriptionContext context) {
@@ -151,7 +156,7 @@ return Optional.of(section.pattern("expected", regex, /* flags= */ 0));
         root.strings("copy").equals(List.of("none")) ? List.of() : root.strings("copy");
     for (String name : filesToCopy) {
       boolean leavesFolder = name.startsWith("/") || List.of(name.split("/", -1)).contains("..");
-if (leavesFolder || !Files.exists(context.folder().resolve(name))) {
+      if (leavesFolder || !Files.exists(context.folder().resolve(name))) {
         throw root.error(
             "copy", "has '" + name + "'; name a file or a folder in the folder of the description");
       }
@@ -162,11 +167,14 @@ if (leavesFolder || !Files.exists(context.folder().resolve(name))) {
       power.requireKnownKeys("off", "on");
       String unused = power.requiredString("off", /* example= */ "virsh destroy {host}");
       List<String> knownPlaceholders = List.of(MachineSetup.HOST, "id", "address");
-      off = Placeholders.template(power, "off", knownPlaceholders);
-      on = Placeholders.template(power, "on", knownPlaceholders);
+      off = Placeholders.optionalTemplate(power, "off", knownPlaceholders);
+      on = Placeholders.optionalTemplate(power, "on", knownPlaceholders);
     }
     return new MachineSetup(
-        root.has("copy") ? Optional.of(filesToCopy) : Optional.empty(), root.string("install").orElse(""), off, on);
+        root.has("copy") ? Optional.of(filesToCopy) : Optional.empty(),
+        root.string("install").orElse(""),
+        off,
+        on);
   }
 
   /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
@@ -187,28 +195,35 @@ if (leavesFolder || !Files.exists(context.folder().resolve(name))) {
   }
 
   private static ServerPort port(
-      YamlFields root, String name, YamlNode value, List<ServerPort> earlier) {
+      YamlFields root, String name, YamlNode value, List<ServerPort> earlierPorts) {
     if (value instanceof YamlNode.Sequence list
         && !list.elements().isEmpty()
         && list.elements().stream().map(YamlNode::text).allMatch(ServerDescriptionParser::isPort)) {
-      List<Integer> numbersByNode = list.elements().stream().map(it -> Integer.valueOf(it.text())).toList();
-return new ServerPort(name, false, /* number= */ OptionalInt.empty(), /* base= */ "", numbersByNode);
+      List<Integer> numbersByNode =
+          list.elements().stream().map(it -> Integer.valueOf(it.text())).toList();
+      return new ServerPort(
+          name,
+          /* optional= */ false,
+          /* number= */ OptionalInt.empty(),
+          /* base= */ "",
+          numbersByNode);
     }
     String text = value.text();
     if (text.equals("optional")) {
-      return new ServerPort(name, true, OptionalInt.empty());
+      return new ServerPort(name, /* optional= */ true, OptionalInt.empty());
     }
     if (isPort(text)) {
-      return new ServerPort(name, false, OptionalInt.of(Integer.parseInt(text)));
+      return new ServerPort(name, /* optional= */ false, OptionalInt.of(Integer.parseInt(text)));
     }
     Matcher derivedPort = DERIVED_PORT.matcher(text);
     if (derivedPort.matches()) {
-  String base = derivedPort.group("base");
-  if (base.equals(ServerPort.NODE_NUMBER_BASE) || earlier.stream().anyMatch(it -> it.name().equals(base))) {
-    int offset = Integer.parseInt(derivedPort.group("offset"));
-    return new ServerPort(name, false, OptionalInt.of(offset), base);
-  }
-}
+      String base = derivedPort.group("base");
+      if (base.equals(ServerPort.NODE_NUMBER_BASE)
+          || earlierPorts.stream().anyMatch(it -> it.name().equals(base))) {
+        int offset = Integer.parseInt(derivedPort.group("offset"));
+        return new ServerPort(name, /* optional= */ false, OptionalInt.of(offset), base);
+      }
+    }
     throw root.error(
         "ports",
         text.contains("{")
@@ -224,7 +239,7 @@ return new ServerPort(name, false, /* number= */ OptionalInt.empty(), /* base= *
     Map<String, TextTemplate> variables = new LinkedHashMap<>();
     for (YamlFields section : root.sections("environment")) {
       for (String name : section.keys()) {
-        Placeholders.template(section, name, knownPlaceholders)
+        Placeholders.optionalTemplate(section, name, knownPlaceholders)
             .ifPresent(text -> variables.put(name, text));
       }
     }
@@ -233,7 +248,8 @@ return new ServerPort(name, false, /* number= */ OptionalInt.empty(), /* base= *
 
   private List<TextTemplate> logs() {
     return root.strings("logs").stream()
-        .map(path -> Placeholders.validatedTemplate(root, "logs", path, placeholders.ofServer()))
+        .map(path ->
+            Placeholders.validatedTemplate(root, "logs", path, placeholders.namesForServer()))
         .toList();
   }
 
@@ -255,7 +271,7 @@ return new ServerPort(name, false, /* number= */ OptionalInt.empty(), /* base= *
 
   private TextTemplate parseGlob(YamlFields section, String key, String text) {
     TextTemplate pattern =
-        Placeholders.validatedTemplate(section, key, text, placeholders.ofServer());
+        Placeholders.validatedTemplate(section, key, text, placeholders.namesForServer());
     if (!text.startsWith("{data}/") && !text.startsWith("/")) {
       throw section.error(
           key, "has '" + text + "'; name files of the data folder, such as {data}/wal/*");
@@ -278,10 +294,12 @@ return new ServerPort(name, false, /* number= */ OptionalInt.empty(), /* base= *
 
   private Duration startDuration(String key, Duration defaultValue) {
     List<YamlFields> sections = root.sections("start");
-    return sections.isEmpty() ? defaultValue : duration(sections.getFirst(), key, defaultValue);
+    return sections.isEmpty()
+        ? defaultValue
+        : parseDuration(sections.getFirst(), key, defaultValue);
   }
 
-  static Duration duration(YamlFields section, String key, Duration defaultValue) {
+  static Duration parseDuration(YamlFields section, String key, Duration defaultValue) {
     Optional<String> text = section.string(key);
     try {
       return text.map(Durations::parse).orElse(defaultValue);
@@ -290,7 +308,7 @@ return new ServerPort(name, false, /* number= */ OptionalInt.empty(), /* base= *
     }
   }
 
-  static boolean parseAlwaysFlag(YamlFields section, String key, String defaultValue) {
+  static boolean isSetToAlways(YamlFields section, String key, String defaultValue) {
     return section
         .stringMatching(key, "always|never", "use 'always' or 'never'")
         .orElse(defaultValue)

@@ -34,7 +34,7 @@ final class ServerLogFormatParser {
     section.requireKnownKeys(LINE, JSON, LEADER);
     List<Pattern> lines = new ArrayList<>();
     for (String text : section.strings(LINE)) {
-      Pattern line = section.pattern(LINE, text, /* flags= */ 0);
+      Pattern line = section.compileRegex(LINE, text, /* flags= */ 0);
       if (!ServerLogFormat.NAMES.containsAll(line.namedGroups().keySet())
           || line.namedGroups().isEmpty()) {
         throw section.error(
@@ -44,19 +44,19 @@ final class ServerLogFormatParser {
       }
       lines.add(line);
     }
-    Map<String, String> fields = new HashMap<>();
+    Map<String, String> jsonFields = new HashMap<>();
     for (YamlFields json : section.sections(JSON)) {
       json.requireKnownKeys(ServerLogFormat.NAMES);
       for (String name : ServerLogFormat.NAMES) {
-        json.string(name).ifPresent(field -> fields.put(name, field));
+        json.string(name).ifPresent(field -> jsonFields.put(name, field));
       }
     }
-    if (lines.isEmpty() && fields.isEmpty()) {
+    if (lines.isEmpty() && jsonFields.isEmpty()) {
       throw root.error(KEY, "needs 'line', such as " + EXAMPLE + ", or 'json'");
     }
     String leaderRegex = section.string(LEADER).orElse("(?i)^(leader|master|primary)$");
-Pattern leader = section.pattern(LEADER, leaderRegex, /* flags= */ 0);
-return Optional.of(new ServerLogFormat(List.copyOf(lines), Map.copyOf(fields), leader));
+    Pattern leader = section.compileRegex(LEADER, leaderRegex, /* flags= */ 0);
+    return Optional.of(new ServerLogFormat(List.copyOf(lines), Map.copyOf(jsonFields), leader));
   }
 
   static LogLineRules parseLogLines(YamlFields root) {
@@ -65,6 +65,8 @@ return Optional.of(new ServerLogFormat(List.copyOf(lines), Map.copyOf(fields), l
   }
 
   private static List<Pattern> patterns(YamlFields root, String key) {
-    return root.strings(key).stream().map(text -> root.pattern(key, text, /* flags= */ 0)).toList();
+    return root.strings(key).stream()
+        .map(text -> root.compileRegex(key, text, /* flags= */ 0))
+        .toList();
   }
 }

@@ -1,12 +1,12 @@
 package minos.store.parse;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -46,7 +46,7 @@ public final class StoreDescriptionParser {
               ClientDescriptionParser.KEYS,
               List.of("takeover", Promises.KEY, Quarantine.KEY, RequestDescriptionParser.PROTO),
               ServerLogFormatParser.KEYS,
-              StoreOperations.TOP_LEVEL)
+              StoreOperations.TOP_LEVEL_OPERATIONS)
           .flatMap(List::stream)
           .toList();
 
@@ -104,22 +104,24 @@ public final class StoreDescriptionParser {
    */
   public static StoreDescription reread(StoreDescription store, StoreChoices choices) {
     StoreDescription.Source source = store.source();
-    boolean keepsVariables = source.variables().entrySet().containsAll(choices.variables().entrySet());
-if (!changesRoleCounts(store, choices.nodeCounts()) && keepsVariables) {
-return store;
-}
-return read(source.file(), source.text(), source.folder(), choices);
-}
-
-private static boolean changesRoleCounts(StoreDescription store, Map<String, Integer> countsByRole) {
-  if (!store.hasRoles()) {
-    return countsByRole.keySet().stream().anyMatch(role -> !role.isEmpty());
+    boolean keepsVariables =
+        source.variables().entrySet().containsAll(choices.variables().entrySet());
+    if (!changesRoleCounts(store, choices.nodeCounts()) && keepsVariables) {
+      return store;
+    }
+    return read(source.file(), source.text(), source.folder(), choices);
   }
-  return !countsByRole.isEmpty() && !countsByRole.equals(store.nodeRoles().counts());
-}
+
+  private static boolean changesRoleCounts(
+      StoreDescription store, Map<String, Integer> countsByRole) {
+    if (!store.hasRoles()) {
+      return countsByRole.keySet().stream().anyMatch(role -> !role.isEmpty());
+    }
+    return !countsByRole.isEmpty() && !countsByRole.equals(store.nodeRoles().counts());
+  }
 
   private static String unknownKeyMessage(String key, Collection<String> known) {
-    return ClosestMatch.of(key, known)
+    return ClosestMatch.find(key, known)
         .map(match -> "unknown key '%s'; did you mean '%s'?".formatted(key, match))
         .orElseGet(
             () -> "unknown key '%s'; known keys: %s".formatted(key, String.join(", ", known)));
@@ -142,7 +144,7 @@ private static boolean changesRoleCounts(StoreDescription store, Map<String, Int
             SecretFinder.findIn(text, root.mapping(), services, templates));
     StoreClients clients =
         new ClientDescriptionParser(
-                root, context, placeholders(role -> role.role().servesClients()))
+                root, context, commonPlaceholders(role -> role.role().servesClients()))
             .parse();
     Promises promises = Promises.parse(root, isAttached());
     StoreDescription store =
@@ -160,26 +162,28 @@ private static boolean changesRoleCounts(StoreDescription store, Map<String, Int
                 clients.stateRequest(),
                 promises.staleReads(),
                 promises.survivesEmptyDisk()),
-            ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
+            ServerDescriptionParser.parseDuration(root, "takeover", Cluster.USUAL_TAKEOVER),
             compose.unusedParts(services),
             new StoreDescription.SuiteSettings(
                 Quarantine.parseFromStore(root, context.storeName()),
                 context.variables().variedVariables()));
     requireWorkload(store);
     requireConsistentRoles();
-    List<StartOrder.Stage> unused = StartOrder.of(store); // Rejects a cycle in the start order.
+    List<StartOrder.Stage> unused =
+        StartOrder.stagesOf(store); // Rejects a cycle in the start order.
     return store;
   }
 
   /** The placeholders that all selected roles have in common. */
-  private Placeholders placeholders(Predicate<RoleDescription> roleFilter) {
-    List<List<String>> ports =
+  private Placeholders commonPlaceholders(Predicate<RoleDescription> roleFilter) {
+    List<List<String>> portsOfEachRole =
         roles.stream().filter(roleFilter).map(StoreDescriptionParser::ports).toList();
-    List<String> commonPorts = ports.getFirst().stream()
-.filter(port -> ports.stream().allMatch(each -> each.contains(port)))
-.toList();
-return new Placeholders(
-commonPorts,
+    List<String> commonPorts =
+        portsOfEachRole.getFirst().stream()
+            .filter(port -> portsOfEachRole.stream().allMatch(each -> each.contains(port)))
+            .toList();
+    return new Placeholders(
+        commonPorts,
         roles.stream()
             .filter(role -> !role.name().isEmpty())
             .flatMap(StoreDescriptionParser::rolePlaceholders)
@@ -189,8 +193,8 @@ commonPorts,
   private static Stream<String> rolePlaceholders(RoleDescription role) {
     Placeholders placeholders = new Placeholders(ports(role), /* rolePlaceholders= */ List.of());
     return Stream.concat(
-        placeholders.ofRole(role.name(), role.server().memberTemplate().isPresent()).stream(),
-        role.nodes().stream().flatMap(placeholders::ofNode));
+        placeholders.namesForRole(role.name(), role.server().memberTemplate().isPresent()).stream(),
+        role.nodes().stream().flatMap(placeholders::namesForNode));
   }
 
   private static List<String> ports(RoleDescription role) {
@@ -211,7 +215,7 @@ commonPorts,
         throw step.error(
             "ok", "is only for 'http' and 'grpc'; a command succeeds with the exit code 0");
       }
-      String name =
+      String roleName =
           step.string("role").isPresent()
               ? validatedNames(step, "role", /* kind= */ "role", runningRoles).getFirst()
               : roles.stream()
@@ -221,16 +225,17 @@ commonPorts,
                   .name();
       boolean hasMembers =
           roles.stream()
-              .anyMatch(
-                  role -> role.name().equals(name) && role.server().memberTemplate().isPresent());
-      List<String> knownPlaceholders = placeholders(role -> role.name().equals(name)).ofCommand(hasMembers);
-steps.add(
-new SetupStep(
-step.location(),
-name,
-step.flag("each"),
-context.requestParser().setupStep(step, knownPlaceholders),
-              ServerDescriptionParser.duration(step, "within", Duration.ZERO)));
+              .anyMatch(role ->
+                  role.name().equals(roleName) && role.server().memberTemplate().isPresent());
+      List<String> knownPlaceholders =
+          commonPlaceholders(role -> role.name().equals(roleName)).namesForCommand(hasMembers);
+      steps.add(
+          new SetupStep(
+              step.location(),
+              roleName,
+              step.flag("each"),
+              context.requestParser().setupStep(step, knownPlaceholders),
+              ServerDescriptionParser.parseDuration(step, "within", Duration.ZERO)));
     }
     return steps;
   }
@@ -287,19 +292,20 @@ context.requestParser().setupStep(step, knownPlaceholders),
               RequestDescriptionParser.MEMBERS,
               "applies to several roles; keep it in the one whose members change");
     }
-    List<List<String>> versions =
+    List<List<String>> distinctVersionLists =
         roles.stream()
             .filter(role -> role.versions().canUpgrade())
             .map(role -> role.versions().all().stream().map(StoreVersion::name).toList())
             .distinct()
             .toList();
-    if (versions.size() > 1) {
+    if (distinctVersionLists.size() > 1) {
       throw root.error(
           RoleParser.KEY, "has roles with different 'versions'; give them the same names");
     }
     for (RoleDescription role : roles) {
       Optional<String> joinedRole = role.startup().spareFor();
-if (joinedRole.isPresent() && rolesWithMembers.stream().noneMatch(it -> joinedRole.get().equals(it.name()))) {
+      if (joinedRole.isPresent()
+          && rolesWithMembers.stream().noneMatch(it -> joinedRole.get().equals(it.name()))) {
         throw role.yaml()
             .error(
                 "joins", "names a role without 'members', which says how a node joins; add that");

@@ -40,10 +40,11 @@ record StoreVersionParser(
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,39}");
 
   StoreVersions versions() {
-    String store = context.storeName();
+    String storeName = context.storeName();
     if (!root.has("versions")) {
       String unnamed = "";
-return new StoreVersions(List.of(version(unnamed, root, store)), List.of(unnamed), false);
+      return new StoreVersions(
+          List.of(version(unnamed, root, storeName)), List.of(unnamed), /* canDowngrade= */ false);
     }
     YamlFields section = root.section("versions");
     List<StoreVersion> versions = new ArrayList<>();
@@ -54,8 +55,8 @@ return new StoreVersions(List.of(version(unnamed, root, store)), List.of(unnamed
       }
       YamlFields versionKeys = root.section(name, asMapping(each.getValue().value()));
       versionKeys.requireKnownKeys(PER_VERSION_KEYS);
-      String image = hasImage(versionKeys) ? store + "-" + name : store;
-      versions.add(version(name, merge(root, versionKeys), image));
+      String imageName = hasImage(versionKeys) ? storeName + "-" + name : storeName;
+      versions.add(version(name, merge(root, versionKeys), imageName));
     }
     if (versions.size() < 2) {
       throw root.error("versions", "needs at least two versions, the oldest first");
@@ -63,24 +64,25 @@ return new StoreVersions(List.of(version(unnamed, root, store)), List.of(unnamed
     return new StoreVersions(
         versions,
         initialVersions(versions),
-        ServerDescriptionParser.parseAlwaysFlag(root, "downgrade", /* defaultValue= */ "always"));
+        ServerDescriptionParser.isSetToAlways(root, "downgrade", /* defaultValue= */ "always"));
   }
 
-  private StoreVersion version(String name, YamlFields fields, String image) {
-    Optional<StoreImage> ownImage = image(fields, image, context.folder());
+  private StoreVersion version(String name, YamlFields fields, String imageName) {
+    Optional<StoreImage> ownImage = image(fields, imageName, context.folder());
     boolean hasImage = ownImage.isPresent() || !services.isEmpty();
-return new StoreVersion(
-name,
-new ServerDescriptionParser(fields, services, rolePlaceholders).parse(context, hasImage),
+    return new StoreVersion(
+        name,
+        new ServerDescriptionParser(fields, services, rolePlaceholders).parse(context, hasImage),
         ownImage);
   }
 
   /** Expands a scalar version to a mapping with {@code command}. */
   private static YamlNode asMapping(YamlNode version) {
     boolean isCommand = !version.text().isEmpty();
-return isCommand
-? new YamlNode.Mapping(version.line(), Map.of("command", new YamlNode.Entry(version.line(), version)))
-: version;
+    return isCommand
+        ? new YamlNode.Mapping(
+            version.line(), Map.of("command", new YamlNode.Entry(version.line(), version)))
+        : version;
   }
 
   private static boolean hasImage(YamlFields version) {
@@ -91,14 +93,14 @@ return isCommand
    * Merges a version's or role's settings over the outer settings; environment variables are merged
    * by name.
    */
-  static YamlFields merge(YamlFields root, YamlFields overrides) {
-    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(root.mapping().entries());
+  static YamlFields merge(YamlFields outer, YamlFields overrides) {
+    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(outer.mapping().entries());
     if (hasImage(overrides)) {
       IMAGE_KEYS.forEach(entries::remove);
     }
     entries.putAll(overrides.mapping().entries());
     Map<String, YamlNode.Entry> variables = new LinkedHashMap<>();
-    for (YamlFields fields : List.of(root, overrides)) {
+    for (YamlFields fields : List.of(outer, overrides)) {
       for (YamlFields section : fields.sections(ENVIRONMENT)) {
         variables.putAll(section.mapping().entries());
       }
@@ -108,9 +110,9 @@ return isCommand
       entries.put(ENVIRONMENT, new YamlNode.Entry(line, new YamlNode.Mapping(line, variables)));
     }
     return new YamlFields(
-        root.file(),
+        outer.file(),
         new YamlNode.Mapping(overrides.mapping().line(), entries),
-        root.unknownKeyMessage());
+        outer.unknownKeyMessage());
   }
 
   /** Parses {@code start.versions}. By default, all nodes start with the first version. */
@@ -136,16 +138,17 @@ return isCommand
     if (image.isPresent() && build.isPresent()) {
       throw root.error("build", "and 'image' exclude each other; keep one");
     }
-    String place = root.location(build.isPresent() ? "build" : "image");
+    String location = root.location(build.isPresent() ? "build" : "image");
     Optional<StoreImage> built =
         build
             .or(() -> image)
             .map(folder::resolve)
-            .filter(context -> Files.isRegularFile(context.resolve(ImageBuild.DOCKERFILE)))
-            .map(context -> StoreImage.fromBuild(store, new ImageBuild(context), place));
+            .filter(buildFolder -> Files.isRegularFile(buildFolder.resolve(ImageBuild.DOCKERFILE)))
+            .map(buildFolder -> StoreImage.fromBuild(store, new ImageBuild(buildFolder), location));
     if (build.isPresent() && built.isEmpty()) {
       throw root.error("build", "is '" + build.get() + "', a folder without a Dockerfile");
     }
-    return built.or(() -> image.map(name -> new StoreImage(name, /* build= */ Optional.empty(), place)));
+    return built.or(
+        () -> image.map(name -> new StoreImage(name, /* build= */ Optional.empty(), location)));
   }
 }

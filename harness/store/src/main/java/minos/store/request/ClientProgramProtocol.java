@@ -39,7 +39,7 @@ public final class ClientProgramProtocol {
           && value.isMissingNode()) {
         throw new Malformed(
             "answered %s with ok and no \"value\"; write null if there is none"
-                .formatted(StoreOperations.name(op)));
+                .formatted(StoreOperations.operationName(op)));
       }
     }
 
@@ -50,14 +50,16 @@ public final class ClientProgramProtocol {
       return switch (StoreOperations.resultKind(op)) {
         case NONE -> op.value();
         case NUMBER, LIST -> toHistoryValue(value);
-        case JSON, OPTIONAL -> value.isMissingNode() ? op.value() : UserProgram.toValue(value);
+        case ANY_VALUE, ANY_VALUE_OR_NONE ->
+            value.isMissingNode() ? op.value() : UserProgram.toValue(value);
       };
     }
   }
 
   /** Encodes a request: {@code {"id":2,"f":"cas","key":3,"value":[7,8]}}. */
   public static String encodeRequest(long id, Op op) {
-    ObjectNode line = JSON.createObjectNode().put("id", id).put("f", StoreOperations.name(op));
+    ObjectNode line =
+        JSON.createObjectNode().put("id", id).put("f", StoreOperations.operationName(op));
     for (String field : EXTRA_FIELDS) {
       if (op.extra().containsKey(field)) {
         line.set(field, JSON.valueToTree(op.extra().get(field)));

@@ -47,11 +47,11 @@ record CommandRunner(Path folder) {
         }
         return new RequestResult.NoAnswer(RequestSender.timeoutMessage(timeout));
       }
-      long millis = OUTPUT_TIMEOUT.toMillis();
+      long outputTimeoutMillis = OUTPUT_TIMEOUT.toMillis();
       return new RequestResult.Answer(
           process.exitValue(),
-          stdout.get(millis, TimeUnit.MILLISECONDS),
-          stderr.get(millis, TimeUnit.MILLISECONDS));
+          stdout.get(outputTimeoutMillis, TimeUnit.MILLISECONDS),
+          stderr.get(outputTimeoutMillis, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       return new RequestResult.NoAnswer(
           "it has ended, but left a program that keeps its output open; redirect the output of that"

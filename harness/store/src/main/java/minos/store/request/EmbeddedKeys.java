@@ -41,11 +41,11 @@ public final class EmbeddedKeys {
     if (value instanceof List<?> elements) {
       // A step of a txn is [f, key, value]. A send is [key, message].
       return switch (op.f()) {
-        case "txn" -> elements.stream().map(step -> replaceAt(step, 1, replacement)).toList();
-        case "send" -> replaceAt(elements, 0, replacement);
+        case "txn" -> elements.stream().map(step -> replaceKeyAt(step, 1, replacement)).toList();
+        case "send" -> replaceKeyAt(elements, 0, replacement);
         case "send-commit", "send-abort" ->
-            elements.stream().map(send -> replaceAt(send, 0, replacement)).toList();
-        default -> elements.stream().map(key -> replaceOne(key, replacement)).toList();
+            elements.stream().map(send -> replaceKeyAt(send, 0, replacement)).toList();
+        default -> elements.stream().map(key -> replaceKey(key, replacement)).toList();
       };
     }
     return op.f().equals("inc") ? replacement.apply(value) : value;
@@ -57,7 +57,7 @@ public final class EmbeddedKeys {
       String field = String.valueOf(name);
       // A transfer has its keys as the values of "from" and "to"; other maps, as field names.
       if (op.f().equals("transfer")) {
-        replaced.put(field, field.equals("amount") ? value : replaceOne(value, replacement));
+        replaced.put(field, field.equals("amount") ? value : replaceKey(value, replacement));
       } else {
         replaced.put(replacement.apply(field).toString(), value);
       }
@@ -65,17 +65,17 @@ public final class EmbeddedKeys {
     return replaced;
   }
 
-  private static @Nullable Object replaceAt(
+  private static @Nullable Object replaceKeyAt(
       @Nullable Object list, int index, UnaryOperator<Object> replacement) {
     if (!(list instanceof List<?> elements) || elements.size() <= index) {
       return list;
     }
     List<@Nullable Object> copy = new ArrayList<>(elements);
-    copy.set(index, replaceOne(copy.get(index), replacement));
+    copy.set(index, replaceKey(copy.get(index), replacement));
     return copy;
   }
 
-  private static @Nullable Object replaceOne(
+  private static @Nullable Object replaceKey(
       @Nullable Object key, UnaryOperator<Object> replacement) {
     return key == null ? null : replacement.apply(key);
   }

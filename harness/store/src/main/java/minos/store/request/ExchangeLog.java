@@ -68,7 +68,7 @@ public final class ExchangeLog {
     return List.copyOf(entries);
   }
 
-  public Completion addTo(Completion completion) {
+  public Completion attachTo(Completion completion) {
     Map<String, Object> extra = new HashMap<>(completion.extra());
     extra.put(Op.EXCHANGE, entries());
     return new Completion(completion.type(), completion.value(), extra);

@@ -15,9 +15,12 @@ import minos.host.ServerFile;
  * @param target a path in the data folder, or an absolute path in a container
  */
 public record FileTemplate(String target, String text) {
-  /** Matches an escaped <code>{{name}}</code>, or a placeholder such as <code>{members|;}</code>. */
-private static final Pattern BRACES =
-Pattern.compile("\\{(?<literal>\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}");
+  /**
+   * Matches an escaped <code>{{name}}</code>, or a placeholder such as <code>{members|;}</code>.
+   */
+  private static final Pattern BRACES =
+      Pattern.compile(
+          "\\{(?<literal>\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}");
 
   /** The placeholders in a line, each as a separate template. */
   public static List<TextTemplate> placeholders(String line) {
@@ -35,7 +38,7 @@ Pattern.compile("\\{(?<literal>\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.
         .replaceAll(match ->
             Matcher.quoteReplacement(
                 match.group("literal") != null
-? match.group("literal")
+                    ? match.group("literal")
                     : new TextTemplate(match.group()).fill(values)));
   }
 
@@ -43,9 +46,9 @@ Pattern.compile("\\{(?<literal>\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.
    * Creates the file for a server with this data folder; a script with a shebang line is made
    * executable.
    */
-  public ServerFile file(Path data, PlaceholderValues values) {
+  public ServerFile file(Path dataFolder, PlaceholderValues values) {
     return new ServerFile(
-        data.resolve(target),
+        dataFolder.resolve(target),
         () -> fill(values.asStrings()).getBytes(StandardCharsets.UTF_8),
         text.startsWith("#!"));
   }

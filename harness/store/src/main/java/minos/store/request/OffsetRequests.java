@@ -18,10 +18,12 @@ public final class OffsetRequests {
   /** Returns a sample of the request that the store receives for an operation. */
   public static Op exampleRequest(Op op, String workload) {
     boolean isLogWorkload = workload.equals(LOG_WORKLOAD) || workload.equals(LOG_TXN_WORKLOAD);
-if (isLogWorkload && !op.f().startsWith("send")) {
+    if (isLogWorkload && !op.f().startsWith("send")) {
       return poll(op, /* offsets= */ Map.of("0", 0L));
     }
-    return workload.equals(WATCH_WORKLOAD) && op.f().startsWith("watch") ? watch(op, /* after= */ 0) : op;
+    return workload.equals(WATCH_WORKLOAD) && op.f().startsWith("watch")
+        ? watch(op, /* afterRevision= */ 0)
+        : op;
   }
 
   /**
@@ -36,10 +38,10 @@ if (isLogWorkload && !op.f().startsWith("send")) {
   /**
    * Creates a watch request for an operation.
    *
-   * @param after only changes after this revision are wanted
+   * @param afterRevision only changes after this revision are wanted
    */
-  public static Op watch(Op original, long after) {
-    return derivedOp(original, "watch", after);
+  public static Op watch(Op original, long afterRevision) {
+    return derivedOp(original, "watch", afterRevision);
   }
 
   private static Op derivedOp(Op original, String f, Object value) {

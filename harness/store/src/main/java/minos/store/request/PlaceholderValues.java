@@ -34,14 +34,14 @@ public record PlaceholderValues(Map<String, String> scalars, Map<String, List<St
   public List<String> fillArgv(List<TextTemplate> templates) {
     Map<String, String> strings = asStrings();
     return templates.stream().flatMap(argument -> expand(argument, strings)).toList();
-}
-
-private Stream<String> expand(TextTemplate argument, Map<String, String> strings) {
-  for (Map.Entry<String, List<String>> list : lists.entrySet()) {
-    if (argument.text().equals("{" + list.getKey() + Placeholders.SPREAD_SUFFIX + "}")) {
-      return list.getValue().stream();
-    }
   }
-  return Stream.of(argument.fill(strings));
-}
+
+  private Stream<String> expand(TextTemplate argument, Map<String, String> strings) {
+    for (Map.Entry<String, List<String>> list : lists.entrySet()) {
+      if (argument.text().equals("{" + list.getKey() + Placeholders.SPREAD_SUFFIX + "}")) {
+        return list.getValue().stream();
+      }
+    }
+    return Stream.of(argument.fill(strings));
+  }
 }

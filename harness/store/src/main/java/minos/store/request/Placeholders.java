@@ -56,12 +56,12 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
    * @throws MalformedYamlException if a port has the name of another placeholder
    */
   public static Placeholders of(List<ServerPort> ports, YamlFields root) {
-    Set<String> reserved = new HashSet<>(SERVER_PLACEHOLDERS);
-    reserved.addAll(List.of(MEMBERS, OTHERS, "key", "value", "old", "new", "owner"));
+    Set<String> takenNames = new HashSet<>(SERVER_PLACEHOLDERS);
+    takenNames.addAll(List.of(MEMBERS, OTHERS, "key", "value", "old", "new", "owner"));
     List<String> names = ports.stream().map(ServerPort::name).toList();
     for (String port : names) {
-      boolean isUnique = reserved.add(port);
-if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
+      boolean isUnique = takenNames.add(port);
+      if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
         throw root.error(
             "ports",
             "has '" + port + "'; use a unique name of lowercase letters, such as 'client'");
@@ -75,7 +75,7 @@ if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
   }
 
   /** The placeholders for a role, such as {@code etcd.address}. */
-  public List<String> ofRole(String role, boolean hasMembers) {
+  public List<String> namesForRole(String role, boolean hasMembers) {
     List<String> names = new ArrayList<>(List.of("address", IP));
     ports.forEach(
         port -> names.addAll(List.of(port, port + ALL_SUFFIX, port + ALL_SUFFIX + SPREAD_SUFFIX)));
@@ -86,13 +86,13 @@ if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
   }
 
   /** The placeholders for a specific node, such as {@code n2.peer}. */
-  public Stream<String> ofNode(String node) {
+  public Stream<String> namesForNode(String node) {
     return Stream.concat(Stream.of("address"), ports.stream())
         .map(placeholder -> node + "." + placeholder);
   }
 
   /** The placeholders that refer to one server, plus the given names. */
-  public List<String> ofServer(String... more) {
+  public List<String> namesForServer(String... more) {
     List<String> names = new ArrayList<>(SERVER_PLACEHOLDERS);
     names.add(IP);
     ports.forEach(port -> names.addAll(List.of(port, port + LINK_SUFFIX)));
@@ -101,8 +101,8 @@ if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
   }
 
   /** The placeholders allowed in a command; member lists only if {@code hasMembers}. */
-  public List<String> ofCommand(boolean hasMembers) {
-    List<String> names = ofServer();
+  public List<String> namesForCommand(boolean hasMembers) {
+    List<String> names = namesForServer();
     names.add(INDEX);
     ports.forEach(
         port -> names.addAll(List.of(port + ALL_SUFFIX, port + ALL_SUFFIX + SPREAD_SUFFIX)));
@@ -165,13 +165,13 @@ if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
         .toList();
   }
 
-  public static Optional<TextTemplate> template(
+  public static Optional<TextTemplate> optionalTemplate(
       YamlFields section, String key, List<String> knownNames) {
     return section.string(key).map(text -> validatedTemplate(section, key, text, knownNames));
   }
 
   /** Replaces {@code {env.NAME}} in a string that has no other placeholders, such as a password. */
-  public static String withEnvironment(YamlFields section, String key, String text) {
+  public static String expandEnvironment(YamlFields section, String key, String text) {
     TextTemplate template = new TextTemplate(text);
     Optional<String> missing = template.missingEnvError();
     if (missing.isPresent()) {
@@ -225,7 +225,7 @@ if (!port.matches("[a-z][a-z0-9-]*") || !isUnique) {
       return "it needs a role of that name with the key 'member'";
     }
     boolean namesNode = placeholder.matches("n\\d+\\..*"); // Such as n2.peer.
-if (namesNode) {
+    if (namesNode) {
       return "it needs 'roles' with that many nodes, and a port of that name";
     }
     if (placeholder.startsWith(MEMBERS)
@@ -234,9 +234,9 @@ if (namesNode) {
       return "'member:' defines how the command names another server";
     }
     boolean isDotted = placeholder.contains(".");
-List<String> similar =
-knownNames.stream()
-.filter(name -> name.contains(".") == isDotted && !name.endsWith(SPREAD_SUFFIX))
+    List<String> similar =
+        knownNames.stream()
+            .filter(name -> name.contains(".") == isDotted && !name.endsWith(SPREAD_SUFFIX))
             .toList();
     return "known here: {%s}; ports must be listed in 'ports:'"
         .formatted(String.join("}, {", similar));

@@ -79,8 +79,8 @@ public record RequestDescription(
     return isOk(answer) || anyMatches(absent, answer);
   }
 
-  private static boolean anyMatches(List<AnswerPattern> conditions, RequestResult.Answer answer) {
-    return conditions.stream().anyMatch(condition -> condition.matches(answer));
+  private static boolean anyMatches(List<AnswerPattern> patterns, RequestResult.Answer answer) {
+    return patterns.stream().anyMatch(condition -> condition.matches(answer));
   }
 
   /**
@@ -91,16 +91,17 @@ public record RequestDescription(
     return switch (response) {
       case RequestResult.NotSent(String why) ->
           StoreOperations.errorCompletion(Op.Type.FAIL, op, why, node);
-      case RequestResult.NoAnswer(String why) -> unclearOutcome(op, why, node);
+      case RequestResult.NoAnswer(String why) -> ambiguousOutcome(op, why, node);
       case RequestResult.TooLarge(String why) ->
-          UnreadableAnswerException.mark(unclearOutcome(op, why, node));
+          UnreadableAnswerException.mark(ambiguousOutcome(op, why, node));
       case RequestResult.Answer answer -> interpret(op, answer, node);
     };
   }
 
   private Completion interpret(Op op, RequestResult.Answer answer, String node) {
-    boolean isKeyAbsent = anyMatches(absent, answer) && !(returnsValue && isAmbiguous(answer));
-if (isKeyAbsent) {
+    boolean isKeyAbsent =
+        anyMatches(absent, answer) && !(returnsValue && absenceMayBeError(answer));
+    if (isKeyAbsent) {
       // On an absent key, reads and deletes succeed. Other operations fail.
       return returnsValue || op.f().equals("delete")
           ? new Completion(Op.Type.OK, /* value= */ null, Map.of("node", node))
@@ -110,13 +111,13 @@ if (isKeyAbsent) {
       return StoreOperations.errorCompletion(Op.Type.FAIL, op, answer.toString(), node);
     }
     if (!isOk(answer)) {
-      return unclearOutcome(op, answer.toString(), node);
+      return ambiguousOutcome(op, answer.toString(), node);
     }
     try {
       return new Completion(Op.Type.OK, result(op, answer.text()), Map.of("node", node));
     } catch (JsonProcessingException | IllegalArgumentException e) {
       return UnreadableAnswerException.mark(
-          unclearOutcome(op, answer + ", " + missingValueAdvice(), node));
+          ambiguousOutcome(op, answer + ", " + missingValueAdvice(), node));
     }
   }
 
@@ -124,7 +125,7 @@ if (isKeyAbsent) {
    * Whether an {@code absent} answer may really be an error: it also matches {@code fail}, and no
    * {@code absent} body pattern confirms it.
    */
-  private boolean isAmbiguous(RequestResult.Answer answer) {
+  private boolean absenceMayBeError(RequestResult.Answer answer) {
     return anyMatches(fail, answer)
         && absent.stream().noneMatch(it -> it.needsBody() && it.matches(answer));
   }
@@ -156,8 +157,8 @@ if (isKeyAbsent) {
       case NONE -> op.value();
       case NUMBER -> parseScalar(op.key(), text);
       case LIST -> parseList(op, text);
-      case JSON -> parseJson(op, text);
-      case OPTIONAL -> text.isBlank() ? op.value() : parseJson(op, text);
+      case ANY_VALUE -> parseJson(op, text);
+      case ANY_VALUE_OR_NONE -> text.isBlank() ? op.value() : parseJson(op, text);
     };
   }
 
@@ -180,7 +181,7 @@ if (isKeyAbsent) {
       throw new IllegalArgumentException("no value");
     }
     return valueLocator.filter(ValueLocator::base64).isPresent()
-        ? tryParseNumber(Base64Text.decode(located.asText()))
+        ? toHistoryValue(Base64Text.decode(located.asText()))
         : UserProgram.toValue(located);
   }
 
@@ -207,10 +208,10 @@ if (isKeyAbsent) {
   private @Nullable Object parseScalar(@Nullable Object key, String text)
       throws JsonProcessingException {
     String body = unquoted(text.strip());
-    Object wholeAnswer = tryParseNumber(body);
-if (valueLocator.isEmpty() || wholeAnswer == null) {
-return wholeAnswer;
-}
+    Object wholeAnswer = toHistoryValue(body);
+    if (valueLocator.isEmpty() || wholeAnswer == null) {
+      return wholeAnswer;
+    }
     JsonNode located = valueLocator.get().findInText(text, key);
     if (located.isMissingNode() || located.isContainerNode()) {
       throw new IllegalArgumentException("no value");
@@ -218,11 +219,14 @@ return wholeAnswer;
     if (located.isNull()) {
       return null;
     }
-    return tryParseNumber(
+    return toHistoryValue(
         valueLocator.get().base64() ? Base64Text.decode(located.asText()) : located.asText());
   }
 
-  /** The term in the answer to a {@code leads} request, which asks a server whether it is the leader; empty if it is not. */
+  /**
+   * The term in the answer to a {@code leads} request, which asks a server whether it is the
+   * leader; empty if it is not.
+   */
   public OptionalLong leaderTerm(RequestResult response) {
     return isOk(response) ? OptionalLong.of(parseTerm(response)) : OptionalLong.empty();
   }
@@ -254,7 +258,7 @@ return wholeAnswer;
    * Parses a string as a number if possible. Returns null for "" and "null", and other strings
    * unchanged.
    */
-  private static @Nullable Object tryParseNumber(String text) {
+  private static @Nullable Object toHistoryValue(String text) {
     if (text.isEmpty() || text.equals("null")) {
       return null;
     }
@@ -265,7 +269,7 @@ return wholeAnswer;
     }
   }
 
-  private Completion unclearOutcome(Op op, String why, String node) {
+  private Completion ambiguousOutcome(Op op, String why, String node) {
     return StoreOperations.errorCompletion(
         mayChangeState ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
   }

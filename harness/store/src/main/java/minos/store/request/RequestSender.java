@@ -61,7 +61,8 @@ public final class RequestSender implements AutoCloseable {
   public RequestResult sendOnce(
       RequestTemplate request, Map<String, String> placeholders, Duration timeout) {
     ExchangeLog unusedLog = new ExchangeLog(/* lengthMax= */ 0);
-return sendOnce(request, placeholders, timeout, /* followsRedirect= */ status -> false, unusedLog);
+    return sendOnce(
+        request, placeholders, timeout, /* followsRedirect= */ status -> false, unusedLog);
   }
 
   /**
@@ -82,7 +83,8 @@ return sendOnce(request, placeholders, timeout, /* followsRedirect= */ status ->
         List<String> argv =
             command.argv().stream().map(argument -> argument.fill(placeholders)).toList();
         log.recordCommand(argv);
-        yield run(argv, timeout.compareTo(COMMAND_TIMEOUT_MIN) > 0 ? timeout : COMMAND_TIMEOUT_MIN);
+        yield runCommand(
+            argv, timeout.compareTo(COMMAND_TIMEOUT_MIN) > 0 ? timeout : COMMAND_TIMEOUT_MIN);
       }
     };
   }
@@ -94,43 +96,45 @@ return sendOnce(request, placeholders, timeout, /* followsRedirect= */ status ->
    * or to an empty body that looks like an absent key. Such an answer is trusted only if the server
    * is still up afterwards.
    *
-   * <p>For a read, the check is a second read. The result is still the first answer, since that answer may show a consistency violation.
+   * <p>For a read, the check is a second read. The result is still the first answer, since that
+   * answer may show a consistency violation.
    */
   public RequestResult sendAndVerify(
-      RequestDescription call,
+      RequestDescription description,
       Map<String, String> placeholders,
       Duration timeout,
       ExchangeLog log) {
-    IntPredicate followsRedirect = status -> !call.definesStatus(status);
-RequestResult result = sendOnce(call.request(), placeholders, timeout, followsRedirect, log);
+    IntPredicate followsRedirect = status -> !description.definesStatus(status);
+    RequestResult result =
+        sendOnce(description.request(), placeholders, timeout, followsRedirect, log);
     if (!(result instanceof RequestResult.Answer answer)) {
       return result;
     }
     log.recordAnswer(answer);
     // Programs such as curl print nothing if the response is cut off in its header.
     boolean isEmptyCommandRead =
-        call.request() instanceof RequestTemplate.Command
-            && !call.mayChangeState()
+        description.request() instanceof RequestTemplate.Command
+            && !description.mayChangeState()
             && answer.text().isBlank();
     boolean mayBeCutOff = answer.maybeTruncatedUri().isPresent() || isEmptyCommandRead;
-    if (!mayBeCutOff || !call.needsBody(answer)) {
+    if (!mayBeCutOff || !description.needsBody(answer)) {
       return result;
     }
     boolean isComplete;
-    if (call.mayChangeState()) {
-      isComplete = staysUp(answer.maybeTruncatedUri().orElseThrow());
+    if (description.mayChangeState()) {
+      isComplete = serverStaysUp(answer.maybeTruncatedUri().orElseThrow());
     } else {
-      RequestResult secondRead = sendOnce(call.request(), placeholders, timeout);
+      RequestResult secondRead = sendOnce(description.request(), placeholders, timeout);
       isComplete =
-          secondRead instanceof RequestResult.Answer retry
-              && (!isEmptyCommandRead || call.isOkOrAbsent(retry));
+          secondRead instanceof RequestResult.Answer secondAnswer
+              && (!isEmptyCommandRead || description.isOkOrAbsent(secondAnswer));
     }
     return isComplete
         ? answer
         : new RequestResult.NoAnswer("the response states no length, and may have been cut off");
   }
 
-  private static boolean staysUp(URI server) {
+  private static boolean serverStaysUp(URI server) {
     Polling.pause(SERVER_EXIT_TIME);
     int defaultPort = server.getScheme().equals("https") ? 443 : 80;
     int port = server.getPort() >= 0 ? server.getPort() : defaultPort;
@@ -163,7 +167,7 @@ RequestResult result = sendOnce(call.request(), placeholders, timeout, followsRe
               response.status(),
               response.text(),
               /* errors= */ "",
-/* maybeTruncatedUri= */ response.isFramed() ? Optional.empty() : Optional.of(uri));
+              /* maybeTruncatedUri= */ response.isFramed() ? Optional.empty() : Optional.of(uri));
         }
         uri = redirectTarget.get();
         log.recordRedirect(response.status(), uri);
@@ -263,7 +267,7 @@ RequestResult result = sendOnce(call.request(), placeholders, timeout, followsRe
   }
 
   /** Runs a command in the folder of the description. */
-  public RequestResult run(List<String> argv, Duration timeout) {
+  public RequestResult runCommand(List<String> argv, Duration timeout) {
     return commands.run(argv, timeout);
   }
 

@@ -11,17 +11,17 @@ import minos.store.grpc.GrpcMethod;
 /** A request with placeholders for the server, the key and the value. */
 public sealed interface RequestTemplate {
   /** Matches an unquoted {@code {value}} as a JSON value, as in {@code [{value}]}. */
-Pattern VALUE_IN_JSON = Pattern.compile("[:,\\[]\\s*\\{value}\\s*[,}\\]]");
+  Pattern VALUE_IN_JSON = Pattern.compile("[:,\\[]\\s*\\{value}\\s*[,}\\]]");
 
   /** The templates in the request that identify the server. */
   List<TextTemplate> destination();
 
   /** Whether the request has an id by which the store deduplicates retries. */
   default boolean isRetryable() {
-    return contains(Placeholders.REQUEST_ID);
+    return hasPlaceholder(Placeholders.REQUEST_ID);
   }
 
-  default boolean contains(String placeholder) {
+  default boolean hasPlaceholder(String placeholder) {
     return templates().stream().anyMatch(text -> text.placeholders().contains(placeholder));
   }
 

@@ -18,7 +18,7 @@ final class ShellQuoting {
     boolean endsWithDashC = !argv.isEmpty() && argv.getLast().matches("-[a-z]*c[a-z]*");
     // The word before the options, such as "-eo pipefail -c", must name a shell.
     return endsWithDashC
-&& argv.reversed().stream()
+        && argv.reversed().stream()
             .dropWhile(word -> word.startsWith("-") || word.equals("pipefail"))
             .limit(1)
             .anyMatch(SHELL.asMatchPredicate());
@@ -51,8 +51,8 @@ final class ShellQuoting {
     for (int i = 0; i < script.length(); i++) {
       char character = script.charAt(i);
       boolean isUnquoted = quote == NO_QUOTE;
-boolean followsDollarInQuotes = quote == '"' && script.startsWith("$", i - 1);
-if (!isUnquoted && character == quote) {
+      boolean followsDollarInQuotes = quote == '"' && script.startsWith("$", i - 1);
+      if (!isUnquoted && character == quote) {
         quote = NO_QUOTE;
       } else if (character == '\\' && quote != '\'') {
         i++; // Skip the escaped character.

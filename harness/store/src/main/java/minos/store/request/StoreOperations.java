@@ -12,7 +12,7 @@ import minos.run.OperationEffect;
 /** Classifies operations by name, for store clients. Custom operation names are allowed. */
 public final class StoreOperations {
   /** The operations whose requests may appear at the top level of a description. */
-  public static final List<String> TOP_LEVEL =
+  public static final List<String> TOP_LEVEL_OPERATIONS =
       List.of(
           "read", "write", "cas", "delete", "add", "append", "enqueue", "dequeue", "acquire",
           "release", "txn");
@@ -58,12 +58,12 @@ public final class StoreOperations {
     NUMBER,
     LIST,
     /** Any JSON value. */
-JSON,
-/** Any value, or none. */
-    OPTIONAL;
+    ANY_VALUE,
+    /** Any value, or none. */
+    ANY_VALUE_OR_NONE;
 
     public boolean isRequired() {
-      return this != NONE && this != OPTIONAL;
+      return this != NONE && this != ANY_VALUE_OR_NONE;
     }
   }
 
@@ -71,7 +71,7 @@ JSON,
    * The name in descriptions and client programs: {@code get} becomes {@code read}, and {@code put}
    * becomes {@code write}.
    */
-  public static String name(Op op) {
+  public static String operationName(Op op) {
     if (!BUILT_IN_OBJECTS.contains(objectKind(op))) {
       return op.f();
     }
@@ -105,13 +105,13 @@ JSON,
   }
 
   public static ResultKind resultKind(Op op) {
-    String name = name(op);
+    String name = operationName(op);
     String object = objectKind(op);
     if (name.equals(Client.STATE)) {
-      return ResultKind.JSON;
+      return ResultKind.ANY_VALUE;
     }
     if (!BUILT_IN_OBJECTS.contains(object)) {
-      return ResultKind.OPTIONAL;
+      return ResultKind.ANY_VALUE_OR_NONE;
     }
     if (VOID_OPS.contains(name)) {
       return ResultKind.NONE;
@@ -126,8 +126,8 @@ JSON,
           "send-commit log" ->
           ResultKind.LIST;
       case "read bank", "read monotonic", "inc monotonic", "poll log", "generate id" ->
-          ResultKind.JSON;
-      default -> NUMERIC_OPS.contains(name) ? ResultKind.NUMBER : ResultKind.OPTIONAL;
+          ResultKind.ANY_VALUE;
+      default -> NUMERIC_OPS.contains(name) ? ResultKind.NUMBER : ResultKind.ANY_VALUE_OR_NONE;
     };
   }
 

@@ -23,14 +23,17 @@ import minos.text.Base64Text;
  * @param isScript whether a shell reads the string, so that values need quoting
  */
 public record TextTemplate(String text, boolean isScript) {
-  public static final String BASE64 = "|base64";
+  public static final String BASE64_MODIFIER = "|base64";
 
   /** The characters with which a modifier can join a list. */
-static final String SEPARATORS = "; /+";
+  static final String SEPARATORS = "; /+";
+
   private static final String ENVIRONMENT_PREFIX = "env.";
 
   /**
-   * Matches a placeholder: a name such as {@code env.HOME}, {@code db.client} or {@code members...}, and an optional modifier. Skips dotted names after a dollar sign, which the receiving program expands.
+   * Matches a placeholder: a name such as {@code env.HOME}, {@code db.client} or {@code
+   * members...}, and an optional modifier. Skips dotted names after a dollar sign, which the
+   * receiving program expands.
    */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
@@ -38,8 +41,8 @@ static final String SEPARATORS = "; /+";
               + SEPARATORS
               + "])?\\}");
 
-private static final int NAME_GROUP = 1;
-private static final int MODIFIER_GROUP = 2;
+  private static final int NAME_GROUP = 1;
+  private static final int MODIFIER_GROUP = 2;
 
   /**
    * Placeholders for server lists. They stay unquoted, since the user may rely on shell word
@@ -55,12 +58,12 @@ private static final int MODIFIER_GROUP = 2;
   private static final Map<String, List<MatchResult>> MATCH_CACHE = new ConcurrentHashMap<>();
 
   public TextTemplate(String text) {
-    this(text, false);
+    this(text, /* isScript= */ false);
   }
 
   /** The same text as a script for {@code sh -c}. */
   public TextTemplate asScript() {
-    return new TextTemplate(text, true);
+    return new TextTemplate(text, /* isScript= */ true);
   }
 
   /**
@@ -74,20 +77,20 @@ private static final int MODIFIER_GROUP = 2;
 
   /** The referenced environment variables that are set, with their values. */
   public Map<String, String> environment() {
-    return variables()
+    return envVariableNames()
         .filter(name -> System.getenv(name) != null)
         .collect(Collectors.toMap(name -> name, System::getenv));
   }
 
   /** An error fragment that names the first unset environment variable. */
   Optional<String> missingEnvError() {
-    return variables()
+    return envVariableNames()
         .filter(name -> System.getenv(name) == null)
         .findFirst()
         .map("needs the environment variable %s; set it"::formatted);
   }
 
-  private Stream<String> variables() {
+  private Stream<String> envVariableNames() {
     return names()
         .filter(TextTemplate::isEnvVariable)
         .map(name -> name.substring(ENVIRONMENT_PREFIX.length()))
@@ -133,14 +136,14 @@ private static final int MODIFIER_GROUP = 2;
 
   private String fillOnly(Predicate<String> nameFilter, Map<String, String> values) {
     StringBuilder filled = new StringBuilder();
-    int end = 0;
+    int copiedUpTo = 0;
     for (MatchResult match : placeholderMatches()) {
       if (nameFilter.test(match.group(NAME_GROUP))) {
-        filled.append(text, end, match.start()).append(replacement(match, values));
-        end = match.end();
+        filled.append(text, copiedUpTo, match.start()).append(replacement(match, values));
+        copiedUpTo = match.end();
       }
     }
-    return filled.append(text, end, text.length()).toString();
+    return filled.append(text, copiedUpTo, text.length()).toString();
   }
 
   private String replacement(MatchResult match, Map<String, String> values) {
@@ -161,13 +164,13 @@ private static final int MODIFIER_GROUP = 2;
             ? value
             : values.getOrDefault(name + modifier, applyModifier(value, modifier));
     // Even a server list needs quotes if it is joined by semicolons, which would end the command.
-    boolean needsQuoting = isScript && (!SERVER_LIST_NAME.matcher(name).matches() || "|;".equals(modifier));
-return needsQuoting ? ShellQuoting.quote(encoded, text.substring(0, match.start()))
-        : encoded;
+    boolean needsQuoting =
+        isScript && (!SERVER_LIST_NAME.matcher(name).matches() || "|;".equals(modifier));
+    return needsQuoting ? ShellQuoting.quote(encoded, text.substring(0, match.start())) : encoded;
   }
 
   private static String applyModifier(String value, String modifier) {
-    if (modifier.equals(BASE64)) {
+    if (modifier.equals(BASE64_MODIFIER)) {
       return Base64Text.encode(value);
     }
 

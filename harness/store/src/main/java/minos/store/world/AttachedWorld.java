@@ -43,7 +43,7 @@ public final class AttachedWorld implements StoreWorld {
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
     return Capabilities.allMissingExcept(
         /* available= */ List.of(),
-"Minos only connects to attached servers; define it in 'faults', or name their machines"
+        "Minos only connects to attached servers; define it in 'faults', or name their machines"
             + " with --hosts");
   }
 
@@ -60,12 +60,14 @@ public final class AttachedWorld implements StoreWorld {
     List<ServerLocation> locations = new ArrayList<>();
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
-      Attachment.Addresses addresses = (Attachment.Addresses) role.startup().attached().orElseThrow();
-Attachment.Address address = addresses.all().get(role.index(node) - 1);
+      Attachment.Addresses addresses =
+          (Attachment.Addresses) role.startup().attached().orElseThrow();
+      Attachment.Address address = addresses.all().get(role.index(node) - 1);
       Map<String, Integer> ports = role.portNumbers(node, address.port());
       ports.put(role.server().ports().getFirst().name(), address.port());
       int nodeNumber = locations.size() + 1;
-locations.add(role.location(node, nodeNumber, address.host(), /* data= */ Path.of("/"), ports));
+      locations.add(
+          role.location(node, nodeNumber, address.host(), /* data= */ Path.of("/"), ports));
     }
     return locations;
   }

@@ -31,8 +31,12 @@ import minos.time.Time;
 public final class ContainerWorld implements StoreWorld {
   private static final MinosLog LOG = MinosLog.of(ContainerWorld.class);
 
-  /** Matches error messages about a server, such as "n2 ...", rather than about the container engine. */
-private static final Pattern NODE_FAILED = Pattern.compile("(?:a node exited.*?: )?(?<node>n\\d+) ");
+  /**
+   * Matches error messages about a server, such as "n2 ...", rather than about the container
+   * engine.
+   */
+  private static final Pattern NODE_FAILED =
+      Pattern.compile("(?:a node exited.*?: )?(?<node>n\\d+) ");
 
   /** Faults that only the reference store supports, since they need its help. */
   private static final Map<Capability, String> ALWAYS_UNAVAILABLE =
@@ -51,17 +55,17 @@ private static final Pattern NODE_FAILED = Pattern.compile("(?:a node exited.*?:
 
   @Override
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
-    Map<Capability, String> missing = EngineFaultLimits.of(ToolsImage.NAME);
+    Map<Capability, String> missing = EngineFaultLimits.unavailableCapabilities(ToolsImage.NAME);
     missing.putAll(ALWAYS_UNAVAILABLE);
     Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::whyNoClockFaults);
     EngineFaultLimits.markUnavailable(missing, clockLibraryObstacle, Capability.CLOCK_RATE);
     // Wall clock faults are unavailable only if neither the clock library nor the vDSO can be used.
     EngineFaultLimits.markUnavailable(
-missing,
-clockLibraryObstacle.flatMap(why ->
+        missing,
+        clockLibraryObstacle.flatMap(why ->
             VolumeAccessCheck.whyUnsupported()
                 .or(VdsoClock::whyUnsupported)
-                .map(more -> why + "; " + more)),
+                .map(secondReason -> why + "; " + secondReason)),
         Capability.CLOCK_WALL);
     Optional<String> diskObstacle = Containers.diskObstacle();
     EngineFaultLimits.markUnavailable(
@@ -130,12 +134,13 @@ clockLibraryObstacle.flatMap(why ->
 
   private static VersionImages ensureImages(StoreDescription store, Setup setup, Engine engine)
       throws ClusterFailed {
-    ToolsImage.ensure(engine, line -> LOG.info("{}", line));
+    ToolsImage.buildIfNeeded(engine, line -> LOG.info("{}", line));
     VersionImages images = VersionImages.ensure(store, setup, engine);
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
       boolean reliesOnImageCommand = !role.hasCommand() && role.services().isEmpty();
-if (reliesOnImageCommand && !images.defaultsOf(node, role.initialVersion(node)).startsServer()) {
+      if (reliesOnImageCommand
+          && !images.defaultsOf(node, role.initialVersion(node)).startsServer()) {
         throw new ClusterFailed(
             role.serverSourceLine(node) + ": the image starts no server; add 'command'");
       }
@@ -148,9 +153,9 @@ if (reliesOnImageCommand && !images.defaultsOf(node, role.initialVersion(node)).
     String message = String.valueOf(failure.getMessage());
     Matcher matcher = NODE_FAILED.matcher(message);
     if (!matcher.lookingAt() || !setup.nodes().contains(matcher.group("node"))) {
-  return failure;
-}
-String node = matcher.group("node");
-return new ClusterFailed(store.roleOf(node).serverSourceLine(node) + ": " + message, failure);
+      return failure;
+    }
+    String node = matcher.group("node");
+    return new ClusterFailed(store.roleOf(node).serverSourceLine(node) + ": " + message, failure);
   }
 }

@@ -65,14 +65,17 @@ public final class MachineWorld implements StoreWorld {
     Map<Capability, String> missing = RemoteServers.alwaysUnavailableFaults(isAttached, "machines");
     missing.remove(Capability.CLOCK_WALL);
     if (!isAttached) {
-      boolean canPowerOff = store.stream()
-.flatMap(it -> it.faultTargetRoles().stream())
-.allMatch(role -> role.server().machine().powerOff().isPresent());
-if (canPowerOff) {
-  missing.remove(Capability.POWER_LOSS);
-} else {
-  missing.put(Capability.POWER_LOSS, "it needs 'power', with the commands that switch a machine off and on");
-}
+      boolean canPowerOff =
+          store.stream()
+              .flatMap(it -> it.faultTargetRoles().stream())
+              .allMatch(role -> role.server().machine().powerOff().isPresent());
+      if (canPowerOff) {
+        missing.remove(Capability.POWER_LOSS);
+      } else {
+        missing.put(
+            Capability.POWER_LOSS,
+            "it needs 'power', with the commands that switch a machine off and on");
+      }
     }
     return missing;
   }
@@ -107,7 +110,9 @@ if (canPowerOff) {
     }
     machines.attachProcesses(servers);
     return new PreparedServers(
-        machines, new ClusterPlaceholders(store, /* internal= */ servers, /* external= */ servers), Upgrade.NONE);
+        machines,
+        new ClusterPlaceholders(store, /* internal= */ servers, /* external= */ servers),
+        Upgrade.NONE);
   }
 
   private static PreparedServers install(StoreDescription store, Setup setup, Machines machines)
@@ -183,9 +188,9 @@ if (canPowerOff) {
       files.add(file);
     }
     boolean canLosePower = server.machine().powerOff().isPresent();
-return new ServerLaunch(
-/* prelude= */ "",
-server.withPrepareScript(server.argv(values), values, /* needsSync= */ canLosePower),
+    return new ServerLaunch(
+        /* prelude= */ "",
+        server.withPrepareScript(server.argv(values), values, /* needsSync= */ canLosePower),
         server.environment(values),
         files,
         location.dataFolder(),
@@ -205,7 +210,7 @@ server.withPrepareScript(server.argv(values), values, /* needsSync= */ canLosePo
                     List.of("sh", "-c", script.asScript().fill(values)),
                     placeholders.store().source().folder(),
                     /* environment= */ Map.of())
-.detached();
+                .detached();
     return machine
         .powerOff()
         .map(off -> new PowerSwitch(toProgram.apply(off), machine.powerOn().map(toProgram)));

@@ -97,7 +97,8 @@ public final class PodWorld implements StoreWorld {
     List<PodSpec> podSpecs = new ArrayList<>();
     for (String node : setup.nodes()) {
       StoreVersion initialVersion = effectiveStore.roleOf(node).initialVersion(node);
-podSpecs.add(podSpec(specs.container(node, initialVersion, /* addresses= */ Map.of()).spec()));
+      podSpecs.add(
+          podSpec(specs.container(node, initialVersion, /* addresses= */ Map.of()).spec()));
     }
     Pods pods = Pods.create(podSpecs, launcher, time, setup.progress());
     if (effectiveStore.roles().stream().anyMatch(PodWorld::versionsDifferInImage)) {
@@ -115,13 +116,13 @@ podSpecs.add(podSpec(specs.container(node, initialVersion, /* addresses= */ Map.
   }
 
   private static boolean versionsDifferInImage(RoleDescription role) {
-  return role.versions().all().stream().map(StoreVersion::image).distinct().count() > 1;
-}
+    return role.versions().all().stream().map(StoreVersion::image).distinct().count() > 1;
+  }
 
-private static PodSpec podSpec(NodeSpec container) throws ClusterFailed {
-ContainerSettings settings = container.settings();
-boolean isUserUnsetOrNumeric = settings.user().matches("|\\d{1,9}(:\\d{1,9})?");
-if (!isUserUnsetOrNumeric) {
+  private static PodSpec podSpec(NodeSpec container) throws ClusterFailed {
+    ContainerSettings settings = container.settings();
+    boolean isUserUnsetOrNumeric = settings.user().matches("|\\d{1,9}(:\\d{1,9})?");
+    if (!isUserUnsetOrNumeric) {
       throw new ClusterFailed(
           "%s: Kubernetes knows users only by number; replace '%s' by its id"
               .formatted(container.name(), settings.user()));
@@ -146,7 +147,7 @@ if (!isUserUnsetOrNumeric) {
     files.addAll(container.files());
     return new ServerLaunch(
         /* prelude= */ "",
-spec.command(),
+        spec.command(),
         spec.environment(),
         files,
         Path.of(spec.dataPath()),
@@ -195,7 +196,7 @@ spec.command(),
                 internalLocations.size() + 1,
                 address,
                 /* data= */ Path.of("/"),
-role.portNumbers(node, /* firstPort= */ 0)));
+                role.portNumbers(node, /* firstPort= */ 0)));
       }
       pods.attachProcesses(internalLocations);
       return new PreparedServers(

@@ -57,12 +57,12 @@ public final class ProcessWorld implements StoreWorld {
     return store.roles().stream()
         .flatMap(role -> role.server().ports().stream())
         .noneMatch(ProcessWorld::hasFixedNumber);
-}
+  }
 
-private static boolean hasFixedNumber(ServerPort port) {
-  boolean hasFixedBase = port.base().isEmpty() || port.base().equals(ServerPort.NODE_NUMBER_BASE);
-  return !port.numbersByNode().isEmpty() || (port.number().isPresent() && hasFixedBase);
-}
+  private static boolean hasFixedNumber(ServerPort port) {
+    boolean hasFixedBase = port.base().isEmpty() || port.base().equals(ServerPort.NODE_NUMBER_BASE);
+    return !port.numbersByNode().isEmpty() || (port.number().isPresent() && hasFixedBase);
+  }
 
   @Override
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
@@ -83,23 +83,23 @@ private static boolean hasFixedNumber(ServerPort port) {
     missing.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
     store
-.flatMap(ProcessWorld::whyCannotRelay)
-.or(RelayedServers::whyUnsupported)
-.ifPresent(
-why -> ServerSupervisors.RELAY_FAULTS.forEach(fault -> missing.put(fault, why)));
-return missing;
-}
-
-/** Why the traffic between the servers cannot pass through Minos' relays; empty if it can. */
-private static Optional<String> whyCannotRelay(StoreDescription store) {
-  if (store.roles().stream().anyMatch(role -> role.server().usesRelays())) {
-    return Optional.empty();
+        .flatMap(ProcessWorld::whyCannotRelay)
+        .or(RelayedServers::whyUnsupported)
+        .ifPresent(why -> ServerSupervisors.RELAY_FAULTS.forEach(fault -> missing.put(fault, why)));
+    return missing;
   }
-  Optional<String> reason = store.hasPeers()
-      ? SupervisorProbe.local().whyCannotRedirect()
-      : Optional.of("its servers do not know one another");
-  return reason.map(why -> store.source().file() + " has no {PORT.link}, and " + why);
-}
+
+  /** Why the traffic between the servers cannot pass through Minos' relays; empty if it can. */
+  private static Optional<String> whyCannotRelay(StoreDescription store) {
+    if (store.roles().stream().anyMatch(role -> role.server().usesRelays())) {
+      return Optional.empty();
+    }
+    Optional<String> reason =
+        store.hasPeers()
+            ? SupervisorProbe.local().whyCannotRedirect()
+            : Optional.of("its servers do not know one another");
+    return reason.map(why -> store.source().file() + " has no {PORT.link}, and " + why);
+  }
 
   @Override
   public List<String> removeLeftovers(List<BrokenOff> abandonedRuns) {
@@ -140,7 +140,7 @@ private static Optional<String> whyCannotRelay(StoreDescription store) {
 
   @Override
   public Optional<StoreWorld> fallback(Servers failed, ClusterFailed failure) {
-    return ((RelayedServers) failed).fallback(failure).map(ProcessWorld::new);
+    return ((RelayedServers) failed).fallbackSupervision(failure).map(ProcessWorld::new);
   }
 
   /**

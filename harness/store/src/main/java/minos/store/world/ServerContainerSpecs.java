@@ -47,10 +47,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             setup.run(),
             images.image(firstNode, initialVersion(firstNode)).name(),
             setup.nodes().stream()
-                .map(node -> container(node, initialVersion(node), /* addresses= */ Map.of()).spec())
+                .map(
+                    node -> container(node, initialVersion(node), /* addresses= */ Map.of()).spec())
                 .toList(),
             setup.keep(),
-            false),
+            /* hasTools= */ false),
         fixedAddresses,
         (node, addresses) -> container(node.name(), initialVersion(node.name()), addresses));
   }
@@ -81,10 +82,10 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
       String node, StoreVersion version, Map<String, String> addresses) {
     ImageDefaults image = images.defaultsOf(node, version);
     ServerDescription description = version.server();
-    ServerLocation server = location(node, version, addresses);
+    ServerLocation location = location(node, version, addresses);
     List<ServerLocation> allServers =
         locations(addresses).stream()
-            .map(each -> each.node().equals(node) ? server : each)
+            .map(each -> each.node().equals(node) ? location : each)
             .toList();
     PlaceholderValues values =
         new ClusterPlaceholders(store, allServers, allServers).ofServer(node);
@@ -96,7 +97,10 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     List<String> dataPaths = dataFolders(node, image);
     List<ServerFile> files =
         new ArrayList<>(composeContainer.map(it -> it.filesToCopy(dataPaths)).orElse(List.of()));
-    description.files().templates().forEach(it -> files.add(it.file(server.dataFolder(), values)));
+    description
+        .files()
+        .templates()
+        .forEach(it -> files.add(it.file(location.dataFolder(), values)));
     ContainerSettings settings =
         composeContainer
             .map(it -> it.settings(dataPaths, files))
@@ -105,11 +109,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .withImage(images.image(node, version).name());
     // Not with --keep: the servers would outlive Minos, which intercepts their system calls, and
     // their writes would fail.
-    boolean watchesSyscalls = needs(node, Capability.SYSTEM_CALLS) && !setup.keep();
+    boolean watchesSyscalls = needsFaultSupport(node, Capability.SYSTEM_CALLS) && !setup.keep();
     settings = watchesSyscalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
         watchesSyscalls
-            || needs(
+            || needsFaultSupport(
                 node,
                 Capability.POWER_LOSS,
                 Capability.TORN_WRITES,
@@ -121,19 +125,19 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             description.withPrepareScript(
                 command(composeContainer, image, description, values), values, hasOwnDisk),
             environment,
-            List.copyOf(server.ports().values()),
-            server.dataFolder().toString(),
-            description.logs(server).stream().map(FileGlob::text).toList(),
-            description.files().kindMatcher(server)::test,
+            List.copyOf(location.ports().values()),
+            location.dataFolder().toString(),
+            description.logs(location).stream().map(FileGlob::text).toList(),
+            description.files().kindMatcher(location)::test,
             hasOwnDisk ? DISK_MEGABYTES : 0);
     boolean loadsFaketime =
-        needs(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
+        needsFaultSupport(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
             && whyNoClockFaults(images.image(node, version).name(), description).isEmpty();
     return new ContainerLayout.Container(
         container.with(loadsFaketime ? settings.withClocks() : settings), files);
   }
 
-  private boolean needs(String node, Capability... capabilities) {
+  private boolean needsFaultSupport(String node, Capability... capabilities) {
     return store.roleOf(node).role().isFaultTarget() && setup.needsAny(capabilities);
   }
 
@@ -182,9 +186,9 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   static Optional<String> whyNoClockFaults(StoreDescription store) {
     String firstNode = ""; // A role treats any unknown name as its first node.
     return store.faultTargetRoles().stream()
-.flatMap(role ->
-role
-.image(firstNode, role.versions().initial(/* number= */ 1), store.name())
+        .flatMap(role ->
+            role
+                .image(firstNode, role.versions().initial(/* number= */ 1), store.name())
                 .flatMap(image -> whyNoClockFaults(image.name(), role.server()))
                 .stream())
         .findFirst();
@@ -221,7 +225,9 @@ role
 
   private ServerLocation location(String node, String dataPath) {
     int nodeNumber = setup.nodes().indexOf(node) + 1;
-return store.roleOf(node).location(node, nodeNumber, /* address= */ node, Path.of(dataPath), ports(node));
+    return store
+        .roleOf(node)
+        .location(node, nodeNumber, /* address= */ node, Path.of(dataPath), ports(node));
   }
 
   /** The servers, with the addresses at which this machine reaches them. */

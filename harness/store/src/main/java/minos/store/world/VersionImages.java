@@ -28,10 +28,11 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
     VersionImages images = new VersionImages(store, new TreeMap<>());
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
-      List<StoreVersion> neededVersions = setup.needsAny(Capability.UPGRADE)
-? role.versions().all()
-: List.of(role.initialVersion(node));
-for (StoreVersion version : neededVersions) {
+      List<StoreVersion> neededVersions =
+          setup.needsAny(Capability.UPGRADE)
+              ? role.versions().all()
+              : List.of(role.initialVersion(node));
+      for (StoreVersion version : neededVersions) {
         StoreImage image = images.image(node, version);
         if (!images.defaults.containsKey(image.name())) {
           images.defaults.put(image.name(), image.buildOrPull(engine, setup.progress()));
@@ -54,12 +55,13 @@ for (StoreVersion version : neededVersions) {
       for (String node : setup.nodes()) {
         RoleDescription role = store.roleOf(node);
         for (StoreVersion version : role.versions().all()) {
-          boolean needsEngine = !role.hasCommand() || images.image(node, version).build().isPresent();
-if (needsEngine) {
+          boolean needsEngine =
+              !role.hasCommand() || images.image(node, version).build().isPresent();
+          if (needsEngine) {
             throw e;
           }
           ImageDefaults unknownDefaults = new ImageDefaults(List.of(), List.of(), List.of());
-images.defaults.put(images.image(node, version).name(), unknownDefaults);
+          images.defaults.put(images.image(node, version).name(), unknownDefaults);
         }
       }
       return images;

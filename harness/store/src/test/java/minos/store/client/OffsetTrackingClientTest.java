@@ -32,7 +32,7 @@ class OffsetTrackingClientTest {
 
   @Test
   void goes_on_after_the_last_revision_and_waits_for_a_server_that_lags() {
-    Client client = OffsetTrackingClient.of("watch", time).apply(new Store());
+    Client client = OffsetTrackingClient.wrapperForRun("watch", time).apply(new Store());
     answers.addAll(
         List.of(
             7L,
@@ -63,7 +63,7 @@ class OffsetTrackingClientTest {
 
   @Test
   void keeps_an_offset_for_each_log_and_gives_up_on_a_lost_message() {
-    Client client = OffsetTrackingClient.of("kafka", time).apply(new Store());
+    Client client = OffsetTrackingClient.wrapperForRun("kafka", time).apply(new Store());
     answers.addAll(
         List.of(
             4L,
@@ -88,7 +88,7 @@ class OffsetTrackingClientTest {
 
   @Test
   void shows_a_lost_message_before_the_timeout_even_if_answers_are_slow() {
-    Client client = OffsetTrackingClient.of("kafka", time).apply(new Store());
+    Client client = OffsetTrackingClient.wrapperForRun("kafka", time).apply(new Store());
     answers.add(4L);
     answers.addAll(Collections.nCopies(30, Map.of()));
     latencyNanos = 500_000_000;

@@ -77,15 +77,15 @@ class EtcdOperationTranslatorTest {
     assertEquals(
         ended(Op.Type.INFO, 3L, "HTTP 503: etcdserver: request timed out"),
         answered(WRITE, answer, 503));
-    assertEquals(ended(Op.Type.INFO, 3L, "no answer"), WRITE.unclearOutcome("no answer", "n1"));
+    assertEquals(ended(Op.Type.INFO, 3L, "no answer"), WRITE.ambiguousOutcome("no answer", "n1"));
     assertEquals(
-        ended(Op.Type.INFO, List.of(3L, 4L), "no answer"), CAS.unclearOutcome("no answer", "n1"));
+        ended(Op.Type.INFO, List.of(3L, 4L), "no answer"), CAS.ambiguousOutcome("no answer", "n1"));
   }
 
   @Test
   void takes_a_read_without_an_answer_as_not_done() {
     assertEquals(ended(Op.Type.FAIL, null, "HTTP 503: no reason"), answered(READ, "{}", 503));
-    assertEquals(ended(Op.Type.FAIL, null, "no answer"), READ.unclearOutcome("no answer", "n1"));
+    assertEquals(ended(Op.Type.FAIL, null, "no answer"), READ.ambiguousOutcome("no answer", "n1"));
   }
 
   @Test

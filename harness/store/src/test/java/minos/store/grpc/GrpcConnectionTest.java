@@ -26,10 +26,10 @@ class GrpcConnectionTest {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       GrpcConnection connection =
           new GrpcConnection("127.0.0.1:" + server.getLocalPort(), Optional.empty());
-      assertFalse(connection.connect(Duration.ZERO));
+      assertFalse(connection.tryConnect(Duration.ZERO));
       try (Socket client = server.accept()) {
         client.getOutputStream().write(SETTINGS);
-        assertTrue(connection.connect(Duration.ofSeconds(30)));
+        assertTrue(connection.tryConnect(Duration.ofSeconds(30)));
 
         assertThrows(
             SocketTimeoutException.class,

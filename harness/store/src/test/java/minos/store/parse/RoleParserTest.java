@@ -99,7 +99,7 @@ class RoleParserTest {
         List.of(
             new StartOrder.Stage(List.of("n1", "n2", "n3", "n6"), List.of(), List.of()),
             new StartOrder.Stage(List.of("n4", "n5"), List.of(), List.of("n1", "n2", "n3"))),
-        StartOrder.of(read(STORE, StoreChoices.NONE)));
+        StartOrder.stagesOf(read(STORE, StoreChoices.NONE)));
   }
 
   @Test
@@ -122,7 +122,7 @@ class RoleParserTest {
     assertTrue(store.role("init").startup().isJob());
     assertEquals(
         List.of(List.of(), List.of("n4"), List.of()),
-        StartOrder.of(store).stream().map(StartOrder.Stage::awaitHealthy).toList());
+        StartOrder.stagesOf(store).stream().map(StartOrder.Stage::awaitHealthy).toList());
   }
 
   @ParameterizedTest(name = "{2}")

@@ -83,7 +83,8 @@ class RequestSenderTest {
   void has_no_answer_if_its_command_leaves_a_program_that_could_write_more() {
     try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
       RequestResult result =
-          sender.run(List.of("sh", "-c", "echo 1; sleep 1; sleep 20 &"), Duration.ofSeconds(15));
+          sender.runCommand(
+              List.of("sh", "-c", "echo 1; sleep 1; sleep 20 &"), Duration.ofSeconds(15));
 
       assertInstanceOf(RequestResult.NoAnswer.class, result);
     }

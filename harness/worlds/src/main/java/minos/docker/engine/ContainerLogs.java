@@ -37,7 +37,7 @@ public final class ContainerLogs {
   /** A container's stdout and stderr; empty if the container is removed or being removed. */
   public static String readAll(Engine engine, String container) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    copy(engine, container, false, text::writeBytes);
+    copyOutput(engine, container, /* withTimes= */ false, text::writeBytes);
     return text.toString(StandardCharsets.UTF_8);
   }
 
@@ -46,7 +46,7 @@ public final class ContainerLogs {
    * not block.
    */
   public static void follow(Engine engine, String container, Consumer<String> listener) {
-    String started =
+    String startedAt =
         engine.client().inspectContainerCmd(container).exec().getState().getStartedAt();
     LineSplitter lines = new LineSplitter(listener);
     LogContainerCmd logs =
@@ -54,11 +54,11 @@ public final class ContainerLogs {
             .client()
             .logContainerCmd(container)
             .withFollowStream(true)
-            .withSince((int) Instant.parse(String.valueOf(started)).getEpochSecond());
+            .withSince((int) Instant.parse(String.valueOf(startedAt)).getEpochSecond());
     Thread.ofVirtual()
         .start(() -> {
           try {
-            copy(logs, lines::add);
+            copyOutput(logs, lines::add);
           } catch (RuntimeException e) {
             // The engine is gone; the run detects that elsewhere.
           }
@@ -69,7 +69,7 @@ public final class ContainerLogs {
   public static Instant lastOutputTime(Engine engine, String container) {
     try {
       return lastFrames(engine, container, /* lines= */ 1).stream()
-          .flatMap(frame -> frame.received().stream())
+          .flatMap(frame -> frame.receivedAt().stream())
           .max(Instant::compareTo)
           .orElse(Instant.MIN);
     } catch (DockerException e) {
@@ -80,12 +80,13 @@ public final class ContainerLogs {
   /**
    * The last {@code TAIL_LENGTH} lines of output.
    *
-   * @param after output up to this time is left out. This method filters it, because the engine filters only by whole seconds
+   * @param after output up to this time is left out. This method filters it, because the engine
+   *     filters only by whole seconds
    */
   public static String tail(Engine engine, String container, Instant after) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
     for (TimedFrame frame : lastFrames(engine, container, TAIL_LENGTH)) {
-      boolean isTooOld = frame.received().filter(time -> !time.isAfter(after)).isPresent();
+      boolean isTooOld = frame.receivedAt().filter(time -> !time.isAfter(after)).isPresent();
       if (!isTooOld) {
         tail.writeBytes(frame.output());
       }
@@ -95,7 +96,7 @@ public final class ContainerLogs {
 
   private static List<TimedFrame> lastFrames(Engine engine, String container, int lines) {
     List<TimedFrame> frames = new ArrayList<>();
-    copy(
+    copyOutput(
         engine.client().logContainerCmd(container).withTimestamps(true).withTail(lines),
         frame -> frames.add(new TimedFrame(frame)));
     return frames;
@@ -104,25 +105,26 @@ public final class ContainerLogs {
   /** In one line: the last error in the {@linkplain #tail tail}, or else the end of the tail. */
   public static String lastOutput(Engine engine, String container, Instant after) {
     String text = tail(engine, container, after);
-    String last =
+    String reason =
         CrashReasonFinder.reasonIn(text.substring(Math.max(0, text.length() - TAIL_LENGTH)));
-    return last.isEmpty() ? "none" : last;
+    return reason.isEmpty() ? "none" : reason;
   }
 
   /**
    * Copies the output of containers to {@code container.log} in a folder, and copies files from the
    * last container.
    *
-   * @param files patterns of the files to copy; see {@link FileGlob}
+   * @param filePatterns patterns of the files to copy; see {@link FileGlob}
    */
   public static void collect(
-      Engine engine, List<String> containers, List<String> files, Path folder) throws IOException {
+      Engine engine, List<String> containers, List<String> filePatterns, Path folder)
+      throws IOException {
     try (TimedLog log = new TimedLog(folder.resolve("container.log"))) {
       for (String container : containers) {
-        copy(engine, container, true, log::add);
+        copyOutput(engine, container, /* withTimes= */ true, log::add);
       }
     }
-    for (String pattern : files) {
+    for (String pattern : filePatterns) {
       copyFiles(engine, containers.getLast(), new FileGlob(pattern), folder);
     }
   }
@@ -146,8 +148,8 @@ public final class ContainerLogs {
       try {
         log.write(frame.output());
         size += frame.output().length;
-        if (frame.received().isPresent()) {
-          times.recordSize(size, frame.received().get());
+        if (frame.receivedAt().isPresent()) {
+          times.recordSize(size, frame.receivedAt().get());
         }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -165,12 +167,13 @@ public final class ContainerLogs {
    * Copies stdout and stderr in the order in which the engine received them; nothing if the
    * container is being removed.
    */
-  private static void copy(
+  private static void copyOutput(
       Engine engine, String container, boolean withTimes, Consumer<byte[]> sink) {
-    copy(engine.client().logContainerCmd(container).withTimestamps(withTimes).withTailAll(), sink);
+    copyOutput(
+        engine.client().logContainerCmd(container).withTimestamps(withTimes).withTailAll(), sink);
   }
 
-  private static void copy(LogContainerCmd logs, Consumer<byte[]> sink) {
+  private static void copyOutput(LogContainerCmd logs, Consumer<byte[]> sink) {
     try {
       logs.withStdOut(true).withStdErr(true).exec(payloadsTo(sink)).awaitCompletion();
     } catch (ConflictException | NotFoundException e) {
@@ -192,17 +195,17 @@ public final class ContainerLogs {
   }
 
   /** Copies files out of a container into a folder; does nothing if none exists. */
-  private static void copyFiles(Engine engine, String container, FileGlob files, Path folder)
+  private static void copyFiles(Engine engine, String container, FileGlob glob, Path folder)
       throws IOException {
-    Path root = files.root();
+    Path root = glob.root();
     try (InputStream stream =
             engine.client().copyArchiveFromContainerCmd(container, root.toString()).exec();
         TarArchiveInputStream tar = new TarArchiveInputStream(stream)) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         // The name of each entry begins with the last element of the root.
         Path file = root.resolveSibling(entry.getName()).normalize();
-        if (entry.isFile() && file.startsWith(root) && files.matches(file)) {
-          Path target = folder.resolve(files.relativeCopyPath(file));
+        if (entry.isFile() && file.startsWith(root) && glob.matches(file)) {
+          Path target = folder.resolve(glob.relativeCopyPath(file));
           Files.createDirectories(target.getParent());
           Files.copy(tar, target, StandardCopyOption.REPLACE_EXISTING);
         }

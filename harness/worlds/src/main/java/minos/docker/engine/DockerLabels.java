@@ -22,8 +22,8 @@ public final class DockerLabels {
   public static final String DISK_FILE = "minos.disk-file";
 
   /**
-   * Marks nodes whose image lacks the tools for network faults. The value is the id of the sidecar container that owns
-   * the network namespace.
+   * Marks nodes whose image lacks the tools for network faults. The value is the id of the sidecar
+   * container that owns the network namespace.
    */
   public static final String NETWORK = "minos.network";
 
@@ -32,7 +32,7 @@ public final class DockerLabels {
 
   private DockerLabels() {}
 
-  public static Map<String, String> of(String run) {
+  public static Map<String, String> forRun(String run) {
     return Map.of(MINOS, "1", RUN, run, OWNER, OwnerProcess.self().label());
   }
 }

@@ -78,7 +78,8 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   private static boolean isSetForTestcontainers(String property) {
-    return TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(property, null) != null;
+    return TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(property, null)
+        != null;
   }
 
   private static boolean isExistingSocket(URI endpoint) {
@@ -103,7 +104,8 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   /**
-   * If the user selected a Docker context that does not exist, returns its name. Empty if DOCKER_HOST is set, which overrides the context.
+   * If the user selected a Docker context that does not exist, returns its name. Empty if
+   * DOCKER_HOST is set, which overrides the context.
    */
   public Optional<String> missingContext() {
     if (!envVariable("DOCKER_HOST").isEmpty()) {

@@ -15,10 +15,10 @@ public final class EngineErrorExplainer {
 
   /** Adds advice to an error of the engine. */
   public static String explain(String lastErrorLine) {
-    Matcher program = NO_PROGRAM.matcher(lastErrorLine);
-    if (program.find()) {
-      String programName = program.group(1);
-      return program.replaceFirst(
+    Matcher noProgram = NO_PROGRAM.matcher(lastErrorLine);
+    if (noProgram.find()) {
+      String programName = noProgram.group(1);
+      return noProgram.replaceFirst(
           "its image has no program " + Matcher.quoteReplacement(programName));
     }
     if (lastErrorLine.contains("already in use by container")

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Pings an engine's Unix socket in about a millisecond. Avoids Docker's client, which is slow to load and has no
- * timeout for Unix sockets.
+ * Pings an engine's Unix socket in about a millisecond. Avoids Docker's client, which is slow to
+ * load and has no timeout for Unix sockets.
  */
 public final class EnginePing {
   private static final ByteBuffer PING =
@@ -49,9 +49,11 @@ public final class EnginePing {
           ? Optional.empty()
           : Optional.of("no response within " + timeout.toMillis() + " ms");
     } catch (IOException e) {
-      String why = String.valueOf(e.getMessage());
+      String reason = String.valueOf(e.getMessage());
       return Optional.of(
-          why.contains("denied") ? "permission denied: run as root or join the group docker" : why);
+          reason.contains("denied")
+              ? "permission denied: run as root or join the group docker"
+              : reason);
     }
   }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeftoverRemover {
   private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(3);
-  private static final String OWN_LABEL_FILTER = DockerLabels.MINOS + "=1";
+  private static final String MINOS_LABEL_FILTER = DockerLabels.MINOS + "=1";
 
   private LeftoverRemover() {}
 
@@ -59,7 +59,8 @@ public final class LeftoverRemover {
   public static List<Leftover> find(Engine engine) throws ClusterFailed {
     List<Leftover> leftovers = new ArrayList<>(findByLabels(engine, LeftoverRemover::isAbandoned));
     TemporaryFolders.findAbandoned()
-        .forEach(folder -> leftovers.add(new Leftover(Kind.FOLDER, folder.toString(), /* run= */ "build")));
+        .forEach(folder ->
+            leftovers.add(new Leftover(Kind.FOLDER, folder.toString(), /* run= */ "build")));
     return List.copyOf(leftovers);
   }
 
@@ -117,14 +118,14 @@ public final class LeftoverRemover {
    * volumes, 1 network}.
    */
   public static List<String> summarizeByRun(List<Leftover> leftovers) {
-    Map<String, Map<Kind, Long>> counts =
+    Map<String, Map<Kind, Long>> countsByRun =
         leftovers.stream()
             .collect(
                 groupingBy(
                     Leftover::run,
                     TreeMap::new,
                     groupingBy(Leftover::kind, TreeMap::new, counting())));
-    return counts.entrySet().stream()
+    return countsByRun.entrySet().stream()
         .map(run -> run.getKey() + ": " + formatCounts(run.getValue()))
         .toList();
   }
@@ -155,7 +156,7 @@ public final class LeftoverRemover {
               .client()
               .listContainersCmd()
               .withShowAll(true)
-              .withLabelFilter(List.of(OWN_LABEL_FILTER))
+              .withLabelFilter(List.of(MINOS_LABEL_FILTER))
               .exec()) {
         String name = container.getNames()[0].replaceFirst("^/", "");
         addIfMatching(leftovers, labelFilter, Kind.CONTAINER, name, container.getLabels());
@@ -164,7 +165,7 @@ public final class LeftoverRemover {
           engine
               .client()
               .listVolumesCmd()
-              .withFilter("label", List.of(OWN_LABEL_FILTER))
+              .withFilter("label", List.of(MINOS_LABEL_FILTER))
               .exec()
               .getVolumes();
       if (volumes != null) {
@@ -175,7 +176,7 @@ public final class LeftoverRemover {
       engine
           .client()
           .listNetworksCmd()
-          .withFilter("label", List.of(OWN_LABEL_FILTER))
+          .withFilter("label", List.of(MINOS_LABEL_FILTER))
           .exec()
           .forEach(network ->
               addIfMatching(

@@ -16,7 +16,10 @@ import minos.local.OwnerProcess;
  */
 public final class TemporaryFolders {
   private static final String SUFFIX_SEPARATOR = "+";
-  /** Matches {@code minos-PURPOSE-OWNER+DIGITS}. Group 1 is the label of the {@link OwnerProcess}. */
+
+  /**
+   * Matches {@code minos-PURPOSE-OWNER+DIGITS}. Group 1 is the label of the {@link OwnerProcess}.
+   */
   private static final Pattern NAME_PATTERN = Pattern.compile("minos-[a-z]+-(\\d+@\\d+@.+)\\+\\d+");
 
   private TemporaryFolders() {}

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** A frame of a container's log, such as {@code 2026-01-31T12:00:00.123456789Z listening}. */
 final class TimedFrame {
-  private final Optional<Instant> received;
+  private final Optional<Instant> receivedAt;
   private final byte[] output;
 
   TimedFrame(byte[] payload) {
@@ -16,8 +16,8 @@ final class TimedFrame {
     while (spaceIndex < payload.length && payload[spaceIndex] != ' ') {
       spaceIndex++;
     }
-    received = parseTime(new String(payload, 0, spaceIndex, StandardCharsets.US_ASCII));
-    int outputStart = received.isPresent() ? Math.min(spaceIndex + 1, payload.length) : 0;
+    receivedAt = parseTime(new String(payload, 0, spaceIndex, StandardCharsets.US_ASCII));
+    int outputStart = receivedAt.isPresent() ? Math.min(spaceIndex + 1, payload.length) : 0;
     output = Arrays.copyOfRange(payload, outputStart, payload.length);
   }
 
@@ -30,8 +30,8 @@ final class TimedFrame {
   }
 
   /** When the engine received the output; empty if the frame has no timestamp. */
-  Optional<Instant> received() {
-    return received;
+  Optional<Instant> receivedAt() {
+    return receivedAt;
   }
 
   byte[] output() {

@@ -16,9 +16,9 @@ public final class VolumeAccessCheck {
       return Optional.of("changing files of a container needs root");
     }
     try (Engine engine = Engine.connect()) {
-      String folder = String.valueOf(engine.client().infoCmd().exec().getDockerRootDir());
+      String dockerRoot = String.valueOf(engine.client().infoCmd().exec().getDockerRootDir());
       boolean isOnDockerHost =
-          engine.endpoint().getScheme().equals("unix") && Files.isDirectory(Path.of(folder));
+          engine.endpoint().getScheme().equals("unix") && Files.isDirectory(Path.of(dockerRoot));
       return isOnDockerHost
           ? Optional.empty()
           : Optional.of("changing files of a container works only on the Docker host");

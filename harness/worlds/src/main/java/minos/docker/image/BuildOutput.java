@@ -27,15 +27,16 @@ public final class BuildOutput {
    * The last step's final stderr lines, joined. Falls back to its final stdout line. May be empty.
    */
   public String lastOutput() {
-    List<String> lines = lines(stderr).toList();
-    if (lines.isEmpty()) {
-      List<String> stdoutLines = lines(stdout).toList();
+    List<String> stderrLines = commandOutputLines(stderr).toList();
+    if (stderrLines.isEmpty()) {
+      List<String> stdoutLines = commandOutputLines(stdout).toList();
       return stdoutLines.isEmpty() ? "" : stdoutLines.getLast();
     }
-    return String.join("; ", lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()));
+    return String.join(
+        "; ", stderrLines.subList(Math.max(0, stderrLines.size() - LINES_MAX), stderrLines.size()));
   }
 
-  private static Stream<String> lines(CharSequence text) {
+  private static Stream<String> commandOutputLines(CharSequence text) {
     return text.toString()
         .lines()
         .filter(line -> !line.matches("(Step | ---> |Removing intermediate container ).*"))

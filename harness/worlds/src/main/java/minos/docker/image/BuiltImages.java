@@ -19,7 +19,8 @@ import minos.cluster.ClusterFailed;
  * because each build first uploads the whole context. That can take minutes per suite case.
  */
 public final class BuiltImages {
-  private static final Map<String, AtomicReference<BuildState>> BY_NAME = new ConcurrentHashMap<>();
+  private static final Map<String, AtomicReference<BuildState>> LAST_BUILD_BY_NAME =
+      new ConcurrentHashMap<>();
 
   private BuiltImages() {}
 
@@ -35,11 +36,11 @@ public final class BuiltImages {
    *
    * @param currentId looks up the id that the engine currently has under this name
    */
-  public static void ensure(
+  public static void buildIfChanged(
       String name, Path context, Supplier<Optional<String>> currentId, Builder builder)
       throws ClusterFailed {
     AtomicReference<BuildState> lastBuild =
-        BY_NAME.computeIfAbsent(name, any -> new AtomicReference<>());
+        LAST_BUILD_BY_NAME.computeIfAbsent(name, any -> new AtomicReference<>());
     synchronized (lastBuild) {
       Optional<List<String>> fileStats = fileStats(context);
       boolean isUpToDate =

@@ -53,7 +53,7 @@ public record ImageDefaults(List<String> entrypoint, List<String> arguments, Lis
     return command().stream().anyMatch(word -> !SHELLS.contains(word));
   }
 
-  private static List<String> listOrEmpty(String @Nullable [] command) {
-    return command == null ? List.of() : List.of(command);
+  private static List<String> listOrEmpty(String @Nullable [] words) {
+    return words == null ? List.of() : List.of(words);
   }
 }

@@ -104,7 +104,7 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
         engine
             .client()
             .createContainerCmd(image)
-            .withLabels(DockerLabels.of(/* run= */ "probe"))
+            .withLabels(DockerLabels.forRun(/* run= */ "probe"))
             .withEntrypoint(name)
             .exec()
             .getId();
@@ -132,7 +132,7 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
   /** Reads a file as Latin-1; follows symlinks. */
   private Optional<String> readFile(String name) {
     String currentPath = name;
-    for (int link = 0; link < SYMLINKS_MAX; link++) {
+    for (int linksFollowed = 0; linksFollowed < SYMLINKS_MAX; linksFollowed++) {
       try (InputStream stream =
               engine.client().copyArchiveFromContainerCmd(container, currentPath).exec();
           TarArchiveInputStream tar = new TarArchiveInputStream(stream)) {

@@ -40,7 +40,7 @@ public final class ImagePuller {
    *
    * @throws ClusterFailed with the reason, within seconds if no registry responds
    */
-  public static void ensure(Engine engine, String image, StartProgress progress)
+  public static void pullIfMissing(Engine engine, String image, StartProgress progress)
       throws ClusterFailed {
     if (Images.id(engine, image).isPresent()) {
       return;

@@ -29,7 +29,7 @@ public final class OneShotContainer {
       id =
           client
               .createContainerCmd(image)
-              .withLabels(DockerLabels.of("probe"))
+              .withLabels(DockerLabels.forRun("probe"))
               .withEntrypoint("/bin/bash", "-c", script)
               .withHostConfig(
                   HostConfig.newHostConfig()

@@ -18,7 +18,10 @@ import minos.text.BundledText;
 public final class ToolsImage {
   public static final String NAME = "minos-tools";
 
-  /** Installs the tools only if the base image lacks them, since installing needs a package mirror. {@code launch.sh} explains the copy {@code libfaketime.so.jumps}. */
+  /**
+   * Installs the tools only if the base image lacks them, since installing needs a package mirror.
+   * {@code launch.sh} explains the copy {@code libfaketime.so.jumps}.
+   */
   private static final String DOCKERFILE =
       """
       FROM %1$s
@@ -51,10 +54,11 @@ public final class ToolsImage {
    *
    * @param log receives what the engine prints
    */
-  public static void ensure(Engine engine, Consumer<String> log) throws ClusterFailed {
-    String launcher = BundledText.of(ServerClocks.class, ServerClocks.LAUNCHER);
-    String clocksScript = BundledText.of(ServerClocks.class, ServerClocks.PRINT_CLOCKS_SCRIPT);
-    String sourceFingerprint = DOCKERFILE + Integer.toHexString((launcher + clocksScript).hashCode());
+  public static void buildIfNeeded(Engine engine, Consumer<String> log) throws ClusterFailed {
+    String launcher = BundledText.read(ServerClocks.class, ServerClocks.LAUNCHER);
+    String clocksScript = BundledText.read(ServerClocks.class, ServerClocks.PRINT_CLOCKS_SCRIPT);
+    String sourceFingerprint =
+        DOCKERFILE + Integer.toHexString((launcher + clocksScript).hashCode());
     Images.ensure(
         engine,
         NAME,

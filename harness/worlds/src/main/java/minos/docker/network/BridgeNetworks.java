@@ -65,7 +65,7 @@ public final class BridgeNetworks {
           "fixed addresses must differ only in their last number, which must not be 1: "
               + String.join(", ", fixedAddresses));
     }
-    Subnet subnet = Subnet.of(fixedAddresses.iterator().next());
+    Subnet subnet = Subnet.containing(fixedAddresses.iterator().next());
     if (usedSubnets.stream().anyMatch(subnet::overlaps)) {
       throw new ClusterFailed(
           "the fixed addresses are in %s, which another network of this machine uses; remove that network, for example with 'docker compose down'"

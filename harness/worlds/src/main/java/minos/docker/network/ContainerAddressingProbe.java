@@ -55,7 +55,7 @@ public final class ContainerAddressingProbe {
   private final Engine engine;
 
   /** The unique name of the test network, which the test server also sends as its reply. */
-  private final String name =
+  private final String networkName =
       "minos-probe-%08x-%d"
           .formatted(OwnerProcess.self().label().hashCode(), PROBE_COUNT.incrementAndGet());
 
@@ -70,12 +70,13 @@ public final class ContainerAddressingProbe {
               engine,
               /* fixedAddresses= */ List.of(),
               candidate ->
-                  BridgeNetworks.create(engine, name, candidate, DockerLabels.of("probe")));
+                  BridgeNetworks.create(
+                      engine, networkName, candidate, DockerLabels.forRun("probe")));
       return isBridgeLocal(subnet.gateway()) ? ContainerReachability.DIRECT : probeWithContainer();
     } catch (DockerException e) {
       throw new ClusterFailed("cannot find out how to reach containers: " + Engine.reason(e), e);
     } finally {
-      new DockerObjectRemover(engine).removeNetwork(name);
+      new DockerObjectRemover(engine).removeNetwork(networkName);
     }
   }
 
@@ -84,7 +85,7 @@ public final class ContainerAddressingProbe {
    * another local engine may use the same addresses.
    */
   private boolean isBridgeLocal(String gateway) {
-    String id = engine.client().inspectNetworkCmd().withNetworkId(name).exec().getId();
+    String id = engine.client().inspectNetworkCmd().withNetworkId(networkName).exec().getId();
     try {
       NetworkInterface device = NetworkInterface.getByInetAddress(Subnet.inetAddress(gateway));
       return device != null && device.getName().equals("br-" + id.substring(0, SHORT_ID_LENGTH));
@@ -101,7 +102,7 @@ public final class ContainerAddressingProbe {
       // No image can run the test server, so assume published ports on the most likely host.
       return new ContainerReachability(hosts.getFirst());
     }
-    String container = createContainer(image.get(), serverScript(name));
+    String container = createContainer(image.get(), serverScript(networkName));
     try {
       engine.client().startContainerCmd(container).exec();
       boolean isReady =
@@ -128,16 +129,16 @@ public final class ContainerAddressingProbe {
         .formatted(PORT, READY, reply);
   }
 
-  private String createContainer(String image, String program) {
+  private String createContainer(String image, String perlScript) {
     return engine
         .client()
         .createContainerCmd(image)
-        .withLabels(DockerLabels.of("probe"))
-        .withEntrypoint("perl", "-e", program)
+        .withLabels(DockerLabels.forRun("probe"))
+        .withEntrypoint("perl", "-e", perlScript)
         .withExposedPorts(ExposedPort.tcp(PORT))
         .withHostConfig(
             HostConfig.newHostConfig()
-                .withNetworkMode(name)
+                .withNetworkMode(networkName)
                 .withPortBindings(new PortBinding(Ports.Binding.empty(), ExposedPort.tcp(PORT))))
         .exec()
         .getId();
@@ -150,7 +151,7 @@ public final class ContainerAddressingProbe {
       throws ClusterFailed {
     List<Route> routes = new ArrayList<>();
     NetworkSettings settings = BridgeNetworks.settingsOf(engine, container);
-    ContainerNetwork network = settings.getNetworks().get(name);
+    ContainerNetwork network = settings.getNetworks().get(networkName);
     if (network != null && network.getIpAddress() != null) {
       routes.add(
           new Route(
@@ -169,7 +170,7 @@ public final class ContainerAddressingProbe {
     }
     List<Boolean> answered =
         ParallelTasks.map(
-            routes, RuntimeException.class, route -> repliesWith(route.address(), name));
+            routes, RuntimeException.class, route -> repliesWith(route.address(), networkName));
     if (answered.contains(true)) {
       return routes.get(answered.indexOf(true)).reachability();
     }

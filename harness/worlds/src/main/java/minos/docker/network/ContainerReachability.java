@@ -8,8 +8,9 @@ import minos.docker.Engine;
 
 /**
  * How this machine reaches the containers of an engine: at their own addresses, or at published
- * ports. Published ports are needed if the engine is on another machine or in another network. That is the case
- * with Docker Desktop, with a rootless engine, and if Minos runs in a container that mounts {@code docker.sock}.
+ * ports. Published ports are needed if the engine is on another machine or in another network. That
+ * is the case with Docker Desktop, with a rootless engine, and if Minos runs in a container that
+ * mounts {@code docker.sock}.
  *
  * @param host host of published ports; empty for the containers' own addresses
  */

@@ -21,7 +21,7 @@ public final class PublishedPorts {
    * @param portsPerNode the largest number of client ports that any node of the cluster has
    * @param portIndex the index of the port among this node's ports
    */
-  public static int of(String address, int portsPerNode, int portIndex) {
+  public static int portFor(String address, int portsPerNode, int portIndex) {
     List<String> octets = List.of(address.split("\\.", -1));
     // In 10.213.7.2, the network is 7 and the node is 0.
     int network = Integer.parseInt(octets.get(2));

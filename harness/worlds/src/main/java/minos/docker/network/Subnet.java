@@ -11,22 +11,22 @@ import java.util.stream.Stream;
  * An IPv4 CIDR block.
  *
  * @param networkAddress the network address as an unsigned 32-bit number, host part zero
- * @param prefix the prefix length
+ * @param prefixLength the prefix length
  */
-public record Subnet(long networkAddress, int prefix) {
+public record Subnet(long networkAddress, int prefixLength) {
   private static final int GATEWAY_OCTET = 1;
   private static final int FIRST_NODE_OCTET = 2;
   private static final int NODES_MAX = 250;
   private static final int SUBNET_COUNT = 256;
-  private static final int PREFIX_LENGTH = 24;
+  private static final int CLUSTER_PREFIX_LENGTH = 24;
 
   /** Parses an IPv4 subnet such as {@code 10.1.2.0/24}; empty for anything else. */
   static Optional<Subnet> parse(String text) {
     if (!text.matches("\\d{1,3}(\\.\\d{1,3}){3}/\\d{1,2}")) {
       return Optional.empty();
     }
-    int prefix = Math.min(32, Integer.parseInt(text.substring(text.indexOf('/') + 1)));
-    return Optional.of(new Subnet(toNumber(text) & mask(prefix), prefix));
+    int prefixLength = Math.min(32, Integer.parseInt(text.substring(text.indexOf('/') + 1)));
+    return Optional.of(new Subnet(toNumber(text) & mask(prefixLength), prefixLength));
   }
 
   static boolean isIpv4Address(String text) {
@@ -51,13 +51,13 @@ public record Subnet(long networkAddress, int prefix) {
   static List<Subnet> freeSubnets(List<Subnet> usedSubnets) {
     long rangeStart = toNumber("10.213.0.0");
     return LongStream.range(0, SUBNET_COUNT)
-        .mapToObj(thirdOctet -> new Subnet(rangeStart | (thirdOctet << 8), PREFIX_LENGTH))
+        .mapToObj(thirdOctet -> new Subnet(rangeStart | (thirdOctet << 8), CLUSTER_PREFIX_LENGTH))
         .filter(candidate -> usedSubnets.stream().noneMatch(candidate::overlaps))
         .toList();
   }
 
   boolean overlaps(Subnet other) {
-    long mask = mask(Math.min(prefix, other.prefix));
+    long mask = mask(Math.min(prefixLength, other.prefixLength));
     return (networkAddress & mask) == (other.networkAddress & mask);
   }
 
@@ -75,16 +75,16 @@ public record Subnet(long networkAddress, int prefix) {
 
   /** The gateway of the subnet that contains this address. */
   public static String gatewayOf(String nodeAddress) {
-    return of(nodeAddress).gateway();
+    return containing(nodeAddress).gateway();
   }
 
-  static Subnet of(String nodeAddress) {
-    return parse(nodeAddress + "/" + PREFIX_LENGTH)
+  static Subnet containing(String nodeAddress) {
+    return parse(nodeAddress + "/" + CLUSTER_PREFIX_LENGTH)
         .orElseThrow(() -> new IllegalArgumentException("not an IPv4 address: " + nodeAddress));
   }
 
-  private String address(int host) {
-    long address = networkAddress + host;
+  private String address(int hostNumber) {
+    long address = networkAddress + hostNumber;
     return "%s.%s.%s.%s"
         .formatted(address >> 24 & 255, address >> 16 & 255, address >> 8 & 255, address & 255);
   }
@@ -103,12 +103,12 @@ public record Subnet(long networkAddress, int prefix) {
     }
   }
 
-  private static long mask(int prefix) {
-    return prefix == 0 ? 0 : (0xFFFFFFFFL << (32 - prefix)) & 0xFFFFFFFFL;
+  private static long mask(int prefixLength) {
+    return prefixLength == 0 ? 0 : (0xFFFFFFFFL << (32 - prefixLength)) & 0xFFFFFFFFL;
   }
 
   @Override
   public String toString() {
-    return address(0) + "/" + prefix;
+    return address(0) + "/" + prefixLength;
   }
 }

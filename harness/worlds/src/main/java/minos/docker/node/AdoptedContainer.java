@@ -23,7 +23,7 @@ public final class AdoptedContainer implements ServerProcess {
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
   private final ContainerHost host;
-  private final AddressKeeper addressKeeper;
+  private final IpAddressPreserver addressPreserver;
 
   /**
    * False until the first {@link #start}; until then the container counts as down, like any new
@@ -37,26 +37,29 @@ public final class AdoptedContainer implements ServerProcess {
    * @param toolsId the id of the container from {@link #createTools}
    */
   public AdoptedContainer(
-      Engine engine, String name, String id, String toolsId, AddressKeeper addressKeeper) {
-    this.addressKeeper = addressKeeper;
+      Engine engine, String name, String id, String toolsId, IpAddressPreserver addressPreserver) {
+    this.addressPreserver = addressPreserver;
     this.host =
         new ContainerHost(
             engine,
             new NodeShell(engine),
             name,
-            addressKeeper.originalAddress(id),
+            addressPreserver.originalAddress(id),
             new ContainerProcesses(engine, id, name, /* networkOwner= */ Optional.empty()),
             new ContainerProcesses(
-                engine, toolsId, "the network tools of " + name, /* networkOwner= */ Optional.empty()));
+                engine,
+                toolsId,
+                "the network tools of " + name,
+                /* networkOwner= */ Optional.empty()));
   }
 
   /** Creates the tools container for a container, and returns the new id. */
   public static String createTools(Engine engine, String id, Map<String, String> labels) {
-    HostConfig host =
+    HostConfig hostConfig =
         HostConfig.newHostConfig()
             .withNetworkMode("container:" + id)
             .withCapAdd(Capability.NET_ADMIN);
-    return ToolsImage.idleContainerCommand(engine, labels, host).exec().getId();
+    return ToolsImage.idleContainerCommand(engine, labels, hostConfig).exec().getId();
   }
 
   public Host host() {
@@ -74,7 +77,8 @@ public final class AdoptedContainer implements ServerProcess {
       Polling.until(EXIT_TIMEOUT, host.tools()::hasEnded);
     }
     if (isAdopted) {
-      addressKeeper.restart(host.name(), host.server().id(), host.server()::start);
+      addressPreserver.restartAtOriginalAddress(
+          host.name(), host.server().id(), host.server()::start);
     }
     isAdopted = true;
     try {

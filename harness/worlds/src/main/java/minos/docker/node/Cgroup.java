@@ -90,10 +90,11 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   }
 
   @Override
-  public Evidence limitMemory(long bytes) throws FaultNotInjected {
-    long limit = bytes < 0 ? NO_LIMIT : parseLimit(readValue(MEMORY_USAGE)) + bytes;
-    long allowed = limit == NO_LIMIT ? UNLIMITED_BYTES : limit;
-    update("memory", update -> update.withMemory(allowed).withMemorySwap(allowed));
+  public Evidence limitMemory(long bytesAboveUsage) throws FaultNotInjected {
+    long limit =
+        bytesAboveUsage < 0 ? NO_LIMIT : parseLimit(readValue(MEMORY_USAGE)) + bytesAboveUsage;
+    long engineLimit = limit == NO_LIMIT ? UNLIMITED_BYTES : limit;
+    update("memory", update -> update.withMemory(engineLimit).withMemorySwap(engineLimit));
     if (limit == NO_LIMIT && isDown()) {
       return evidenceWhileDown();
     }
@@ -144,7 +145,10 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     return node.host().run(script).output().strip();
   }
 
-  /** Reads a value through /proc/PID/root, which needs root on the Docker host. If that fails, returns an error message instead. */
+  /**
+   * Reads a value through /proc/PID/root, which needs root on the Docker host. If that fails,
+   * returns an error message instead.
+   */
   private String readFromHost(CgroupFile file) throws FaultNotInjected {
     Path root = node.rootFolder();
     for (String name : List.of(file.v1File, file.v2File)) {

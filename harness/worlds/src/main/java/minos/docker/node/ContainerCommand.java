@@ -37,17 +37,20 @@ final class ContainerCommand {
               .withAttachStderr(true)
               .exec()
               .getId();
-      boolean ended;
+      boolean hasEnded;
       try (var callback = ContainerLogs.payloadsTo(outputBytes::writeBytes)) {
-        ended =
+        hasEnded =
             engine
                 .client()
                 .execStartCmd(execId)
                 .exec(callback)
                 .awaitCompletion(timeout.toMillis(), TimeUnit.MILLISECONDS);
       }
-      Long exit = engine.client().inspectExecCmd(execId).exec().getExitCodeLong();
-      int exitCode = ended && exit != null ? exit.intValue() : CommandResult.TIMED_OUT;
+      Long reportedExitCode = engine.client().inspectExecCmd(execId).exec().getExitCodeLong();
+      int exitCode =
+          hasEnded && reportedExitCode != null
+              ? reportedExitCode.intValue()
+              : CommandResult.TIMED_OUT;
       return new CommandResult(exitCode, outputBytes.toString(StandardCharsets.UTF_8));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

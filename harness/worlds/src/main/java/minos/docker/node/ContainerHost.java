@@ -44,15 +44,17 @@ record ContainerHost(
       String address,
       String id,
       Optional<String> sidecar) {
-    Optional<ContainerProcesses> network =
-        sidecar.map(
-            sidecarId -> new ContainerProcesses(engine, sidecarId, "the network of " + name, /* networkOwner= */ Optional.empty()));
-    ContainerProcesses server = new ContainerProcesses(engine, id, name, network);
-    return new ContainerHost(engine, shell, name, address, server, network.orElse(server));
+    Optional<ContainerProcesses> networkOwner =
+        sidecar.map(sidecarId ->
+            new ContainerProcesses(
+                engine, sidecarId, "the network of " + name, /* networkOwner= */ Optional.empty()));
+    ContainerProcesses server = new ContainerProcesses(engine, id, name, networkOwner);
+    return new ContainerHost(engine, shell, name, address, server, networkOwner.orElse(server));
   }
 
   /**
-   * Empty for containers that Minos created, which are in one network. Only an {@link AdoptedContainer} can be in several.
+   * Empty for containers that Minos created, which are in one network. Only an {@link
+   * AdoptedContainer} can be in several.
    */
   @Override
   public Set<String> allAddresses() {
@@ -96,7 +98,10 @@ record ContainerHost(
   public void writeFile(String folder, String file, String text) throws FaultNotInjected {
     try {
       ServerFile content =
-          new ServerFile(Path.of(file), () -> text.getBytes(StandardCharsets.UTF_8), false);
+          new ServerFile(
+              Path.of(file),
+              () -> text.getBytes(StandardCharsets.UTF_8),
+              /* isExecutable= */ false);
       new ContainerFiles(engine, tools.id()).put(content, folder, ContainerUser.ROOT);
     } catch (IOException | RuntimeException e) {
       throw new FaultNotInjected(name + ": " + folder + "/" + file + ": " + e.getMessage(), e);

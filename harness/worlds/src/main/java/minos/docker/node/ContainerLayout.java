@@ -28,7 +28,10 @@ public record ContainerLayout(
 
   /** A layout that uses the node specs unchanged, with no fixed addresses. */
   public static ContainerLayout of(ContainerSpec spec) {
-    return new ContainerLayout(spec, /* fixedAddresses= */ Map.of(), (node, addresses) -> new Container(node, /* files= */ List.of()));
+    return new ContainerLayout(
+        spec,
+        /* fixedAddresses= */ Map.of(),
+        (node, addresses) -> new Container(node, /* files= */ List.of()));
   }
 
   /** The address of each node by its name, in the order of the nodes. */

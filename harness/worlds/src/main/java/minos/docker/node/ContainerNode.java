@@ -1,6 +1,5 @@
 package minos.docker.node;
 
-import java.util.function.Predicate;
 import com.github.dockerjava.api.exception.DockerException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.PathMatcher;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Resources;
@@ -21,7 +21,7 @@ import minos.host.HostNode;
 import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 import minos.host.syscall.CallFaultInjector;
-import minos.host.syscall.CallKinds;
+import minos.host.syscall.CallStatistics;
 import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
 
@@ -34,8 +34,10 @@ public final class ContainerNode extends HostNode {
 
   private volatile List<ServerFile> files = List.of();
   private volatile boolean hasCopiedFiles;
+
   /** Intercepts the server's system calls, to inject faults into them. */
   private Optional<Supervisor> supervisor = Optional.empty();
+
   private Optional<SystemCalls> syscalls = Optional.empty();
 
   ContainerNode(Engine engine, ContainerHost host, ContainerSpec.NodeSpec spec) {
@@ -58,11 +60,11 @@ public final class ContainerNode extends HostNode {
   @Override
   public synchronized void start() throws FaultNotInjected {
     if (!files.isEmpty() && state() == State.GONE) {
-      ContainerFiles container = new ContainerFiles(engine, id());
+      ContainerFiles containerFiles = new ContainerFiles(engine, id());
       for (ServerFile file : files) {
         try {
-          if (!hasCopiedFiles || !container.exists(file.path())) {
-            container.put(file, /* folder= */ "/", ContainerUser.of(engine, id()));
+          if (!hasCopiedFiles || !containerFiles.exists(file.path())) {
+            containerFiles.put(file, /* folder= */ "/", ContainerUser.of(engine, id()));
           }
         } catch (IOException | DockerException e) {
           throw new FaultNotInjected(
@@ -72,18 +74,19 @@ public final class ContainerNode extends HostNode {
       hasCopiedFiles = true;
     }
     if (supervisor.isPresent() && state() == State.GONE) {
-      listen(supervisor.get());
+      openSupervisorSocket(supervisor.get());
     }
     super.start();
   }
 
   /** Enables system call faults if the spec requests them. Call before the first start. */
-  public void watchSyscalls(CallKinds kinds) {
+  public void watchSyscalls(CallStatistics statistics) {
     if (spec.settings().watchedCalls()) {
       List<PathMatcher> logs =
           spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();
       Predicate<Path> isLogFile = file -> logs.stream().anyMatch(log -> log.matches(file));
-      Supervisor callSupervisor = new ContainerSupervisor(Path.of(spec.dataPath()), isLogFile, kinds);
+      Supervisor callSupervisor =
+          new ContainerSupervisor(Path.of(spec.dataPath()), isLogFile, statistics);
       supervisor = Optional.of(callSupervisor);
       syscalls = Optional.of(new CallFaultInjector(this, callSupervisor, this::losePower));
     }
@@ -93,7 +96,7 @@ public final class ContainerNode extends HostNode {
    * Opens the supervisor's socket in the tools folder. Uses the sidecar's mount of that folder,
    * whose path is short enough for a Unix socket.
    */
-  private void listen(Supervisor callSupervisor) throws FaultNotInjected {
+  private void openSupervisorSocket(Supervisor callSupervisor) throws FaultNotInjected {
     if (tools.hasEnded()) {
       tools.start();
     }
@@ -113,7 +116,7 @@ public final class ContainerNode extends HostNode {
   }
 
   /** Stops supervising the server's system calls, which fail from then on. */
-  public void unwatchSyscalls() {
+  public void stopWatchingSyscalls() {
     supervisor.ifPresent(Supervisor::close);
   }
 
@@ -134,7 +137,7 @@ public final class ContainerNode extends HostNode {
   /** Enables disk faults if the node has dedicated disks. The container must be running. */
   public void enableDiskFaults() throws FaultNotInjected {
     if (spec.diskMegabytes() > 0) {
-      useDisks(HostDataFolders.of(engine, this));
+      enableLoopDiskFaults(HostDataFolders.byContainerPath(engine, this));
     }
   }
 
@@ -160,7 +163,7 @@ public final class ContainerNode extends HostNode {
   public List<Long> localPids() throws FaultNotInjected {
     long pid = processes.pid();
     ProcessHandle process = ProcessHandle.of(pid).orElse(null);
-    if (process == null || !NodeShell.ownsLocalPid(id(), pid)) {
+    if (process == null || !NodeShell.isLocalProcessOf(id(), pid)) {
       return List.of();
     }
     return Stream.concat(Stream.of(process), process.descendants())
@@ -176,7 +179,7 @@ public final class ContainerNode extends HostNode {
   /** The node's first data folder, if the current user can read it on this machine. */
   public Optional<Path> readableDataFolder() {
     try {
-      return Optional.of(HostDataFolders.of(engine, this).firstEntry().getValue())
+      return Optional.of(HostDataFolders.byContainerPath(engine, this).firstEntry().getValue())
           .filter(Files::isReadable);
     } catch (FaultNotInjected noVolume) {
       return Optional.empty();

@@ -121,12 +121,12 @@ final class ContainerProcesses implements ServerProcess {
   @Override
   public OptionalLong exitNanos() {
     try {
-      Instant ended =
+      Instant exitTime =
           Instant.parse(
               String.valueOf(
                   engine.client().inspectContainerCmd(id).exec().getState().getFinishedAt()));
       long nowNanos = RealTime.systemNanos();
-      Duration sinceExit = Duration.between(ended, WallClock.now());
+      Duration sinceExit = Duration.between(exitTime, WallClock.now());
       return OptionalLong.of(nowNanos - sinceExit.toNanos());
     } catch (DockerException | DateTimeParseException | ArithmeticException e) {
       return OptionalLong.empty(); // the engine has not recorded the exit yet
@@ -150,7 +150,7 @@ final class ContainerProcesses implements ServerProcess {
       return State.GONE;
     }
     List<Character> stateCodes =
-        NodeShell.ownsLocalPid(id, pid) ? statesFromProc(pid) : statesFromEngine();
+        NodeShell.isLocalProcessOf(id, pid) ? statesFromProc(pid) : statesFromEngine();
     if (stateCodes.isEmpty()) {
       return State.GONE;
     }
@@ -163,7 +163,7 @@ final class ContainerProcesses implements ServerProcess {
   long pid() throws FaultNotInjected {
     long pid = lastPid;
     // Reuse the last pid while it is valid: asking the engine takes 5 ms, or 100 ms under load.
-    if (!NodeShell.ownsLocalPid(id, pid)) {
+    if (!NodeShell.isLocalProcessOf(id, pid)) {
       pid = pidFromEngine();
       lastPid = pid;
     }
@@ -256,7 +256,10 @@ final class ContainerProcesses implements ServerProcess {
     }
   }
 
-  /** The engine signals only the main process, so this method stops and continues its descendants itself. */
+  /**
+   * The engine signals only the main process, so this method stops and continues its descendants
+   * itself.
+   */
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (signal == Signal.CONT) {
@@ -281,7 +284,7 @@ final class ContainerProcesses implements ServerProcess {
   /** Sends a signal to all descendants of the main process; works only on the Docker host. */
   private void signalDescendants(Signal signal) throws FaultNotInjected {
     long pid = pid();
-    if (NodeShell.ownsLocalPid(id, pid)) {
+    if (NodeShell.isLocalProcessOf(id, pid)) {
       ProcessHandle.of(pid).stream()
           .flatMap(ProcessHandle::descendants)
           .forEach(process ->

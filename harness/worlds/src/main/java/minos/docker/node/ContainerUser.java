@@ -16,14 +16,15 @@ record ContainerUser(long uid, long gid) {
   static final ContainerUser ROOT = new ContainerUser(0, 0);
 
   static ContainerUser of(Engine engine, String container) throws IOException {
-    String userAndGroup = engine.client().inspectContainerCmd(container).exec().getConfig().getUser();
-    String name = Objects.requireNonNullElse(userAndGroup, "").replaceFirst(":.*", "");
-    if (name.isEmpty()) {
+    String userAndGroup =
+        engine.client().inspectContainerCmd(container).exec().getConfig().getUser();
+    String user = Objects.requireNonNullElse(userAndGroup, "").replaceFirst(":.*", "");
+    if (user.isEmpty()) {
       return ROOT;
     }
-    boolean isUid = name.matches("\\d{1,9}");
+    boolean isUid = user.matches("\\d{1,9}");
     if (isUid) {
-      return new ContainerUser(Long.parseLong(name), /* gid= */ 0);
+      return new ContainerUser(Long.parseLong(user), /* gid= */ 0);
     }
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(
@@ -32,7 +33,7 @@ record ContainerUser(long uid, long gid) {
           tar.getNextEntry() == null ? "" : new String(tar.readAllBytes(), StandardCharsets.UTF_8);
       // Matches "etcd:x:1000:1000:"; the groups are the uid and the gid.
       Matcher line =
-          Pattern.compile("(?m)^" + Pattern.quote(name) + ":[^:]*:(\\d{1,10}):(\\d{1,10}):")
+          Pattern.compile("(?m)^" + Pattern.quote(user) + ":[^:]*:(\\d{1,10}):(\\d{1,10}):")
               .matcher(passwd);
       return line.find()
           ? new ContainerUser(Long.parseLong(line.group(1)), Long.parseLong(line.group(2)))

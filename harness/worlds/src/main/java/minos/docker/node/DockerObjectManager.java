@@ -59,10 +59,10 @@ public final class DockerObjectManager {
   private final Collection<String> networks = new ConcurrentLinkedQueue<>();
   private final DockerObjectRemover remover;
 
-  /** Creation holds the read lock; {@link #remove} holds the write lock. */
+  /** Creation holds the read lock; {@link #removeAll} holds the write lock. */
   private final ReadWriteLock creationLock = new ReentrantReadWriteLock();
 
-  private final AtomicInteger replacements = new AtomicInteger();
+  private final AtomicInteger replacementCount = new AtomicInteger();
   private volatile boolean closed;
 
   /** Whether everything has been removed; accessed only under the write lock. */
@@ -76,7 +76,7 @@ public final class DockerObjectManager {
     this.spec = layout.spec();
     this.reachability = reachability;
     this.remover = new DockerObjectRemover(engine);
-    this.labels = new HashMap<>(DockerLabels.of(spec.run()));
+    this.labels = new HashMap<>(DockerLabels.forRun(spec.run()));
     if (spec.keep()) {
       labels.put(DockerLabels.KEPT, "1");
     }
@@ -89,9 +89,9 @@ public final class DockerObjectManager {
       return ParallelTasks.map(
           spec.nodes(),
           ClusterFailed.class,
-          planned -> {
+          nodeSpec -> {
             ContainerLayout.Container container =
-                layout.containerFactory().apply(planned, addresses);
+                layout.containerFactory().apply(nodeSpec, addresses);
             ContainerNode node = createNode(container.spec(), addresses);
             node.setFiles(container.files());
             return node;
@@ -160,18 +160,19 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates an empty volume for the tools that launch the server, if the node needs them. The node's sidecar container mounts the volume first, so Docker fills it from the sidecar's image.
+   * Creates an empty volume for the tools that launch the server, if the node needs them. The
+   * node's sidecar container mounts the volume first, so Docker fills it from the sidecar's image.
    */
   private List<Bind> createToolsVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {
     if (!node.settings().settableClocks() && !node.settings().watchedCalls()) {
       return List.of();
     }
-    String tools = name + "-tools";
+    String volumeName = name + "-tools";
     CreateVolumeCmd command =
-        engine.client().createVolumeCmd().withName(tools).withLabels(nodeLabels);
+        engine.client().createVolumeCmd().withName(volumeName).withLabels(nodeLabels);
     createTracked(volumes, () -> command.exec().getName());
-    return List.of(new Bind(tools, new Volume(ServerClocks.TOOLS_FOLDER)));
+    return List.of(new Bind(volumeName, new Volume(ServerClocks.TOOLS_FOLDER)));
   }
 
   private String image(NodeSpec node) {
@@ -183,7 +184,7 @@ public final class DockerObjectManager {
    * Creates a new container for a stopped node, with the same network and volumes. Mounts the data
    * at the new spec's data path.
    */
-  public void replace(ContainerNode node, NodeSpec newSpec) throws ClusterFailed {
+  public void replaceContainer(ContainerNode node, NodeSpec newSpec) throws ClusterFailed {
     try {
       InspectContainerResponse previous = engine.client().inspectContainerCmd(node.id()).exec();
       HostConfig hostConfig = Objects.requireNonNull(previous.getHostConfig());
@@ -196,7 +197,7 @@ public final class DockerObjectManager {
           engine
               .client()
               .createContainerCmd(image(newSpec))
-              .withName(spec.containerName(newSpec) + "-" + replacements.incrementAndGet())
+              .withName(spec.containerName(newSpec) + "-" + replacementCount.incrementAndGet())
               .withLabels(previous.getConfig().getLabels())
               .withHostConfig(hostConfig.withBinds(binds));
       ServerStartConfigurer.configure(newSpec, command);
@@ -250,7 +251,7 @@ public final class DockerObjectManager {
     return node.ports().stream()
         .map(port -> {
           int published =
-              PublishedPorts.of(address, layout.portsPerNode(), node.ports().indexOf(port));
+              PublishedPorts.portFor(address, layout.portsPerNode(), node.ports().indexOf(port));
           Ports.Binding binding =
               bindAddress.isEmpty()
                   ? Ports.Binding.bindPort(published)
@@ -271,13 +272,14 @@ public final class DockerObjectManager {
     createTracked(volumes, () -> command.exec().getName());
   }
 
-  private String createLoopDevice(NodeSpec node, String name, Map<String, String> nodeLabels)
-      throws ClusterFailed {
+  private String createLoopDevice(
+      NodeSpec node, String backingVolume, Map<String, String> nodeLabels) throws ClusterFailed {
     Map<String, String> labels = new HashMap<>(nodeLabels);
     labels.put(DockerLabels.DISK_FILE, "1");
-    CreateVolumeCmd command = engine.client().createVolumeCmd().withName(name).withLabels(labels);
+    CreateVolumeCmd command =
+        engine.client().createVolumeCmd().withName(backingVolume).withLabels(labels);
     createTracked(volumes, () -> command.exec().getName());
-    String folder = engine.client().inspectVolumeCmd(name).exec().getMountpoint();
+    String folder = engine.client().inspectVolumeCmd(backingVolume).exec().getMountpoint();
     return LoopDisk.createFileSystem(Path.of(folder), node.diskMegabytes());
   }
 
@@ -292,8 +294,8 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates one Docker object and remembers its name or id. A concurrent {@link #remove} (Ctrl-C)
-   * waits for the creation, since the object would otherwise be left behind.
+   * Creates one Docker object and remembers its name or id. A concurrent {@link #removeAll}
+   * (Ctrl-C) waits for the creation, since the object would otherwise be left behind.
    */
   private String createTracked(Collection<String> createdIds, Supplier<String> creation)
       throws ClusterFailed {
@@ -314,7 +316,7 @@ public final class DockerObjectManager {
    * Removes everything created so far. Idempotent; may be called while {@link #createAll()} is
    * running. Returns when everything is removed.
    */
-  public void remove() {
+  public void removeAll() {
     closed = true;
     // An interrupted thread cannot use the engine, so clear the flag until everything is removed.
     boolean interrupted = Thread.interrupted();

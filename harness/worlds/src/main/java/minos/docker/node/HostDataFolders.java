@@ -21,7 +21,7 @@ public final class HostDataFolders {
    * Maps each data folder's container path to its Docker host path. If the spec lists no data
    * folders, as in a kept cluster, uses all Minos volumes except the tools volume.
    */
-  public static SequencedMap<String, Path> of(Engine engine, ContainerNode node)
+  public static SequencedMap<String, Path> byContainerPath(Engine engine, ContainerNode node)
       throws FaultNotInjected {
     List<Mount> mounts = engine.client().inspectContainerCmd(node.id()).exec().getMounts();
     List<Path> dataPaths = node.spec().dataPaths().stream().map(Path::of).toList();
@@ -52,17 +52,19 @@ public final class HostDataFolders {
   }
 
   /**
-   * The files of a node. Files in its first data folder are named by their relative paths, and all other files by their full paths in the container.
+   * The files of a node. Files in its first data folder are named by their relative paths, and all
+   * other files by their full paths in the container.
    */
   static StoredFiles files(Engine engine, ContainerNode node) throws FaultNotInjected {
     try {
-      SequencedMap<String, Path> folders = new LinkedHashMap<>();
-      of(engine, node)
+      SequencedMap<String, Path> foldersByPrefix = new LinkedHashMap<>();
+      byContainerPath(engine, node)
           .forEach((containerPath, hostPath) -> {
-              String namePrefix = folders.isEmpty() ? "" : containerPath + "/";
-              folders.put(namePrefix, hostPath);
+            String namePrefix = foldersByPrefix.isEmpty() ? "" : containerPath + "/";
+            foldersByPrefix.put(namePrefix, hostPath);
           });
-      return new DataFolderFiles(folders, node.spec().layout()::is, node.loopDisk().isPresent());
+      return new DataFolderFiles(
+          foldersByPrefix, node.spec().layout()::is, node.loopDisk().isPresent());
     } catch (RuntimeException e) {
       throw new FaultNotInjected(node.name() + ": its volume: " + Engine.reason(e), e);
     }

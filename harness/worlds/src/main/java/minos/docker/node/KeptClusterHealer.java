@@ -21,31 +21,33 @@ import minos.host.clock.ServerClocks;
 import minos.host.net.HostNetwork;
 
 /**
- * Heals the faults that a killed Minos process left active in a cluster that the user asked to keep. Changes nothing else.
+ * Heals the faults that a killed Minos process left active in a cluster that the user asked to
+ * keep. Changes nothing else.
  */
-public record KeptClusterHealer(Engine engine, BrokenOff run) {
+public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
   private static final double FULL_CPU_SHARE = 1;
   private static final long NO_MEMORY_LIMIT = -1;
+
   /**
    * Heals all nodes of a run's kept cluster.
    *
    * @return a line with the resulting state of each node; empty if the run was not kept
    * @throws ClusterFailed naming the first node that cannot be healed
    */
-  public static List<String> heal(Engine engine, BrokenOff run) throws ClusterFailed {
-    KeptClusterHealer healer = new KeptClusterHealer(engine, run);
+  public static List<String> heal(Engine engine, BrokenOff abandoned) throws ClusterFailed {
+    KeptClusterHealer healer = new KeptClusterHealer(engine, abandoned);
     List<String> lines = new ArrayList<>();
     try {
       for (List<Container> nodeContainers : healer.containersByNode().values()) {
         String summary =
             healer.healNode(healer.toNode(nodeContainers.getLast())) + upgradeNote(nodeContainers);
-        lines.add("healed in the kept cluster of " + run.run() + ": " + summary);
+        lines.add("healed in the kept cluster of " + abandoned.run() + ": " + summary);
       }
       return lines;
     } catch (DockerException e) {
-      throw new ClusterFailed(run.run() + " could not be healed: " + Engine.reason(e), e);
+      throw new ClusterFailed(abandoned.run() + " could not be healed: " + Engine.reason(e), e);
     } catch (FaultNotInjected e) {
-      throw new ClusterFailed(run.run() + " could not be healed: " + e.getMessage(), e);
+      throw new ClusterFailed(abandoned.run() + " could not be healed: " + e.getMessage(), e);
     }
   }
 
@@ -57,7 +59,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
         .client()
         .listContainersCmd()
         .withShowAll(true)
-        .withLabelFilter(Map.of(DockerLabels.RUN, run.run(), DockerLabels.KEPT, "1"))
+        .withLabelFilter(Map.of(DockerLabels.RUN, abandoned.run(), DockerLabels.KEPT, "1"))
         .exec()
         .stream()
         .filter(container -> container.getLabels().containsKey(DockerLabels.NODE))
@@ -83,17 +85,24 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
     Optional<String> sidecarId =
         Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK));
     ContainerSpec.NodeSpec spec =
-        new ContainerSpec.NodeSpec(name, /* command= */ List.of(), /* environment= */ Map.of(), /* ports= */ List.of(), /* dataPath= */ "", /* files= */ List.of());
-    boolean ownDisk = container.getLabels().containsKey(DockerLabels.DISK);
+        new ContainerSpec.NodeSpec(
+            name,
+            /* command= */ List.of(),
+            /* environment= */ Map.of(),
+            /* ports= */ List.of(),
+            /* dataPath= */ "",
+            /* files= */ List.of());
+    boolean hasOwnDisk = container.getLabels().containsKey(DockerLabels.DISK);
     ContainerHost host =
-        ContainerHost.of(engine, new NodeShell(engine), name, /* address= */ "", container.getId(), sidecarId);
+        ContainerHost.of(
+            engine, new NodeShell(engine), name, /* address= */ "", container.getId(), sidecarId);
     // Any positive size marks the node as having a disk; healing does not need the real size.
-    return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
+    return new ContainerNode(engine, host, hasOwnDisk ? spec.onOwnDisk(1) : spec);
   }
 
   private String healNode(ContainerNode node) throws FaultNotInjected {
     Node.State before = node.state();
-    boolean mayHaveFaultsInsideServer = run.within();
+    boolean mayHaveFaultsInsideServer = abandoned.within();
     if (mayHaveFaultsInsideServer) {
       // Only a restart heals these faults.
       if (before != Node.State.GONE) {

@@ -25,7 +25,7 @@ public final class NodeShell {
   private final LocalProgram nsenter;
 
   public NodeShell(Engine engine) {
-    this(engine, true);
+    this(engine, /* mayUseNsenter= */ true);
   }
 
   public NodeShell(Engine engine, boolean mayUseNsenter) {
@@ -37,13 +37,14 @@ public final class NodeShell {
     this.nsenter = realTimePrefix().withArguments("nsenter", "-m", "-n", "-t"); // a pid follows
   }
 
-  /** Returns a command prefix that gives real-time priority, if the kernel allows that; otherwise an empty prefix. */
+  /**
+   * Returns a command prefix that gives real-time priority, if the kernel allows that; otherwise an
+   * empty prefix.
+   */
   private static LocalProgram realTimePrefix() {
     LocalProgram realTimePrefix = LocalProgram.of("chrt", "-f", "1");
     boolean isAllowed = realTimePrefix.withArguments("true").run(TIMEOUT).succeeded();
-    return isAllowed
-        ? realTimePrefix
-        : LocalProgram.of();
+    return isAllowed ? realTimePrefix : LocalProgram.of();
   }
 
   /**
@@ -53,7 +54,7 @@ public final class NodeShell {
    * @param pid the host pid of its main process
    */
   CommandResult run(String container, long pid, String script) {
-    return mayUseNsenter && ownsLocalPid(container, pid)
+    return mayUseNsenter && isLocalProcessOf(container, pid)
         ? nsenter
             .withArguments(Long.toString(pid), "bash", "-s")
             .withEnvironment("PATH", PATH)
@@ -62,7 +63,7 @@ public final class NodeShell {
   }
 
   /** Whether a process id on this machine belongs to the container. */
-  static boolean ownsLocalPid(String container, long pid) {
+  static boolean isLocalProcessOf(String container, long pid) {
     try {
       return pid > 0 && Files.readString(Path.of("/proc/" + pid + "/cgroup")).contains(container);
     } catch (IOException e) {

@@ -14,14 +14,14 @@ public record SelfReportedClockProbe(NodeControl control, Time time) implements 
     long beforeMillis = WallClock.now().toEpochMilli();
     Clocks first = control.clocks();
     long midpointMillis = (beforeMillis + WallClock.now().toEpochMilli()) / 2;
-    long offset = first.wallMillis() - midpointMillis;
+    long offsetMillis = first.wallMillis() - midpointMillis;
     if (waitMillis == 0) {
-      return new Reading(offset, /* rate= */ 1, /* waitedMillis= */ 0);
+      return new Reading(offsetMillis, /* rate= */ 1, /* waitedMillis= */ 0);
     }
     long startNanos = time.nanos();
     Clocks second = control.clocksAfter(waitMillis);
     double waitedNanos = time.nanos() - startNanos;
     double rate = (second.monotonicNanos() - first.monotonicNanos()) / waitedNanos;
-    return new Reading(offset, rate, waitedNanos / 1e6);
+    return new Reading(offsetMillis, rate, waitedNanos / 1e6);
   }
 }

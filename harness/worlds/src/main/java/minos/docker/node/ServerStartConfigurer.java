@@ -13,7 +13,10 @@ import minos.local.LocalProgram;
 
 /** Configures how the server of a container is started. */
 final class ServerStartConfigurer {
-  /** The socket of the {@link Supervisor}, which intercepts the server's system calls, as seen inside the container. */
+  /**
+   * The socket of the {@link Supervisor}, which intercepts the server's system calls, as seen
+   * inside the container.
+   */
   static final Path SUPERVISOR_SOCKET = Path.of(ServerClocks.TOOLS_FOLDER, "calls");
 
   private ServerStartConfigurer() {}

@@ -77,7 +77,9 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
         .toList();
   }
 
-  /** The quoted value in {@code Acquire::http::Proxy "http://proxy:3128";}; empty if there is none. */
+  /**
+   * The quoted value in {@code Acquire::http::Proxy "http://proxy:3128";}; empty if there is none.
+   */
   private static String aptProxy() {
     return LocalProgram.of("apt-config", "dump", "Acquire::http::Proxy")
         .run(Duration.ofSeconds(10))
@@ -104,7 +106,8 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
     if (!tar.runWithLog(COMMAND_TIMEOUT, log).succeeded()) {
       throw new ClusterFailed("tar failed, see " + log);
     }
-    String id = Images.build(engine, Images.BASE, context, /* labels= */ Map.of(), /* log= */ line -> {});
+    String id =
+        Images.build(engine, Images.BASE, context, /* labels= */ Map.of(), /* log= */ line -> {});
     progress.accept("created base image " + Images.shortId(id));
   }
 }

@@ -38,7 +38,8 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
     AtomicReference<Optional<Engine>> engine = new AtomicReference<>(Optional.empty());
     boolean isConnected =
         Polling.until(
-            START_TIMEOUT, () -> {
+            START_TIMEOUT,
+            () -> {
               engine.set(tryConnect());
               return engine.get().isPresent();
             });

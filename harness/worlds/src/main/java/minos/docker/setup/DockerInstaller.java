@@ -56,7 +56,7 @@ public final class DockerInstaller {
       reportProgress(String.valueOf(e.getMessage()));
     }
     requireRootAndApt("Docker");
-    install(/* program= */ "dockerd", "docker.io", "iptables");
+    installIfMissing(/* program= */ "dockerd", "docker.io", "iptables");
     return new DockerDaemon(time, this::reportProgress, logFile("minos-dockerd.log")).start();
   }
 
@@ -65,7 +65,7 @@ public final class DockerInstaller {
       reportProgress("base image " + Images.BASE + " is available");
     } else if (!tryPull(engine)) {
       requireRootAndApt("the base image");
-      install(/* program= */ "debootstrap", "debootstrap");
+      installIfMissing(/* program= */ "debootstrap", "debootstrap");
       new BaseImageBootstrap(log, this::reportProgress).createImage(engine);
     }
   }
@@ -85,7 +85,7 @@ public final class DockerInstaller {
     }
   }
 
-  private void install(String program, String... packages) throws ClusterFailed {
+  private void installIfMissing(String program, String... packages) throws ClusterFailed {
     if (LocalProgram.find(program).isPresent()) {
       reportProgress(program + " is installed");
       return;
@@ -110,7 +110,7 @@ public final class DockerInstaller {
   private boolean tryPull(Engine engine) {
     reportProgress("pulling " + Images.BASE);
     try {
-      ImagePuller.ensure(engine, Images.BASE, StartProgress.NONE);
+      ImagePuller.pullIfMissing(engine, Images.BASE, StartProgress.NONE);
       reportProgress("pulled");
       return true;
     } catch (ClusterFailed e) {

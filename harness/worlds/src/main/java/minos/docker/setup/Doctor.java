@@ -63,14 +63,15 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
           listener.accept(
               DoctorFinding.missing(
                   "processes", why, "use cgroup v2, or a Docker engine that runs as root")));
-      return checkImages(engine) && problem.isEmpty();
+      return checkImagesAndFaults(engine) && problem.isEmpty();
     } catch (ClusterFailed e) {
       listener.accept(
           DoctorFinding.missing("Docker engine", String.valueOf(e.getMessage()), FIX_COMMAND));
       for (String subject :
           List.of("leftovers", "base image", "node image", "route to containers")) {
         listener.accept(
-            DoctorFinding.unknown(subject, "not tested, because no Docker engine responds", /* remedy= */ ""));
+            DoctorFinding.unknown(
+                subject, "not tested, because no Docker engine responds", /* remedy= */ ""));
       }
       FaultSupportProbe.untestedFindings("not tested, because no Docker engine responds")
           .forEach(listener);
@@ -80,9 +81,9 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
 
   private void checkLeftovers(Engine engine) throws ClusterFailed {
     listener.accept(removeLeftovers());
-    for (String removal : LeftoverRemover.keptRemovalCommands(engine)) {
+    for (String removalCommand : LeftoverRemover.keptRemovalCommands(engine)) {
       listener.accept(
-          DoctorFinding.ok("kept cluster", "kept as requested; to remove it: " + removal));
+          DoctorFinding.ok("kept cluster", "kept as requested; to remove it: " + removalCommand));
     }
   }
 
@@ -96,30 +97,31 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
     }
   }
 
-  private boolean checkImages(Engine engine) {
-    Optional<String> base = Images.id(engine, Images.BASE);
+  private boolean checkImagesAndFaults(Engine engine) {
+    Optional<String> baseImageId = Images.id(engine, Images.BASE);
     List<String> builtImages = Images.built(engine);
-    DoctorFinding baseImage =
-        base.map(id -> DoctorFinding.ok("base image", Images.BASE + " " + Images.shortId(id)))
+    DoctorFinding baseImageFinding =
+        baseImageId
+            .map(id -> DoctorFinding.ok("base image", Images.BASE + " " + Images.shortId(id)))
             .orElseGet(() -> missingBaseImage(engine));
-    listener.accept(baseImage);
+    listener.accept(baseImageFinding);
     listener.accept(
         builtImages.isEmpty()
             ? DoctorFinding.unknown(
                 "node image", "not built", "the first " + MinosCommandName.get() + " run builds it")
             : DoctorFinding.ok("node image", String.join(", ", builtImages)));
     List<String> probeImages =
-        builtImages.isEmpty() && base.isPresent() ? List.of(Images.BASE) : builtImages;
+        builtImages.isEmpty() && baseImageId.isPresent() ? List.of(Images.BASE) : builtImages;
     DoctorFinding reachability = checkReachability(engine);
     listener.accept(reachability);
     if (probeImages.isEmpty()) {
       FaultSupportProbe.untestedFindings("not tested, because there is no image").forEach(listener);
-      boolean canPullBaseImage = baseImage.status() == DoctorFinding.Status.UNKNOWN;
+      boolean canPullBaseImage = baseImageFinding.status() == DoctorFinding.Status.UNKNOWN;
       return canPullBaseImage;
     }
-    List<DoctorFinding> findings = FaultSupportProbe.probeFirstUsable(engine, probeImages);
-    findings.forEach(listener);
-    return FaultSupportProbe.supportsPartitions(findings)
+    List<DoctorFinding> faultFindings = FaultSupportProbe.probeFirstUsable(engine, probeImages);
+    faultFindings.forEach(listener);
+    return FaultSupportProbe.supportsPartitions(faultFindings)
         && reachability.status() == DoctorFinding.Status.OK;
   }
 

@@ -12,7 +12,10 @@ import minos.text.MinosCommandName;
 final class FaultSupportProbe {
   private static final String IPTABLES = "iptables in a container";
 
-  /** A feature to test: its key in the script's output, its label for users, a command that uses it, and advice if it is missing. */
+  /**
+   * A feature to test: its key in the script's output, its label for users, a command that uses it,
+   * and advice if it is missing.
+   */
   private record Feature(String key, String label, String command, String remedy) {}
 
   private static final List<Feature> FEATURES =
@@ -106,7 +109,9 @@ final class FaultSupportProbe {
             .lines()
             .map(line -> line.split(" ", 2))
             .filter(parts -> parts.length == 2)
-            .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, duplicate) -> first));
+            .collect(
+                Collectors.toMap(
+                    parts -> parts[0], parts -> parts[1], (first, duplicate) -> first));
     return FEATURES.stream()
         .map(feature -> finding(feature, byKey.getOrDefault(feature.key(), ""), image))
         .toList();
@@ -117,7 +122,8 @@ final class FaultSupportProbe {
       return DoctorFinding.ok(feature.label(), "works in " + image);
     }
     if (output.isEmpty()) {
-      return DoctorFinding.unknown(feature.label(), "no output from a container of " + image, /* remedy= */ "");
+      return DoctorFinding.unknown(
+          feature.label(), "no output from a container of " + image, /* remedy= */ "");
     }
     boolean isCommandNotFound = output.startsWith("127 ");
     // The test for libfaketime only looks for a file, so any failure means that the file is absent.

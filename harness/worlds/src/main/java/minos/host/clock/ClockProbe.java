@@ -17,7 +17,7 @@ public interface ClockProbe {
    * @param setter resets the node's clocks to the true time
    * @throws FaultNotInjected if the clocks cannot be changed
    */
-  default void requireEffect(ClockSetter setter) throws FaultNotInjected {}
+  default void requireChangesReachServer(ClockSetter setter) throws FaultNotInjected {}
 
   /** A task that sets the clocks of the node. */
   interface ClockSetter {

@@ -14,17 +14,20 @@ public final class PeriodicShift {
     void setOffset(long millis) throws FaultNotInjected;
   }
 
-  public PeriodicShift(long periodMillis, long firstMillis, long secondMillis, Shift shift) {
+  public PeriodicShift(
+      long periodMillis, long firstOffsetMillis, long secondOffsetMillis, Shift shift) {
     Duration period = Duration.ofMillis(periodMillis);
     this.thread =
-        Thread.ofVirtual().name("clock").start(() -> run(period, firstMillis, secondMillis, shift));
+        Thread.ofVirtual()
+            .name("clock")
+            .start(() -> run(period, firstOffsetMillis, secondOffsetMillis, shift));
   }
 
-  private void run(Duration period, long firstMillis, long secondMillis, Shift shift) {
+  private void run(Duration period, long firstOffsetMillis, long secondOffsetMillis, Shift shift) {
     try {
       boolean isFirst = true;
       while (!isStoppedWithin(period)) {
-        shift.setOffset(isFirst ? firstMillis : secondMillis);
+        shift.setOffset(isFirst ? firstOffsetMillis : secondOffsetMillis);
         isFirst = !isFirst;
       }
     } catch (FaultNotInjected e) {

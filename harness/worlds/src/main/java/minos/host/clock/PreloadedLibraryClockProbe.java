@@ -12,7 +12,7 @@ import minos.time.Polling;
  * Reads the clocks of a server started by {@code launch.sh}. Runs a second process with the same
  * preloaded library and clock setting.
  */
-public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
+public record PreloadedLibraryClockProbe(Host host) implements ClockProbe {
   private static final Duration EFFECT_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String READ_CLOCKS_COMMAND =
@@ -35,26 +35,26 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
 
   @Override
   public Reading read(long waitMillis) throws FaultNotInjected {
-    String output = node.run(READ_CLOCKS_COMMAND + waitMillis / 1000.0).output();
+    String output = host.run(READ_CLOCKS_COMMAND + waitMillis / 1000.0).output();
     double[] clocks = parseNumbers(CLOCKS, output);
     double nodeMicros = clocks[1];
     double trueMicros = (clocks[0] + clocks[2]) / 2;
-    long offset = Math.round((nodeMicros - trueMicros) / 1000);
+    long offsetMillis = Math.round((nodeMicros - trueMicros) / 1000);
     if (waitMillis == 0) {
-      return new Reading(offset, /* rate= */ 1, /* waitedMillis= */ 0);
+      return new Reading(offsetMillis, /* rate= */ 1, /* waitedMillis= */ 0);
     }
     double[] rate = parseNumbers(RATE, output);
-    double[] timer = parseNumbers(TIMER, output);
-    double waitedMillis = (timer[1] - timer[0]) / 1000;
+    double[] timerMicros = parseNumbers(TIMER, output);
+    double waitedMillis = (timerMicros[1] - timerMicros[0]) / 1000;
     double nodeSeconds = rate[0];
     double trueSeconds = rate[1];
-    return new Reading(offset, nodeSeconds / trueSeconds, waitedMillis);
+    return new Reading(offsetMillis, nodeSeconds / trueSeconds, waitedMillis);
   }
 
   private double[] parseNumbers(Pattern line, String output) throws FaultNotInjected {
     Matcher matcher = line.matcher(output);
     if (!matcher.find()) {
-      throw new FaultNotInjected(node.name() + ": its clocks cannot be read: " + output.strip());
+      throw new FaultNotInjected(host.name() + ": its clocks cannot be read: " + output.strip());
     }
     return IntStream.rangeClosed(1, matcher.groupCount())
         .mapToDouble(i -> Double.parseDouble(matcher.group(i)))
@@ -66,26 +66,26 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
    * clocks cannot be changed.
    */
   @Override
-  public void requireEffect(ClockSetter setter) throws FaultNotInjected {
+  public void requireChangesReachServer(ClockSetter setter) throws FaultNotInjected {
     String refusalReason =
-        node.run("cat " + ServerClocks.TOOLS_FOLDER + "/refused 2>/dev/null").output().strip();
+        host.run("cat " + ServerClocks.TOOLS_FOLDER + "/refused 2>/dev/null").output().strip();
     if (!refusalReason.isEmpty()) {
       throw new FaultNotInjected(
-          node.name() + ": its clocks cannot be changed, because " + refusalReason);
+          host.name() + ": its clocks cannot be changed, because " + refusalReason);
     }
     setter.apply();
     boolean hasServerReadFile = Polling.until(EFFECT_TIMEOUT, this::wasClockFileRead);
     // Without access times, there is no way to tell whether the server reads the file.
     if (!hasServerReadFile && recordsAtime()) {
       throw new FaultNotInjected(
-          node.name()
+          host.name()
               + ": its clocks cannot be changed, because its server does not read them through the"
               + " C library; programs in Go never do");
     }
   }
 
   private boolean wasClockFileRead() throws FaultNotInjected {
-    return node.run(WAS_READ_SCRIPT).succeeded();
+    return host.run(WAS_READ_SCRIPT).succeeded();
   }
 
   /**

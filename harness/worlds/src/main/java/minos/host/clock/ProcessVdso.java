@@ -41,7 +41,8 @@ final class ProcessVdso implements AutoCloseable {
   private final long codeAddress;
 
   /**
-   * Where the code stores the latest clock reading. The process cannot write to its vDSO, so this is the top 8 bytes of the stack, which the kernel leaves unused.
+   * Where the code stores the latest clock reading. The process cannot write to its vDSO, so this
+   * is the top 8 bytes of the stack, which the kernel leaves unused.
    */
   private final long readingAddress;
 
@@ -109,18 +110,22 @@ final class ProcessVdso implements AutoCloseable {
   }
 
   /**
-   * Patches the vDSO while the process runs, because stopping it would interfere with pause faults. So that the process never runs half a patch, writes the code first, then installs each jump with one aligned 8-byte write.
+   * Patches the vDSO while the process runs, because stopping it would interfere with pause faults.
+   * So that the process never runs half a patch, writes the code first, then installs each jump
+   * with one aligned 8-byte write.
    */
   private void patch() throws IOException {
     requirePatchable();
     Map<String, Long> symbols = symbols();
     ClockShiftCode code = new ClockShiftCode(codeAddress, readingAddress);
     write(codeAddress, code.bytes());
-    for (Map.Entry<String, Long> replacement : code.functions().entrySet()) {
+    for (Map.Entry<String, Long> replacement : code.replacementAddresses().entrySet()) {
       Long function = symbols.get(replacement.getKey());
       if (function != null) {
         byte[] prologue = readBytes(function, Long.BYTES);
-        write(function, ClockShiftCode.jump(prologue, function, replacement.getValue()));
+        write(
+            function,
+            ClockShiftCode.withJumpToReplacement(prologue, function, replacement.getValue()));
       }
     }
   }
@@ -130,12 +135,12 @@ final class ProcessVdso implements AutoCloseable {
     byte[] image = readBytes(vdso.start(), Math.toIntExact(vdso.end() - vdso.start()));
     ByteBuffer elf = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
     String text = new String(image, StandardCharsets.ISO_8859_1);
-    int sections = elf.getInt(E_SHOFF);
+    int sectionTable = elf.getInt(E_SHOFF);
     Map<String, Long> symbols = new HashMap<>();
-    for (int number = 0; number < elf.getShort(E_SHNUM); number++) {
-      int section = sections + number * SECTION_BYTES;
+    for (int sectionIndex = 0; sectionIndex < elf.getShort(E_SHNUM); sectionIndex++) {
+      int section = sectionTable + sectionIndex * SECTION_BYTES;
       if (elf.getInt(section + SH_TYPE) == SHT_DYNSYM) {
-        int stringSection = sections + elf.getInt(section + SH_LINK) * SECTION_BYTES;
+        int stringSection = sectionTable + elf.getInt(section + SH_LINK) * SECTION_BYTES;
         int stringTable = elf.getInt(stringSection + SH_OFFSET);
         int symbolTable = elf.getInt(section + SH_OFFSET);
         int symbolTableEnd = symbolTable + elf.getInt(section + SH_SIZE);

@@ -35,8 +35,9 @@ public final class ServerClocks implements NodeClock {
   private static final String CLOCK_FILE = "clock";
 
   /**
-   * Starts a program with libfaketime. The monotonic clock is faked only for a rate change (a setting such as {@code +0 x1.5}), not for
-   * a jump; otherwise timers would never expire, or expire at once.
+   * Starts a program with libfaketime. The monotonic clock is faked only for a rate change (a
+   * setting such as {@code +0 x1.5}), not for a jump; otherwise timers would never expire, or
+   * expire at once.
    */
   private static final String INLINE_LAUNCH_SCRIPT =
       """
@@ -105,14 +106,18 @@ public final class ServerClocks implements NodeClock {
         Evidence evidence = verifyOffset(wanted.millis());
         strobe =
             Optional.of(
-                new PeriodicShift(wanted.periodMillis(), /* firstMillis= */ 0, wanted.millis(), this::writeOffset));
+                new PeriodicShift(
+                    wanted.periodMillis(),
+                    /* firstOffsetMillis= */ 0,
+                    wanted.millis(),
+                    this::writeOffset));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms"
                 .formatted(evidence.observations().getFirst(), wanted.periodMillis()));
       }
       case ClockSetting.Rate(double factor) -> {
         hasChangedRate = true;
-        restart(String.format(Locale.ROOT, "+0 x%.3f", factor));
+        restartWithSetting(String.format(Locale.ROOT, "+0 x%.3f", factor));
         yield verifyRate(factor);
       }
     };
@@ -120,14 +125,14 @@ public final class ServerClocks implements NodeClock {
 
   /** Verifies that the clocks of the node are right and its timers accurate. */
   public Evidence selfTest() throws FaultNotInjected {
-    probe.requireEffect(() -> writeOffset(0));
+    probe.requireChangesReachServer(() -> writeOffset(0));
     return verifyOffset(0);
   }
 
   /** Sets the wall clock. A node that runs at a changed rate cannot jump, so it is restarted. */
   private void jump(long millis) throws FaultNotInjected {
     if (hasChangedRate) {
-      restart(formatOffset(millis));
+      restartWithSetting(formatOffset(millis));
       hasChangedRate = false;
     } else {
       writeOffset(millis);
@@ -150,7 +155,7 @@ public final class ServerClocks implements NodeClock {
     }
   }
 
-  private void restart(String faketimeSpec) throws FaultNotInjected {
+  private void restartWithSetting(String faketimeSpec) throws FaultNotInjected {
     if (node.state() != Node.State.GONE) {
       node.kill();
     }
@@ -176,14 +181,15 @@ public final class ServerClocks implements NodeClock {
   }
 
   /** Verifies the clocks, and retries because a late response distorts the measurement. */
-  private Evidence verifyOffset(long millis) throws FaultNotInjected {
+  private Evidence verifyOffset(long wantedMillis) throws FaultNotInjected {
     long offset = offsetMillis();
-    for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongOffset(offset, millis); i++) {
+    for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongOffset(offset, wantedMillis); i++) {
       offset = offsetMillis();
     }
-    if (isWrongOffset(offset, millis)) {
+    if (isWrongOffset(offset, wantedMillis)) {
       throw new FaultNotInjected(
-          "%s has a clock offset of %+d ms, not %+d ms".formatted(node.name(), offset, millis));
+          "%s has a clock offset of %+d ms, not %+d ms"
+              .formatted(node.name(), offset, wantedMillis));
     }
     requireAccurateTimers(/* rate= */ 1);
     return Evidence.of("%s: wall clock %+d ms, as read from inside".formatted(node.name(), offset));
@@ -213,17 +219,17 @@ public final class ServerClocks implements NodeClock {
             .formatted(node.name(), PROBE_MILLIS, shortestMillis, expectedMillis));
   }
 
-  private Evidence verifyRate(double factor) throws FaultNotInjected {
+  private Evidence verifyRate(double wantedRate) throws FaultNotInjected {
     double rate = probe.read(PROBE_MILLIS).rate();
-    for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongRate(rate, factor); i++) {
+    for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongRate(rate, wantedRate); i++) {
       rate = probe.read(PROBE_MILLIS).rate();
     }
-    if (isWrongRate(rate, factor)) {
+    if (isWrongRate(rate, wantedRate)) {
       throw new FaultNotInjected(
           "%s: its clock runs at %.2f times the normal rate, not %.2f"
-              .formatted(node.name(), rate, factor));
+              .formatted(node.name(), rate, wantedRate));
     }
-    requireAccurateTimers(factor);
+    requireAccurateTimers(wantedRate);
     return Evidence.of(
         "%s: restarted; monotonic clock at %.2f times the normal rate, as read from inside"
             .formatted(node.name(), rate));

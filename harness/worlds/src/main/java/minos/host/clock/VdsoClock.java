@@ -36,7 +36,7 @@ public final class VdsoClock implements NodeClock {
   private final String node;
   private final PidSource processes;
   private Optional<PeriodicShift> periodicShift = Optional.empty();
-  private volatile String lastError = "";
+  private volatile String lastErrorSuffix = "";
 
   /** Finds the processes of a server. */
   public interface PidSource {
@@ -69,9 +69,10 @@ public final class VdsoClock implements NodeClock {
   public void selfTest() throws FaultNotInjected {
     shift(0);
     long unused = awaitReading();
-    boolean usesWallClockTimers = Polling.until(
-        DEADLINE_SAMPLING_TIME,
-        () -> processes.pids().stream().anyMatch(VdsoClock::hasWallClockDeadline));
+    boolean usesWallClockTimers =
+        Polling.until(
+            DEADLINE_SAMPLING_TIME,
+            () -> processes.pids().stream().anyMatch(VdsoClock::hasWallClockDeadline));
     if (usesWallClockTimers) {
       throw new FaultNotInjected(
           node
@@ -122,7 +123,8 @@ public final class VdsoClock implements NodeClock {
       }
       case ClockSetting.Strobe(long millis, long period) -> {
         String observation = shiftAndVerify(millis);
-        periodicShift = Optional.of(new PeriodicShift(period, /* firstMillis= */ 0, millis, this::shift));
+        periodicShift =
+            Optional.of(new PeriodicShift(period, /* firstOffsetMillis= */ 0, millis, this::shift));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms".formatted(observation, period));
       }
@@ -131,23 +133,24 @@ public final class VdsoClock implements NodeClock {
     };
   }
 
-  private String shiftAndVerify(long millis) throws FaultNotInjected {
-    shift(millis);
-    long from = now();
+  private String shiftAndVerify(long shiftMillis) throws FaultNotInjected {
+    shift(shiftMillis);
+    long before = now();
     long reading = awaitReading();
-    long to = now();
-    long unshifted = reading - millis;
-    if (unshifted < from - TOLERANCE_MILLIS || unshifted > to + TOLERANCE_MILLIS) {
+    long after = now();
+    long unshifted = reading - shiftMillis;
+    if (unshifted < before - TOLERANCE_MILLIS || unshifted > after + TOLERANCE_MILLIS) {
       throw new FaultNotInjected(
-          "%s has a clock offset of %+d ms, not %+d ms".formatted(node, reading - to, millis));
+          "%s has a clock offset of %+d ms, not %+d ms"
+              .formatted(node, reading - after, shiftMillis));
     }
     return "%s: wall clock %+d ms; the server read %s between %s and %s"
         .formatted(
             node,
-            millis,
+            shiftMillis,
             Instant.ofEpochMilli(reading),
-            Instant.ofEpochMilli(from),
-            Instant.ofEpochMilli(to));
+            Instant.ofEpochMilli(before),
+            Instant.ofEpochMilli(after));
   }
 
   @Override
@@ -176,14 +179,17 @@ public final class VdsoClock implements NodeClock {
   private long awaitReading() throws FaultNotInjected {
     long ignored = consumeReading(); // discards an earlier reading
     AtomicLong nanos = new AtomicLong();
-    boolean hasReading = Polling.until(READ_TIMEOUT, () -> {
-      nanos.set(consumeReading());
-      return nanos.get() != 0;
-    });
+    boolean hasReading =
+        Polling.until(
+            READ_TIMEOUT,
+            () -> {
+              nanos.set(consumeReading());
+              return nanos.get() != 0;
+            });
     if (!hasReading) {
       throw new FaultNotInjected(
           "%s: its server did not read the wall clock within %d s%s"
-              .formatted(node, READ_TIMEOUT.toSeconds(), lastError));
+              .formatted(node, READ_TIMEOUT.toSeconds(), lastErrorSuffix));
     }
     return nanos.get() / NANOS_PER_MILLI;
   }
@@ -219,7 +225,7 @@ public final class VdsoClock implements NodeClock {
    * at any time.
    */
   private void recordError(IOException error) {
-    lastError = "; last error: " + error.getMessage();
+    lastErrorSuffix = "; last error: " + error.getMessage();
   }
 
   private static long now() {

@@ -43,13 +43,16 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
     Duration extraTime =
         heavyLoad
             .map(heavy ->
-                Collections.min(List.of(heavy.extraStartTime(), timeout.multipliedBy(SLOWDOWN_MAX))))
+                Collections.min(
+                    List.of(heavy.extraStartTime(), timeout.multipliedBy(SLOWDOWN_MAX))))
             .orElse(Duration.ZERO);
     if (wait.awaitAtMost(extraTime)) {
       return Optional.empty();
     }
-    String loadNote = heavyLoad.map(heavy -> " (the machine is overloaded: " + heavy + ")").orElse("");
-    return Optional.of("%d s after the start%s".formatted(timeout.plus(extraTime).toSeconds(), loadNote));
+    String loadNote =
+        heavyLoad.map(heavy -> " (the machine is overloaded: " + heavy + ")").orElse("");
+    return Optional.of(
+        "%d s after the start%s".formatted(timeout.plus(extraTime).toSeconds(), loadNote));
   }
 
   void await(StoreAdapter store) throws ClusterFailed {
@@ -84,14 +87,14 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
   /** Polls a condition, and meanwhile runs the event loop, which watches and restarts servers. */
   private boolean pollUntil(Duration timeout, Polling.Condition<ClusterFailed> isDone)
       throws ClusterFailed {
-    AtomicBoolean abandoned = new AtomicBoolean();
+    AtomicBoolean isCallerGone = new AtomicBoolean();
     List<Attempt<Boolean>> results = new ArrayList<>(); // gets one element when the polling ends
     time.offload(
         () ->
             Polling.untilWithBackoff(
                 timeout,
                 () -> {
-                  if (abandoned.get() || isDone.holds()) {
+                  if (isCallerGone.get() || isDone.holds()) {
                     return true;
                   }
                   servers.requireRunning();
@@ -101,7 +104,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
     try {
       time.runUntil(() -> !results.isEmpty());
     } finally {
-      abandoned.set(true);
+      isCallerGone.set(true);
     }
     return results.getFirst().orThrow(ClusterFailed.class);
   }

@@ -55,14 +55,14 @@ final class ExitWatch {
   private boolean poll() {
     boolean areGone = true;
     for (HostNode node : nodes) {
-      boolean staysDown = !closed && checkAndRestart(node);
+      boolean staysDown = !closed && restartIfAllowed(node);
       areGone &= staysDown;
     }
     return areGone;
   }
 
   /** Returns whether the node has exited and stays down. */
-  private boolean checkAndRestart(HostNode node) {
+  private boolean restartIfAllowed(HostNode node) {
     try {
       if (!node.hasExitedByItself()) {
         return false;
@@ -77,8 +77,8 @@ final class ExitWatch {
     return false;
   }
 
-  private void onPollResult(Attempt<Boolean> answer) {
-    if (answer instanceof Attempt.Succeeded<Boolean>(Boolean areGone) && areGone) {
+  private void onPollResult(Attempt<Boolean> result) {
+    if (result instanceof Attempt.Succeeded<Boolean>(Boolean areGone) && areGone) {
       allGone = true;
     }
     if (!closed && !allGone) {

@@ -7,14 +7,14 @@ import java.util.stream.Collectors;
 /**
  * The ports on which a server actually listens.
  *
- * @param addresses the bound addresses of each port, such as {@code 127.0.0.1}, or {@link #ANY} for
- *     all
+ * @param addressesByPort the bound addresses of each port, such as {@code 127.0.0.1}, or {@link
+ *     #ANY} for all
  */
-public record ListeningPorts(SortedMap<Integer, Set<String>> addresses) {
+public record ListeningPorts(SortedMap<Integer, Set<String>> addressesByPort) {
   static final String ANY = "0.0.0.0";
 
   public boolean accepts(String address, int port) {
-    Set<String> boundAddresses = addresses.getOrDefault(port, Set.of());
+    Set<String> boundAddresses = addressesByPort.getOrDefault(port, Set.of());
     return boundAddresses.contains(ANY) || boundAddresses.contains(address);
   }
 
@@ -24,8 +24,9 @@ public record ListeningPorts(SortedMap<Integer, Set<String>> addresses) {
    */
   @Override
   public String toString() {
-    return addresses.entrySet().stream()
-        .flatMap(entry -> entry.getValue().stream().sorted().map(address -> format(address, entry.getKey())))
+    return addressesByPort.entrySet().stream()
+        .flatMap(entry ->
+            entry.getValue().stream().sorted().map(address -> format(address, entry.getKey())))
         .collect(Collectors.joining(", "));
   }
 

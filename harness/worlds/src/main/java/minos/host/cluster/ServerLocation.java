@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param ip the IP address, since {@code address} may be a host name
  * @param dataFolder the data folder, initially empty; kept across restarts
  * @param ports the listening ports, by name; unique to this node
- * @param relayPorts the ports of the TCP relay that injects network faults, through which other nodes reach this server; bound on {@code
- *     address} and 127.0.0.1
+ * @param relayPorts the ports of the TCP relay that injects network faults, through which other
+ *     nodes reach this server; bound on {@code address} and 127.0.0.1
  * @param optionalPorts the names of ports that the server need not open
  * @param localhostOnlyPorts the names of ports bound only to 127.0.0.1; known after the start
  */
@@ -78,10 +78,10 @@ public record ServerLocation(
    * The address at which clients on this machine reach the given ports. Many servers listen only on
    * 127.0.0.1, whatever address they are given.
    *
-   * @param names the names of the ports
+   * @param portNames the names of the ports
    */
-  public String addressFor(Collection<String> names) {
-    return names.stream().anyMatch(localhostOnlyPorts::contains) ? LOCALHOST : address;
+  public String addressFor(Collection<String> portNames) {
+    return portNames.stream().anyMatch(localhostOnlyPorts::contains) ? LOCALHOST : address;
   }
 
   /**
@@ -101,7 +101,9 @@ public record ServerLocation(
   /** The required ports on which the server does not listen yet. */
   public List<String> closedPorts() {
     return ports.entrySet().stream()
-        .filter(port -> !optionalPorts.contains(port.getKey()) && !isOpen(port.getValue(), false))
+        .filter(port ->
+            !optionalPorts.contains(port.getKey())
+                && !isOpen(port.getValue(), /* ownAddressOnly= */ false))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
   }
@@ -139,7 +141,8 @@ public record ServerLocation(
   /**
    * Connects to a port of the server, even if it listens on 127.0.0.1 only.
    *
-   * @param sourceAddress the source address, by which some stores identify their peers; pass 127.0.0.1 to let the OS choose
+   * @param sourceAddress the source address, by which some stores identify their peers; pass
+   *     127.0.0.1 to let the OS choose
    */
   public Socket connect(String sourceAddress, int port) throws IOException {
     try {
@@ -188,6 +191,12 @@ public record ServerLocation(
       host = target.getAddress().getHostAddress();
     }
     return new ServerLocation(
-        node, number, host, dataFolder, externalPorts, /* relayPorts= */ externalPorts, optionalPorts);
+        node,
+        number,
+        host,
+        dataFolder,
+        externalPorts,
+        /* relayPorts= */ externalPorts,
+        optionalPorts);
   }
 }

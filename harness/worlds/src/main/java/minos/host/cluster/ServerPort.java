@@ -27,7 +27,7 @@ public record ServerPort(
 
   /** Creates a port that every server must open; Minos chooses its number. */
   public ServerPort(String name) {
-    this(name, false, OptionalInt.empty());
+    this(name, /* optional= */ false, OptionalInt.empty());
   }
 
   /**
@@ -41,6 +41,8 @@ public record ServerPort(
     }
     int baseNumber =
         base.equals(NODE_NUMBER_BASE) ? nodeNumber : earlierPorts.getOrDefault(base, 0);
-    return number.isPresent() ? OptionalInt.of(baseNumber + number.getAsInt()) : OptionalInt.empty();
+    return number.isPresent()
+        ? OptionalInt.of(baseNumber + number.getAsInt())
+        : OptionalInt.empty();
   }
 }

@@ -13,14 +13,14 @@ import minos.cluster.StoredFiles;
 /**
  * The files in all of a node's data folders.
  *
- * @param folders the local folders, keyed by the prefix added to their file names; one prefix is
- *     empty
+ * @param foldersByPrefix the local folders, keyed by the prefix added to their file names; one
+ *     prefix is empty
  * @param layout tests whether a file name is of a kind, such as a log or a snapshot
  * @param areLoopDisks whether the folders are {@link LoopDisk}s, which need a temporary mount while
  *     the node is down
  */
 public record DataFolderFiles(
-    SequencedMap<String, Path> folders,
+    SequencedMap<String, Path> foldersByPrefix,
     BiPredicate<StoredFiles.Kind, String> layout,
     boolean areLoopDisks)
     implements StoredFiles {
@@ -35,16 +35,17 @@ public record DataFolderFiles(
    */
   private <T> T inFolderOf(String name, FolderAction<T> action) throws FaultNotInjected {
     String prefix =
-        folders.keySet().stream()
+        foldersByPrefix.keySet().stream()
             .filter(name::startsWith)
             .max(Comparator.comparingInt(String::length))
             .orElseThrow();
     LoopDisk.MountedAction<T> access =
         folder -> {
-            VolumeFiles files = new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file));
-            return action.apply(files, name.substring(prefix.length()));
+          VolumeFiles files =
+              new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file));
+          return action.apply(files, name.substring(prefix.length()));
         };
-    LoopDisk disk = new LoopDisk(Objects.requireNonNull(folders.get(prefix)));
+    LoopDisk disk = new LoopDisk(Objects.requireNonNull(foldersByPrefix.get(prefix)));
     return areLoopDisks && !disk.isMounted()
         ? disk.withTemporaryMount(access)
         : access.apply(disk.folder());
@@ -53,7 +54,7 @@ public record DataFolderFiles(
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
     List<String> names = new ArrayList<>();
-    for (String prefix : folders.keySet()) {
+    for (String prefix : foldersByPrefix.keySet()) {
       inFolderOf(prefix, (files, unusedName) -> files.list(kind))
           .forEach(name -> names.add(prefix + name));
     }
@@ -88,7 +89,7 @@ public record DataFolderFiles(
   @Override
   public int wipe() throws FaultNotInjected {
     int removed = 0;
-    for (String prefix : folders.keySet()) {
+    for (String prefix : foldersByPrefix.keySet()) {
       removed += inFolderOf(prefix, (files, unusedName) -> files.wipe());
     }
     return removed;

@@ -32,17 +32,17 @@ record DiskContent(Map<Path, Checksums> files) {
   private record Checksums(long size, int[] blocks) {
     private static final Checksums NONE = new Checksums(0, new int[0]);
 
-    int at(int block) {
+    int checksumAt(int block) {
       return block < blocks.length ? blocks[block] : BLANK;
     }
 
-    long bytes(int block) {
+    long lengthOf(int block) {
       return Math.clamp(size - (long) block * BLOCK_BYTES, 0, BLOCK_BYTES);
     }
   }
 
   /** Reads a folder while its server may be running; files that vanish meanwhile are left out. */
-  static DiskContent of(Path folder) {
+  static DiskContent scanFolder(Path folder) {
     Map<Path, Checksums> files = new HashMap<>();
     scan(folder, files);
     return new DiskContent(files);
@@ -90,12 +90,13 @@ record DiskContent(Map<Path, Checksums> files) {
   }
 
   /** The number of bytes in non-blank blocks that differ from the baseline. */
-  long writtenSince(DiskContent baseline) {
+  long bytesWrittenSince(DiskContent baseline) {
     return sumOverBlocks((path, block) -> {
       Checksums current = checksumsOf(path);
-      int checksum = current.at(block);
-      boolean isWritten = checksum != BLANK && checksum != baseline.checksumsOf(path).at(block);
-      return isWritten ? current.bytes(block) : 0;
+      int checksum = current.checksumAt(block);
+      boolean isWritten =
+          checksum != BLANK && checksum != baseline.checksumsOf(path).checksumAt(block);
+      return isWritten ? current.lengthOf(block) : 0;
     });
   }
 
@@ -107,14 +108,15 @@ record DiskContent(Map<Path, Checksums> files) {
     return sumOverBlocks((path, block) -> {
       Checksums current = checksumsOf(path);
       Checksums remaining = later.checksumsOf(path);
-      if (current.at(block) == BLANK || current.at(block) == remaining.at(block)) {
+      if (current.checksumAt(block) == BLANK
+          || current.checksumAt(block) == remaining.checksumAt(block)) {
         return 0;
       }
       boolean isGone =
-          remaining.at(block) == BLANK
-              || remaining.at(block) == baseline.checksumsOf(path).at(block);
-      long truncatedBytes = Math.max(0, current.bytes(block) - remaining.bytes(block));
-      return isGone ? current.bytes(block) : truncatedBytes;
+          remaining.checksumAt(block) == BLANK
+              || remaining.checksumAt(block) == baseline.checksumsOf(path).checksumAt(block);
+      long truncatedBytes = Math.max(0, current.lengthOf(block) - remaining.lengthOf(block));
+      return isGone ? current.lengthOf(block) : truncatedBytes;
     });
   }
 
@@ -122,11 +124,11 @@ record DiskContent(Map<Path, Checksums> files) {
     return files.getOrDefault(path, Checksums.NONE);
   }
 
-  private long sumOverBlocks(ToLongBiFunction<Path, Integer> bytes) {
+  private long sumOverBlocks(ToLongBiFunction<Path, Integer> bytesOfBlock) {
     return files.keySet().stream()
         .flatMapToLong(path ->
             IntStream.range(0, checksumsOf(path).blocks.length)
-                .mapToLong(block -> bytes.applyAsLong(path, block)))
+                .mapToLong(block -> bytesOfBlock.applyAsLong(path, block)))
         .sum();
   }
 }

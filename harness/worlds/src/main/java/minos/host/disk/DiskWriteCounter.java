@@ -17,13 +17,13 @@ final class DiskWriteCounter {
    * Excludes the current content from the count: the image's files and the server's startup writes.
    */
   void recordBaseline() {
-    baseline = DiskContent.of(disk.folder());
+    baseline = DiskContent.scanFolder(disk.folder());
   }
 
   /** Reads the disk, which must be mounted. */
   void updateCount() {
-    latest = DiskContent.of(disk.folder());
-    writtenBytes = Math.max(writtenBytes, latest.writtenSince(baseline));
+    latest = DiskContent.scanFolder(disk.folder());
+    writtenBytes = Math.max(writtenBytes, latest.bytesWrittenSince(baseline));
   }
 
   long writtenBytes() {
@@ -32,6 +32,7 @@ final class DiskWriteCounter {
 
   /** The bytes lost since the last count; the node must be down. */
   long measureLostBytes() throws FaultNotInjected {
-    return disk.withTemporaryMount(folder -> latest.lostBytes(DiskContent.of(folder), baseline));
+    return disk.withTemporaryMount(
+        folder -> latest.lostBytes(DiskContent.scanFolder(folder), baseline));
   }
 }

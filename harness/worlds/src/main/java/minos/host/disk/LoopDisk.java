@@ -33,7 +33,10 @@ public record LoopDisk(Path folder) {
   private static final List<String> REQUIRED_PROGRAMS =
       List.of("losetup", "mkfs.ext4", "debugfs", "fallocate", "perl");
 
-  /** Perl that shuts the file system down without flushing its journal. 0x8004587d is EXT4_IOC_SHUTDOWN, and 2 is NOLOGFLUSH. */
+  /**
+   * Perl that shuts the file system down without flushing its journal. 0x8004587d is
+   * EXT4_IOC_SHUTDOWN, and 2 is NOLOGFLUSH.
+   */
   private static final String SHUTDOWN_SCRIPT =
       "open(my $disk, '<', $ARGV[0]) or die \"$!\"; my $how = pack('L', 2);"
           + " ioctl($disk, 0x8004587d, $how) or die \"$!\"";
@@ -53,11 +56,11 @@ public record LoopDisk(Path folder) {
   /**
    * Creates an empty file system.
    *
-   * @param folder the folder for the disk image
+   * @param imageFolder the folder for the disk image
    * @return the device to mount
    */
-  public static String createFileSystem(Path folder, int megabytes) throws ClusterFailed {
-    String image = folder.resolve(IMAGE_FILE).toString();
+  public static String createFileSystem(Path imageFolder, int megabytes) throws ClusterFailed {
+    String image = imageFolder.resolve(IMAGE_FILE).toString();
     runOrFail("truncate", "-s", megabytes + "M", image);
     runOrFail("mkfs.ext4", "-q", "-m", "0", image);
     // Some stores need an empty folder, and Docker chowns only empty volumes to the store's user.
@@ -71,15 +74,15 @@ public record LoopDisk(Path folder) {
   }
 
   /** Releases the loop device of the disk image in a folder, if there is one. */
-  public static void release(Path folder) throws ClusterFailed {
-    for (String device : devices(folder)) {
+  public static void release(Path imageFolder) throws ClusterFailed {
+    for (String device : devices(imageFolder)) {
       runOrFail("losetup", "-d", device);
     }
   }
 
   /** The loop devices of the disk image in a folder, such as {@code /dev/loop3}. */
-  private static List<String> devices(Path folder) throws ClusterFailed {
-    return runOrFail("losetup", "-j", folder.resolve(IMAGE_FILE).toString())
+  private static List<String> devices(Path imageFolder) throws ClusterFailed {
+    return runOrFail("losetup", "-j", imageFolder.resolve(IMAGE_FILE).toString())
         .lines()
         .map(line -> line.substring(0, line.indexOf(':')))
         .toList();
@@ -156,17 +159,17 @@ public record LoopDisk(Path folder) {
   private void unmount() throws ClusterFailed {
     LocalProgram umount =
         LocalProgram.of("umount", folder.toString()).withEnvironment("LC_ALL", "C");
-    CommandResult[] last = new CommandResult[1];
+    CommandResult[] lastResult = new CommandResult[1];
     Polling.until(
         COMMAND_TIMEOUT,
         () -> {
-          last[0] = umount.run(COMMAND_TIMEOUT);
-          return last[0].succeeded() || !last[0].output().contains("is busy");
+          lastResult[0] = umount.run(COMMAND_TIMEOUT);
+          return lastResult[0].succeeded() || !lastResult[0].output().contains("is busy");
         });
-    if (!last[0].succeeded()) {
+    if (!lastResult[0].succeeded()) {
       throw new ClusterFailed(
           "cannot unmount the disk of a node: %s; 'fuser -vm %s' shows the processes that use it"
-              .formatted(last[0].output().strip(), folder));
+              .formatted(lastResult[0].output().strip(), folder));
     }
   }
 
@@ -183,8 +186,8 @@ public record LoopDisk(Path folder) {
   private String device() throws ClusterFailed {
     // The disk mounted at volumes/NAME/_data has its image in volumes/NAME-disk/_data.
     Path volume = Objects.requireNonNull(folder.getParent());
-    Path image = volume.resolveSibling(volume.getFileName() + IMAGE_VOLUME_SUFFIX);
-    return devices(image.resolve(folder.getFileName())).getFirst();
+    Path imageVolume = volume.resolveSibling(volume.getFileName() + IMAGE_VOLUME_SUFFIX);
+    return devices(imageVolume.resolve(folder.getFileName())).getFirst();
   }
 
   /** Frees the space that {@link #fill()} has used, if any. */

@@ -25,9 +25,11 @@ public final class LoopDiskSaboteur implements Saboteur {
   private final List<DiskWriteCounter> counters;
   private final List<SlowDisk> slowDisks = new ArrayList<>();
   private final Map<LoopDisk, UnsyncedTails> tails = new LinkedHashMap<>();
+
   /** The lost bytes that {@link #tearWrites} put back after the latest power loss. */
   private long restoredBytes;
-  private boolean full;
+
+  private boolean isFull;
   private long failureCount;
   private long slowWriteCount;
 
@@ -65,7 +67,7 @@ public final class LoopDiskSaboteur implements Saboteur {
     for (LoopDisk disk : disks) {
       disk.fill();
     }
-    full = true;
+    isFull = true;
     failureCount++;
     return report();
   }
@@ -79,17 +81,12 @@ public final class LoopDiskSaboteur implements Saboteur {
   @Override
   public synchronized Report report() throws FaultNotInjected {
     boolean canProbe = !slowDisks.isEmpty() && node.state() == Node.State.RUNNING;
-    if (canProbe && slowDisks.getFirst().probeSlowness()) {
+    if (canProbe && slowDisks.getFirst().isProbeWriteSlow()) {
       slowWriteCount++;
     }
     long delayMillis = slowDisks.isEmpty() ? 0 : slowDisks.getFirst().delayMillis();
     return new Report(
-        /* disk= */ "real",
-        /* armed= */ "",
-        delayMillis,
-        full,
-        slowWriteCount,
-        failureCount);
+        /* disk= */ "real", /* armed= */ "", delayMillis, isFull, slowWriteCount, failureCount);
   }
 
   @Override
@@ -128,7 +125,7 @@ public final class LoopDiskSaboteur implements Saboteur {
   /** Copies the files of a paused server, for {@link #tearWrites}. */
   public synchronized void snapshotFiles() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
-      tails.put(disk, UnsyncedTails.of(disk.folder()));
+      tails.put(disk, UnsyncedTails.snapshotOf(disk.folder()));
     }
   }
 
@@ -146,8 +143,8 @@ public final class LoopDiskSaboteur implements Saboteur {
   }
 
   /**
-   * Shuts the file systems down and stops the process of each {@link SlowDisk}. A running process would keep the
-   * broken file system open across the node's restart.
+   * Shuts the file systems down and stops the process of each {@link SlowDisk}. A running process
+   * would keep the broken file system open across the node's restart.
    */
   private void shutDown() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
@@ -206,7 +203,7 @@ public final class LoopDiskSaboteur implements Saboteur {
    */
   private void heal() throws FaultNotInjected {
     stopSlowDisks();
-    full = false;
+    isFull = false;
     if (node.state() == Node.State.GONE) {
       for (LoopDisk disk : disks) {
         disk.withTemporaryMount(folder -> {

@@ -18,6 +18,7 @@ import minos.text.BundledText;
 public final class SlowDisk implements AutoCloseable {
   private static final Duration PROCESS_TIMEOUT = Duration.ofSeconds(10);
   private static final String SCRIPT = "slow-disk.pl";
+
   /** Matches dd's summary: {@code 4096 bytes (4.1 kB, 4.0 KiB) copied, 0.0213 s}. */
   private static final Pattern DD_SECONDS = Pattern.compile("copied, ([\\d.e-]+) s");
 
@@ -25,7 +26,7 @@ public final class SlowDisk implements AutoCloseable {
   private final Path probeFile;
   private final long delayMillis;
   private final Process process;
-  private boolean hadEffect;
+  private boolean wasEverSlow;
 
   /**
    * Starts the process that delays writes.
@@ -37,7 +38,7 @@ public final class SlowDisk implements AutoCloseable {
     this.folder = folder;
     this.delayMillis = delayMillis;
     this.probeFile = folder.resolve(LoopDisk.PROBE_FILE);
-    String script = BundledText.of(SlowDisk.class, SCRIPT);
+    String script = BundledText.read(SlowDisk.class, SCRIPT);
     try {
       // Create the file now. Later, its creation would block before dd's timed write begins.
       Files.write(probeFile, new byte[0]);
@@ -54,13 +55,13 @@ public final class SlowDisk implements AutoCloseable {
   }
 
   /**
-   * Times a probe write and returns whether it was slow. The process that delays the writes may legitimately exit
-   * when a power loss remounts the file system.
+   * Times a probe write and returns whether it was slow. The process that delays the writes may
+   * legitimately exit when a power loss remounts the file system.
    *
    * @throws FaultNotInjected if that process exited before any probe was slow
    */
-  boolean probeSlowness() throws FaultNotInjected {
-    if (!process.isAlive() && !hadEffect) {
+  boolean isProbeWriteSlow() throws FaultNotInjected {
+    if (!process.isAlive() && !wasEverSlow) {
       throw new FaultNotInjected(folder + " could not be slowed down: " + output());
     }
     CommandResult result =
@@ -71,7 +72,7 @@ public final class SlowDisk implements AutoCloseable {
     Matcher seconds = DD_SECONDS.matcher(result.output());
     boolean isSlow =
         seconds.find() && Double.parseDouble(seconds.group(1)) * 1000 > delayMillis / 2.0;
-    hadEffect |= isSlow;
+    wasEverSlow |= isSlow;
     return isSlow;
   }
 

@@ -33,10 +33,10 @@ record UnsyncedTails(Map<Path, byte[]> files) {
    *
    * @param folder a data folder whose server is not running at the moment
    */
-  static UnsyncedTails of(Path folder) throws FaultNotInjected {
+  static UnsyncedTails snapshotOf(Path folder) throws FaultNotInjected {
     Instant cutoff = WallClock.now().minus(MAX_UNSYNCED_AGE);
     Map<Path, byte[]> files = new TreeMap<>();
-    try (Stream<Path> all =
+    try (Stream<Path> recentFiles =
         Files.find(
             folder,
             /* maxDepth= */ Integer.MAX_VALUE,
@@ -44,7 +44,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
                 attributes.isRegularFile()
                     && attributes.size() <= FILE_BYTES_MAX
                     && attributes.lastModifiedTime().toInstant().isAfter(cutoff))) {
-      for (Path file : all.toList()) {
+      for (Path file : recentFiles.toList()) {
         files.put(folder.relativize(file), Files.readAllBytes(file));
       }
     } catch (IOException | UncheckedIOException e) {
@@ -61,14 +61,14 @@ record UnsyncedTails(Map<Path, byte[]> files) {
    */
   long tear(Path folder) throws FaultNotInjected {
     long restoredBytes = 0;
-    for (Map.Entry<Path, byte[]> each : files.entrySet()) {
-      Path file = folder.resolve(each.getKey());
+    for (Map.Entry<Path, byte[]> entry : files.entrySet()) {
+      Path file = folder.resolve(entry.getKey());
       try {
         if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-          restoredBytes += tear(file, each.getValue());
+          restoredBytes += tear(file, entry.getValue());
         }
       } catch (IOException e) {
-        throw new FaultNotInjected("cannot tear " + each.getKey() + ": " + e.getMessage(), e);
+        throw new FaultNotInjected("cannot tear " + entry.getKey() + ": " + e.getMessage(), e);
       }
     }
     return restoredBytes;

@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Partitions the network between hosts, using iptables on each host.
  *
- * <p>A node loses its rules when it restarts. During a partition, this class reapplies the rules within
- * milliseconds, long before the server opens a socket. The evidence records the delay.
+ * <p>A node loses its rules when it restarts. During a partition, this class reapplies the rules
+ * within milliseconds, long before the server opens a socket. The evidence records the delay.
  */
 public final class HostNetwork implements Network, HostNode.StartListener {
   private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(3);
   private static final long SHELL_STARTUP_MICROS = 100_000;
 
-  private final Peers cluster;
+  private final ClusterHosts cluster;
   private final List<Host> nodes;
-  private final Map<String, String> addresses = new TreeMap<>();
+  private final Map<String, String> addressesByNode = new TreeMap<>();
   private final Time time;
   private final HostPacketFaults packetFaults;
   private final List<String> restartNotes = new ArrayList<>();
@@ -46,13 +46,13 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   private boolean isPartitioned;
   private @Nullable FlappingPartition flapping;
 
-  public HostNetwork(List<HostNode> servers, Time time) {
-    this.cluster = new Peers(servers);
+  public HostNetwork(List<HostNode> hostNodes, Time time) {
+    this.cluster = new ClusterHosts(hostNodes);
     this.nodes = cluster.hosts();
     this.packetFaults = new HostPacketFaults(cluster);
     this.time = time;
-    for (HostNode node : servers) {
-      addresses.put(node.name(), node.host().address());
+    for (HostNode node : hostNodes) {
+      addressesByNode.put(node.name(), node.host().address());
       node.setStartListener(this);
     }
   }
@@ -86,7 +86,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   /** Runs {@link #removalScript} on a host, and verifies the result. */
   public static void removeAllRules(Host host) throws FaultNotInjected {
-    Peers.removeRules(host, removalScript(), HostNetwork::hasLeftovers);
+    ClusterHosts.removeRules(host, removalScript(), HostNetwork::hasLeftovers);
   }
 
   /** Removes the rules of faults that ended while the server was down. */
@@ -100,14 +100,14 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   @Override
   public synchronized Evidence drop(Grudge grudge) throws FaultNotInjected {
     requireKnownNodes(grudge);
-    List<Host> alive = cluster.liveHosts();
+    List<Host> liveHosts = cluster.liveHosts();
     List<String> observations =
-        new ArrayList<>(isPartitioned ? collectFinalEvidence(alive) : List.of());
+        new ArrayList<>(isPartitioned ? collectFinalEvidence(liveHosts) : List.of());
     activeGrudge = grudge;
     isPartitioned = true;
-    observations.add(setRules(alive));
-    observations.addAll(verifyLinks(alive));
-    observations.addAll(describeDownNodes(alive));
+    observations.add(setRules(liveHosts));
+    observations.addAll(verifyLinks(liveHosts));
+    observations.addAll(describeDownNodes(liveHosts));
     if (grudge.manner() == Grudge.Manner.FLAP) {
       flapping = new FlappingPartition(this::setRulesActive);
     }
@@ -117,24 +117,26 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   /** Activates or deactivates the rules of the current grudge on all running nodes. */
   private void setRulesActive(boolean active) throws FaultNotInjected {
     String script = active ? PartitionScripts.activate() : PartitionScripts.deactivate();
-    Peers.mapInParallel(cluster.liveHosts(), node -> Peers.run(node, script));
+    ClusterHosts.mapInParallel(cluster.liveHosts(), node -> ClusterHosts.runOrFail(node, script));
   }
 
   @Override
   public synchronized Evidence heal() throws FaultNotInjected {
-    List<Host> alive = cluster.liveHosts();
+    List<Host> liveHosts = cluster.liveHosts();
     List<String> observations =
-        new ArrayList<>(isPartitioned ? collectFinalEvidence(alive) : List.of());
+        new ArrayList<>(isPartitioned ? collectFinalEvidence(liveHosts) : List.of());
     activeGrudge = Grudge.NONE;
-    setRules(alive);
-    observations.addAll(verifyLinks(alive));
+    setRules(liveHosts);
+    observations.addAll(verifyLinks(liveHosts));
     ParallelTasks.forEach(
-        alive,
+        liveHosts,
         FaultNotInjected.class,
-        node -> Peers.removeRules(node, PartitionScripts.remove(), PartitionScripts::hasLeftovers));
+        node ->
+            ClusterHosts.removeRules(
+                node, PartitionScripts.remove(), PartitionScripts::hasLeftovers));
     isPartitioned = false;
-    observations.add("all rules of Minos removed from " + names(alive));
-    observations.addAll(describeDownNodes(alive));
+    observations.add("all rules of Minos removed from " + names(liveHosts));
+    observations.addAll(describeDownNodes(liveHosts));
     return new Evidence(List.copyOf(observations));
   }
 
@@ -152,14 +154,14 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * Stops any flapping and returns the evidence of the active partition, before its rules and
    * counters are removed.
    */
-  private List<String> collectFinalEvidence(List<Host> alive) throws FaultNotInjected {
+  private List<String> collectFinalEvidence(List<Host> liveHosts) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     if (flapping != null) {
       flapping.close();
       lines.addAll(flapping.observations());
       flapping = null;
     }
-    lines.addAll(PartitionVerifier.describeDrops(names(alive), readCounters(alive)));
+    lines.addAll(PartitionVerifier.describeDrops(names(liveHosts), readCounters(liveHosts)));
     lines.addAll(restartNotes);
     restartNotes.clear();
     return lines;
@@ -169,7 +171,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   @Override
   public synchronized void afterStart(Host node) throws FaultNotInjected {
     packetFaults.onStart(node);
-    String previousAddress = addresses.put(node.name(), node.address());
+    String previousAddress = addressesByNode.put(node.name(), node.address());
     if (!node.address().equals(previousAddress)) {
       onAddressChange(node);
     }
@@ -177,7 +179,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       return;
     }
     long startNanos = time.nanos();
-    Peers.run(node, PartitionScripts.activate() + rulesScript(node));
+    ClusterHosts.runOrFail(node, PartitionScripts.activate() + rulesScript(node));
     double millis = (time.nanos() - startNanos) / 1e6;
     restartNotes.add(
         "%s restarted during the partition: rules set again after %.0f ms; earlier counts are lost"
@@ -190,7 +192,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       if (!other.equals(moved)) {
         packetFaults.onStart(other);
         if (isPartitioned) {
-          Peers.run(other, rulesScript(other));
+          ClusterHosts.runOrFail(other, rulesScript(other));
         }
       }
     }
@@ -204,100 +206,107 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     for (Map.Entry<String, Set<String>> entry : grudge.drops().entrySet()) {
       Set<String> sources = new TreeSet<>(entry.getValue());
       sources.remove(Grudge.CLIENTS);
-      boolean known =
-          addresses.containsKey(entry.getKey()) || entry.getKey().equals(Grudge.CLIENTS);
-      if (!known || !addresses.keySet().containsAll(sources)) {
+      boolean isReceiverKnown =
+          addressesByNode.containsKey(entry.getKey()) || entry.getKey().equals(Grudge.CLIENTS);
+      if (!isReceiverKnown || !addressesByNode.keySet().containsAll(sources)) {
         throw new FaultNotInjected(
-            "the partition names unknown nodes (known: " + addresses.keySet() + "): " + grudge);
+            "the partition names unknown nodes (known: "
+                + addressesByNode.keySet()
+                + "): "
+                + grudge);
       }
     }
   }
 
-  private List<String> describeDownNodes(List<Host> alive) {
+  private List<String> describeDownNodes(List<Host> liveHosts) {
     return nodes.stream()
-        .filter(node -> !alive.contains(node))
+        .filter(node -> !liveHosts.contains(node))
         .map(node -> node.name() + " is down: skipped")
         .toList();
   }
 
   /**
-   * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine. Returns a line of evidence.
+   * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine.
+   * Returns a line of evidence.
    */
-  private String setRules(List<Host> alive) throws FaultNotInjected {
-    boolean canAgreeOnTime = alive.stream().allMatch(Host::sharesClock);
+  private String setRules(List<Host> liveHosts) throws FaultNotInjected {
+    boolean canAgreeOnTime = liveHosts.stream().allMatch(Host::sharesClock);
     if (!canAgreeOnTime) {
-      Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.activate()));
+      ClusterHosts.mapInParallel(
+          liveHosts, node -> ClusterHosts.runOrFail(node, PartitionScripts.activate()));
       long startNanos = time.nanos();
-      Peers.mapInParallel(alive, node -> Peers.run(node, rulesScript(node)));
+      ClusterHosts.mapInParallel(
+          liveHosts, node -> ClusterHosts.runOrFail(node, rulesScript(node)));
       return "rules set on %s within %.1f ms"
-          .formatted(names(alive), (time.nanos() - startNanos) / 1e6);
+          .formatted(names(liveHosts), (time.nanos() - startNanos) / 1e6);
     }
     List<Long> readyTimes =
-        Peers.mapInParallel(alive, node -> runWithTimestamp(node, PartitionScripts.activate()));
+        ClusterHosts.mapInParallel(
+            liveHosts, node -> runWithTimestamp(node, PartitionScripts.activate()));
     String barrierScript =
         HostClock.sleepUntilScript(HostClock.latest(readyTimes) + SHELL_STARTUP_MICROS);
     List<Long> doneTimes =
-        Peers.mapInParallel(
-            alive, node -> runWithTimestamp(node, barrierScript + rulesScript(node)));
+        ClusterHosts.mapInParallel(
+            liveHosts, node -> runWithTimestamp(node, barrierScript + rulesScript(node)));
     return "rules set on %s within %.1f ms"
-        .formatted(names(alive), HostClock.spreadMillis(doneTimes));
+        .formatted(names(liveHosts), HostClock.spreadMillis(doneTimes));
   }
 
   /** Runs a script, and returns the time at which it ended. */
   private static long runWithTimestamp(Host node, String script) throws FaultNotInjected {
-    return HostClock.parseMicros(Peers.run(node, script + HostClock.PRINT_TIME));
+    return HostClock.parseMicros(ClusterHosts.runOrFail(node, script + HostClock.PRINT_TIME));
   }
 
   private String rulesScript(Host node) {
-    Set<String> cutOff = activeGrudge.drops().getOrDefault(node.name(), Set.of());
-    Set<String> others = new TreeSet<>(addresses.keySet());
-    others.remove(node.name());
+    Set<String> droppedSenders = activeGrudge.drops().getOrDefault(node.name(), Set.of());
+    Set<String> otherNodes = new TreeSet<>(addressesByNode.keySet());
+    otherNodes.remove(node.name());
     Set<String> droppedSources =
         Stream.concat(
-                cutOff.stream().map(this::address), cluster.secondaryAddresses(cutOff).stream())
+                droppedSenders.stream().map(this::address),
+                cluster.secondaryAddresses(droppedSenders).stream())
             .collect(Collectors.toSet());
     Set<String> droppedTargets =
         activeGrudge.cuts(node.name(), Grudge.CLIENTS)
             ? Set.of(nodes.getFirst().clientAddress())
             : Set.of();
     List<String> allSources =
-        Stream.concat(peerAddresses(node).stream(), cluster.secondaryAddresses(others).stream())
+        Stream.concat(peerAddresses(node).stream(), cluster.secondaryAddresses(otherNodes).stream())
             .toList();
     return PartitionScripts.setRules(
-        allSources,
-        droppedSources,
-        activeGrudge.manner(),
-        droppedTargets,
-        node.controlPort());
+        allSources, droppedSources, activeGrudge.manner(), droppedTargets, node.controlPort());
   }
 
   /**
    * Sends a packet over every link in both directions, and checks that it passes or is dropped as
    * the grudge says.
    */
-  private List<String> verifyLinks(List<Host> alive) throws FaultNotInjected {
-    PartitionVerifier[] last = {PartitionVerifier.NONE};
+  private List<String> verifyLinks(List<Host> liveHosts) throws FaultNotInjected {
+    PartitionVerifier[] lastVerifier = {PartitionVerifier.NONE};
     boolean proven =
         Polling.until(
             PROOF_TIMEOUT,
             () -> {
-              probe(alive);
-              last[0] = PartitionVerifier.of(names(alive), sourceAddresses(), readCounters(alive));
-              return last[0].unprovenLinks(activeGrudge).isEmpty();
+              sendProbes(liveHosts);
+              lastVerifier[0] =
+                  PartitionVerifier.of(
+                      names(liveHosts), sourceAddresses(), readCounters(liveHosts));
+              return lastVerifier[0].unprovenLinks(activeGrudge).isEmpty();
             });
     if (!proven) {
-      throw new FaultNotInjected(last[0].failureMessage(activeGrudge));
+      throw new FaultNotInjected(lastVerifier[0].failureMessage(activeGrudge));
     }
-    return last[0].observations(activeGrudge);
+    return lastVerifier[0].observations(activeGrudge);
   }
 
-  private void probe(List<Host> alive) throws FaultNotInjected {
-    Peers.mapInParallel(
-        alive,
+  private void sendProbes(List<Host> liveHosts) throws FaultNotInjected {
+    ClusterHosts.mapInParallel(
+        liveHosts,
         node ->
-            Peers.run(node, PartitionScripts.probe(peerAddresses(node), activeGrudge.manner())));
+            ClusterHosts.runOrFail(
+                node, PartitionScripts.probe(peerAddresses(node), activeGrudge.manner())));
     if (activeGrudge.namesClients()) {
-      for (Host node : alive) {
+      for (Host node : liveHosts) {
         probeAsClient(node);
       }
     }
@@ -311,7 +320,8 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     try (DatagramSocket socket = new DatagramSocket()) {
       InetAddress address = InetAddress.getByName(node.address());
       byte[] payload = {'m'};
-      socket.send(new DatagramPacket(payload, payload.length, address, PartitionScripts.PROBE_PORT));
+      socket.send(
+          new DatagramPacket(payload, payload.length, address, PartitionScripts.PROBE_PORT));
     } catch (IOException e) {
       // The counters will show the probe as missing.
     }
@@ -322,7 +332,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * includes them.
    */
   private Map<String, String> sourceAddresses() {
-    Map<String, String> sources = new TreeMap<>(addresses);
+    Map<String, String> sources = new TreeMap<>(addressesByNode);
     if (activeGrudge.namesClients()) {
       sources.put(Grudge.CLIENTS, nodes.getFirst().clientAddress());
     }
@@ -330,21 +340,23 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   /** The packet counters, by the receiver's name and then by the sender's address. */
-  private Map<String, Map<String, Counter>> readCounters(List<Host> alive) throws FaultNotInjected {
+  private Map<String, Map<String, Counter>> readCounters(List<Host> liveHosts)
+      throws FaultNotInjected {
     List<String> outputs =
-        Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.readCounters()));
-    Map<String, Map<String, Counter>> byNode = new TreeMap<>();
+        ClusterHosts.mapInParallel(
+            liveHosts, node -> ClusterHosts.runOrFail(node, PartitionScripts.readCounters()));
+    Map<String, Map<String, Counter>> byReceiver = new TreeMap<>();
     for (int i = 0; i < outputs.size(); i++) {
-      Host node = alive.get(i);
-      byNode.put(node.name(), PartitionScripts.parse(outputs.get(i)));
+      Host node = liveHosts.get(i);
+      byReceiver.put(node.name(), PartitionScripts.parseCounters(outputs.get(i)));
       if (activeGrudge.cuts(node.name(), Grudge.CLIENTS)) {
         // Clients have no rules, so the sending node drops and counts the packets to them.
-        byNode
+        byReceiver
             .computeIfAbsent(Grudge.CLIENTS, clients -> new TreeMap<>())
             .put(node.address(), PartitionScripts.parseDropsToClients(outputs.get(i)));
       }
     }
-    return byNode;
+    return byReceiver;
   }
 
   private List<String> peerAddresses(Host node) {

@@ -1,10 +1,10 @@
 package minos.host.net;
 
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.Disturbance;
 import minos.cluster.Evidence;
@@ -16,13 +16,13 @@ import minos.host.Host;
  * Injects packet faults with iptables and tc(8). The rules are reapplied when a process restarts.
  */
 final class HostPacketFaults {
-  private final Peers cluster;
+  private final ClusterHosts cluster;
   private final List<Host> nodes;
   private final HostRelay relay;
   private Optional<Disturbance> activeDisturbance = Optional.empty();
   private Optional<Boolean> netemSupport = Optional.empty();
 
-  HostPacketFaults(Peers cluster) {
+  HostPacketFaults(ClusterHosts cluster) {
     this.cluster = cluster;
     this.nodes = cluster.hosts();
     this.relay = new HostRelay(cluster);
@@ -30,26 +30,27 @@ final class HostPacketFaults {
 
   synchronized Evidence inject(Disturbance disturbance) throws FaultNotInjected {
     requireKnownNodes(disturbance);
-    List<Host> alive = cluster.liveHosts();
-    if (HostRelay.isNeededFor(disturbance.trouble(), hasNetem(alive))) {
+    List<Host> liveHosts = cluster.liveHosts();
+    if (HostRelay.isNeededFor(disturbance.trouble(), hasNetem(liveHosts))) {
       List<String> lines = new ArrayList<>();
       lines.add(disturbance + ", made by a relay in each affected node");
-      lines.addAll(relay.inject(disturbance, alive));
+      lines.addAll(relay.inject(disturbance, liveHosts));
       return new Evidence(List.copyOf(lines));
     }
     activeDisturbance = Optional.of(disturbance);
-    Peers.mapInParallel(alive, this::applyRules);
+    ClusterHosts.mapInParallel(liveHosts, this::applyRules);
     List<String> observations = new ArrayList<>();
     observations.add(disturbance + ", made by " + mechanism(disturbance.trouble()));
-    Peers.mapInParallel(
-        alive,
+    ClusterHosts.mapInParallel(
+        liveHosts,
         node -> {
-          Set<String> affectedPeers = strengthByPeer(node, alive).keySet();
-          return Peers.run(node, PacketFaultScripts.probe(disturbance.trouble(), affectedPeers));
+          Set<String> affectedPeers = strengthByPeer(node, liveHosts).keySet();
+          return ClusterHosts.runOrFail(
+              node, PacketFaultScripts.probe(disturbance.trouble(), affectedPeers));
         });
     List<String> effects = new ArrayList<>();
-    for (Host node : alive) {
-      effects.addAll(verifyEffect(node, alive, disturbance.trouble()));
+    for (Host node : liveHosts) {
+      effects.addAll(verifyEffect(node, liveHosts, disturbance.trouble()));
     }
     if (effects.isEmpty()) {
       throw new FaultNotInjected(
@@ -60,15 +61,15 @@ final class HostPacketFaults {
   }
 
   synchronized Evidence heal() throws FaultNotInjected {
-    List<Host> alive = cluster.liveHosts();
-    List<String> observations = new ArrayList<>(relay.heal(alive));
-    for (Host node : alive) {
+    List<Host> liveHosts = cluster.liveHosts();
+    List<String> observations = new ArrayList<>(relay.heal(liveHosts));
+    for (Host node : liveHosts) {
       observations.addAll(
-          describeCounters(node, Peers.run(node, PacketFaultScripts.readCounters())));
+          describeCounters(node, ClusterHosts.runOrFail(node, PacketFaultScripts.readCounters())));
     }
     activeDisturbance = Optional.empty();
-    for (Host node : alive) {
-      Peers.removeRules(node, PacketFaultScripts.remove(), PacketFaultScripts::hasLeftovers);
+    for (Host node : liveHosts) {
+      ClusterHosts.removeRules(node, PacketFaultScripts.remove(), PacketFaultScripts::hasLeftovers);
       observations.add(node.name() + ": all rules and queues of Minos removed");
     }
     return new Evidence(List.copyOf(observations));
@@ -80,20 +81,21 @@ final class HostPacketFaults {
   }
 
   /** Whether netem is available, probed once on one node. */
-  private boolean hasNetem(List<Host> alive) throws FaultNotInjected {
-    if (netemSupport.isEmpty() && !alive.isEmpty()) {
-      netemSupport = Optional.of(HostNetwork.hasNetem(alive.getFirst()));
+  private boolean hasNetem(List<Host> liveHosts) throws FaultNotInjected {
+    if (netemSupport.isEmpty() && !liveHosts.isEmpty()) {
+      netemSupport = Optional.of(HostNetwork.hasNetem(liveHosts.getFirst()));
     }
     return netemSupport.orElse(false);
   }
 
   /** Sets the rules of a node that the active disturbance affects; returns the script's output. */
   private String applyRules(Host node) throws FaultNotInjected {
-    Map<String, Long> strengths = cluster.expandAddresses(strengthByPeer(node, nodes));
+    Map<String, Long> strengths = cluster.copyToAllReachableAddresses(strengthByPeer(node, nodes));
     if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
       return "";
     }
-    return Peers.run(node, PacketFaultScripts.setRules(activeDisturbance.get().trouble(), strengths));
+    return ClusterHosts.runOrFail(
+        node, PacketFaultScripts.setRules(activeDisturbance.get().trouble(), strengths));
   }
 
   private void requireKnownNodes(Disturbance disturbance) throws FaultNotInjected {
@@ -113,10 +115,13 @@ final class HostPacketFaults {
     };
   }
 
-  /** The fault's strength for each peer address, such as a loss rate or a delay; omits unaffected peers. */
-  private Map<String, Long> strengthByPeer(Host node, List<Host> peers) {
+  /**
+   * The fault's strength for each peer address, such as a loss rate or a delay; omits unaffected
+   * peers.
+   */
+  private Map<String, Long> strengthByPeer(Host node, List<Host> candidates) {
     Map<String, Long> strengths = new TreeMap<>();
-    for (Host peer : peers) {
+    for (Host peer : candidates) {
       long strength =
           activeDisturbance.map(disturbance -> disturbance.on(node.name(), peer.name())).orElse(0L);
       if (strength > 0 && !peer.equals(node)) {
@@ -127,13 +132,13 @@ final class HostPacketFaults {
   }
 
   /** Reads how many probes were affected; only running nodes receive probes. */
-  private List<String> verifyEffect(Host node, List<Host> alive, Trouble faultType)
+  private List<String> verifyEffect(Host node, List<Host> liveHosts, Trouble faultType)
       throws FaultNotInjected {
-    Map<String, Long> strengths = strengthByPeer(node, alive);
+    Map<String, Long> strengths = strengthByPeer(node, liveHosts);
     if (strengths.isEmpty()) {
       return List.of();
     }
-    String output = Peers.run(node, PacketFaultScripts.readCounters());
+    String output = ClusterHosts.runOrFail(node, PacketFaultScripts.readCounters());
     List<String> lines = new ArrayList<>(describeCounters(node, output));
     boolean hadEffect =
         switch (faultType) {

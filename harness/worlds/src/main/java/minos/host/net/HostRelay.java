@@ -27,11 +27,11 @@ public final class HostRelay {
   /** Timeouts of successive probe attempts; they grow to allow for busy machines. */
   private static final List<String> PROBE_TIMEOUTS_SECONDS = List.of("0.5", "2", "8");
 
-  private final Peers cluster;
+  private final ClusterHosts cluster;
   private final List<Host> nodes;
   private Optional<Disturbance> activeDisturbance = Optional.empty();
 
-  HostRelay(Peers cluster) {
+  HostRelay(ClusterHosts cluster) {
     this.cluster = cluster;
     this.nodes = cluster.hosts();
   }
@@ -46,12 +46,13 @@ public final class HostRelay {
   }
 
   /** Starts the relays for a disturbance, and returns evidence from the running nodes. */
-  List<String> inject(Disturbance disturbance, List<Host> alive) throws FaultNotInjected {
-    removeFrom(alive);
+  List<String> inject(Disturbance disturbance, List<Host> liveHosts) throws FaultNotInjected {
+    removeRelaysFrom(liveHosts);
     activeDisturbance = Optional.of(disturbance);
-    Peers.mapInParallel(alive, this::startRelay);
+    ClusterHosts.mapInParallel(liveHosts, this::startRelay);
     List<String> lines =
-        Peers.mapInParallel(alive, node -> verifyEffect(node, alive, disturbance)).stream()
+        ClusterHosts.mapInParallel(liveHosts, node -> verifyEffect(node, liveHosts, disturbance))
+            .stream()
             .flatMap(List::stream)
             .toList();
     if (lines.isEmpty()) {
@@ -61,42 +62,47 @@ public final class HostRelay {
   }
 
   /** Removes the relays, and returns their statistics. */
-  List<String> heal(List<Host> alive) throws FaultNotInjected {
+  List<String> heal(List<Host> liveHosts) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     if (activeDisturbance.isEmpty()) {
       return lines;
     }
-    for (Host node : alive) {
+    for (Host node : liveHosts) {
       if (!strengthByPeer(node, nodes).isEmpty()) {
-        lines.addAll(describeStats(node, Peers.run(node, RelayInsertionScripts.readStats())));
+        lines.addAll(
+            describeStats(node, ClusterHosts.runOrFail(node, RelayInsertionScripts.readStats())));
       }
     }
     activeDisturbance = Optional.empty();
-    lines.addAll(removeFrom(alive));
+    lines.addAll(removeRelaysFrom(liveHosts));
     return lines;
   }
 
-  /** Starts the relay of a node that the active disturbance affects. Returns the output of the script that sets the rules. */
+  /**
+   * Starts the relay of a node that the active disturbance affects. Returns the output of the
+   * script that sets the rules.
+   */
   String startRelay(Host node) throws FaultNotInjected {
-    Map<String, LinkStrength> strengths = cluster.expandAddresses(strengthByPeer(node, nodes));
+    Map<String, LinkStrength> strengths =
+        cluster.copyToAllReachableAddresses(strengthByPeer(node, nodes));
     if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
       return "";
     }
     node.launch(
         RelayInsertionScripts.command(
-            BundledText.of(HostRelay.class, "relay.pl"),
+            BundledText.read(HostRelay.class, "relay.pl"),
             activeDisturbance.get().trouble(),
             strengths,
             /* seed= */ strengths.hashCode()));
-    Peers.run(node, RelayInsertionScripts.awaitRelay());
-    return Peers.run(node, RelayInsertionScripts.setRules(strengths.keySet()));
+    ClusterHosts.runOrFail(node, RelayInsertionScripts.awaitRelay());
+    return ClusterHosts.runOrFail(node, RelayInsertionScripts.setRules(strengths.keySet()));
   }
 
-  private static List<String> removeFrom(List<Host> alive) throws FaultNotInjected {
-    return Peers.mapInParallel(
-        alive,
+  private static List<String> removeRelaysFrom(List<Host> liveHosts) throws FaultNotInjected {
+    return ClusterHosts.mapInParallel(
+        liveHosts,
         node -> {
-          String remaining = Peers.run(node, RelayInsertionScripts.remove());
+          String remaining = ClusterHosts.runOrFail(node, RelayInsertionScripts.remove());
           if (RelayInsertionScripts.hasLeftovers(remaining)) {
             throw new FaultNotInjected(
                 node.name() + " still has a relay of Minos: " + remaining.strip());
@@ -105,10 +111,13 @@ public final class HostRelay {
         });
   }
 
-  /** The fault's strength (such as a delay) on each of the node's links, by peer address; omits unaffected links. */
-  private Map<String, LinkStrength> strengthByPeer(Host node, List<Host> peers) {
+  /**
+   * The fault's strength (such as a delay) on each of the node's links, by peer address; omits
+   * unaffected links.
+   */
+  private Map<String, LinkStrength> strengthByPeer(Host node, List<Host> candidates) {
     Map<String, LinkStrength> strengths = new TreeMap<>();
-    for (Host peer : peers) {
+    for (Host peer : candidates) {
       long outbound = activeDisturbance.map(fault -> fault.on(node.name(), peer.name())).orElse(0L);
       long inbound = activeDisturbance.map(fault -> fault.on(peer.name(), node.name())).orElse(0L);
       if (outbound + inbound > 0 && !peer.equals(node)) {
@@ -119,9 +128,9 @@ public final class HostRelay {
   }
 
   /** Probes the connections to running peers. */
-  private List<String> verifyEffect(Host node, List<Host> alive, Disturbance disturbance)
+  private List<String> verifyEffect(Host node, List<Host> liveHosts, Disturbance disturbance)
       throws FaultNotInjected {
-    Map<String, LinkStrength> strengths = strengthByPeer(node, alive);
+    Map<String, LinkStrength> strengths = strengthByPeer(node, liveHosts);
     if (strengths.isEmpty()) {
       return List.of();
     }
@@ -132,17 +141,18 @@ public final class HostRelay {
           peer -> strengths.getOrDefault(peer, new LinkStrength(0, 0)).outbound());
     }
     String output = "";
-    for (String seconds : PROBE_TIMEOUTS_SECONDS) {
-      Peers.run(
+    for (String timeoutSeconds : PROBE_TIMEOUTS_SECONDS) {
+      ClusterHosts.runOrFail(
           node,
           RelayInsertionScripts.probe(
-              BundledText.of(HostRelay.class, "probe.pl"),
+              BundledText.read(HostRelay.class, "probe.pl"),
               strengths.keySet(),
               PROBE_CONNECTIONS / strengths.size(),
-              seconds));
-      output = Peers.run(node, RelayInsertionScripts.readStats());
-      boolean hadEffect = RelayInsertionScripts.parseStats(output).values().stream()
-          .anyMatch(stats -> stats.showsEffectOf(disturbance.trouble()));
+              timeoutSeconds));
+      output = ClusterHosts.runOrFail(node, RelayInsertionScripts.readStats());
+      boolean hadEffect =
+          RelayInsertionScripts.parseStats(output).values().stream()
+              .anyMatch(stats -> stats.showsEffectOf(disturbance.trouble()));
       if (hadEffect) {
         return describeStats(node, output);
       }

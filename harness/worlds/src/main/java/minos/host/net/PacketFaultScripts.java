@@ -18,7 +18,10 @@ import minos.cluster.Trouble;
 final class PacketFaultScripts {
   static final String CHAIN = "MINOS-LOSS";
 
-  /** The handles of Minos's qdiscs. They are deliberately unusual, because Minos removes every qdisc that uses them. */
+  /**
+   * The handles of Minos's qdiscs. They are deliberately unusual, because Minos removes every qdisc
+   * that uses them.
+   */
   private static final String ROOT_HANDLE = "6d69:";
 
   private static final String LEAF_HANDLE = "6d6a:";
@@ -29,15 +32,18 @@ final class PacketFaultScripts {
           "-A "
               + CHAIN
               + " -s (?<peer>[0-9.]+)(?:/32)?(?: -m statistic[^\\n]*?)?"
- + " -c (?<packets>\\d+) \\d+(?<drop> -j DROP)?");
+              + " -c (?<packets>\\d+) \\d+(?<drop> -j DROP)?");
 
-  /** Matches {@code qdisc tbf 6d6a: ...}, then {@code Sent 840 bytes 12 pkt (dropped 0, overlimits 3}. */
+  /**
+   * Matches {@code qdisc tbf 6d6a: ...}, then {@code Sent 840 bytes 12 pkt (dropped 0, overlimits
+   * 3}.
+   */
   private static final Pattern QUEUE_STATS =
       Pattern.compile(
           "qdisc (?<kind>\\S+) "
               + LEAF_HANDLE
               + "[^\\n]*\\n\\s*Sent \\d+ bytes (?<packets>\\d+) pkt"
- + " \\(dropped (?<dropped>\\d+), overlimits (?<overlimits>\\d+)");
+              + " \\(dropped (?<dropped>\\d+), overlimits (?<overlimits>\\d+)");
 
   private PacketFaultScripts() {}
 
@@ -57,9 +63,9 @@ final class PacketFaultScripts {
         + (faultType == Trouble.LOSS ? lossScript(strengths) : qdiscScript(faultType, strengths));
   }
 
-  private static String lossScript(Map<String, Long> permille) {
+  private static String lossScript(Map<String, Long> permilleByPeer) {
     String rules =
-        permille.entrySet().stream()
+        permilleByPeer.entrySet().stream()
             .map(peer ->
                 "-A %1$s -s %2$s%n-A %1$s -s %2$s -m statistic --mode random --probability %3$s -j DROP%n"
                     .formatted(CHAIN, peer.getKey(), probability(peer.getValue())))
@@ -127,11 +133,14 @@ final class PacketFaultScripts {
     };
   }
 
-  /** Sends 100 datagrams to each peer. For a rate limit, each datagram is 1 kB of zero digits; otherwise it is one letter. */
+  /**
+   * Sends 100 datagrams to each peer. For a rate limit, each datagram is 1 kB of zero digits;
+   * otherwise it is one letter.
+   */
   static String probe(Trouble faultType, Iterable<String> peers) {
-    String format = faultType == Trouble.RATE ? "'%01000d' 0" : "m";
+    String printfArguments = faultType == Trouble.RATE ? "'%01000d' 0" : "m";
     return "for peer in %s; do for i in {1..100}; do printf %s >/dev/udp/$peer/%d; done; done 2>/dev/null || true\n"
-        .formatted(String.join(" ", peers), format, PartitionScripts.PROBE_PORT);
+        .formatted(String.join(" ", peers), printfArguments, PartitionScripts.PROBE_PORT);
   }
 
   /** Prints each peer's round-trip time in microseconds, measured with a refused connection. */

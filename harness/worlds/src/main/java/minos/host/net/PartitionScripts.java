@@ -22,7 +22,10 @@ import minos.cluster.Grudge.Manner;
 public final class PartitionScripts {
   static final String CHAIN_IN = "MINOS-IN";
 
-  /** Matches {@code -A MINOS-IN -s 10.213.0.3/32 -c 12 840 -j DROP}: 12 packets of 840 bytes in total. */
+  /**
+   * Matches {@code -A MINOS-IN -s 10.213.0.3/32 -c 12 840 -j DROP}: 12 packets of 840 bytes in
+   * total.
+   */
   private static final Pattern COUNTER =
       Pattern.compile(
           "-A "
@@ -33,7 +36,9 @@ public final class PartitionScripts {
   /** The chain that drops the packets of a node to clients. */
   private static final String CHAIN_OUT = "MINOS-OUT";
 
-  /** Matches {@code -A MINOS-OUT -d 10.213.0.1/32 -c 12 840 -j DROP}; group 1 is the packet count. */
+  /**
+   * Matches {@code -A MINOS-OUT -d 10.213.0.1/32 -c 12 840 -j DROP}; group 1 is the packet count.
+   */
   private static final Pattern OUTBOUND_DROP_COUNTER =
       Pattern.compile("-A " + CHAIN_OUT + " -d [0-9.]+(?:/32)? -c (\\d+) \\d+ -j DROP");
 
@@ -92,8 +97,9 @@ public final class PartitionScripts {
   }
 
   /**
-   * Runs commands for each chain. In the commands, {@code $tables} is iptables or ip6tables, {@code $1} is INPUT or OUTPUT, and {@code $2} is Minos's chain. The IPv6 chains exist only where {@link #setRules} was given IPv6
-   * addresses.
+   * Runs commands for each chain. In the commands, {@code $tables} is iptables or ip6tables, {@code
+   * $1} is INPUT or OUTPUT, and {@code $2} is Minos's chain. The IPv6 chains exist only where
+   * {@link #setRules} was given IPv6 addresses.
    */
   private static String eachChain(String commands) {
     return """
@@ -127,25 +133,27 @@ public final class PartitionScripts {
                 "-A %s -p tcp --dport %d -j RETURN\n-A %s -p tcp --sport %2$d -j RETURN\n"
                     .formatted(CHAIN_IN, port, CHAIN_OUT))
             .collect(Collectors.joining());
-    Function<Predicate<String>, String> rules =
-        family ->
+    Function<Predicate<String>, String> rulesForFamily =
+        isInFamily ->
             Stream.concat(
                     peers.stream()
-                        .filter(family)
+                        .filter(isInFamily)
                         .map(peer ->
                             droppedSources.contains(peer)
                                 ? dropRules(peer, manner)
                                 : countOnlyRule(peer)),
                     droppedTargets.stream()
-                        .filter(family)
+                        .filter(isInFamily)
                         .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n"))
                 .collect(Collectors.joining());
-    String ipv6 = rules.apply(IS_IPV6);
-    String ipv4Script = replaceRules("iptables", controlRules + rules.apply(IS_IPV6.negate()));
-    if (ipv6.isEmpty()) {
+    String ipv6Rules = rulesForFamily.apply(IS_IPV6);
+    String ipv4Script =
+        replaceRules("iptables", controlRules + rulesForFamily.apply(IS_IPV6.negate()));
+    if (ipv6Rules.isEmpty()) {
       return ipv4Script;
     }
-    String ipv6Script = replaceRules("ip6tables", NEIGHBOUR_DISCOVERY_RULES + controlRules + ipv6);
+    String ipv6Script =
+        replaceRules("ip6tables", NEIGHBOUR_DISCOVERY_RULES + controlRules + ipv6Rules);
     return ipv4Script + ipv6Script + activate();
   }
 
@@ -178,8 +186,8 @@ public final class PartitionScripts {
     return rule(peer, "");
   }
 
-  private static String rule(String peer, String rest) {
-    return "-A " + CHAIN_IN + " -s " + peer + rest + "\n";
+  private static String rule(String peer, String matchAndTarget) {
+    return "-A " + CHAIN_IN + " -s " + peer + matchAndTarget + "\n";
   }
 
   /** Prints the counters of Minos's chains, if they exist. */
@@ -218,11 +226,13 @@ public final class PartitionScripts {
    */
   static Counter parseDropsToClients(String output) {
     Matcher line = OUTBOUND_DROP_COUNTER.matcher(output);
-    return line.find() ? new Counter(Long.parseLong(line.group(1)), true) : new Counter(0, false);
+    return line.find()
+        ? new Counter(Long.parseLong(line.group(1)), /* isDropping= */ true)
+        : new Counter(0, /* isDropping= */ false);
   }
 
   /** Parses the output of {@link #readCounters()}: the counters for each peer, by its address. */
-  static Map<String, Counter> parse(String output) {
+  static Map<String, Counter> parseCounters(String output) {
     Map<String, Counter> counters = new LinkedHashMap<>();
     Matcher line = COUNTER.matcher(output);
     while (line.find()) {
@@ -230,7 +240,7 @@ public final class PartitionScripts {
       String target = line.group("target");
       Counter counter =
           "REJECT".equals(target)
-              ? new Counter(/* packets= */ 0, true, /* rejected= */ packets)
+              ? new Counter(/* packets= */ 0, /* isDropping= */ true, /* rejected= */ packets)
               : new Counter(packets, /* isDropping= */ target != null);
       counters.merge(line.group("peer"), counter, Counter::plus);
     }

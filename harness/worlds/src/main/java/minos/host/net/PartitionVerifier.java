@@ -27,7 +27,8 @@ record PartitionVerifier(List<Direction> directions) {
    * Builds the directions from the packet counters.
    *
    * @param addresses addresses of the nodes, and of clients if the grudge names them
-   * @param counters the counts since the rules were set, by the target's name and then by the source's address
+   * @param counters the counts since the rules were set, by the target's name and then by the
+   *     source's address
    */
   static PartitionVerifier of(
       List<String> nodes,
@@ -39,7 +40,8 @@ record PartitionVerifier(List<Direction> directions) {
         if (!source.equals(target)) {
           String address = addresses.getOrDefault(source, "");
           Map<String, Counter> countersAtTarget = counters.getOrDefault(target, Map.of());
-          Counter counter = countersAtTarget.getOrDefault(address, new Counter(0, false));
+          Counter counter =
+              countersAtTarget.getOrDefault(address, new Counter(0, /* isDropping= */ false));
           directions.add(
               new Direction(
                   source, target, counter.packets(), counter.isDropping(), counter.rejected()));
@@ -72,23 +74,24 @@ record PartitionVerifier(List<Direction> directions) {
 
   /** One line for each link direction that contradicts the grudge or is not verified yet. */
   List<String> unprovenLinks(Grudge grudge) {
-    return gaps(grudge).stream().map(ProofGap::text).toList();
+    return proofGaps(grudge).stream().map(ProofGap::text).toList();
   }
 
   /** Why a link direction is unverified, and whether lost probes could be the cause. */
   private record ProofGap(String text, boolean lacksProbes) {}
 
-  private List<ProofGap> gaps(Grudge grudge) {
+  private List<ProofGap> proofGaps(Grudge grudge) {
     List<ProofGap> gaps = new ArrayList<>();
     for (Direction direction : directions) {
-      boolean cut = grudge.cuts(direction.source(), direction.target());
-      if (direction.isDropping() != cut) {
-        String mismatch = cut ? " should be cut but is open" : " is cut but should be open";
-        gaps.add(new ProofGap(direction.label() + mismatch, false));
+      boolean shouldBeCut = grudge.cuts(direction.source(), direction.target());
+      if (direction.isDropping() != shouldBeCut) {
+        String mismatch = shouldBeCut ? " should be cut but is open" : " is cut but should be open";
+        gaps.add(new ProofGap(direction.label() + mismatch, /* lacksProbes= */ false));
       } else if (direction.packets() <= 0) {
-        gaps.add(new ProofGap(direction.label() + ": no packet arrived", true));
-      } else if (cut && expectsResets(grudge, direction) && direction.rejected() <= 0) {
-        gaps.add(new ProofGap(direction.label() + ": no connection was reset", true));
+        gaps.add(new ProofGap(direction.label() + ": no packet arrived", /* lacksProbes= */ true));
+      } else if (shouldBeCut && expectsResets(grudge, direction) && direction.rejected() <= 0) {
+        gaps.add(
+            new ProofGap(direction.label() + ": no connection was reset", /* lacksProbes= */ true));
       }
     }
     return gaps;
@@ -96,7 +99,7 @@ record PartitionVerifier(List<Direction> directions) {
 
   /** The lines of {@link #unprovenLinks} as one message, with the remedy if probes were lost. */
   String failureMessage(Grudge grudge) {
-    boolean lacksProbes = gaps(grudge).stream().anyMatch(ProofGap::lacksProbes);
+    boolean lacksProbes = proofGaps(grudge).stream().anyMatch(ProofGap::lacksProbes);
     return String.join("; ", unprovenLinks(grudge))
         + (lacksProbes ? PartitionScripts.PROBE_HINT : "");
   }

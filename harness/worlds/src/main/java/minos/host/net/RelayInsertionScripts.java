@@ -28,7 +28,8 @@ final class RelayInsertionScripts {
   private static final String RELAY_SOURCE_PORTS = "61000:64999";
 
   /**
-   * The relay duplicates whole connections, not packets. A link has few connections, so the probability is multiplied by this factor.
+   * The relay duplicates whole connections, not packets. A link has few connections, so the
+   * probability is multiplied by this factor.
    */
   private static final int CONNECTION_PROBABILITY_FACTOR = 3;
 
@@ -88,12 +89,15 @@ final class RelayInsertionScripts {
       String program, Trouble faultType, Map<String, LinkStrength> strengthByPeer, int seed) {
     List<String> argv =
         new ArrayList<>(List.of("perl", "-e", program, String.valueOf(PORT), String.valueOf(seed)));
-    strengthByPeer.forEach((peer, strength) -> argv.add(argument(faultType, peer, strength)));
+    strengthByPeer.forEach((peer, strength) -> argv.add(peerArgument(faultType, peer, strength)));
     return argv;
   }
 
-  /** Formats {@code IP:DELAY_MS:DUPLICATED:DISCARD_OUTBOUND:DISCARD_INBOUND}. The last three are permille of the connections. */
-  private static String argument(Trouble faultType, String peer, LinkStrength strength) {
+  /**
+   * Formats {@code IP:DELAY_MS:DUPLICATED:DISCARD_OUTBOUND:DISCARD_INBOUND}. The last three are
+   * permille of the connections.
+   */
+  private static String peerArgument(Trouble faultType, String peer, LinkStrength strength) {
     long maxStrength = Math.max(strength.outbound(), strength.inbound());
     return switch (faultType) {
       case DELAY -> "%s:%d:0:0:0".formatted(peer, maxStrength);

@@ -31,7 +31,8 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   private record Listener(String pid, String program) {}
 
   /**
-   * Finds the server's process, and makes it the target of future signals. Returns why a pause would not reach the server; empty if it would.
+   * Finds the server's process, and makes it the target of future signals. Returns why a pause
+   * would not reach the server; empty if it would.
    */
   Optional<String> attachForPause() throws FaultNotInjected {
     Optional<Listener> listener = attachToListener();
@@ -53,9 +54,9 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
    */
   Optional<String> whyNoNetworkFaults(Collection<Integer> ports) throws FaultNotInjected {
     String rules = host.run("iptables -w -t nat -S").output();
-    for (int each : ports) {
-      if (rules.lines().anyMatch(rule -> isDnatFor(rule, each))) {
-        return Optional.of(forwardedPortMessage(each, "is forwarded by a DNAT rule"));
+    for (int serverPort : ports) {
+      if (rules.lines().anyMatch(rule -> isDnatFor(rule, serverPort))) {
+        return Optional.of(forwardedPortMessage(serverPort, "is forwarded by a DNAT rule"));
       }
     }
     Optional<Listener> listener = attachToListener();
@@ -86,10 +87,10 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
 
   private Optional<Listener> attachToListener() throws FaultNotInjected {
     String sockets =
-        addresses().stream()
-            .map(each -> "%s:%04X".formatted(each, port))
+        candidateHexAddresses().stream()
+            .map(hexAddress -> "%s:%04X".formatted(hexAddress, port))
             .collect(Collectors.joining(" "));
-    CommandResult result = host.run(host.controlCommand("attach " + sockets));
+    CommandResult result = host.run(host.nodeFunctionCommand("attach " + sockets));
     String[] fields = result.output().strip().split(" ", 2);
     return result.succeeded() && fields.length == 2
         ? Optional.of(new Listener(fields[0], fields[1]))
@@ -100,20 +101,19 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
    * The addresses on which the server may listen, most specific first; other servers may use the
    * same port on other addresses.
    */
-  private List<String> addresses() throws FaultNotInjected {
+  private List<String> candidateHexAddresses() throws FaultNotInjected {
     String hostName = address.orElse(host.address());
     try {
-      List<InetAddress> all = new ArrayList<>(List.of(InetAddress.getAllByName(hostName)));
+      List<InetAddress> resolved = new ArrayList<>(List.of(InetAddress.getAllByName(hostName)));
       boolean isIpAddress = hostName.matches("[0-9.]+|.*:.*");
       if (!isIpAddress) {
         // The name may resolve to a public address that is on none of the host's interfaces.
-        all.add(InetAddress.getByName(host.address()));
+        resolved.add(InetAddress.getByName(host.address()));
       }
       String anyIpv4 = "0".repeat(8);
       String anyIpv6 = "0".repeat(32);
       return Stream.concat(
-              all.stream().flatMap(AttachedServer::toProcNetHex),
-              Stream.of(anyIpv4, anyIpv6))
+              resolved.stream().flatMap(AttachedServer::toProcNetHex), Stream.of(anyIpv4, anyIpv6))
           .toList();
     } catch (UnknownHostException e) {
       throw new FaultNotInjected(host.name() + ": the address " + hostName + " is unknown", e);

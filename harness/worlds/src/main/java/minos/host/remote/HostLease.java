@@ -29,13 +29,14 @@ final class HostLease {
   /**
    * Acquires the lease and starts the guard.
    *
-   * @param keepsData whether to keep the server's data, because the same run is reconnecting, for example after a power loss
+   * @param keepsData whether to keep the server's data, because the same run is reconnecting, for
+   *     example after a power loss
    */
   HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
     this.folder = folder;
     this.guard =
-        new InteractiveProcess(access.asRoot(RemoteHost.SCRIPT_PRELUDE + script(keepsData)));
-    InteractiveProcess.Answer answer = guard.await("minos: leased", GUARD_TIMEOUT);
+        new InteractiveProcess(access.asRoot(RemoteHost.SCRIPT_PRELUDE + setupScript(keepsData)));
+    InteractiveProcess.Answer answer = guard.readUntilLine("minos: leased", GUARD_TIMEOUT);
     if (answer.markerLine().isEmpty()) {
       guard.close();
       throw new FaultNotInjected(answer.lastLine());
@@ -45,9 +46,12 @@ final class HostLease {
   }
 
   /**
-   * Locks the host, installs {@code node.sh} and the script that removes Minos's network rules, cleans up after an earlier run, and starts the guard. The guard gets a session of its own, so that it outlives the shell and keeps the lock. The number in the file {@code mark} identifies the server's processes.
+   * Locks the host, installs {@code node.sh} and the script that removes Minos's network rules,
+   * cleans up after an earlier run, and starts the guard. The guard gets a session of its own, so
+   * that it outlives the shell and keeps the lock. The number in the file {@code mark} identifies
+   * the server's processes.
    */
-  private String script(boolean keepsData) {
+  private String setupScript(boolean keepsData) {
     return """
     umask 022
     mkdir -p %1$s && exec 8>%1$s.lock || exit
@@ -62,7 +66,7 @@ final class HostLease {
     """
         .formatted(
             folder,
-            ShellText.quote(BundledText.of(HostLease.class, "node.sh")),
+            ShellText.quote(BundledText.read(HostLease.class, "node.sh")),
             ShellText.quote(HostNetwork.removalScript()),
             keepsData ? "same-run" : "new-run",
             name,
@@ -81,7 +85,7 @@ final class HostLease {
    * Wraps a script so that it cannot overlap with healing. The script refuses to start once healing
    * has begun, and the guard waits for a running script.
    */
-  String guarded(String script) {
+  String whileLeased(String script) {
     return """
     { exec 9<%1$s; } 2>/dev/null && flock -s 9 && [ -e %1$s ] ||
       { echo "it has healed itself and removed its server, since it did not hear from Minos"; exit 125; }
@@ -99,7 +103,7 @@ final class HostLease {
   Optional<String> end() {
     hasEnded = true;
     guard.closeStdin();
-    InteractiveProcess.Answer answer = guard.await("minos: ended", GUARD_TIMEOUT);
+    InteractiveProcess.Answer answer = guard.readUntilLine("minos: ended", GUARD_TIMEOUT);
     guard.close();
     if (answer.markerLine().isEmpty()) {
       return Optional.of(

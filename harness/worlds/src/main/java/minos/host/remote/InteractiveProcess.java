@@ -61,7 +61,8 @@ public final class InteractiveProcess implements AutoCloseable {
   }
 
   /**
-   * Writes to the program's input. If the write fails, the next {@link #await} returns the reason.
+   * Writes to the program's input. If the write fails, the next {@link #readUntilLine} returns the
+   * reason.
    */
   public void send(String text) {
     try {
@@ -85,13 +86,13 @@ public final class InteractiveProcess implements AutoCloseable {
    *
    * @param lineTimeout the timeout for each line
    */
-  public Answer await(String prefix, Duration lineTimeout) {
+  public Answer readUntilLine(String markerPrefix, Duration lineTimeout) {
     List<String> priorOutput = new ArrayList<>();
     try {
       for (Optional<String> line = nextLine(lineTimeout);
           line.isPresent();
           line = nextLine(lineTimeout)) {
-        if (line.get().startsWith(prefix)) {
+        if (line.get().startsWith(markerPrefix)) {
           return new Answer(String.join("\n", priorOutput), line);
         }
         priorOutput.add(line.get());

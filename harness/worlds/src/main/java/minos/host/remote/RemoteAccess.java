@@ -26,7 +26,10 @@ public interface RemoteAccess {
     return false;
   }
 
-  /** Translates a path as the server sees it to the path that scripts must use, quoted for the shell. */
+  /**
+   * Translates a path as the server sees it to the path that scripts must use, quoted for the
+   * shell.
+   */
   default String scriptPath(Path file) {
     return ShellText.quote(file.toString());
   }

@@ -83,16 +83,16 @@ public final class RemoteHost implements Host {
 
   /** Ends the lease, which heals the host; returns a message if faults may remain. */
   public Optional<String> release() {
-    Optional<String> leftovers = connection.flatMap(it -> it.lease.end());
+    Optional<String> leftovers = connection.flatMap(current -> current.lease.end());
     disconnect();
     return leftovers;
   }
 
   /** Closes the connection to a host that is gone. */
   public void disconnect() {
-    connection.ifPresent(it -> {
-      it.lease.abandon();
-      it.shells.close();
+    connection.ifPresent(current -> {
+      current.lease.abandon();
+      current.shells.close();
     });
     connection = Optional.empty();
   }
@@ -153,7 +153,7 @@ public final class RemoteHost implements Host {
   public CommandResult run(Duration timeout, String script) throws FaultNotInjected {
     Connection current = connection();
     try {
-      return current.shells.run(timeout, current.lease.guarded(script));
+      return current.shells.run(timeout, current.lease.whileLeased(script));
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected(name + ": " + e.getMessage(), e);
     }
@@ -176,18 +176,18 @@ public final class RemoteHost implements Host {
   }
 
   /** Calls a function of {@code node.sh}. */
-  public String runControl(String call) throws FaultNotInjected {
-    return runOrFail(controlCommand(call));
+  public String runNodeFunction(String call) throws FaultNotInjected {
+    return runOrFail(nodeFunctionCommand(call));
   }
 
   /** The command that calls a function of {@code node.sh}. */
-  String controlCommand(String call) {
+  String nodeFunctionCommand(String call) {
     return "exec bash " + folder + "/node " + call;
   }
 
-  /** See {@link HostLease#guarded}. */
-  String guarded(String script) throws FaultNotInjected {
-    return connection().lease.guarded(script);
+  /** See {@link HostLease#whileLeased}. */
+  String whileLeased(String script) throws FaultNotInjected {
+    return connection().lease.whileLeased(script);
   }
 
   /** Runs a script with a file of this machine as its input. */
@@ -202,7 +202,8 @@ public final class RemoteHost implements Host {
 
   private void transfer(String script, Optional<Path> input, Optional<Path> output)
       throws FaultNotInjected {
-    requireSuccess(access.asRoot(guarded(script)).runRedirected(TRANSFER_TIMEOUT, input, output));
+    requireSuccess(
+        access.asRoot(whileLeased(script)).runRedirected(TRANSFER_TIMEOUT, input, output));
   }
 
   /** The program that prints the output of the server until the lease ends. */

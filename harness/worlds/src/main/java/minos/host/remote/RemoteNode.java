@@ -10,7 +10,8 @@ import minos.cluster.StoredFiles;
 import minos.host.HostNode;
 
 /**
- * A node on a {@link RemoteHost}. Minos starts its server from a {@link ServerLaunch}. A node without one is <em>attached</em>: somebody else manages its server.
+ * A node on a {@link RemoteHost}. Minos starts its server from a {@link ServerLaunch}. A node
+ * without one is <em>attached</em>: somebody else manages its server.
  */
 public class RemoteNode extends HostNode {
   private final RemoteHost remoteHost;

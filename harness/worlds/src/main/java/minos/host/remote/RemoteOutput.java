@@ -29,10 +29,10 @@ final class RemoteOutput implements AutoCloseable {
   private final RemoteHost host;
   private final Path file;
   private final OutputStream localCopy;
-  private final LogArrivalTimes.Recorder times;
+  private final LogArrivalTimes.Recorder arrivalTimes;
   private Optional<Process> tailProcess = Optional.empty();
   private LineSplitter lines = new LineSplitter(line -> {});
-  private long size;
+  private long localCopyBytes;
 
   /** The offset in the local copy at which the host's current output file starts. */
   private long startOffset;
@@ -41,13 +41,13 @@ final class RemoteOutput implements AutoCloseable {
     this.host = host;
     this.file = file;
     this.localCopy = Files.newOutputStream(file);
-    this.times = new LogArrivalTimes.Recorder(file);
+    this.arrivalTimes = new LogArrivalTimes.Recorder(file);
   }
 
   /** Tails the output file of the current lease. */
   synchronized void follow() throws FaultNotInjected {
     tailProcess.ifPresent(LocalProgram::kill);
-    startOffset = size;
+    startOffset = localCopyBytes;
     try {
       Process process =
           host.outputFollower().builder().redirectError(ProcessBuilder.Redirect.DISCARD).start();
@@ -71,8 +71,8 @@ final class RemoteOutput implements AutoCloseable {
 
   private synchronized void add(byte[] bytes) throws IOException {
     localCopy.write(bytes);
-    size += bytes.length;
-    times.recordSize(size, WallClock.now());
+    localCopyBytes += bytes.length;
+    arrivalTimes.recordSize(localCopyBytes, WallClock.now());
     lines.add(bytes);
   }
 
@@ -87,7 +87,7 @@ final class RemoteOutput implements AutoCloseable {
   }
 
   private synchronized long receivedBytes() {
-    return size - startOffset;
+    return localCopyBytes - startOffset;
   }
 
   /** Copies the output received so far to a folder, and throws if it is incomplete. */
@@ -106,7 +106,7 @@ final class RemoteOutput implements AutoCloseable {
   }
 
   private synchronized void copyTo(Path log) throws IOException {
-    times.flush();
+    arrivalTimes.flush();
     Files.copy(file, log, StandardCopyOption.REPLACE_EXISTING);
     Files.copy(
         LogArrivalTimes.timesFile(file),
@@ -117,7 +117,7 @@ final class RemoteOutput implements AutoCloseable {
   @Override
   public synchronized void close() throws IOException {
     tailProcess.ifPresent(LocalProgram::kill);
-    times.close();
+    arrivalTimes.close();
     localCopy.close();
   }
 }

@@ -51,7 +51,7 @@ final class RemoteProcess implements ServerProcess {
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (host.isConnected()) {
-      host.runControl("signal " + signal);
+      host.runNodeFunction("signal " + signal);
     }
   }
 
@@ -60,7 +60,7 @@ final class RemoteProcess implements ServerProcess {
     if (!host.isConnected()) {
       return Node.State.GONE;
     }
-    String stateCodes = host.runControl("state");
+    String stateCodes = host.runNodeFunction("state");
     if (stateCodes.isEmpty()) {
       // An attached server is restarted externally, and its process may be invisible to Minos.
       return launchSpec.isEmpty() ? Node.State.RUNNING : Node.State.GONE;

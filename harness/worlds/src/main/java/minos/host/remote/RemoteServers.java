@@ -89,9 +89,9 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
                 + hostNoun
                 + "; define it in 'faults', or use --in docker");
     if (isAttached) {
-      MANAGED_SERVER_FAULTS.forEach(it ->
+      MANAGED_SERVER_FAULTS.forEach(fault ->
           unavailable.put(
-              it,
+              fault,
               "Minos neither ends attached servers nor changes their files; define it in"
                   + " 'faults'"));
     } else {
@@ -160,7 +160,8 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
   public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
     return internal.ports().entrySet().stream()
         .filter(port -> !internal.optionalPorts().contains(port.getKey()))
-        .filter(port -> !node(internal.node()).host().canConnectTo(internal.address(), port.getValue()))
+        .filter(
+            port -> !node(internal.node()).host().canConnectTo(internal.address(), port.getValue()))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
   }

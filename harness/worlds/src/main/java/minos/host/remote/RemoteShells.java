@@ -38,7 +38,8 @@ final class RemoteShells implements AutoCloseable {
       InteractiveProcess shell = borrowShell();
       long timeoutSeconds = Math.max(1, timeout.toSeconds());
       shell.send(timeoutSeconds + "\0" + script + "\0"); // read by loopScript()
-      InteractiveProcess.Answer answer = shell.await(endMarker, timeout.plus(TIMEOUT_MARGIN));
+      InteractiveProcess.Answer answer =
+          shell.readUntilLine(endMarker, timeout.plus(TIMEOUT_MARGIN));
       if (answer.markerLine().isEmpty()) {
         shell.close();
         openShells.remove(shell);
@@ -68,7 +69,10 @@ final class RemoteShells implements AutoCloseable {
     return shell;
   }
 
-  /** A script that reads and runs NUL-terminated (timeout, script) pairs. After each, it prints the end marker and the exit code. */
+  /**
+   * A script that reads and runs NUL-terminated (timeout, script) pairs. After each, it prints the
+   * end marker and the exit code.
+   */
   private String loopScript() {
     return """
     while IFS= read -rd '' limit && IFS= read -rd '' script; do

@@ -21,13 +21,14 @@ record ServerCommands(RemoteHost host) {
   /** Lets the remote timeout fire first; killing ssh or kubectl would leave the command running. */
   private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(3);
 
-  /** The exit code of a {@link HostLease#guarded} script after the lease has ended. */
+  /** The exit code of a {@link HostLease#whileLeased} script after the lease has ended. */
   private static final int NO_LEASE_EXIT_CODE = 125;
 
   private static final String CONTEXT_MARK = "minos: context\n";
 
   /**
-   * Prints a command's execution context: a line each for its container (identified by its first mount), user and groups, and then its environment. Needs only sh.
+   * Prints a command's execution context: a line each for its container (identified by its first
+   * mount), user and groups, and then its environment. Needs only sh.
    */
   private static final String CONTEXT_SCRIPT =
       """
@@ -56,7 +57,7 @@ record ServerCommands(RemoteHost host) {
       throws FaultNotInjected {
     if (!host.access().hasServerContainer()) {
       // The guard waits for the command, so the heal script always runs after it.
-      return shell("bash", host.guarded(timeoutCommand + " \"$@\" 9<&-; exit"), command);
+      return shellCommand("bash", host.whileLeased(timeoutCommand + " \"$@\" 9<&-; exit"), command);
     }
     // An image may lack sh and timeout, so wrap only a command that needs sh anyway.
     if (!command.getFirst().equals("sh")) {
@@ -64,10 +65,10 @@ record ServerCommands(RemoteHost host) {
     }
     String useTimeoutIfPresent =
         "%1$s sh -c : 2>/dev/null && exec %1$s \"$@\"; exec \"$@\"".formatted(timeoutCommand);
-    return shell("sh", useTimeoutIfPresent, command);
+    return shellCommand("sh", useTimeoutIfPresent, command);
   }
 
-  private static List<String> shell(String shell, String script, List<String> arguments) {
+  private static List<String> shellCommand(String shell, String script, List<String> arguments) {
     return Stream.concat(Stream.of(shell, "-c", script, shell), arguments.stream()).toList();
   }
 
@@ -82,9 +83,10 @@ record ServerCommands(RemoteHost host) {
       throw new FaultNotInjected(host.name() + ": its shell " + context.failureMessage());
     }
     String[] lines = context.output().substring(markIndex + CONTEXT_MARK.length()).split("\n", 4);
-    String container = host.access().hasServerContainer() ? lines[0] : "";
+    String containerMount = host.access().hasServerContainer() ? lines[0] : "";
     boolean isContainerVisible =
-        host.run(host.controlCommand("root_of " + ShellText.quote(container))).succeeded();
+        host.run(host.nodeFunctionCommand("root_of " + ShellText.quote(containerMount)))
+            .succeeded();
     if (!isContainerVisible) {
       LOG.warn(
           "{}: the pod has no shareProcessNamespace, so if Minos is killed now, run this there: {}",
@@ -95,13 +97,13 @@ record ServerCommands(RemoteHost host) {
     String user = lines[1];
     String groups = lines[2];
     String exports = lines[3];
-    String text =
+    String healFileContent =
         "%s\n%s\n%s\ncommand eval %s 2>/dev/null; cd \"$PWD\" || exit\n%s\n"
-            .formatted(container, user, groups, ShellText.quote(exports), script);
+            .formatted(containerMount, user, groups, ShellText.quote(exports), script);
     // The environment may contain passwords, so only root may read the file.
     host.runOrFail(
         "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
-            .formatted(host.folder(), ShellText.quote(text), healFile(script)));
+            .formatted(host.folder(), ShellText.quote(healFileContent), healFile(script)));
   }
 
   void removePendingHeal(String script) throws FaultNotInjected {

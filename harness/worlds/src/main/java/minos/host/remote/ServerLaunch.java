@@ -16,7 +16,8 @@ import minos.local.ShellText;
  * @param prelude shell lines that precede the command, such as a {@code cd}
  * @param files the files to upload before the start, unless they exist already
  * @param logs files that are collected after the run
- * @param fileKindMatcher whether the file with a given name in {@code dataFolder} is of a given kind
+ * @param fileKindMatcher whether the file with a given name in {@code dataFolder} is of a given
+ *     kind
  */
 public record ServerLaunch(
     String prelude,
@@ -27,11 +28,15 @@ public record ServerLaunch(
     List<FileGlob> logs,
     BiPredicate<StoredFiles.Kind, String> fileKindMatcher) {
 
-  /** Returns the {@code launch} script that {@code node.sh} runs. It sets an unused resource limit to a unique number (the mark), by which {@code node.sh} recognizes all processes of the server. */
+  /**
+   * Returns the {@code launch} script that {@code node.sh} runs. It sets an unused resource limit
+   * to a unique number (the mark), by which {@code node.sh} recognizes all processes of the server.
+   */
   String script(String folder) {
     String variables =
         environment.entrySet().stream()
-            .map(each -> "export " + ShellText.quote(each.getKey() + "=" + each.getValue()) + "\n")
+            .map(variable ->
+                "export " + ShellText.quote(variable.getKey() + "=" + variable.getValue()) + "\n")
             .collect(Collectors.joining());
     return """
     read -r mark <%1$s/mark

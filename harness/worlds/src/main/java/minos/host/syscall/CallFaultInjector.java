@@ -18,10 +18,13 @@ import minos.time.RealTime;
 public final class CallFaultInjector implements SystemCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The wait for a call with {@link CallPoint.Timing#ARMED}. Must be shorter than the timeout for injecting a fault. */
+  /**
+   * The wait for a call with {@link CallPoint.Timing#ARMED}. Must be shorter than the timeout for
+   * injecting a fault.
+   */
   private static final Duration ARMED_TIMEOUT = Duration.ofSeconds(40);
 
-  private static final Duration DISARM_POLL = Duration.ofMillis(10);
+  private static final Duration CANCEL_POLL_INTERVAL = Duration.ofMillis(10);
 
   /** How long to wait for the trapped thread's next call before injecting the fault anyway. */
   private static final Duration NEXT_CALL_TIMEOUT = Duration.ofMillis(20);
@@ -29,8 +32,10 @@ public final class CallFaultInjector implements SystemCalls {
   private final Node node;
   private final Supervisor supervisor;
   private final PowerLoss powerLoss;
+
   /** The trap that has triggered, and now blocks a call of the server. */
   private volatile Optional<CallTrap> holdingTrap = Optional.empty();
+
   private volatile List<String> seenKinds = List.of();
   private volatile CompletableFuture<?> pendingStart = CompletableFuture.completedFuture(true);
 
@@ -46,22 +51,23 @@ public final class CallFaultInjector implements SystemCalls {
   }
 
   @Override
-  public Optional<Hit> awaitCall(CallPoint target, BooleanSupplier isDisarmed)
+  public Optional<Hit> awaitCall(CallPoint target, BooleanSupplier isCancelled)
       throws FaultNotInjected {
-    boolean restarts = target.timing() == CallPoint.Timing.AFTER_RESTART;
-    if (restarts) {
+    boolean needsRestart = target.timing() == CallPoint.Timing.AFTER_RESTART;
+    if (needsRestart) {
       crashServer(target);
     }
     CallTrap trap = supervisor.setTrap(target);
     // Start asynchronously: start() blocks while the trap holds a server thread.
-    pendingStart = CompletableFuture.runAsync(() -> startIf(restarts), Thread::startVirtualThread);
+    pendingStart =
+        CompletableFuture.runAsync(() -> startIf(needsRestart), Thread::startVirtualThread);
     Object unused = CompletableFuture.anyOf(pendingStart, trap.triggered).join();
     Duration timeout = target.timing() == CallPoint.Timing.ARMED ? ARMED_TIMEOUT : CALL_TIMEOUT;
     long deadline = RealTime.systemNanos() + timeout.toNanos();
     while (!trap.triggered.isDone()
-        && !isDisarmed.getAsBoolean()
+        && !isCancelled.getAsBoolean()
         && RealTime.systemNanos() < deadline) {
-      waitFor(trap.triggered, DISARM_POLL);
+      waitFor(trap.triggered, CANCEL_POLL_INTERVAL);
     }
     supervisor.removeUnlessTriggered(trap);
     seenKinds = List.copyOf(trap.seenKinds);
@@ -78,12 +84,12 @@ public final class CallFaultInjector implements SystemCalls {
           CompletableFuture.delayedExecutor(point.holdMillis(), TimeUnit.MILLISECONDS)
               .execute(() -> supervisor.removeTrap(trap, CallTrap::release));
       case FAIL -> {
-        hold(trap, point);
+        keepCallBlocked(trap, point);
         supervisor.removeTrap(trap, CallTrap::fail);
       }
       case KILL, POWER_LOSS -> {
         try {
-          hold(trap, point);
+          keepCallBlocked(trap, point);
           crashServer(point);
         } finally {
           // The server is dead, so its blocked calls need no answer.
@@ -94,7 +100,7 @@ public final class CallFaultInjector implements SystemCalls {
     }
   }
 
-  private static void hold(CallTrap trap, CallPoint point) {
+  private static void keepCallBlocked(CallTrap trap, CallPoint point) {
     waitFor(trap.held, NEXT_CALL_TIMEOUT);
     Polling.pause(Duration.ofMillis(point.holdMillis()));
   }
@@ -147,6 +153,6 @@ public final class CallFaultInjector implements SystemCalls {
 
   @Override
   public void countHitsIn(Map<String, Integer> sharedHits) {
-    supervisor.kinds.shareHitCounts(sharedHits);
+    supervisor.statistics.shareHitCounts(sharedHits);
   }
 }

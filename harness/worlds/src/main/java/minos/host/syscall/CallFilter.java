@@ -8,12 +8,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A seccomp filter that hands some system calls to Minos's {@link Supervisor}, and allows all others.
+ * A seccomp filter that hands some system calls to Minos's {@link Supervisor}, and allows all
+ * others.
  *
- * @param allWrites whether to watch writes to all descriptors, not only to {@link HighDescriptors}
- * @param allOpens whether to watch read-only opens, too
+ * @param watchesAllWrites whether to watch writes to all descriptors, not only to {@link
+ *     HighDescriptors}
+ * @param watchesAllOpens whether to watch read-only opens, too
  */
-record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean allOpens) {
+record CallFilter(
+    Predicate<SystemCall> isWatched, boolean watchesAllWrites, boolean watchesAllOpens) {
   private static final int AUDIT_ARCH_X86_64 = 0xC000003E;
   private static final int AUDIT_ARCH_AARCH64 = 0xC00000B7;
   private static final int INSTRUCTION_BYTES = 8;
@@ -63,26 +66,26 @@ record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean al
       }
     }
     code.add(ALLOW);
-    ByteBuffer bytes = ByteBuffer.allocate(INSTRUCTION_BYTES * code.size()).order(ByteOrder.nativeOrder());
-    for (Instruction each : code) {
+    ByteBuffer bytes =
+        ByteBuffer.allocate(INSTRUCTION_BYTES * code.size()).order(ByteOrder.nativeOrder());
+    for (Instruction instruction : code) {
       bytes
-          .putShort((short) each.code())
-          .put((byte) each.skipIfTrue())
-          .put((byte) each.skipIfFalse())
-          .putInt(each.operand());
+          .putShort((short) instruction.code())
+          .put((byte) instruction.skipIfTrue())
+          .put((byte) instruction.skipIfFalse())
+          .putInt(instruction.operand());
     }
     return bytes.array();
   }
 
   private List<Instruction> decision(SystemCall call) {
-    if (!allOpens && (call == SystemCall.OPEN || call == SystemCall.OPENAT)) {
+    if (!watchesAllOpens && (call == SystemCall.OPEN || call == SystemCall.OPENAT)) {
       // A starting server opens thousands of files only to read them.
       int flagsArgument = call == SystemCall.OPEN ? 1 : 2;
       return notifyIfAny(
-          flagsArgument,
-          new Comparison(IF_ANY_BIT, FileCall.O_ACCMODE | FileCall.O_CREAT));
+          flagsArgument, new Comparison(IF_ANY_BIT, FileCall.O_ACCMODE | FileCall.O_CREAT));
     }
-    if (!allWrites && SOCKET_WRITE_CALLS.contains(call)) {
+    if (!watchesAllWrites && SOCKET_WRITE_CALLS.contains(call)) {
       // Also watch descriptors 0 to 2, because a shell redirects files onto them.
       return notifyIfAny(
           call.targetArgument,
@@ -102,10 +105,11 @@ record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean al
     return List.of(NOTIFY);
   }
 
-  private static List<Instruction> notifyIfAny(int argument, Comparison... comparisons) {
-    List<Instruction> code = new ArrayList<>(List.of(load(ARGUMENTS_OFFSET + Long.BYTES * argument)));
-    for (Comparison each : comparisons) {
-      code.add(skipUnless(each, /* instructionCount= */ 1));
+  private static List<Instruction> notifyIfAny(int argumentIndex, Comparison... comparisons) {
+    List<Instruction> code =
+        new ArrayList<>(List.of(load(ARGUMENTS_OFFSET + Long.BYTES * argumentIndex)));
+    for (Comparison comparison : comparisons) {
+      code.add(skipUnless(comparison, /* instructionCount= */ 1));
       code.add(NOTIFY);
     }
     code.add(ALLOW);
@@ -113,7 +117,8 @@ record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean al
   }
 
   private static Instruction skipUnless(Comparison condition, int instructionCount) {
-    return new Instruction(condition.code(), /* skipIfTrue= */ 0, instructionCount, condition.operand());
+    return new Instruction(
+        condition.code(), /* skipIfTrue= */ 0, instructionCount, condition.operand());
   }
 
   private static Comparison equal(int operand) {

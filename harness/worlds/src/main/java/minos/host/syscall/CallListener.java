@@ -27,10 +27,11 @@ import minos.time.Polling;
  */
 final class CallListener implements AutoCloseable {
   /**
-   * The Perl script that installs the filter and then starts the program. Its {@code use} lines are removed, because the Perl that Minos mounts into containers has no modules.
+   * The Perl script that installs the filter and then starts the program. Its {@code use} lines are
+   * removed, because the Perl that Minos mounts into containers has no modules.
    */
   private static final String LAUNCHER =
-      BundledText.of(CallListener.class, "filter.pl").replaceAll("(?m)^use .*", "");
+      BundledText.read(CallListener.class, "filter.pl").replaceAll("(?m)^use .*", "");
 
   private static final short AF_UNIX = 1;
   private static final int SOCK_DGRAM_CLOEXEC = 2 | 0x80000;
@@ -62,7 +63,8 @@ final class CallListener implements AutoCloseable {
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /**
-   * At first, the socket over which the launcher sends the seccomp listener fd. Then that fd. Negative once closed.
+   * At first, the socket over which the launcher sends the seccomp listener fd. Then that fd.
+   * Negative once closed.
    */
   private int descriptor;
 
@@ -149,14 +151,14 @@ final class CallListener implements AutoCloseable {
      * @return whether the caller got {@code targetFd}
      */
     boolean completeWithFd(int sourceDescriptor, int targetFd, int flags) {
-      int copy = addDescriptor(id, FLAG_SETFD, sourceDescriptor, targetFd, flags);
-      if (copy < 0) {
-        copy = addDescriptor(id, /* addFlags= */ 0, sourceDescriptor, /* targetFd= */ 0, flags);
+      int callerFd = addDescriptor(id, FLAG_SETFD, sourceDescriptor, targetFd, flags);
+      if (callerFd < 0) {
+        callerFd = addDescriptor(id, /* addFlags= */ 0, sourceDescriptor, /* targetFd= */ 0, flags);
       }
-      int error = copy < 0 ? Native.getLastError() : 0;
+      int error = callerFd < 0 ? Native.getLastError() : 0;
       int ignored = Libc.close(sourceDescriptor);
-      answer(id, copy, -error, /* flags= */ 0);
-      return copy == targetFd;
+      answer(id, callerFd, -error, /* flags= */ 0);
+      return callerFd == targetFd;
     }
   }
 
@@ -207,7 +209,7 @@ final class CallListener implements AutoCloseable {
   private void listen() {
     try {
       if (awaitReadable()) {
-        replaceDescriptor(receiveListener());
+        replaceDescriptor(receiveListenerFd());
         int ignored = Libc.ioctl(descriptor, NOTIF_SET_FLAGS, new Pointer(SYNC_WAKE_UP));
       }
       Memory notification = new Memory(NOTIFICATION_BYTES);
@@ -250,7 +252,7 @@ final class CallListener implements AutoCloseable {
     return false;
   }
 
-  private int receiveListener() {
+  private int receiveListenerFd() {
     // A msghdr without data, and after it a cmsghdr with room for one descriptor.
     int msghdrBytes = 56;
     int cmsgBytes = 24;
@@ -262,7 +264,8 @@ final class CallListener implements AutoCloseable {
     message.setPointer(controlOffset, message.share(msghdrBytes));
     message.setLong(controlLengthOffset, cmsgBytes);
     boolean isReceived =
-        Libc.recvmsg(descriptor, message, MSG_CMSG_CLOEXEC) >= 0 && message.getLong(controlLengthOffset) > 0;
+        Libc.recvmsg(descriptor, message, MSG_CMSG_CLOEXEC) >= 0
+            && message.getLong(controlLengthOffset) > 0;
     return isReceived ? message.getInt(receivedFdOffset) : NO_DESCRIPTOR;
   }
 

@@ -13,7 +13,8 @@ import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
 /**
- * Waits for a fault's target system call, and blocks the calling thread. An <em>armed</em> fault keeps its trap set while later faults proceed. Guarded by the lock of the {@link Supervisor}.
+ * Waits for a fault's target system call, and blocks the calling thread. An <em>armed</em> fault
+ * keeps its trap set while later faults proceed. Guarded by the lock of the {@link Supervisor}.
  */
 final class CallTrap {
   /**
@@ -38,26 +39,29 @@ final class CallTrap {
   final Set<String> seenKinds = new ConcurrentSkipListSet<>();
 
   private final CallPoint target;
-  private final CallKinds kinds;
+  private final CallStatistics statistics;
   private final RealTime clock = new RealTime();
   private final SplittableRandom random;
   private final Map<String, Integer> callsByKind = new HashMap<>();
   private final boolean skipsFirstFile;
-  private String firstFile = "";
+  private String firstFilePattern = "";
   private long lastCallNanos;
 
   /** Whether the server has made no call for {@link #IDLE_NANOS} since the trap was set. */
   private boolean wasIdle;
+
   private int trappedThread;
   private Runnable resumeCall = () -> {};
   private Runnable failCall = () -> {};
 
-  CallTrap(CallPoint target, CallKinds kinds) {
+  CallTrap(CallPoint target, CallStatistics statistics) {
     this.target = target;
-    this.kinds = kinds;
+    this.statistics = statistics;
     this.random = new SplittableRandom(target.kind().hashCode());
     this.skipsFirstFile =
-        target.timing() == CallPoint.Timing.ARMED && kinds.hasManyFiles() && random.nextBoolean();
+        target.timing() == CallPoint.Timing.ARMED
+            && statistics.hasManyFiles()
+            && random.nextBoolean();
   }
 
   /**
@@ -67,18 +71,19 @@ final class CallTrap {
    * @param proceed lets the call run
    * @param fail fails the call instead
    */
-  boolean tryHold(int caller, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
+  boolean tryHold(
+      int callerThread, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
     kind.ifPresent(this::recordCall);
     if (!triggered.isDone() && kind.isPresent() && shouldTrigger(kind.get())) {
-      trappedThread = caller;
+      trappedThread = callerThread;
       CallPoint point = target.withKind(kind.get());
-      kinds.recordHit(point);
+      statistics.recordHit(point);
       triggered.complete(new SystemCalls.Hit(point, file));
       if (target.isAfterCall()) {
         return false; // let this call run, and hold the thread's next call
       }
     }
-    if (caller != trappedThread) {
+    if (callerThread != trappedThread) {
       return false;
     }
     resumeCall = proceed;
@@ -115,22 +120,23 @@ final class CallTrap {
   private double pickProbability(String kind) {
     if (target.timing() == CallPoint.Timing.ARMED) {
       int occurrence = callsByKind.merge(kind, 1, Integer::sum);
-      return kinds.armedChance(kind, target, occurrence, wasIdle);
+      return statistics.armedPickProbability(kind, target, occurrence, wasIdle);
     }
     double waitedSeconds = clock.nanos() / 1e9;
-    return kinds.pickProbability(kind, target, waitedSeconds);
+    return statistics.waitingPickProbability(kind, target, waitedSeconds);
   }
 
   /**
-   * Whether the call is on the first file that this trap saw; half of the armed faults skip that file. A node that rejoins nearly always stores the new
-   * term first. That write would get most of the hits, and the catch-up that follows only a few.
+   * Whether the call is on the first file that this trap saw; half of the armed faults skip that
+   * file. A node that rejoins nearly always stores the new term first. That write would get most of
+   * the hits, and the catch-up that follows only a few.
    */
   private boolean isOnFirstFile(String kind) {
-    String file = CallKinds.patternOf(kind);
-    if (firstFile.isEmpty()) {
-      firstFile = file;
+    String filePattern = CallStatistics.patternOf(kind);
+    if (firstFilePattern.isEmpty()) {
+      firstFilePattern = filePattern;
     }
-    return file.equals(firstFile);
+    return filePattern.equals(firstFilePattern);
   }
 
   void release() {

@@ -49,9 +49,9 @@ final class ConnectRedirect {
             ? Arrays.copyOfRange(address.array(), 4, 8) // sin_addr
             : Arrays.copyOfRange(address.array(), 8, 24); // sin6_addr
     int requestedPort = address.order(ByteOrder.BIG_ENDIAN).getChar(PORT_OFFSET);
-    OptionalInt port =
+    OptionalInt newPort =
         portMapping.apply(new InetSocketAddress(InetAddress.getByAddress(host), requestedPort));
-    if (port.isEmpty()) {
+    if (newPort.isEmpty()) {
       return false;
     }
     int socket = dupSocket(call);
@@ -59,7 +59,7 @@ final class ConnectRedirect {
       if (!isStreamSocket(socket)) {
         return false;
       }
-      address.putChar(PORT_OFFSET, (char) port.getAsInt());
+      address.putChar(PORT_OFFSET, (char) newPort.getAsInt());
       int error = Libc.connect(socket, address.array(), length) == 0 ? 0 : Native.getLastError();
       call.completeWith(error);
       return true;
@@ -71,7 +71,8 @@ final class ConnectRedirect {
   private static boolean isStreamSocket(int socket) {
     int[] type = {0};
     int[] length = {Integer.BYTES};
-    return Libc.getsockopt(socket, SOL_SOCKET, SO_TYPE, type, length) == 0 && type[0] == SOCK_STREAM;
+    return Libc.getsockopt(socket, SOL_SOCKET, SO_TYPE, type, length) == 0
+        && type[0] == SOCK_STREAM;
   }
 
   /** A copy of the caller's descriptor. */

@@ -8,7 +8,9 @@ import java.util.function.Predicate;
 import minos.host.syscall.SystemCall.Effect;
 
 /**
- * Intercepts the system calls of a server in a container, only to find the calls at which a fault can crash it. Requires root. Data loss and disk errors are injected elsewhere, through the container's own disk.
+ * Intercepts the system calls of a server in a container, only to find the calls at which a fault
+ * can crash it. Requires root. Data loss and disk errors are injected elsewhere, through the
+ * container's own disk.
  */
 public final class ContainerSupervisor extends Supervisor {
   private static final Set<Effect> CRASH_POINTS =
@@ -27,8 +29,9 @@ public final class ContainerSupervisor extends Supervisor {
    *
    * @param dataFolder the data folder as the server sees it
    */
-  public ContainerSupervisor(Path dataFolder, Predicate<Path> isLog, CallKinds kinds) {
-    super(dataFolder, isLog, kinds);
+  public ContainerSupervisor(
+      Path dataFolder, Predicate<Path> isDiagnosticLog, CallStatistics statistics) {
+    super(dataFolder, isDiagnosticLog, statistics);
   }
 
   /**
@@ -37,14 +40,19 @@ public final class ContainerSupervisor extends Supervisor {
    */
   public static List<String> perlArguments(Path socket, List<String> command) {
     byte[] filter =
-        new CallFilter(call -> CRASH_POINTS.contains(call.effect), true, false).program();
+        new CallFilter(
+                call -> CRASH_POINTS.contains(call.effect),
+                /* watchesAllWrites= */ true,
+                /* watchesAllOpens= */ false)
+            .program();
     return CallListener.launcherArguments(socket, filter, command.getFirst(), command);
   }
 
   @Override
   void handle(CallListener.Call call) {
     try {
-      answerUnlessTrapped(call, FileCall.of(call, dataFolder, true), call::proceed);
+      answerUnlessTrapped(
+          call, FileCall.decode(call, dataFolder, /* isInContainer= */ true), call::proceed);
     } catch (IOException | RuntimeException e) {
       call.proceed(); // only a crash point is missed
     }

@@ -16,11 +16,11 @@ public final class CoreLimit {
       return;
     }
     long[] limits = new long[2];
-    boolean wasRead = Libc.prlimit((int) pid, RLIMIT_CORE, /* limits= */ null, limits) == 0;
+    boolean wasRead = Libc.prlimit((int) pid, RLIMIT_CORE, /* newLimits= */ null, limits) == 0;
     if (wasRead && limits[SOFT] == 0) {
       boolean isUnlimited = limits[HARD] < 0;
       limits[SOFT] = isUnlimited ? MAX_CORE_BYTES : Math.min(MAX_CORE_BYTES, limits[HARD]);
-      int ignored = Libc.prlimit((int) pid, RLIMIT_CORE, limits, /* old= */ null);
+      int ignored = Libc.prlimit((int) pid, RLIMIT_CORE, limits, /* oldLimits= */ null);
     }
   }
 }

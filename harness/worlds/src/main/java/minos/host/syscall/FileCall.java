@@ -18,8 +18,9 @@ import minos.host.syscall.SystemCall.Effect;
  * A decoded file system call.
  *
  * @param file the file's path; {@code /} if the call names no file
- * @param secondPath for a rename or link, the new name. For a call on a descriptor, the descriptor's {@code /proc} path,
- *     which survives renames and unlinks. Otherwise the same as {@code file}
+ * @param secondPath for a rename or link, the new name. For a call on a descriptor, the
+ *     descriptor's {@code /proc} path, which survives renames and unlinks. Otherwise the same as
+ *     {@code file}
  * @param sizeOrFlags the open flags, truncation size or write length
  * @param root the folder against which Minos resolves these paths
  */
@@ -41,7 +42,11 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   private static final int IOV_MAX = 1024;
   private static final int MS_SYNC = 4;
   private static final Path ROOT = Path.of("/");
-  /** Matches {@code /proc/self/}, {@code /proc/thread-self/}, and the {@code /dev/} of {@code /dev/fd/}. */
+
+  /**
+   * Matches {@code /proc/self/}, {@code /proc/thread-self/}, and the {@code /dev/} of {@code
+   * /dev/fd/}.
+   */
   private static final Pattern PROC_SELF = Pattern.compile("^/(proc/(thread-)?self/|dev/(?=fd/))");
 
   /**
@@ -49,7 +54,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
    *
    * @throws IOException if the caller is gone, or Minos may not inspect it
    */
-  static Optional<FileCall> of(CallListener.Call call, Path folder, boolean isInContainer)
+  static Optional<FileCall> decode(CallListener.Call call, Path folder, boolean isInContainer)
       throws IOException {
     SystemCall syscall = call.syscall;
     Path root = isInContainer ? call.procFile("root") : ROOT;
@@ -58,9 +63,10 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
       if ((call.argument(2) & MS_SYNC) == 0) {
         return Optional.empty();
       }
-      return MappedRange.of(call, folder).stream()
-              .findFirst()
-              .map(range -> new FileCall(syscall.effect, range.file(), range.file(), /* sizeOrFlags= */ 0, root));
+      return MappedRange.syncedBy(call, folder).stream()
+          .findFirst()
+          .map(range ->
+              new FileCall(syscall.effect, range.file(), range.file(), /* sizeOrFlags= */ 0, root));
     }
     if (syscall.target == SystemCall.Target.NONE) {
       return Optional.of(new FileCall(syscall.effect, ROOT, ROOT, /* sizeOrFlags= */ 0, root));
@@ -69,10 +75,13 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
       boolean usesDescriptor = syscall.target == SystemCall.Target.DESCRIPTOR;
       Path descriptorPath = call.procFile("fd/" + call.descriptor());
       Path file =
-          usesDescriptor ? Files.readSymbolicLink(descriptorPath) : path(call, /* ordinal= */ 0, isInContainer);
+          usesDescriptor
+              ? Files.readSymbolicLink(descriptorPath)
+              : pathArgument(call, /* ordinal= */ 0, isInContainer);
       boolean hasTwoPaths = syscall.effect == Effect.RENAME || syscall.effect == Effect.LINK;
       Path stablePath = usesDescriptor ? descriptorPath : file;
-      Path secondPath = hasTwoPaths ? path(call, /* ordinal= */ 1, isInContainer) : stablePath;
+      Path secondPath =
+          hasTwoPaths ? pathArgument(call, /* ordinal= */ 1, isInContainer) : stablePath;
       if (!file.startsWith(folder) && !secondPath.startsWith(folder)) {
         return Optional.empty();
       }
@@ -109,7 +118,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
    * Returns the first or second path argument, with symlinks in its parent folders resolved. Leaves
    * a container's symlinks unresolved, since they would resolve against the host.
    */
-  private static Path path(CallListener.Call call, int ordinal, boolean isInContainer)
+  private static Path pathArgument(CallListener.Call call, int ordinal, boolean isInContainer)
       throws IOException {
     boolean hasDirFd = call.syscall.target == SystemCall.Target.PATH_AT;
     // Compare rename(old, new) with renameat(oldDirFd, old, newDirFd, new).
@@ -156,8 +165,8 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
       case CREAT -> O_WRONLY | O_CREAT | O_TRUNC;
       case WRITEV, PWRITEV, PWRITEV2 -> bufferBytes(call);
       // To copy a whole file, programs pass an oversized count, so cap it at the source's size.
-      case SENDFILE -> Math.clamp(call.argument(3), 0, sourceBytes(call, 1));
-      case COPY_FILE_RANGE -> Math.clamp(call.argument(4), 0, sourceBytes(call, 0));
+      case SENDFILE -> Math.clamp(call.argument(3), 0, sourceFileSize(call, 1));
+      case COPY_FILE_RANGE -> Math.clamp(call.argument(4), 0, sourceFileSize(call, 0));
       case SPLICE -> Math.clamp(call.argument(4), 0, Integer.MAX_VALUE);
       case MMAP,
           DUP,
@@ -191,12 +200,12 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
 
   /** The total length of the buffers of {@code writev(fd, buffers, count)}. */
   private static long bufferBytes(CallListener.Call call) throws IOException {
-    int buffers = Math.clamp(call.argument(2), 0, IOV_MAX);
-    long[] addressesAndLengths = call.readLongs(1, 2 * buffers);
-    return IntStream.range(0, buffers).mapToLong(at -> addressesAndLengths[2 * at + 1]).sum();
+    int bufferCount = Math.clamp(call.argument(2), 0, IOV_MAX);
+    long[] addressesAndLengths = call.readLongs(1, 2 * bufferCount);
+    return IntStream.range(0, bufferCount).mapToLong(i -> addressesAndLengths[2 * i + 1]).sum();
   }
 
-  private static long sourceBytes(CallListener.Call call, int argIndex) throws IOException {
+  private static long sourceFileSize(CallListener.Call call, int argIndex) throws IOException {
     return Files.size(call.procFile("fd/" + (int) call.argument(argIndex)));
   }
 
@@ -209,7 +218,10 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
     return call.syscall == SystemCall.OPENAT2;
   }
 
-  /** The call's name as it appears in a {@linkplain CallKinds call kind}, such as {@code fsync}; empty if faults never target this call. */
+  /**
+   * The call's name as it appears in a {@linkplain CallStatistics call kind}, such as {@code
+   * fsync}; empty if faults never target this call.
+   */
   String kindName() {
     return switch (effect) {
       case OPEN -> {

@@ -47,7 +47,12 @@ public final class FileCallRecorder implements AutoCloseable {
 
   /** Wraps a command line so that it runs under this recorder. */
   public List<String> wrap(List<String> command) {
-    byte[] filter = new CallFilter(call -> WATCHED.contains(call.effect), false, true).program();
+    byte[] filter =
+        new CallFilter(
+                call -> WATCHED.contains(call.effect),
+                /* watchesAllWrites= */ false,
+                /* watchesAllOpens= */ true)
+            .program();
     List<String> argv = new ArrayList<>(List.of("env", Supervisor.PERL_BADLANG + "=0", "perl"));
     argv.addAll(CallListener.launcherArguments(socket, filter, command.getFirst(), command));
     return argv;
@@ -55,7 +60,9 @@ public final class FileCallRecorder implements AutoCloseable {
 
   private void record(CallListener.Call call) {
     try {
-      FileCall.of(call, Path.of("/"), false).map(FileCallRecorder::use).ifPresent(uses::add);
+      FileCall.decode(call, Path.of("/"), /* isInContainer= */ false)
+          .map(FileCallRecorder::toFileUse)
+          .ifPresent(uses::add);
     } catch (IOException | InvalidPathException e) {
       // The caller has ended, or names no file.
     } finally {
@@ -63,10 +70,9 @@ public final class FileCallRecorder implements AutoCloseable {
     }
   }
 
-  private static FileUse use(FileCall call) {
+  private static FileUse toFileUse(FileCall call) {
     if (call.effect() == Effect.OPEN) {
-      return new FileUse(
-          call.opensForWriting() ? UseKind.WRITTEN : UseKind.READ, call.file());
+      return new FileUse(call.opensForWriting() ? UseKind.WRITTEN : UseKind.READ, call.file());
     }
     return call.isSync()
         ? new FileUse(UseKind.SYNCED, call.file())
@@ -75,7 +81,7 @@ public final class FileCallRecorder implements AutoCloseable {
 
   /** Forgets the syncs and renames recorded so far, such as during startup. */
   public void keepOnlyOpens() {
-    uses.removeIf(it -> it.kind() == UseKind.SYNCED || it.kind() == UseKind.REPLACED);
+    uses.removeIf(use -> use.kind() == UseKind.SYNCED || use.kind() == UseKind.REPLACED);
   }
 
   /** The distinct uses, oldest first. */

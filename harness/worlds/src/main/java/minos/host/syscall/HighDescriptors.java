@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 
 /**
  * Opens data files on a server's behalf and gives them high descriptor numbers. A seccomp filter
- * sees only a descriptor's number, and can then tell data files from sockets. So Minos need not intercept the frequent writes to sockets.
+ * sees only a descriptor's number, and can then tell data files from sockets. So Minos need not
+ * intercept the frequent writes to sockets.
  */
 final class HighDescriptors {
   /**
@@ -23,8 +24,8 @@ final class HighDescriptors {
   private static final int LAST = 1023;
 
   /**
-   * Whether the kernel is Linux 5.19 or newer. On older kernels, a signal can restart the open after Minos has already
-   * created the file.
+   * Whether the kernel is Linux 5.19 or newer. On older kernels, a signal can restart the open
+   * after Minos has already created the file.
    */
   static final boolean ARE_SUPPORTED =
       System.getProperty("os.version").matches("(5\\.19|[6-9]|\\d\\d)\\b.*");
@@ -52,7 +53,7 @@ final class HighDescriptors {
    *
    * @return false if the caller gets a low descriptor instead
    */
-  static boolean open(CallListener.Call call, FileCall openCall) throws IOException {
+  static boolean openFor(CallListener.Call call, FileCall openCall) throws IOException {
     OptionalInt fd = findFreeFd(call);
     // Only regular files: opening a pipe would block.
     if (fd.isEmpty() || !opensRegularFile(openCall)) {
@@ -100,7 +101,7 @@ final class HighDescriptors {
    * Whether Minos assigned the call's descriptor. The kernel would not pick a high number while
    * lower numbers are free.
    */
-  static boolean isFromMinos(CallListener.Call call) {
+  static boolean isUsedBy(CallListener.Call call) {
     return (int) call.argument(0) >= FIRST && hasFewDescriptors(call);
   }
 

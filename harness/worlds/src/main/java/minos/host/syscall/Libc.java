@@ -34,7 +34,7 @@ final class Libc {
   static native int open(byte[] name, int flags, int mode);
 
   static native int prlimit(
-      int process, int resource, long @Nullable [] limits, long @Nullable [] old);
+      int process, int resource, long @Nullable [] newLimits, long @Nullable [] oldLimits);
 
   static native int close(int descriptor);
 }

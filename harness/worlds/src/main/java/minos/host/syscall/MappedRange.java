@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 
 /** A file range covered by an {@code msync}. */
 record MappedRange(Path file, long from, long to) {
-  /** Matches a line of /proc/PID/maps: {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234 /data/index}. */
+  /**
+   * Matches a line of /proc/PID/maps: {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234
+   * /data/index}.
+   */
   private static final Pattern SHARED_MAPPING =
       Pattern.compile("(?m)^(?<start>\\w+)-(?<end>\\w+) ...s (?<offset>\\w+) [^/\\n]*(?<file>/.*)");
 
@@ -19,7 +22,7 @@ record MappedRange(Path file, long from, long to) {
    * Returns a range for each shared mapping of a file in the folder that overlaps the call's
    * address range.
    */
-  static List<MappedRange> of(CallListener.Call call, Path folder) throws IOException {
+  static List<MappedRange> syncedBy(CallListener.Call call, Path folder) throws IOException {
     List<MappedRange> ranges = new ArrayList<>();
     Matcher mapping =
         SHARED_MAPPING.matcher(

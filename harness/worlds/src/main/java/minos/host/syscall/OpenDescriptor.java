@@ -39,17 +39,22 @@ record OpenDescriptor(long position, long flags) {
 
   /** Returns the file position and the length of a write call. */
   UnsyncedData.Write writeRange(CallListener.Call call, long bytes) throws IOException {
-    long explicit = explicitOffset(call);
+    long explicitOffset = explicitOffset(call);
     // With O_APPEND, Linux ignores the position of a pwrite.
     if ((flags & O_APPEND) != 0) {
-      return new UnsyncedData.Write(call.threadId, /* position= */ OptionalLong.empty(), bytes, true);
+      return new UnsyncedData.Write(
+          call.threadId, /* position= */ OptionalLong.empty(), bytes, /* sharesPosition= */ true);
     }
-    boolean usesDescriptorPosition = explicit < 0;
-    long start = usesDescriptorPosition ? position : explicit;
-    return new UnsyncedData.Write(call.threadId, OptionalLong.of(start), bytes, usesDescriptorPosition);
+    boolean usesDescriptorPosition = explicitOffset < 0;
+    long start = usesDescriptorPosition ? position : explicitOffset;
+    return new UnsyncedData.Write(
+        call.threadId, OptionalLong.of(start), bytes, usesDescriptorPosition);
   }
 
-  /** The file offset in a call's arguments; negative if the call writes at the position of its descriptor. */
+  /**
+   * The file offset in a call's arguments; negative if the call writes at the position of its
+   * descriptor.
+   */
   private static long explicitOffset(CallListener.Call call) throws IOException {
     if (call.syscall == SystemCall.SPLICE || call.syscall == SystemCall.COPY_FILE_RANGE) {
       // These calls take a pointer to the offset, which may be null.

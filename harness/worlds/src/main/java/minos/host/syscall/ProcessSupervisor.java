@@ -21,8 +21,9 @@ import minos.host.unsynced.UnsyncedData;
 import minos.local.LocalProgram;
 
 /**
- * Intercepts the system calls of a plain process (one outside containers), and injects its disk and network faults by delaying,
- * failing or redirecting calls. {@link SupervisedServer} sets the rules.
+ * Intercepts the system calls of a plain process (one outside containers), and injects its disk and
+ * network faults by delaying, failing or redirecting calls. {@link SupervisedServer} sets the
+ * rules.
  */
 public final class ProcessSupervisor extends Supervisor {
   private static final int EIO = 5;
@@ -55,16 +56,17 @@ public final class ProcessSupervisor extends Supervisor {
    * @param calls the file calls to watch
    * @param allowsAsynchronousIo whether the server may use io_uring and AIO, whose syncs bypass
    *     seccomp
-   * @param redirects maps a peer's address to the port of the TCP relay that injects network faults; empty disables redirects
-   * @param isLog matches non-data files, such as the server's diagnostic log
+   * @param redirects maps a peer's address to the port of the TCP relay that injects network
+   *     faults; empty disables redirects
+   * @param isDiagnosticLog matches non-data files, such as the server's diagnostic log
    */
   public record WatchOptions(
       WatchedCalls calls,
       PowerLossRule powerLoss,
       boolean allowsAsynchronousIo,
       Optional<Function<InetSocketAddress, OptionalInt>> redirects,
-      Predicate<Path> isLog,
-      CallKinds kinds) {
+      Predicate<Path> isDiagnosticLog,
+      CallStatistics statistics) {
     private boolean watches(SystemCall call) {
       return call == SystemCall.CONNECT ? redirects.isPresent() : calls != WatchedCalls.NONE;
     }
@@ -73,14 +75,15 @@ public final class ProcessSupervisor extends Supervisor {
   /**
    * How the disk behaves.
    *
-   * @param syncMillis how much longer a sync takes
+   * @param syncDelayMillis how much longer a sync takes
    * @param failsSync whether the next sync fails
    */
-  record DiskRule(long syncMillis, boolean isFull, boolean failsSync) {
-    static final DiskRule HEALTHY = new DiskRule(0, false, false);
+  record DiskRule(long syncDelayMillis, boolean isFull, boolean failsSync) {
+    static final DiskRule HEALTHY = new DiskRule(0, /* isFull= */ false, /* failsSync= */ false);
 
     /** Every sync blocks until the power loss. */
-    static final DiskRule STALLED = new DiskRule(Long.MAX_VALUE, false, false);
+    static final DiskRule STALLED =
+        new DiskRule(Long.MAX_VALUE, /* isFull= */ false, /* failsSync= */ false);
   }
 
   /**
@@ -89,15 +92,16 @@ public final class ProcessSupervisor extends Supervisor {
    * @param workFolder a new working folder for the supervisor, on the same file system as the data
    */
   public ProcessSupervisor(Path folder, Path workFolder, WatchOptions options) throws IOException {
-    super(folder.toRealPath(), options.isLog(), options.kinds());
+    super(folder.toRealPath(), options.isDiagnosticLog(), options.statistics());
     this.socket = Files.createDirectories(workFolder).resolve("socket");
     this.options = options;
     this.watchedData =
         new WatchedData(
             dataFolder,
-            new UnsyncedData(dataFolder, workFolder, options.powerLoss(), options.isLog()),
-            options.isLog(),
-            kinds);
+            new UnsyncedData(
+                dataFolder, workFolder, options.powerLoss(), options.isDiagnosticLog()),
+            options.isDiagnosticLog(),
+            statistics);
     this.needsAllWrites =
         !HighDescriptors.ARE_SUPPORTED || options.calls() == WatchedCalls.ALL_WRITES;
   }
@@ -123,12 +127,10 @@ public final class ProcessSupervisor extends Supervisor {
     needsAllWrites |= isRestart && writtenBytes() == 0;
     seesAllWrites = needsAllWrites;
     listenAt(socket);
-    byte[] filter = new CallFilter(options::watches, seesAllWrites, false).program();
+    byte[] filter =
+        new CallFilter(options::watches, seesAllWrites, /* watchesAllOpens= */ false).program();
     String perl = LocalProgram.find("perl").orElseThrow().toString();
-    return new LocalProgram(
-            List.of(perl),
-            program.folder(),
-            program.environment())
+    return new LocalProgram(List.of(perl), program.folder(), program.environment())
         .withEnvironment(PERL_BADLANG, "0")
         .withArguments(
             CallListener.launcherArguments(
@@ -147,9 +149,11 @@ public final class ProcessSupervisor extends Supervisor {
           call.proceed();
         }
       } else {
-        Optional<FileCall> fileCall = FileCall.of(call, dataFolder, false);
+        Optional<FileCall> fileCall = FileCall.decode(call, dataFolder, /* isInContainer= */ false);
         Runnable answer =
-            fileCall.isPresent() ? () -> applyDiskRule(call, fileCall.orElseThrow()) : () -> passNonDataCall(call);
+            fileCall.isPresent()
+                ? () -> applyDiskRule(call, fileCall.orElseThrow())
+                : () -> passNonDataCall(call);
         answerUnlessTrapped(call, fileCall, answer);
       }
     } catch (IOException | RuntimeException e) {
@@ -169,17 +173,19 @@ public final class ProcessSupervisor extends Supervisor {
 
   private void passNonDataCall(CallListener.Call call) {
     if (call.syscall.effect == Effect.FSYNC) {
-      watchedData.recordSyncElsewhere(call);
+      watchedData.recordSyncOutsideDataFolder(call);
     }
     call.proceed();
   }
 
   /**
-   * Handles a call that Minos cannot decode. If it could be a sync, conservatively treats all data as synced; while syncs are stalled, leaves it blocked instead.
+   * Handles a call that Minos cannot decode. If it could be a sync, conservatively treats all data
+   * as synced; while syncs are stalled, leaves it blocked instead.
    */
   private synchronized void passUndecodedCall(CallListener.Call call, Exception cause) {
-    boolean isOutput = call.syscall.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
-    if (call.syscall == SystemCall.CONNECT || isOutput || !call.isWaiting()) {
+    boolean isStandardStreamWrite =
+        call.syscall.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
+    if (call.syscall == SystemCall.CONNECT || isStandardStreamWrite || !call.isWaiting()) {
       call.proceed();
     } else if (!diskRule.equals(DiskRule.STALLED)) {
       flushCallCache();
@@ -199,20 +205,20 @@ public final class ProcessSupervisor extends Supervisor {
     } else if (diskRule.failsSync() && fileCall.isSync()) {
       failedCalls++;
       diskRule = DiskRule.HEALTHY;
-      kinds.recordSpared(Spared.FAILED_SYNC);
+      statistics.recordSpared(Spared.FAILED_SYNC);
       call.completeWith(EIO);
-    } else if (diskRule.syncMillis() > 0 && fileCall.isSync()) {
+    } else if (diskRule.syncDelayMillis() > 0 && fileCall.isSync()) {
       slowedCalls++;
       if (!diskRule.equals(DiskRule.STALLED)) {
-        CompletableFuture.delayedExecutor(diskRule.syncMillis(), TimeUnit.MILLISECONDS)
-            .execute(() -> perform(call, fileCall));
+        CompletableFuture.delayedExecutor(diskRule.syncDelayMillis(), TimeUnit.MILLISECONDS)
+            .execute(() -> recordAndProceed(call, fileCall));
       }
     } else {
-      perform(call, fileCall);
+      recordAndProceed(call, fileCall);
     }
   }
 
-  private synchronized void perform(CallListener.Call call, FileCall fileCall) {
+  private synchronized void recordAndProceed(CallListener.Call call, FileCall fileCall) {
     try {
       watchedData.record(call, fileCall);
       if (!seesAllWrites && fileCall.opensForWriting()) {
@@ -236,14 +242,14 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   private void openForServer(CallListener.Call call, FileCall openCall) throws IOException {
-    boolean isHigh = false;
+    boolean gotHighDescriptor = false;
     if (HighDescriptors.canOpenFor(call)) {
-      isHigh = HighDescriptors.open(call, openCall);
+      gotHighDescriptor = HighDescriptors.openFor(call, openCall);
     } else {
       needsAllWrites = true;
       call.proceed();
     }
-    if (!isHigh && openCall.hasOpenFlag(FileCall.O_DSYNC) && canSucceed(openCall)) {
+    if (!gotHighDescriptor && openCall.hasOpenFlag(FileCall.O_DSYNC) && canSucceed(openCall)) {
       onLowDsyncDescriptor();
     }
   }
@@ -253,7 +259,8 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   /**
-   * Called if an O_DSYNC descriptor is not one of the {@link HighDescriptors}. Each write to it is a sync, which Minos misses unless it intercepts every write.
+   * Called if an O_DSYNC descriptor is not one of the {@link HighDescriptors}. Each write to it is
+   * a sync, which Minos misses unless it intercepts every write.
    */
   private void onLowDsyncDescriptor() {
     if (!seesAllWrites) {
@@ -284,7 +291,12 @@ public final class ProcessSupervisor extends Supervisor {
 
   synchronized Saboteur.Report report() {
     return new Saboteur.Report(
-        /* disk= */ "real", /* armed= */ "", diskRule.syncMillis(), diskRule.isFull(), slowedCalls, failedCalls);
+        /* disk= */ "real",
+        /* armed= */ "",
+        diskRule.syncDelayMillis(),
+        diskRule.isFull(),
+        slowedCalls,
+        failedCalls);
   }
 
   /**

@@ -13,10 +13,14 @@ import minos.time.RealTime;
 
 /**
  * Caches each thread's recent writes and syncs by descriptor. While no fault is active, repeated
- * calls skip the {@code /proc} lookups, which dominate the cost of a call. Guarded by the lock of the {@link Supervisor}.
+ * calls skip the {@code /proc} lookups, which dominate the cost of a call. Guarded by the lock of
+ * the {@link Supervisor}.
  */
 final class RepeatedCalls {
-  /** The cache lifetime. A cached sync is recorded only when the cache is cleared, so data written up to this long after it may count as synced. */
+  /**
+   * The cache lifetime. A cached sync is recorded only when the cache is cleared, so data written
+   * up to this long after it may count as synced.
+   */
   private static final long LIFETIME_NANOS = 100_000_000;
 
   /**
@@ -24,7 +28,7 @@ final class RepeatedCalls {
    */
   private static final int UNCACHED_CALLS = 10;
 
-  private final Map<Long, LongConsumer> counters = new HashMap<>();
+  private final Map<Long, LongConsumer> handlersByCall = new HashMap<>();
   private final Set<Path> syncedFiles = new HashSet<>();
   private final Runnable onExpiry;
   private int inspectedCalls;
@@ -33,15 +37,21 @@ final class RepeatedCalls {
   /**
    * Creates an empty cache.
    *
-   * @param onExpiry must clear an expired cache and record its syncs. It runs one lifetime after a cached sync, in case no further call arrives: writes that Minos does not intercept would otherwise keep growing the file, and count as synced
+   * @param onExpiry must clear an expired cache and record its syncs. It runs one lifetime after a
+   *     cached sync, in case no further call arrives: writes that Minos does not intercept would
+   *     otherwise keep growing the file, and count as synced
    */
   RepeatedCalls(Runnable onExpiry) {
     this.onExpiry = onExpiry;
   }
 
-  /** Any call other than a write or a sync invalidates the cache: it may reassign a descriptor or rename a file. */
+  /**
+   * Any call other than a write or a sync invalidates the cache: it may reassign a descriptor or
+   * rename a file.
+   */
   boolean isInvalidatedBy(CallListener.Call call) {
-    boolean isWriteOrSync = call.syscall.effect == Effect.WRITE || call.syscall.effect == Effect.FSYNC;
+    boolean isWriteOrSync =
+        call.syscall.effect == Effect.WRITE || call.syscall.effect == Effect.FSYNC;
     return !isWriteOrSync || isExpired();
   }
 
@@ -52,24 +62,25 @@ final class RepeatedCalls {
   /**
    * Caches a call, if its repeats need no inspection.
    *
-   * @param counter receives the number of bytes that each repeat writes
+   * @param onRepeat receives the number of bytes that each repeat writes
    */
-  void cache(CallListener.Call call, FileCall fileCall, LongConsumer counter) {
+  void cache(CallListener.Call call, FileCall fileCall, LongConsumer onRepeat) {
     inspectedCalls++;
     if (inspectedCalls < UNCACHED_CALLS) {
       return;
     }
     Path file = fileCall.file();
-    boolean hasByteCountArgument = call.syscall == SystemCall.WRITE || call.syscall == SystemCall.PWRITE;
+    boolean hasByteCountArgument =
+        call.syscall == SystemCall.WRITE || call.syscall == SystemCall.PWRITE;
     boolean isWriteWithoutSync = fileCall.effect() == Effect.WRITE;
     if (isWriteWithoutSync && hasByteCountArgument) {
-      counters.put(key(call), counter);
+      handlersByCall.put(key(call), onRepeat);
     } else if (call.syscall.effect == Effect.FSYNC
-        && HighDescriptors.isFromMinos(call)
+        && HighDescriptors.isUsedBy(call)
         && !file.toString().endsWith(" (deleted)")) {
       // Cache syncs only on descriptors that Minos assigned. The server could reuse any other
       // descriptor for a folder, and Minos must not miss the sync of a folder.
-      counters.put(
+      handlersByCall.put(
           key(call),
           any -> {
             boolean isFirstCachedSync = syncedFiles.add(file);
@@ -77,19 +88,19 @@ final class RepeatedCalls {
               CompletableFuture.delayedExecutor(LIFETIME_NANOS, TimeUnit.NANOSECONDS)
                   .execute(onExpiry);
             }
-            counter.accept(0);
+            onRepeat.accept(0);
           });
     }
   }
 
   /** Lets the call proceed on a cache hit; returns false on a miss. */
-  boolean tryPass(CallListener.Call call) {
-    LongConsumer counter = counters.get(key(call));
-    if (counter == null) {
+  boolean proceedIfCached(CallListener.Call call) {
+    LongConsumer onRepeat = handlersByCall.get(key(call));
+    if (onRepeat == null) {
       return false;
     }
     long byteCount = call.argument(2); // ignored for a sync
-    counter.accept(byteCount);
+    onRepeat.accept(byteCount);
     call.proceed();
     return true;
   }
@@ -101,7 +112,7 @@ final class RepeatedCalls {
   Set<Path> clear() {
     Set<Path> files = Set.copyOf(syncedFiles);
     syncedFiles.clear();
-    counters.clear();
+    handlersByCall.clear();
     inspectedCalls = 0;
     clearedAtNanos = RealTime.systemNanos();
     return files;

@@ -26,7 +26,7 @@ public final class SupervisedServer implements Saboteur {
 
   private static final Duration DELAY_BEFORE_STALL = Duration.ofMillis(30);
   private static final Duration RECENT_CHANGE_WINDOW = Duration.ofSeconds(2);
-  private static final Pattern EINTR = Pattern.compile("(?i)interrupted system call|EINTR");
+  private static final Pattern EINTR_MESSAGE = Pattern.compile("(?i)interrupted system call|EINTR");
   private static final String SLOW_PREFIX = "slow ";
   private static final String DATA_FOLDER_PLACEHOLDER = "{data}";
 
@@ -104,7 +104,8 @@ public final class SupervisedServer implements Saboteur {
   /** See {@link Node#diskUse()}. */
   public DiskUse diskUse() throws FaultNotInjected {
     if (!node.state().isGone() || lastPowerLoss.isEmpty()) {
-      return new DiskUse(DATA_FOLDER_PLACEHOLDER, writtenBytes(), /* lost= */ OptionalLong.empty(), /* torn= */ 0);
+      return new DiskUse(
+          DATA_FOLDER_PLACEHOLDER, writtenBytes(), /* lost= */ OptionalLong.empty(), /* torn= */ 0);
     }
     UnsyncedData.Loss lostData = lastPowerLoss.get().lostData();
     return new DiskUse(
@@ -118,10 +119,12 @@ public final class SupervisedServer implements Saboteur {
         lostData.isPosixOnly());
   }
 
-  /** Whether the server has exited because of an EINTR that the interception of its calls caused. */
+  /**
+   * Whether the server has exited because of an EINTR that the interception of its calls caused.
+   */
   public boolean hasExitedOnEintr() {
     return supervisor.listener().filter(CallListener::hasLostCall).isPresent()
-        && EINTR.matcher(node.lastWords()).find();
+        && EINTR_MESSAGE.matcher(node.lastWords()).find();
   }
 
   private long writtenBytes() throws FaultNotInjected {
@@ -137,15 +140,21 @@ public final class SupervisedServer implements Saboteur {
     switch (command) {
       case "report" -> {}
       case "none" -> supervisor.setDiskRule(ProcessSupervisor.DiskRule.HEALTHY);
-      case "full" -> supervisor.setDiskRule(new ProcessSupervisor.DiskRule(0, true, false));
-      case "fail" -> supervisor.setDiskRule(new ProcessSupervisor.DiskRule(0, false, true));
+      case "full" ->
+          supervisor.setDiskRule(
+              new ProcessSupervisor.DiskRule(0, /* isFull= */ true, /* failsSync= */ false));
+      case "fail" ->
+          supervisor.setDiskRule(
+              new ProcessSupervisor.DiskRule(0, /* isFull= */ false, /* failsSync= */ true));
       default -> {
         if (!command.startsWith(SLOW_PREFIX)) {
           throw new FaultNotInjected(
               node.name() + " does not support '" + command + "', only disk faults");
         }
         long delayMillis = Long.parseLong(command.substring(SLOW_PREFIX.length()));
-        supervisor.setDiskRule(new ProcessSupervisor.DiskRule(delayMillis, false, false));
+        supervisor.setDiskRule(
+            new ProcessSupervisor.DiskRule(
+                delayMillis, /* isFull= */ false, /* failsSync= */ false));
       }
     }
     return supervisor.report();

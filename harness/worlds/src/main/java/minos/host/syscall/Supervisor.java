@@ -11,8 +11,8 @@ import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
 
 /**
- * Intercepts one server's system calls, across restarts. Counts them by {@link CallKinds kind}, and
- * blocks the call that a {@link CallTrap} targets. Subclasses answer all other calls.
+ * Intercepts one server's system calls, across restarts. Counts them by {@link CallStatistics
+ * kind}, and blocks the call that a {@link CallTrap} targets. Subclasses answer all other calls.
  */
 public abstract sealed class Supervisor implements AutoCloseable
     permits ContainerSupervisor, ProcessSupervisor {
@@ -22,21 +22,22 @@ public abstract sealed class Supervisor implements AutoCloseable
   static final int ENOSPC = 28;
 
   final Path dataFolder;
-  final CallKinds kinds;
+  final CallStatistics statistics;
 
   /** Matches files that are not data, such as the server's diagnostic log. */
-  private final Predicate<Path> isLog;
-  private final Map<String, String> latestCalls = new HashMap<>();
+  private final Predicate<Path> isDiagnosticLog;
+
+  private final Map<String, String> lastCallByFilePattern = new HashMap<>();
   private final RepeatedCalls callCache = new RepeatedCalls(this::expireCallCache);
   private volatile Optional<CallListener> listener = Optional.empty();
   private Optional<CallTrap> trap = Optional.empty();
   private long writtenBytes;
   private volatile boolean hasSteadyLeader;
 
-  Supervisor(Path dataFolder, Predicate<Path> isLog, CallKinds kinds) {
+  Supervisor(Path dataFolder, Predicate<Path> isDiagnosticLog, CallStatistics statistics) {
     this.dataFolder = dataFolder;
-    this.isLog = isLog;
-    this.kinds = kinds;
+    this.isDiagnosticLog = isDiagnosticLog;
+    this.statistics = statistics;
   }
 
   /** Decodes a call and answers it, usually through {@link #answerUnlessTrapped}. */
@@ -53,7 +54,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** Replaces the listener with a new one for the next start of the server. */
   public synchronized void listenAt(Path socket) throws IOException {
     close();
-    latestCalls.clear();
+    lastCallByFilePattern.clear();
     listener = Optional.of(new CallListener(socket, this::receive));
   }
 
@@ -66,7 +67,7 @@ public abstract sealed class Supervisor implements AutoCloseable
       if (callCache.isInvalidatedBy(call)) {
         flushCallCache();
       }
-      if (callCache.tryPass(call)) {
+      if (callCache.proceedIfCached(call)) {
         return;
       }
     }
@@ -106,7 +107,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** Counts a call and returns its kind; empty if faults never target this call. */
   private Optional<String> recordCall(CallListener.Call call, FileCall fileCall) {
     String name = fileCall.kindName();
-    if (name.isEmpty() || isLog.test(fileCall.file())) {
+    if (name.isEmpty() || isDiagnosticLog.test(fileCall.file())) {
       return Optional.empty();
     }
     Path file = relativePath(fileCall);
@@ -117,10 +118,11 @@ public abstract sealed class Supervisor implements AutoCloseable
           fileCall,
           bytes -> {
             writtenBytes += bytes;
-            String unused = kinds.recordCall(name, file, latestCalls, hasSteadyLeader);
+            String unused =
+                statistics.recordCall(name, file, lastCallByFilePattern, hasSteadyLeader);
           });
     }
-    return Optional.of(kinds.recordCall(name, file, latestCalls, hasSteadyLeader));
+    return Optional.of(statistics.recordCall(name, file, lastCallByFilePattern, hasSteadyLeader));
   }
 
   private Path relativePath(FileCall call) {
@@ -135,7 +137,7 @@ public abstract sealed class Supervisor implements AutoCloseable
 
   synchronized CallTrap setTrap(CallPoint target) {
     flushCallCache();
-    trap = Optional.of(new CallTrap(target, kinds));
+    trap = Optional.of(new CallTrap(target, statistics));
     return trap.get();
   }
 
@@ -158,7 +160,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   }
 
   SystemCalls.Kinds kindCounts() {
-    return kinds.summary();
+    return statistics.summary();
   }
 
   @Override

@@ -15,14 +15,18 @@ import minos.local.LocalProgram;
 import minos.local.ProcFolder;
 
 /**
- * Whether Minos can intercept system calls on this machine (see {@link ProcessSupervisor}). Probed once with a small program.
+ * Whether Minos can intercept system calls on this machine (see {@link ProcessSupervisor}). Probed
+ * once with a small program.
  *
  * @param whyCannotWatch why Minos cannot watch file calls; empty if it can
  * @param whyCannotRedirect why Minos cannot redirect connections; empty if it can
  */
 public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> whyCannotRedirect) {
-  /** Creates a file, then connects to 127.0.0.1:0, which succeeds only if the connection is redirected. 2 is AF_INET, and 1 is SOCK_STREAM. */
-  private static final String PROGRAM =
+  /**
+   * Creates a file, then connects to 127.0.0.1:0, which succeeds only if the connection is
+   * redirected. 2 is AF_INET, and 1 is SOCK_STREAM.
+   */
+  private static final String PERL_SCRIPT =
       "alarm 10; mkdir 'folder'; open(F, '>', 'folder/file'); socket(S, 2, 1, 0); connect(S,"
           + " pack('S n C4 x8', 2, 0, 127, 0, 0, 1)) or exit 3";
 
@@ -37,8 +41,8 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
   private static SupervisorProbe probe() {
     boolean isSupportedPlatform =
         System.getProperty("os.name").equals("Linux")
-        && ProcFolder.exists()
-        && (SystemCall.IS_X86 || SystemCall.IS_ARM);
+            && ProcFolder.exists()
+            && (SystemCall.IS_X86 || SystemCall.IS_ARM);
     if (!isSupportedPlatform) {
       return unsupported("Minos watches system calls only on Linux, on x86-64 or arm64");
     }
@@ -58,10 +62,13 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
   }
 
   private static SupervisorProbe probe(Path folder) throws IOException {
-    CallKinds kinds = new CallKinds();
+    CallStatistics statistics = new CallStatistics();
     Path data = Files.createDirectory(folder.resolve("data"));
     try (ServerSocket relay =
-            new ServerSocket(/* port= */ 0, /* backlog= */ 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
+            new ServerSocket(
+                /* port= */ 0,
+                /* backlog= */ 1,
+                InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         ProcessSupervisor supervisor =
             new ProcessSupervisor(
                 data,
@@ -69,15 +76,15 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
                 new ProcessSupervisor.WatchOptions(
                     WatchedCalls.DATA_WRITES,
                     PowerLossRule.LINUX,
-                    false,
+                    /* allowsAsynchronousIo= */ false,
                     /* redirects= */ Optional.of(address -> OptionalInt.of(relay.getLocalPort())),
-                    /* isLog= */ file -> false,
-                    kinds))) {
+                    /* isDiagnosticLog= */ file -> false,
+                    statistics))) {
       CommandResult result =
           supervisor
-              .prepareLaunch(LocalProgram.of("perl", "-e", PROGRAM).inFolder(data))
+              .prepareLaunch(LocalProgram.of("perl", "-e", PERL_SCRIPT).inFolder(data))
               .run(Duration.ofSeconds(20));
-      boolean wasIntercepted = kinds.summary().seen() > 0;
+      boolean wasIntercepted = statistics.summary().seen() > 0;
       // Also check the file: Linux 5.0 to 5.4 can intercept a call, but cannot resume it.
       if (!wasIntercepted || !Files.exists(data.resolve("folder/file"))) {
         return unsupported(

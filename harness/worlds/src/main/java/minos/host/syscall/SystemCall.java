@@ -6,7 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The system calls that a {@link Supervisor} may intercept, with their x86-64 and arm64 numbers; -1 if arm64 lacks the call. arm64 is untested. A last argument, if any, is the {@link #targetArgument}.
+ * The system calls that a {@link Supervisor} may intercept, with their x86-64 and arm64 numbers; -1
+ * if arm64 lacks the call. arm64 is untested. A last argument, if any, is the {@link
+ * #targetArgument}.
  */
 enum SystemCall {
   WRITE(Effect.WRITE, 1, 64, Target.DESCRIPTOR),

@@ -1,8 +1,8 @@
 package minos.host.syscall;
 
 /**
- * Which file system calls Minos intercepts in a server. Each intercepted call blocks the server, so a run watches only
- * what its faults need.
+ * Which file system calls Minos intercepts in a server. Each intercepted call blocks the server, so
+ * a run watches only what its faults need.
  */
 public enum WatchedCalls {
   NONE,

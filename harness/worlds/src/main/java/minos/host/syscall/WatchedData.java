@@ -15,7 +15,9 @@ import minos.log.MinosLog;
 import minos.time.WallClock;
 
 /**
- * Feeds a server's system calls into its {@link UnsyncedData}. If Minos may have missed the sync of some data, a power loss must keep that data, which is called <em>sparing</em> it. This class tracks such cases. Guarded by the lock of the {@link Supervisor}.
+ * Feeds a server's system calls into its {@link UnsyncedData}. If Minos may have missed the sync of
+ * some data, a power loss must keep that data, which is called <em>sparing</em> it. This class
+ * tracks such cases. Guarded by the lock of the {@link Supervisor}.
  */
 final class WatchedData {
   private static final MinosLog LOG = MinosLog.of(WatchedData.class);
@@ -26,8 +28,8 @@ final class WatchedData {
 
   private final Path folder;
   private final UnsyncedData unsynced;
-  private final Predicate<Path> isLog;
-  private final CallKinds kinds;
+  private final Predicate<Path> isDiagnosticLog;
+  private final CallStatistics statistics;
 
   /** Why the running server may sync data without Minos seeing it. */
   private Optional<Spared> untrackableReason = Optional.empty();
@@ -40,6 +42,7 @@ final class WatchedData {
 
   /** Whether {@link #copyFilesInUse} had to skip a file because of its size. */
   private boolean isCopyIncomplete;
+
   private boolean expectsExternalChanges;
 
   /**
@@ -49,39 +52,43 @@ final class WatchedData {
    */
   record PowerLoss(UnsyncedData.Loss lostData, Optional<Spared> sparedReason) {}
 
-  WatchedData(Path folder, UnsyncedData unsynced, Predicate<Path> isLog, CallKinds kinds) {
+  WatchedData(
+      Path folder,
+      UnsyncedData unsynced,
+      Predicate<Path> isDiagnosticLog,
+      CallStatistics statistics) {
     this.folder = folder;
     this.unsynced = unsynced;
-    this.isLog = isLog;
-    this.kinds = kinds;
+    this.isDiagnosticLog = isDiagnosticLog;
+    this.statistics = statistics;
   }
 
   /** Called just before a call takes place. */
   void record(CallListener.Call call, FileCall fileCall) throws IOException {
     unsynced.endPreviousCall(call.threadId);
-    if (isLog.test(fileCall.file())) {
+    if (isDiagnosticLog.test(fileCall.file())) {
       return;
     }
     Path name = fileCall.file();
     Path secondPath = fileCall.secondPath();
     switch (fileCall.effect()) {
-      case OPEN -> open(fileCall);
+      case OPEN -> recordOpen(fileCall);
       case WRITE ->
-          unsynced.write(
+          unsynced.beforeWrite(
               secondPath, OpenDescriptor.of(call).writeRange(call, fileCall.sizeOrFlags()));
       case SYNCHRONOUS_WRITE ->
-          unsynced.writeSynchronously(
+          unsynced.beforeSynchronousWrite(
               secondPath, OpenDescriptor.of(call).writeRange(call, fileCall.sizeOrFlags()));
-      case MAP -> map(call, secondPath);
-      case TRUNCATE -> unsynced.truncate(name, secondPath, fileCall.sizeOrFlags());
-      case ALLOCATE -> allocate(call, fileCall);
+      case MAP -> recordMmap(call, secondPath);
+      case TRUNCATE -> unsynced.beforeTruncate(name, secondPath, fileCall.sizeOrFlags());
+      case ALLOCATE -> recordFallocate(call, fileCall);
       case FSYNC -> unsynced.sync(name, secondPath, call.syscall == SystemCall.FDATASYNC);
-      case SYNC_RANGE -> syncMappings(call);
+      case SYNC_RANGE -> recordMsync(call);
       case SYNC_ALL -> unsynced.syncAll();
-      case RENAME -> rename(name, secondPath);
-      case LINK, SYMLINK -> unsynced.link(name, secondPath);
-      case MKDIR -> unsynced.createFolder(name);
-      case UNLINK -> unsynced.remove(name);
+      case RENAME -> recordRename(name, secondPath);
+      case LINK, SYMLINK -> unsynced.beforeLink(name, secondPath);
+      case MKDIR -> unsynced.beforeCreateFolder(name);
+      case UNLINK -> unsynced.beforeRemove(name);
       case ASYNCHRONOUS -> markUntrackable(Spared.ASYNCHRONOUS_IO);
       case DUPLICATE, CONNECT -> {}
     }
@@ -90,38 +97,38 @@ final class WatchedData {
     }
   }
 
-  private void open(FileCall call) throws IOException {
+  private void recordOpen(FileCall call) throws IOException {
     if (call.createsFile()) {
-      unsynced.create(call.file());
+      unsynced.beforeCreate(call.file());
     } else if (!call.hasOpenFlag(FileCall.O_EXCL) && Files.isWritable(call.file())) {
-      unsynced.openForWriting(call.file());
+      unsynced.beforeOpenForWriting(call.file());
       if (call.hasOpenFlag(FileCall.O_TRUNC)) {
-        unsynced.truncate(call.file(), call.file(), /* size= */ 0);
+        unsynced.beforeTruncate(call.file(), call.file(), /* size= */ 0);
       }
     }
   }
 
-  private void map(CallListener.Call call, Path handle) throws IOException {
+  private void recordMmap(CallListener.Call call, Path handle) throws IOException {
     if (OpenDescriptor.of(call).isWritable()) {
-      unsynced.mapShared(handle);
+      unsynced.beforeMapShared(handle);
     }
   }
 
-  private void allocate(CallListener.Call call, FileCall fileCall) throws IOException {
+  private void recordFallocate(CallListener.Call call, FileCall fileCall) throws IOException {
     // The call is fallocate(fd, mode, offset, length).
     int mode = (int) call.argument(1);
     boolean mayChangeContent = (mode & ~FALLOC_FL_KEEP_SIZE) != 0;
     if (mayChangeContent) {
       // The simulated power loss cannot undo a punched hole, so treat earlier writes as synced.
-      unsynced.sync(fileCall.file(), fileCall.secondPath(), false);
+      unsynced.sync(fileCall.file(), fileCall.secondPath(), /* isDataOnly= */ false);
     }
     boolean keepsSize = (mode & FALLOC_FL_KEEP_SIZE) != 0;
-    long size = keepsSize ? 0 : call.argument(2) + call.argument(3);
-    unsynced.allocate(fileCall.file(), fileCall.secondPath(), size);
+    long minimumSize = keepsSize ? 0 : call.argument(2) + call.argument(3);
+    unsynced.beforeAllocate(fileCall.file(), fileCall.secondPath(), minimumSize);
   }
 
-  private void syncMappings(CallListener.Call call) throws IOException {
-    for (MappedRange range : MappedRange.of(call, folder)) {
+  private void recordMsync(CallListener.Call call) throws IOException {
+    for (MappedRange range : MappedRange.syncedBy(call, folder)) {
       if (!Files.exists(range.file())) {
         // The file may still exist under another name, so treat the call as undecodable.
         throw new NoSuchFileException(range.file().toString());
@@ -130,21 +137,21 @@ final class WatchedData {
     }
   }
 
-  private void rename(Path from, Path to) throws IOException {
-    boolean canUndo = unsynced.rename(from, to);
+  private void recordRename(Path from, Path to) throws IOException {
+    boolean canUndo = unsynced.beforeRename(from, to);
     if (!canUndo) {
-      kinds.recordSpared(Spared.FOLDER_RENAME);
+      statistics.recordSpared(Spared.FOLDER_RENAME);
     }
   }
 
-  void recordSyncElsewhere(CallListener.Call call) {
+  void recordSyncOutsideDataFolder(CallListener.Call call) {
     unsynced.syncExternalFile(call.procFile("fd/" + call.descriptor()));
   }
 
   /** Records a sync that hit the {@link RepeatedCalls} cache. */
   void recordCachedSync(Path file) {
     try {
-      unsynced.sync(file, file, true);
+      unsynced.sync(file, file, /* isDataOnly= */ true);
     } catch (IOException e) {
       recordUndecodedCall(SystemCall.FSYNC, e);
     }
@@ -210,7 +217,7 @@ final class WatchedData {
     if (sparedReason.isEmpty() && isTrackingLost && lostData.bytes() == 0) {
       sparedReason = Optional.of(Spared.UNREADABLE_CALLS);
     }
-    sparedReason.ifPresent(kinds::recordSpared);
+    sparedReason.ifPresent(statistics::recordSpared);
     return new PowerLoss(lostData, sparedReason);
   }
 

@@ -93,9 +93,7 @@ final class DiskPages {
   /** Copies the unknown pages that overlap a range of bytes. */
   void copyRange(Path file, long from, long to) throws IOException {
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
-      for (int page = pageAt(from);
-          page < pageCount(to) && content.size() < PAGES_MAX;
-          page++) {
+      for (int page = pageAt(from); page < pageCount(to) && content.size() < PAGES_MAX; page++) {
         if (!knownPages.get(page)) {
           byte[] copy = new byte[PAGE_BYTES];
           readPage(source, page, copy);
@@ -118,11 +116,12 @@ final class DiskPages {
     long restored = 0;
     for (int page : candidates.stream().toArray()) {
       int length = (int) Math.min(PAGE_BYTES, bytes - (long) page * PAGE_BYTES);
-      byte[] old = content.getOrDefault(page, ZEROS);
+      byte[] onDiskPage = content.getOrDefault(page, ZEROS);
       readPage(target, page, currentPage);
-      if (!Arrays.equals(currentPage, 0, length, old, 0, length) && losesPage.getAsBoolean()) {
+      if (!Arrays.equals(currentPage, 0, length, onDiskPage, 0, length)
+          && losesPage.getAsBoolean()) {
         target.seek((long) page * PAGE_BYTES);
-        target.write(old, 0, length);
+        target.write(onDiskPage, 0, length);
         restored += length;
       }
     }
@@ -140,14 +139,14 @@ final class DiskPages {
       source.readFully(bytes);
     }
     for (int page = pageCount(from); page < pageCount(to); page++) {
-      int at = (int) ((long) page * PAGE_BYTES - from);
+      int offsetInRange = (int) ((long) page * PAGE_BYTES - from);
       if (knownPages.get(page)) {
         System.arraycopy(
             content.getOrDefault(page, ZEROS),
             0,
             bytes,
-            at,
-            Math.min(PAGE_BYTES, bytes.length - at));
+            offsetInRange,
+            Math.min(PAGE_BYTES, bytes.length - offsetInRange));
       }
     }
     return bytes;

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  */
 record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   private static final int SYS_STATX = System.getProperty("os.arch").equals("aarch64") ? 291 : 332;
+
   /** {@code STATX_TYPE | STATX_INO | STATX_SIZE | STATX_BLOCKS | STATX_BTIME}. */
   private static final int STATX_FIELD_MASK = 0xF01;
 
@@ -45,14 +46,17 @@ record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   static Optional<FileStatus> of(Path file) {
     byte[] result = new byte[STATX_BYTES];
     byte[] name = NativeFiles.toCString(file);
-    if (NativeFiles.syscall(SYS_STATX, /* base= */ 0, name, /* flags= */ 0, STATX_FIELD_MASK, result) != 0) {
+    if (NativeFiles.syscall(
+            SYS_STATX, /* base= */ 0, name, /* flags= */ 0, STATX_FIELD_MASK, result)
+        != 0) {
       return Optional.empty();
     }
     ByteBuffer fields = ByteBuffer.wrap(result).order(ByteOrder.nativeOrder());
     long birthNanos = fields.getLong(STX_BTIME_SEC) * 1_000_000_000 + fields.getInt(STX_BTIME_NSEC);
     Inode inode = new Inode(fields.getLong(STX_DEV), fields.getLong(STX_INO), birthNanos);
     boolean isRegular = (fields.getShort(STX_MODE) & S_IFMT) == S_IFREG;
-    return Optional.of(new FileStatus(inode, fields.getLong(STX_SIZE), fields.getLong(STX_BLOCKS), isRegular));
+    return Optional.of(
+        new FileStatus(inode, fields.getLong(STX_SIZE), fields.getLong(STX_BLOCKS), isRegular));
   }
 
   static Optional<FileStatus> ofRegular(Path file) {

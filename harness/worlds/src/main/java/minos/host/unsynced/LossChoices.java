@@ -36,19 +36,20 @@ final class LossChoices {
   }
 
   /** Chooses the size to which a file is truncated. Linux writes whole pages. */
-  long chooseKeptBytes(long synced, long size) {
-    if (random.isEmpty() || synced == size) {
-      return synced;
+  long chooseKeptBytes(long syncedSize, long size) {
+    if (random.isEmpty() || syncedSize == size) {
+      return syncedSize;
     }
     if (rule == PowerLossRule.POSIX) {
-      long kept = random.get().nextLong(synced, size + 1);
-      boolean isPossibleOnLinux = kept == synced || kept == size || kept % DiskPages.PAGE_BYTES == 0;
+      long kept = random.get().nextLong(syncedSize, size + 1);
+      boolean isPossibleOnLinux =
+          kept == syncedSize || kept == size || kept % DiskPages.PAGE_BYTES == 0;
       isPosixOnly |= !isPossibleOnLinux;
       return kept;
     }
-    long page =
-        random.get().nextLong(synced / DiskPages.PAGE_BYTES, DiskPages.pageCount(size) + 1L);
-    return Math.clamp(page * DiskPages.PAGE_BYTES, synced, size);
+    long keptPages =
+        random.get().nextLong(syncedSize / DiskPages.PAGE_BYTES, DiskPages.pageCount(size) + 1L);
+    return Math.clamp(keptPages * DiskPages.PAGE_BYTES, syncedSize, size);
   }
 
   void loseAllFromNowOn() {

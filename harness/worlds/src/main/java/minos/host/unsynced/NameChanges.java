@@ -131,9 +131,7 @@ final class NameChanges {
 
   /** A folder rename whose target does not exist yet. */
   static MetadataChange folderRename(Path from, Path to) {
-    return new FolderNameChange(
-        Set.of(from, to),
-        () -> undoRename(from, to));
+    return new FolderNameChange(Set.of(from, to), () -> undoRename(from, to));
   }
 
   private static boolean undoRename(Path from, Path to) {

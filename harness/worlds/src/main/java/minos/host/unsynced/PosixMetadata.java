@@ -25,7 +25,8 @@ final class PosixMetadata implements UnsyncedMetadata {
 
   @Override
   public void add(MetadataChange change) throws IOException {
-    boolean canBeLost = change.type() == MetadataChange.Type.FILE_NAME && change.folders().size() == 1;
+    boolean canBeLost =
+        change.type() == MetadataChange.Type.FILE_NAME && change.folders().size() == 1;
     if (canBeLost) {
       changes.add(change);
       uncommittedCount++;
@@ -61,18 +62,19 @@ final class PosixMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * Makes the matching changes durable, along with earlier changes in the same folders, on which they may depend.
+   * Makes the matching changes durable, along with earlier changes in the same folders, on which
+   * they may depend.
    */
   private void makeDurableIf(Predicate<MetadataChange> isDurable) throws IOException {
-    Set<Path> folders = new HashSet<>();
-    int laterChanges = 0;
+    Set<Path> durableFolders = new HashSet<>();
+    int laterChangeCount = 0;
     for (Iterator<MetadataChange> iterator = changes.descendingIterator();
         iterator.hasNext();
-        laterChanges++) {
+        laterChangeCount++) {
       MetadataChange change = iterator.next();
-      if (folders.containsAll(change.folders()) || isDurable.test(change)) {
-        folders.addAll(change.folders());
-        uncommittedCount = Math.min(uncommittedCount, laterChanges);
+      if (durableFolders.containsAll(change.folders()) || isDurable.test(change)) {
+        durableFolders.addAll(change.folders());
+        uncommittedCount = Math.min(uncommittedCount, laterChangeCount);
         iterator.remove();
         change.releaseBackup();
       }
@@ -88,23 +90,24 @@ final class PosixMetadata implements UnsyncedMetadata {
   @Override
   public List<MetadataChange> undo(LossChoices choices) throws IOException {
     Set<Path> pinnedPaths = new HashSet<>();
-    Set<Path> laterChangedFolders = new HashSet<>();
+    Set<Path> foldersWithKeptChanges = new HashSet<>();
     List<MetadataChange> undone = new ArrayList<>();
     for (MetadataChange change : changes.reversed()) {
       boolean isRename = change.paths().size() > 1;
       boolean canUndo =
           !pinnedPaths.containsAll(change.folders())
-              && !(isRename && laterChangedFolders.containsAll(change.folders()))
+              && !(isRename && foldersWithKeptChanges.containsAll(change.folders()))
               && Collections.disjoint(pinnedPaths, change.paths());
       if (canUndo && choices.drawIsLost() && change.undo()) {
         undone.add(change);
-        boolean isInJournalTail = undone.size() <= uncommittedCount && laterChangedFolders.isEmpty();
+        boolean isInJournalTail =
+            undone.size() <= uncommittedCount && foldersWithKeptChanges.isEmpty();
         if (!isInJournalTail) {
           choices.markPosixOnly();
         }
       } else {
         pinnedPaths.addAll(isRename ? change.folders() : change.paths());
-        laterChangedFolders.addAll(change.folders());
+        foldersWithKeptChanges.addAll(change.folders());
       }
     }
     return undone;

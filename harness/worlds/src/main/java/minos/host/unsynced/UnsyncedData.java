@@ -80,19 +80,19 @@ public final class UnsyncedData {
     }
   }
 
-  public void create(Path name) throws IOException {
+  public void beforeCreate(Path name) throws IOException {
     files.beforeCreate(name);
     metadata.add(names.captureFileChange(List.of(name)));
   }
 
-  public void createFolder(Path name) throws IOException {
+  public void beforeCreateFolder(Path name) throws IOException {
     if (!NameChanges.exists(name)) {
       metadata.add(NameChanges.folderCreation(name));
     }
   }
 
   /** Records a new link to a file; for a symbolic link, both arguments are the path of the link. */
-  public void link(Path from, Path to) throws IOException {
+  public void beforeLink(Path from, Path to) throws IOException {
     if (isInFolder(to) && !NameChanges.exists(to)) {
       files.beforeReplace(to);
       trackMove(from, to);
@@ -100,7 +100,7 @@ public final class UnsyncedData {
     }
   }
 
-  public void remove(Path name) throws IOException {
+  public void beforeRemove(Path name) throws IOException {
     files.beforeReplace(name);
     if (NameChanges.isFolder(name) && isInFolder(name)) {
       metadata.add(NameChanges.folderRemoval(name));
@@ -110,7 +110,7 @@ public final class UnsyncedData {
   }
 
   /** Records a rename, and returns whether a power loss can undo it. */
-  public boolean rename(Path from, Path to) throws IOException {
+  public boolean beforeRename(Path from, Path to) throws IOException {
     if (!NameChanges.exists(from) || from.equals(to)) {
       return true;
     }
@@ -145,28 +145,28 @@ public final class UnsyncedData {
     return name.startsWith(folder) && !name.equals(folder);
   }
 
-  public void openForWriting(Path handle) {
+  public void beforeOpenForWriting(Path handle) {
     FileStatus.ofRegular(handle).ifPresent(files::track);
   }
 
-  public void write(Path handle, Write write) throws IOException {
+  public void beforeWrite(Path handle, Write write) throws IOException {
     updateFile(
         handle,
         (file, status) ->
             file.beforeWrite(handle, write.position().orElse(status.size()), write.bytes()));
   }
 
-  public void mapShared(Path handle) throws IOException {
+  public void beforeMapShared(Path handle) throws IOException {
     updateFile(handle, (file, status) -> file.beforeMapping(handle));
   }
 
-  public void truncate(Path name, Path handle, long size) throws IOException {
+  public void beforeTruncate(Path name, Path handle, long size) throws IOException {
     updateFile(
         handle,
         (file, status) -> {
           boolean changesSize = size != status.size() || size > file.sizeOnDisk();
           if (size >= 0 && changesSize) {
-            Optional<MetadataChange> change = file.resize(name, handle, status, size);
+            Optional<MetadataChange> change = file.beforeResize(name, handle, status, size);
             if (change.isPresent()) {
               metadata.add(change.get());
             } else {
@@ -177,19 +177,19 @@ public final class UnsyncedData {
   }
 
   /** Records a call that reserves blocks and makes the file at least this large. */
-  public void allocate(Path name, Path handle, long size) throws IOException {
+  public void beforeAllocate(Path name, Path handle, long size) throws IOException {
     updateFile(
         handle,
         (file, status) -> {
           file.markPreallocated();
           if (size > status.size()) {
-            truncate(name, handle, size);
+            beforeTruncate(name, handle, size);
           }
         });
   }
 
   /** Records a write that returns only when it is durable, as with {@code O_DSYNC}. */
-  public void writeSynchronously(Path handle, Write write) throws IOException {
+  public void beforeSynchronousWrite(Path handle, Write write) throws IOException {
     updateFile(
         handle,
         (file, status) -> {
@@ -343,9 +343,9 @@ public final class UnsyncedData {
     afterExit();
     LossChoices choices = new LossChoices(rule, random);
     Set<Path> damaged = new TreeSet<>();
-    Set<Path> renamed = new TreeSet<>();
+    Set<Path> undoneNames = new TreeSet<>();
     for (MetadataChange change : metadata.undo(choices)) {
-      Set<Path> affected = change.type() == MetadataChange.Type.SIZE ? damaged : renamed;
+      Set<Path> affected = change.type() == MetadataChange.Type.SIZE ? damaged : undoneNames;
       affected.addAll(change.paths());
     }
     long bytes = 0;
@@ -358,7 +358,8 @@ public final class UnsyncedData {
       }
     }
     syncAll();
-    return new Loss(bytes, relative(damaged), relative(renamed), choices.isPosixOnly());
+    return new Loss(
+        bytes, relativeNames(damaged), relativeNames(undoneNames), choices.isPosixOnly());
   }
 
   /** Temporarily makes the file writable, since a read-only file can still have unsynced data. */
@@ -372,7 +373,7 @@ public final class UnsyncedData {
     return lostBytes;
   }
 
-  private List<String> relative(Set<Path> paths) {
+  private List<String> relativeNames(Set<Path> paths) {
     return paths.stream().map(path -> folder.relativize(path).toString()).toList();
   }
 

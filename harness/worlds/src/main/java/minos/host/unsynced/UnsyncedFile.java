@@ -76,14 +76,17 @@ final class UnsyncedFile {
     long unused = copyPages(file, COPY_BYTES_MAX);
   }
 
-  /** Copies the synced pages that a write will overwrite. Before the first write, copies the file's other synced pages too, since Minos may not see later writes. */
+  /**
+   * Copies the synced pages that a write will overwrite. Before the first write, copies the file's
+   * other synced pages too, since Minos may not see later writes.
+   */
   void beforeWrite(Path file, long from, long bytes) throws IOException {
     if (isBeforeFirstWrite) {
       long unused = copyPages(file, COPY_BYTES_MAX);
     }
     if (from < syncedBytes) {
       pages.copyRange(file, from, Math.min(from + bytes, syncedBytes));
-      forgetSynchronousWrites();
+      forgetPagesOfSynchronousWrites();
     }
     isBeforeFirstWrite = false;
     sizeBeforeTruncation = OptionalLong.empty();
@@ -92,7 +95,7 @@ final class UnsyncedFile {
   /** See {@link DiskPages#copy}. */
   long copyPages(Path file, long budget) throws IOException {
     long remaining = pages.copy(file, syncedBytes, budget);
-    forgetSynchronousWrites();
+    forgetPagesOfSynchronousWrites();
     return remaining;
   }
 
@@ -100,7 +103,7 @@ final class UnsyncedFile {
    * Drops page copies that overlap a synchronous write in progress; restoring them would undo a
    * durable write.
    */
-  private void forgetSynchronousWrites() {
+  private void forgetPagesOfSynchronousWrites() {
     synchronousWrites.values().forEach(write -> pages.forget(write.from(), write.to()));
   }
 
@@ -151,19 +154,19 @@ final class UnsyncedFile {
 
     // Example: two threads each append 10 bytes and both see size 0. One write then ends at offset
     // 20.
-    long start = from;
+    long latestStart = from;
     if (write.sharesPosition()) {
       for (Range other : synchronousWrites.values()) {
         if (other.from() <= from) {
-          start = Math.max(start, other.to());
+          latestStart = Math.max(latestStart, other.to());
         }
       }
     }
-    synchronousWrites.put(write.thread(), new Range(from, start + write.bytes()));
+    synchronousWrites.put(write.thread(), new Range(from, latestStart + write.bytes()));
     if (synchronousWrites.size() > THREADS_MAX) {
       synchronousWrites.pollFirstEntry();
     }
-    return start + write.bytes();
+    return latestStart + write.bytes();
   }
 
   void endSynchronousWrite(int thread) {
@@ -199,14 +202,15 @@ final class UnsyncedFile {
    * @param handle a path under which the file can be read now
    * @return the undoable change; empty if the truncated part is too large to keep
    */
-  Optional<MetadataChange> resize(Path name, Path handle, FileStatus status, long size)
+  Optional<MetadataChange> beforeResize(Path name, Path handle, FileStatus status, long size)
       throws IOException {
     long oldSynced = Math.min(syncedBytes, status.size());
     long newSynced = Math.min(oldSynced, size);
     Optional<MetadataChange> change = Optional.empty();
     if (oldSynced - newSynced <= COPY_BYTES_MAX) {
       byte[] truncatedBytes = pages.readOnDisk(handle, newSynced, oldSynced);
-      change = Optional.of(new Resize(name, status.inode(), truncatedBytes, oldSynced, explicitLength));
+      change =
+          Optional.of(new Resize(name, status.inode(), truncatedBytes, oldSynced, explicitLength));
     }
     syncedBytes = newSynced;
     explicitLength = size;

@@ -3,7 +3,9 @@ package minos.process.message;
 import java.util.function.LongSupplier;
 
 /**
- * Detects a program that sends messages in an endless loop. Even under load, a healthy store goes quiet whenever all its clients are waiting; the caller then calls {@link #reset}. Not thread-safe.
+ * Detects a program that sends messages in an endless loop. Even under load, a healthy store goes
+ * quiet whenever all its clients are waiting; the caller then calls {@link #endBurst}. Not
+ * thread-safe.
  */
 final class FloodDetector {
   private static final long MAX_BURST_NANOS = 3_000_000_000L;
@@ -29,7 +31,7 @@ final class FloodDetector {
         && nanoClock.getAsLong() - burstStartNanos > MAX_BURST_NANOS;
   }
 
-  void reset() {
+  void endBurst() {
     burstBytes = 0;
   }
 }

@@ -21,6 +21,7 @@ public final class MessageDeliveryFaults {
 
   /** By link and then by the message's sequence number on it: the extra delay of each copy. */
   private final Map<String, Map<Long, List<Long>>> delaysByLink = new HashMap<>();
+
   private final Map<String, Long> sentCounts = new HashMap<>();
 
   /** Creates a script that replays the given message faults. */
@@ -60,7 +61,7 @@ public final class MessageDeliveryFaults {
     private final long sequence;
     private final long sentNanos;
     private final List<Long> delaysMicros = new ArrayList<>();
-    private long arrivedNanos;
+    private long firstArrivalNanos;
     private boolean isLost;
     private boolean isOvertaken;
 
@@ -83,13 +84,13 @@ public final class MessageDeliveryFaults {
       if (newest.sequence > sequence) {
         isOvertaken |= isFirstCopy;
         long sentEarlierNanos = newest.sentNanos - sentNanos;
-        long arrivedLaterNanos = nanos - newest.arrivedNanos;
+        long arrivedLaterNanos = nanos - newest.firstArrivalNanos;
         delayNanos = sentEarlierNanos + arrivedLaterNanos;
       } else {
-        delayNanos = isFirstCopy ? 0 : nanos - arrivedNanos;
+        delayNanos = isFirstCopy ? 0 : nanos - firstArrivalNanos;
       }
       if (isFirstCopy) {
-        arrivedNanos = nanos;
+        firstArrivalNanos = nanos;
       }
       delaysMicros.add(delayNanos / NANOS_PER_MICRO);
     }
@@ -112,13 +113,14 @@ public final class MessageDeliveryFaults {
     }
     Map<Long, SentMessage> messages = new LinkedHashMap<>();
     Map<String, Long> sentCounts = new HashMap<>();
-    Map<String, SentMessage> newest = new HashMap<>();
+    Map<String, SentMessage> newestArrivedByLink = new HashMap<>();
     try (BufferedReader lines = Files.newBufferedReader(logs.resolve(MessageLog.FILE))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode event = JSON.readTree(line);
         String source = event.path("source").asText();
         String target = event.path("target").asText();
-        boolean isBetweenNodes = nodes.contains(source) && nodes.contains(target) && !source.equals(target);
+        boolean isBetweenNodes =
+            nodes.contains(source) && nodes.contains(target) && !source.equals(target);
         if (isBetweenNodes) {
           String link = link(source, target);
           long id = event.path("id").asLong();
@@ -132,8 +134,8 @@ public final class MessageDeliveryFaults {
           switch (event.path("event").asText()) {
             case "lost" -> message.isLost = true;
             case "arrived" -> {
-              message.recordArrival(nanos, newest.getOrDefault(link, message));
-              newest.merge(
+              message.recordArrival(nanos, newestArrivedByLink.getOrDefault(link, message));
+              newestArrivedByLink.merge(
                   link,
                   message,
                   (previous, current) -> current.sequence > previous.sequence ? current : previous);

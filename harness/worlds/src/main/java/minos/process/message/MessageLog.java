@@ -97,7 +97,7 @@ public final class MessageLog implements AutoCloseable {
       }
     } catch (IOException e) {
       failure = e;
-      drain();
+      discardRemainingLines();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -107,7 +107,7 @@ public final class MessageLog implements AutoCloseable {
    * Discards all lines after a write error, so that callers do not block. {@link #copyTo} reports
    * the error.
    */
-  private void drain() {
+  private void discardRemainingLines() {
     try {
       while (pendingLines.take().isPresent()) {}
     } catch (InterruptedException e) {

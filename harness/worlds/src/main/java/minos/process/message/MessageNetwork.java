@@ -23,7 +23,8 @@ import minos.time.Time;
 /**
  * The network between programs and their clients, with simulated latency and faults. What happens
  * to a link's n-th message depends on the seed, the link and n, but not on timing. Client messages
- * are never delayed, since that would only hide bugs. They are dropped only by a partition that includes the clients. Thread-safe; delivers on the run's event loop.
+ * are never delayed, since that would only hide bugs. They are dropped only by a partition that
+ * includes the clients. Thread-safe; delivers on the run's event loop.
  */
 public final class MessageNetwork implements Network {
   private static final long MICROSECOND = 1_000;
@@ -35,7 +36,8 @@ public final class MessageNetwork implements Network {
 
   /** The delay of a corrupted message that is retransmitted. */
   private static final DelayDistribution RETRANSMIT_DELAY =
-      new DelayDistribution(200 * MILLISECOND, 400 * MILLISECOND, /* tailProbability= */ 0, 400 * MILLISECOND);
+      new DelayDistribution(
+          200 * MILLISECOND, 400 * MILLISECOND, /* tailProbability= */ 0, 400 * MILLISECOND);
 
   private final Time time;
   private final List<String> nodes;
@@ -99,7 +101,8 @@ public final class MessageNetwork implements Network {
     log.logSend(id, time.nanos(), source, target, message);
     int from = linkIndex(source);
     int to = linkIndex(target);
-    boolean isBetweenNodes = from != PartitionPacketFilter.CLIENTS && to != PartitionPacketFilter.CLIENTS && from != to;
+    boolean isBetweenNodes =
+        from != PartitionPacketFilter.CLIENTS && to != PartitionPacketFilter.CLIENTS && from != to;
     if (!isBetweenNodes) {
       boolean involvesService = services.contains(source) || services.contains(target);
       serviceMessageCount += involvesService ? 1 : 0;

@@ -66,7 +66,7 @@ public interface MessageProtocol {
   Interpretation interpret(String node, ObjectNode message);
 
   /** Opens a client, which joins the network under its own name. */
-  Client open(int process, MessageNetwork network);
+  Client openClient(int process, MessageNetwork network);
 
   /** The protocol mistakes that were tolerated, one line each. Called at the end of a run. */
   default List<String> remarks() {

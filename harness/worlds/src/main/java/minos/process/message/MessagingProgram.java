@@ -25,7 +25,7 @@ import minos.time.Time;
  * A running program that exchanges all its messages through Minos, in a {@link MessageProtocol}.
  */
 final class MessagingProgram implements RunningProgram, MessageTransport.MessageListener {
-  private static final int MAX_QUOTE_LENGTH = 120;
+  private static final int MAX_EXCERPT_LENGTH = 120;
 
   /** The limit on undelivered bytes. At the limit, the program blocks. */
   private static final int MAX_PENDING_BYTES = 16 << 20;
@@ -80,14 +80,19 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     try {
       List<String> command = launcher.protocol().command(launcher.userCommand(), node, port);
       processTree =
-          ProcessTree.start(LocalProgram.of(command), launcher.outputFiles(), node, /* logsStdout= */ usesDatagrams);
+          ProcessTree.start(
+              LocalProgram.of(command),
+              launcher.outputFiles(),
+              node,
+              /* logsStdout= */ usesDatagrams);
     } catch (IOException e) {
       socket.ifPresent(DatagramTransport::close);
       throw e;
     }
-    transport = socket.isPresent()
-        ? socket.get()
-        : new LineTransport(node, processTree.stdout(), processTree.stdin(), this);
+    transport =
+        socket.isPresent()
+            ? socket.get()
+            : new LineTransport(node, processTree.stdout(), processTree.stdin(), this);
     launcher.network().register(node, this::deliver);
     launcher.protocol().firstMessage(node).ifPresent(transport::send);
   }
@@ -136,7 +141,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     capacity.release(costBytes);
     boolean usesStdout = launcher.protocol().transport() == MessageProtocol.TransportKind.LINES;
     String hint = usesStdout ? " (write logs to standard error)" : "";
-    onViolation("sent something that is not a JSON object%s: %s".formatted(hint, quoted(message)));
+    onViolation("sent something that is not a JSON object%s: %s".formatted(hint, excerpt(message)));
   }
 
   private void deliver(ObjectNode message) {
@@ -156,7 +161,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
       }
       case MessageProtocol.Interpretation.Reply(ObjectNode answer) -> transport.send(answer);
       case MessageProtocol.Interpretation.Invalid(String why) ->
-          onViolation(why + ": " + quoted(toJsonBytes(message)));
+          onViolation(why + ": " + excerpt(toJsonBytes(message)));
       case MessageProtocol.Interpretation.Forward(List<String> targets) ->
           targets.forEach(target -> launcher.network().send(node, target, message));
     }
@@ -164,7 +169,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
 
   @Override
   public void onIdle() {
-    floodDetector.reset();
+    floodDetector.endBurst();
   }
 
   @Override
@@ -197,8 +202,10 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     }
   }
 
-  private static String quoted(byte[] message) {
+  private static String excerpt(byte[] message) {
     String text = new String(message, StandardCharsets.UTF_8).strip();
-    return text.length() <= MAX_QUOTE_LENGTH ? text : text.substring(0, MAX_QUOTE_LENGTH) + " ...";
+    return text.length() <= MAX_EXCERPT_LENGTH
+        ? text
+        : text.substring(0, MAX_EXCERPT_LENGTH) + " ...";
   }
 }

@@ -90,7 +90,7 @@ public final class MessagingProgramCluster implements Cluster {
 
   @Override
   public Client open(int process) {
-    return protocol.open(process, messageNetwork);
+    return protocol.openClient(process, messageNetwork);
   }
 
   @Override

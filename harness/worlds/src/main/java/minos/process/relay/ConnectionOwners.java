@@ -61,12 +61,12 @@ public final class ConnectionOwners {
     if (inode.isEmpty()) {
       return Optional.empty();
     }
-    Optional<String> cachedOwner = owner(inode.get(), cachedPids);
+    Optional<String> cachedOwner = findOwner(inode.get(), cachedPids);
     if (cachedOwner.isPresent() || hasCallerClosed(accepted)) {
       return cachedOwner;
     }
     cachedPids = pidsByNode.get();
-    Optional<String> refreshedOwner = owner(inode.get(), cachedPids);
+    Optional<String> refreshedOwner = findOwner(inode.get(), cachedPids);
     if (refreshedOwner.isPresent()) {
       return refreshedOwner;
     }
@@ -92,7 +92,7 @@ public final class ConnectionOwners {
         .map(Endpoint::inode);
   }
 
-  private static Optional<String> owner(String inode, Map<String, List<Long>> byNode) {
+  private static Optional<String> findOwner(String inode, Map<String, List<Long>> byNode) {
     return byNode.entrySet().stream()
         .filter(node -> node.getValue().stream().anyMatch(pid -> socketInodes(pid).contains(inode)))
         .map(Map.Entry::getKey)
@@ -101,16 +101,16 @@ public final class ConnectionOwners {
 
   /** The node-to-node connections that bypass the relay, and therefore cannot be cut. */
   List<String> directConnections() throws IOException {
-    Map<String, String> owners = owners();
-    Map<String, Endpoint> byPair = new HashMap<>();
+    Map<String, String> owners = ownersByInode();
+    Map<String, Endpoint> byAddressPair = new HashMap<>();
     for (Endpoint endpoint : SocketTable.readAll()) {
       if (owners.containsKey(endpoint.inode())) {
-        byPair.put(endpoint.local() + " " + endpoint.remote(), endpoint);
+        byAddressPair.put(endpoint.local() + " " + endpoint.remote(), endpoint);
       }
     }
     List<String> direct = new ArrayList<>();
-    for (Endpoint endpoint : byPair.values()) {
-      Endpoint peer = byPair.get(endpoint.remote() + " " + endpoint.local());
+    for (Endpoint endpoint : byAddressPair.values()) {
+      Endpoint peer = byAddressPair.get(endpoint.remote() + " " + endpoint.local());
       String localOwner = owners.get(endpoint.inode());
       if (peer != null && localOwner != null) {
         String remoteOwner = String.valueOf(owners.get(peer.inode()));
@@ -127,7 +127,7 @@ public final class ConnectionOwners {
 
   /** The ports at the other ends of these processes' connections. */
   public static Set<Integer> remotePorts(List<Long> pids) throws IOException {
-    Map<String, String> owners = owners(Map.of(UNNAMED_NODE, pids));
+    Map<String, String> owners = ownersByInode(Map.of(UNNAMED_NODE, pids));
     return SocketTable.readAll().stream()
         .filter(endpoint -> owners.containsKey(endpoint.inode()))
         .map(Endpoint::remotePort)
@@ -141,7 +141,7 @@ public final class ConnectionOwners {
 
   /** The ports on which the nodes listen. */
   ListeningPorts listeningPorts() throws IOException {
-    Map<String, String> owners = owners();
+    Map<String, String> owners = ownersByInode();
     SortedMap<Integer, Set<String>> ports = new TreeMap<>();
     for (Endpoint endpoint : SocketTable.readListening()) {
       if (owners.containsKey(endpoint.inode())) {
@@ -152,12 +152,12 @@ public final class ConnectionOwners {
   }
 
   /** The owning node of each open socket, by inode. */
-  private Map<String, String> owners() {
+  private Map<String, String> ownersByInode() {
     cachedPids = pidsByNode.get();
-    return owners(cachedPids);
+    return ownersByInode(cachedPids);
   }
 
-  private static Map<String, String> owners(Map<String, List<Long>> byNode) {
+  private static Map<String, String> ownersByInode(Map<String, List<Long>> byNode) {
     Map<String, String> owners = new HashMap<>();
     byNode.forEach((node, pids) ->
         pids.forEach(pid -> socketInodes(pid).forEach(inode -> owners.put(inode, node))));

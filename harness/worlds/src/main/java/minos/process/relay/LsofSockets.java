@@ -16,8 +16,12 @@ import minos.process.relay.SocketTable.Endpoint;
  */
 final class LsofSockets {
   private static final Duration LSOF_TIMEOUT = Duration.ofSeconds(10);
+
   /** Matches {@code n*:80} and {@code n127.0.0.1:5000->127.0.0.1:80}. */
-  private static final Pattern SOCKET_LINE = Pattern.compile("n(?<host>\\S+?):(?<port>\\d+)(?:->(?<remoteHost>\\S+):(?<remotePort>\\d+))?");
+  private static final Pattern SOCKET_LINE =
+      Pattern.compile(
+          "n(?<host>\\S+?):(?<port>\\d+)(?:->(?<remoteHost>\\S+):(?<remotePort>\\d+))?");
+
   private static final Pattern IPV4 = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)");
 
   private LsofSockets() {}
@@ -40,18 +44,18 @@ final class LsofSockets {
     List<Endpoint> endpoints = new ArrayList<>();
     String pid = "";
     for (String line : output.lines().toList()) {
-      Matcher name = SOCKET_LINE.matcher(line);
+      Matcher socket = SOCKET_LINE.matcher(line);
       if (line.startsWith("p")) {
         pid = line.substring("p".length());
-      } else if (name.matches()) {
-        String local = toProcNetFormat(name.group("host"), name.group("port"));
-        boolean isListening = name.group("remoteHost") == null;
+      } else if (socket.matches()) {
+        String local = toProcNetFormat(socket.group("host"), socket.group("port"));
+        boolean isListening = socket.group("remoteHost") == null;
         endpoints.add(
             isListening
                 ? new Endpoint(local, toProcNetFormat("*", "0"), SocketTable.LISTEN, pid)
                 : new Endpoint(
                     local,
-                    toProcNetFormat(name.group("remoteHost"), name.group("remotePort")),
+                    toProcNetFormat(socket.group("remoteHost"), socket.group("remotePort")),
                     SocketTable.ESTABLISHED,
                     pid));
       }

@@ -47,7 +47,9 @@ final class RelayPorts implements AutoCloseable {
 
   private record Route(String source, InetSocketAddress target) {}
 
-  /** The relay's entry point for one server port. A store description calls it {@code {PORT.link}}. */
+  /**
+   * The relay's entry point for one server port. A store description calls it {@code {PORT.link}}.
+   */
   private static final class Link {
     final ServerLocation server;
     final int port;
@@ -61,16 +63,16 @@ final class RelayPorts implements AutoCloseable {
 
     /** Listens if the server's port is open, and refuses connections otherwise. */
     synchronized void update() {
-      boolean isClosed = SocketDiagnostics.isPortClosed(server, port);
+      boolean isServerPortClosed = SocketDiagnostics.isPortClosed(server, port);
       try {
         for (RelayPort entry : entryPorts) {
-          if (isClosed) {
+          if (isServerPortClosed) {
             entry.stopListening();
           } else {
             entry.listen();
           }
         }
-        isRefusing = isClosed;
+        isRefusing = isServerPortClosed;
       } catch (IOException e) {
         LOG.warn("cannot update the link to port {} of {}: {}", port, server.node(), e.toString());
       }
@@ -86,21 +88,22 @@ final class RelayPorts implements AutoCloseable {
    * can have distinct addresses, as in containers.
    *
    * @param relayPort a free port
-   * @param port the server's port
+   * @param serverPort the server's port
    */
-  void openLink(int relayPort, ServerLocation server, int port) throws IOException {
-    Link link = new Link(server, port);
+  void openLink(int relayPort, ServerLocation server, int serverPort) throws IOException {
+    Link link = new Link(server, serverPort);
     links.add(link);
     for (String address : Set.copyOf(List.of(ServerLocation.LOCALHOST, server.address()))) {
       link.entryPorts.add(
           new RelayPort(
               new InetSocketAddress(address, relayPort),
-              caller -> handler.connect(caller, /* source= */ Optional.empty(), server, port)));
+              caller ->
+                  handler.connect(caller, /* source= */ Optional.empty(), server, serverPort)));
     }
   }
 
   /** Starts polling the servers, so that each link listens only while its server listens. */
-  void mirrorServers() {
+  void startMirroringServers() {
     mirrorsServers = SocketDiagnostics.INSTANCE.isPresent();
     links.forEach(Link::update);
     BlockingWork.start(() -> {
@@ -133,7 +136,7 @@ final class RelayPorts implements AutoCloseable {
    * Returns the relay port for a redirected connection. Each source node gets its own port, so even
    * a short-lived connection can be attributed.
    */
-  synchronized int redirect(String source, ServerLocation server, InetSocketAddress target) {
+  synchronized int portForRedirect(String source, ServerLocation server, InetSocketAddress target) {
     if (closed || SocketDiagnostics.isPortClosed(server, target.getPort())) {
       return REFUSING_PORT;
     }

@@ -21,16 +21,20 @@ final class RelayedMessageNamer {
   /** Captures the method and the path of {@code GET /path?query HTTP/1.1}. */
   private static final Pattern REQUEST =
       Pattern.compile("^([A-Z]{3,7}) (?:https?://[^/ ]+)?([^ ?]{1,60})\\S* HTTP/1\\.[01]\\r");
+
   /** Captures the status of {@code HTTP/1.1 200 OK}. */
   private static final Pattern RESPONSE = Pattern.compile("^HTTP/1\\.[01] (\\d{3}[^\\r]{0,30})\\r");
+
   /** Captures the command of {@code *2\r\n$3\r\nGET\r\n}. */
   private static final Pattern REDIS = Pattern.compile("^\\*\\d+\\r\\n\\$\\d+\\r\\n([\\w.-]+)\\r");
+
   /** Captures the value of a JSON field such as {@code "type": "vote"}. */
   private static final Pattern TYPE =
       Pattern.compile(
           "\"(?:type|msg_?type|message_?type|kind|method|rpc|op|cmd|command|action)\"\\s*:\\s*"
               + "\"([^\"]{1,40})\"",
           Pattern.CASE_INSENSITIVE);
+
   /** Captures the first word of plain text such as {@code +PONG}. */
   private static final Pattern WORD = Pattern.compile("^\\W{0,3}([A-Za-z_][\\w.:/-]{0,40})");
 
@@ -51,7 +55,7 @@ final class RelayedMessageNamer {
     }
     String text =
         new String(bytes, start, Math.min(count - start, TEXT_BYTES_MAX), StandardCharsets.UTF_8);
-    return name(text)
+    return messageType(text)
         .map(name ->
             JsonNodeFactory.instance
                 .objectNode()
@@ -75,13 +79,13 @@ final class RelayedMessageNamer {
     return value < ' ' && value != '\n' && value != '\r' && value != '\t';
   }
 
-  private Optional<String> name(String text) {
+  private Optional<String> messageType(String text) {
     Matcher type = TYPE.matcher(text);
-    String kind = type.find() ? type.group(1) : "";
+    String jsonType = type.find() ? type.group(1) : "";
     Matcher request = REQUEST.matcher(text);
     if (request.find()) {
       isHttp = true;
-      return Optional.of((request.group(1) + " " + request.group(2) + " " + kind).strip());
+      return Optional.of((request.group(1) + " " + request.group(2) + " " + jsonType).strip());
     }
     Matcher response = RESPONSE.matcher(text);
     if (response.find()) {
@@ -91,8 +95,8 @@ final class RelayedMessageNamer {
     if (isHttp) {
       return Optional.empty(); // The body of an earlier HTTP message.
     }
-    if (!kind.isEmpty()) {
-      return Optional.of(kind);
+    if (!jsonType.isEmpty()) {
+      return Optional.of(jsonType);
     }
     Matcher redis = REDIS.matcher(text);
     if (redis.find()) {

@@ -46,7 +46,7 @@ import minos.time.Time;
 
 /** Unmodified servers that run as local processes, with a TCP relay between them. */
 public final class RelayedServers implements Servers {
-  private static final int OCTET_VALUES = 250;
+  private static final int IP_OCTET_VALUES = 250;
   private static final int PORT_TRIES = 100;
 
   /**
@@ -67,7 +67,7 @@ public final class RelayedServers implements Servers {
   private final boolean usesRelayPorts;
 
   /** This cluster's index within the Minos process. */
-  private final int clusterNumber = CLUSTER_COUNT.getAndIncrement() % OCTET_VALUES;
+  private final int clusterNumber = CLUSTER_COUNT.getAndIncrement() % IP_OCTET_VALUES;
 
   /** How much longer than usual a start may take on this machine. */
   private final Duration extraStartTime =
@@ -164,18 +164,19 @@ public final class RelayedServers implements Servers {
       relayPorts.put(port.name(), FreePorts.allocate());
     }
     // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
-    long processOctet = 1 + ProcessHandle.current().pid() % OCTET_VALUES;
+    long processOctet = 1 + ProcessHandle.current().pid() % IP_OCTET_VALUES;
     String address =
         ProcFolder.exists()
             ? "127." + clusterNumber + "." + processOctet + "." + nodeNumber
             : ServerLocation.LOCALHOST;
     Path data = Files.createDirectory(folder.resolve(node + ".data"));
-    Set<String> optional =
+    Set<String> optionalPorts =
         ports.stream()
             .filter(ServerPort::optional)
             .map(ServerPort::name)
             .collect(Collectors.toSet());
-    return new ServerLocation(node, nodeNumber, address, data, portNumbers, relayPorts, optional);
+    return new ServerLocation(
+        node, nodeNumber, address, data, portNumbers, relayPorts, optionalPorts);
   }
 
   /** Chooses a server's ports. Retries if a derived port (base + offset) is in use. */
@@ -264,24 +265,24 @@ public final class RelayedServers implements Servers {
       }
     }
     if (usesRelayPorts) {
-      relay.ports().mirrorServers();
+      relay.ports().startMirroringServers();
     }
   }
 
   /** The relay port to which a server's outgoing connection is redirected, if any. */
   private OptionalInt redirect(ServerLocation caller, InetSocketAddress target) {
     String address = target.getAddress().getHostAddress();
-    boolean isLocalhost =
+    boolean mayBePeerOnLocalhost =
         address.equals(ServerLocation.LOCALHOST) && !caller.ports().containsValue(target.getPort());
     for (ServerLocation server : locationsByNode.values()) {
       boolean isTarget =
-          (isLocalhost || server.address().equals(address))
+          (mayBePeerOnLocalhost || server.address().equals(address))
               && server.ports().containsValue(target.getPort());
       if (server.relayPorts().containsValue(target.getPort())) {
         // The connection goes to the relay already.
         relay.ports().updateLinks(server.node());
       } else if (isTarget && !usesRelayPorts && !server.equals(caller)) {
-        return OptionalInt.of(relay.redirect(caller.node(), server, target));
+        return OptionalInt.of(relay.portForRedirect(caller.node(), server, target));
       }
     }
     return OptionalInt.empty();
@@ -314,8 +315,8 @@ public final class RelayedServers implements Servers {
   }
 
   /** The supervision mode with which to retry a failed start; empty if no mode would help. */
-  public Optional<Supervision> fallback(ClusterFailed failure) {
-    return supervisors.fallback(failure);
+  public Optional<Supervision> fallbackSupervision(ClusterFailed failure) {
+    return supervisors.fallbackSupervision(failure);
   }
 
   @Override

@@ -19,7 +19,10 @@ final class RelayedStream {
   /** The limit on bytes in transit. At the limit, the sender blocks. */
   private static final int CAPACITY_BYTES = 1 << 22;
 
-  /** How long a reset waits for earlier data to drain. Limited, since the receiver may never read that data. */
+  /**
+   * How long a reset waits for earlier data to drain. Limited, since the receiver may never read
+   * that data.
+   */
   private static final long DRAIN_SECONDS = 5;
 
   private final TcpRelay relay;
@@ -82,24 +85,24 @@ final class RelayedStream {
     }
   }
 
-  static void startBoth(
+  static void startBothDirections(
       TcpRelay relay, Time time, Endpoint caller, Endpoint server, RelayedMessageLog log) {
     new RelayedStream(relay, time, caller, server, log).start();
     new RelayedStream(relay, time, server, caller, log).start();
   }
 
   private void start() {
-    BlockingWork.start(this::read);
-    Thread.ofVirtual().start(this::write);
+    BlockingWork.start(this::readFromSender);
+    Thread.ofVirtual().start(this::writeToReceiver);
   }
 
-  private void read() {
+  private void readFromSender() {
     byte[] buffer = new byte[CHUNK_BYTES];
     long dueNanos = 0;
     try {
       InputStream in = from.socket.getInputStream();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        relay.beforeForwarding(from.node, false);
+        relay.beforeForwarding(from.node, /* isEof= */ false);
         long messageId = log.logSend(from.node, to.node, namer.describe(buffer, count));
         TcpRelay.Delivery delivery = relay.drawDelivery(from.node, to.node, count);
         if (delivery instanceof TcpRelay.Delivery.Lost) {
@@ -108,18 +111,20 @@ final class RelayedStream {
           discardRest(in, buffer);
           return;
         }
-        long delay = delivery instanceof TcpRelay.Delivery.Delayed(long nanos) ? nanos : 0;
-        dueNanos = Math.max(dueNanos + 1, time.nanos() + delay); // never before an earlier chunk
+        long delayNanos = delivery instanceof TcpRelay.Delivery.Delayed(long nanos) ? nanos : 0;
+        dueNanos =
+            Math.max(dueNanos + 1, time.nanos() + delayNanos); // never before an earlier chunk
         DelayedChunk chunk =
-            new DelayedChunk(time, dueNanos, Arrays.copyOf(buffer, count), false, messageId);
+            new DelayedChunk(
+                time, dueNanos, Arrays.copyOf(buffer, count), /* isReset= */ false, messageId);
         if (delivery instanceof TcpRelay.Delivery.Held(CountDownLatch release)) {
           release.await();
         }
         // Fast path: handing every chunk to the writer thread would double the relay's cost.
-        if (delay == 0 && hasNothingInTransit()) {
+        if (delayNanos == 0 && hasNothingInTransit()) {
           boolean hasCrossedLink = delivery instanceof TcpRelay.Delivery.Held;
           if (!deliver(chunk, hasCrossedLink)) {
-            inTransit.add(endOfStream(dueNanos, true));
+            inTransit.add(endOfStream(dueNanos, /* isReset= */ true));
             return;
           }
         } else {
@@ -128,9 +133,9 @@ final class RelayedStream {
         }
       }
       from.hasSentFin = true;
-      inTransit.add(endOfStream(dueNanos, false));
+      inTransit.add(endOfStream(dueNanos, /* isReset= */ false));
     } catch (IOException e) {
-      inTransit.add(endOfStream(dueNanos, true));
+      inTransit.add(endOfStream(dueNanos, /* isReset= */ true));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -140,10 +145,10 @@ final class RelayedStream {
     return capacity.availablePermits() == CAPACITY_BYTES;
   }
 
-  private DelayedChunk endOfStream(long dueNanos, boolean isReset) {
-    relay.beforeForwarding(from.node, true);
-    long next = Math.max(dueNanos + 1, time.nanos());
-    return new DelayedChunk(time, next, new byte[0], isReset, RelayedMessageLog.NOT_LOGGED);
+  private DelayedChunk endOfStream(long lastDueNanos, boolean isReset) {
+    relay.beforeForwarding(from.node, /* isEof= */ true);
+    long endDueNanos = Math.max(lastDueNanos + 1, time.nanos());
+    return new DelayedChunk(time, endDueNanos, new byte[0], isReset, RelayedMessageLog.NOT_LOGGED);
   }
 
   /** Discards the rest of the stream; the receiver never sees EOF. */
@@ -155,8 +160,10 @@ final class RelayedStream {
     }
   }
 
-  /** Delivers the chunks as they become due. Resets both ends, unless the stream ends with a FIN. */
-  private void write() {
+  /**
+   * Delivers the chunks as they become due. Resets both ends, unless the stream ends with a FIN.
+   */
+  private void writeToReceiver() {
     try {
       for (DelayedChunk next = inTransit.take(); !next.isReset; next = inTransit.take()) {
         boolean isEndOfStream = next.bytes.length == 0;
@@ -168,7 +175,7 @@ final class RelayedStream {
           }
           break;
         }
-        if (!deliver(next, false)) {
+        if (!deliver(next, /* hasCrossedLink= */ false)) {
           break;
         }
         capacity.release(next.bytes.length);

@@ -103,7 +103,8 @@ final class ServerProgram implements RunningProgram {
   }
 
   /**
-   * Checks that no other process listens on the node's ports. A test connection would not prove a pause, since the kernel still accepts connections for a paused server.
+   * Checks that no other process listens on the node's ports. A test connection would not prove a
+   * pause, since the kernel still accepts connections for a paused server.
    */
   @Override
   public void requireNotServing() throws FaultNotInjected {
@@ -124,7 +125,7 @@ final class ServerProgram implements RunningProgram {
   private List<String> foreignPorts() {
     List<String> openPorts = location.openPorts(portsAtNodeAddress);
     Set<Integer> serverPorts =
-        openPorts.isEmpty() ? Set.of() : listeningPorts().addresses().keySet();
+        openPorts.isEmpty() ? Set.of() : listeningPorts().addressesByPort().keySet();
     return openPorts.stream()
         .filter(name -> !serverPorts.contains(location.ports().get(name)))
         .toList();

@@ -1,6 +1,5 @@
 package minos.process.relay;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -16,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -23,7 +23,7 @@ import minos.cluster.PowerLossRule;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
-import minos.host.syscall.CallKinds;
+import minos.host.syscall.CallStatistics;
 import minos.host.syscall.ProcessSupervisor;
 import minos.host.syscall.SupervisorProbe;
 import minos.host.syscall.WatchedCalls;
@@ -31,8 +31,9 @@ import minos.local.LocalProgram;
 import minos.local.ScriptInterpreter;
 
 /**
- * The supervisors of a cluster's servers. Each intercepts one server's system calls, to inject disk faults and to redirect connections to the relay. They are created only if the run's faults
- * need them.
+ * The supervisors of a cluster's servers. Each intercepts one server's system calls, to inject disk
+ * faults and to redirect connections to the relay. They are created only if the run's faults need
+ * them.
  */
 public final class ServerSupervisors implements AutoCloseable {
   /** The faults that are injected into plain processes at their file system calls. */
@@ -94,7 +95,7 @@ public final class ServerSupervisors implements AutoCloseable {
     if (!watchesFiles && !shouldRedirect) {
       return;
     }
-    CallKinds kinds = new CallKinds();
+    CallStatistics callStatistics = new CallStatistics();
     for (ServerLocation server : servers) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();
@@ -108,7 +109,7 @@ public final class ServerSupervisors implements AutoCloseable {
                   ? Optional.of(target -> redirect.apply(server, target))
                   : Optional.empty(),
               isLog,
-              kinds);
+              callStatistics);
       byNode.put(
           server.node(),
           new ProcessSupervisor(
@@ -144,7 +145,7 @@ public final class ServerSupervisors implements AutoCloseable {
   }
 
   /** What to try after a failed start; empty if the supervisors cannot have caused the failure. */
-  Optional<Supervision> fallback(ClusterFailed failure) {
+  Optional<Supervision> fallbackSupervision(ClusterFailed failure) {
     if (byNode.values().stream().anyMatch(ProcessSupervisor::hasRefusedAsynchronousIo)) {
       return Optional.of(Supervision.WITH_ASYNCHRONOUS_IO);
     }
@@ -160,7 +161,7 @@ public final class ServerSupervisors implements AutoCloseable {
   LocalProgram prepareLaunch(String node, LocalProgram program) throws IOException {
     ProcessSupervisor supervisor = byNode.get(node);
     // A script whose interpreter is missing starts unsupervised, so that the error names the cause.
-    return supervisor == null || ScriptInterpreter.describeMissing(program).isPresent()
+    return supervisor == null || ScriptInterpreter.describeMissingInterpreter(program).isPresent()
         ? program
         : supervisor.prepareLaunch(program);
   }

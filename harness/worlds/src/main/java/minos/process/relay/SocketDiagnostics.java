@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import minos.host.cluster.ServerLocation;
 
 /**
- * Looks up one TCP socket by its addresses, as ss(8) does; see sock_diag(7). That takes microseconds.
- * Reading a {@link SocketTable} per connection is too slow: servers that reconnect for each vote
- * would never finish an election.
+ * Looks up one TCP socket by its addresses, as ss(8) does; see sock_diag(7). That takes
+ * microseconds. Reading a {@link SocketTable} per connection is too slow: servers that reconnect
+ * for each vote would never finish an election.
  */
 final class SocketDiagnostics {
   private static final int AF_NETLINK = 16;
@@ -63,12 +63,15 @@ final class SocketDiagnostics {
 
   /** Empty unless a lookup finds a test connection. */
   private static Optional<SocketDiagnostics> open() {
-    try (ServerSocket server = new ServerSocket(/* port= */ 0, /* backlog= */ 1, InetAddress.getLoopbackAddress());
+    try (ServerSocket server =
+            new ServerSocket(/* port= */ 0, /* backlog= */ 1, InetAddress.getLoopbackAddress());
         Socket connection = new Socket(server.getInetAddress(), server.getLocalPort())) {
       SocketDiagnostics diagnostics = new SocketDiagnostics(Native.load("c", CLibrary.class));
       InetSocketAddress local = (InetSocketAddress) connection.getLocalSocketAddress();
       InetSocketAddress remote = (InetSocketAddress) connection.getRemoteSocketAddress();
-      return diagnostics.inode(local, remote).isPresent() ? Optional.of(diagnostics) : Optional.empty();
+      return diagnostics.inode(local, remote).isPresent()
+          ? Optional.of(diagnostics)
+          : Optional.empty();
     } catch (IOException | LinkageError e) {
       return Optional.empty();
     }
@@ -119,13 +122,17 @@ final class SocketDiagnostics {
     request.put(Arrays.copyOf(remote.getAddress().getAddress(), ADDRESS_BYTES));
     request.putInt(0).putLong(-1); // on any device, without a cookie
     ByteBuffer reply = ByteBuffer.allocate(REPLY_BYTES).order(ByteOrder.nativeOrder());
-    int sentBytes = libc.send(socket, request.array(), new NativeLong(REQUEST_BYTES), /* flags= */ 0).intValue();
+    int sentBytes =
+        libc.send(socket, request.array(), new NativeLong(REQUEST_BYTES), /* flags= */ 0)
+            .intValue();
     if (sentBytes != REQUEST_BYTES) {
       return Optional.empty();
     }
     // The reply is ready when send() returns.
-    int receivedBytes = libc.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT).intValue();
-    boolean isFound = receivedBytes > INODE_OFFSET && reply.getShort(TYPE_OFFSET) == SOCK_DIAG_BY_FAMILY;
+    int receivedBytes =
+        libc.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT).intValue();
+    boolean isFound =
+        receivedBytes > INODE_OFFSET && reply.getShort(TYPE_OFFSET) == SOCK_DIAG_BY_FAMILY;
     return isFound ? Optional.of(reply) : Optional.empty();
   }
 }

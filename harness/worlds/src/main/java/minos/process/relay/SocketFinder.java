@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 import minos.process.relay.SocketTable.Endpoint;
 
 /**
- * Finds sockets in the kernel's tables, which are slow to read. Lookups that queue up during a read all share the next snapshot, and a lookup that finds nothing does not read again. Otherwise lookups for abandoned
- * connections would pile up, and new connections would time out too.
+ * Finds sockets in the kernel's tables, which are slow to read. Lookups that queue up during a read
+ * all share the next snapshot, and a lookup that finds nothing does not read again. Otherwise
+ * lookups for abandoned connections would pile up, and new connections would time out too.
  */
 final class SocketFinder {
   private final TableReader reader;
@@ -42,7 +43,7 @@ final class SocketFinder {
     try {
       for (SocketTable table : List.of(preferredTable, preferredTable.other())) {
         Optional<Endpoint> found =
-            readAfter(lastStaleId, table).stream().filter(filter).findFirst();
+            snapshotNewerThan(lastStaleId, table).stream().filter(filter).findFirst();
         if (found.isPresent()) {
           preferredTable = table;
           return found;
@@ -58,7 +59,7 @@ final class SocketFinder {
    * Returns a snapshot taken after the search started; an older snapshot may list an earlier
    * connection between the same ports.
    */
-  private List<Endpoint> readAfter(long lastStaleId, SocketTable table) throws IOException {
+  private List<Endpoint> snapshotNewerThan(long lastStaleId, SocketTable table) throws IOException {
     TableSnapshot cached = snapshots.get(table);
     if (cached == null || cached.id() <= lastStaleId) {
       cached = new TableSnapshot(snapshotCount.incrementAndGet(), reader.read(table));

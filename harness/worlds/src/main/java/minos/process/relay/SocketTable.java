@@ -92,8 +92,8 @@ enum SocketTable {
           .filter(columns -> columns.length > INODE_COLUMN && !columns[INODE_COLUMN].equals("0"))
           .map(columns ->
               new Endpoint(
-                  tail(columns[LOCAL_COLUMN]),
-                  tail(columns[REMOTE_COLUMN]),
+                  addressTail(columns[LOCAL_COLUMN]),
+                  addressTail(columns[REMOTE_COLUMN]),
                   columns[STATE_COLUMN],
                   columns[INODE_COLUMN]))
           .toList();
@@ -116,7 +116,7 @@ enum SocketTable {
     return Stream.concat(IPV4.read().stream(), IPV6.read().stream()).toList();
   }
 
-  private static String tail(String address) {
+  private static String addressTail(String address) {
     return address.substring(Math.max(0, address.length() - ADDRESS_TAIL_LENGTH));
   }
 

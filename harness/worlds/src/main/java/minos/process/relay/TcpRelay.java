@@ -47,7 +47,8 @@ final class TcpRelay implements Network, AutoCloseable {
   private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * How long {@link #requireNoBypass} trusts its last success; it is too slow to repeat for every fault.
+   * How long {@link #requireNoBypass} trusts its last success; it is too slow to repeat for every
+   * fault.
    */
   private static final long BYPASS_CHECK_INTERVAL_NANOS = 5_000_000_000L;
 
@@ -103,10 +104,10 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   /** Returns the relay port to which a node's connection to a server is redirected. */
-  int redirect(String caller, ServerLocation server, InetSocketAddress target) {
+  int portForRedirect(String caller, ServerLocation server, InetSocketAddress target) {
     return isRejected(nodes.indexOf(caller), nodes.indexOf(server.node()))
         ? RelayPorts.REFUSING_PORT
-        : ports.redirect(caller, server, target);
+        : ports.portForRedirect(caller, server, target);
   }
 
   private boolean isRejected(int source, int target) {
@@ -134,18 +135,20 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  private void connect(Socket caller, Optional<String> node, ServerLocation location, int port) {
-    int target = nodes.indexOf(location.node());
-    String address = caller.getInetAddress().getHostAddress();
+  private void connect(
+      Socket caller, Optional<String> knownCaller, ServerLocation serverLocation, int port) {
+    int target = nodes.indexOf(serverLocation.node());
+    String callerAddress = caller.getInetAddress().getHostAddress();
     Socket server = null;
     try {
       caller.setTcpNoDelay(true);
       // Connect first: attempts to reach a dead peer are frequent, and identifying the caller is
       // expensive.
       if (!isPartitioned) {
-        server = connectToServer(location, address, port);
+        server = connectToServer(serverLocation, callerAddress, port);
       }
-      Optional<String> callerNode = node.isPresent() ? node : socketOwners.findCaller(caller);
+      Optional<String> callerNode =
+          knownCaller.isPresent() ? knownCaller : socketOwners.findCaller(caller);
       int source = callerNode.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
       // During a fault, reject an unidentified caller, since the fault might apply to it.
       boolean mustReject = callerNode.isEmpty() && (isPartitioned || hasPacketFault);
@@ -156,15 +159,15 @@ final class TcpRelay implements Network, AutoCloseable {
         peerConnectionCount.incrementAndGet();
       }
       if (server == null) {
-        server = connectToServer(location, address, port);
+        server = connectToServer(serverLocation, callerAddress, port);
       }
       openSockets.add(caller);
       openSockets.add(server);
       RelayedStream.Endpoint from = new RelayedStream.Endpoint(caller, source);
       RelayedStream.Endpoint to = new RelayedStream.Endpoint(server, target);
-      RelayedStream.startBoth(this, time, from, to, log);
+      RelayedStream.startBothDirections(this, time, from, to, log);
     } catch (IOException e) {
-      ports.updateLinks(location.node());
+      ports.updateLinks(serverLocation.node());
       RelayedStream.reset(caller); // The connection is accepted, so it is too late to refuse it.
       if (server != null) {
         RelayedStream.reset(server);
@@ -172,12 +175,12 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  private Socket connectToServer(ServerLocation location, String from, int port)
+  private Socket connectToServer(ServerLocation location, String callerAddress, int port)
       throws IOException {
     long deadline = time.nanos() + CONNECT_TIMEOUT_NANOS;
     while (true) {
       try {
-        return location.connect(from, port);
+        return location.connect(callerAddress, port);
       } catch (SocketTimeoutException e) {
         if (closed || time.nanos() > deadline) {
           throw e;
@@ -246,7 +249,10 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   Delivery drawDelivery(int source, int target, int bytes) {
-    boolean isBetweenNodes = source != PartitionPacketFilter.CLIENTS && target != PartitionPacketFilter.CLIENTS && source != target;
+    boolean isBetweenNodes =
+        source != PartitionPacketFilter.CLIENTS
+            && target != PartitionPacketFilter.CLIENTS
+            && source != target;
     if (!isBetweenNodes || (!hasPacketFault && latency.isEmpty())) {
       return new Delivery.Delayed(0);
     }
@@ -265,8 +271,7 @@ final class TcpRelay implements Network, AutoCloseable {
         if (isDropped && packetFaultIs(Trouble.HOLD) && links.isOpen(source, target)) {
           return new Delivery.Held(holdLatch);
         }
-        long extraNanos =
-            isDropped ? RETRANSMIT_DELAY.draw(random) : copyDelays.getFirst();
+        long extraNanos = isDropped ? RETRANSMIT_DELAY.draw(random) : copyDelays.getFirst();
         maxDelayNanos = Math.max(maxDelayNanos, extraNanos);
       }
       return new Delivery.Delayed(maxDelayNanos + latency.map(it -> it.draw(random)).orElse(0L));
@@ -308,7 +313,7 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  private Evidence updateLinksAndSignal(Change change) throws FaultNotInjected {
+  private Evidence changeFaultsAndSignal(FaultChange change) throws FaultNotInjected {
     lock.lock();
     try {
       Evidence evidence = change.apply();
@@ -319,7 +324,7 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  private interface Change {
+  private interface FaultChange {
     Evidence apply() throws FaultNotInjected;
   }
 
@@ -328,7 +333,7 @@ final class TcpRelay implements Network, AutoCloseable {
     awaitFirstConnection();
     isPartitioned = true;
     Evidence evidence =
-        updateLinksAndSignal(() -> {
+        changeFaultsAndSignal(() -> {
           discardsData = grudge.manner() == Grudge.Manner.DISCARD;
           return links.drop(grudge);
         });
@@ -339,7 +344,7 @@ final class TcpRelay implements Network, AutoCloseable {
 
   @Override
   public Evidence heal() throws FaultNotInjected {
-    Evidence evidence = updateLinksAndSignal(links::heal);
+    Evidence evidence = changeFaultsAndSignal(links::heal);
     isPartitioned = false;
     return evidence;
   }
@@ -349,7 +354,7 @@ final class TcpRelay implements Network, AutoCloseable {
     awaitFirstConnection();
     requireNoBypass();
     hasPacketFault = true;
-    return updateLinksAndSignal(() -> {
+    return changeFaultsAndSignal(() -> {
       packetFault = Optional.of(fault.trouble());
       return links.disturb(fault);
     });
@@ -358,7 +363,7 @@ final class TcpRelay implements Network, AutoCloseable {
   @Override
   public Evidence calm() throws FaultNotInjected {
     Evidence evidence =
-        updateLinksAndSignal(() -> {
+        changeFaultsAndSignal(() -> {
           holdLatch.countDown();
           holdLatch = new CountDownLatch(1);
           return links.calm();

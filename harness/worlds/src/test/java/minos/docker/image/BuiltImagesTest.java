@@ -33,7 +33,7 @@ class BuiltImagesTest {
   }
 
   private int buildsAfterUse() throws ClusterFailed {
-    BuiltImages.ensure(
+    BuiltImages.buildIfChanged(
         context.toString(),
         context,
         () -> inEngine,

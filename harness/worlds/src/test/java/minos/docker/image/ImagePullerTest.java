@@ -73,7 +73,7 @@ class ImagePullerTest {
   void is_pulled_and_the_user_told_so() throws Exception {
     List<String> steps = new ArrayList<>();
 
-    ImagePuller.ensure(engine, image, (step, share) -> steps.add(step));
+    ImagePuller.pullIfMissing(engine, image, (step, share) -> steps.add(step));
 
     assertTrue(Images.id(engine, image).isPresent());
     assertEquals("pulling " + image, steps.getFirst());
@@ -102,7 +102,7 @@ class ImagePullerTest {
   private String lastErrorLine(String name) {
     ClusterFailed failure =
         assertThrows(
-            ClusterFailed.class, () -> ImagePuller.ensure(engine, name, StartProgress.NONE));
+            ClusterFailed.class, () -> ImagePuller.pullIfMissing(engine, name, StartProgress.NONE));
     return String.valueOf(failure.getMessage());
   }
 

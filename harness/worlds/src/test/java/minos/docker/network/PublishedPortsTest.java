@@ -22,8 +22,8 @@ class PublishedPortsTest {
     Set<Integer> all = new HashSet<>();
     for (Subnet subnet : Subnet.freeSubnets(List.of())) {
       for (String node : subnet.nodeAddresses(100)) {
-        PORTS.forEach(
-            port -> assertTrue(all.add(PublishedPorts.of(node, 2, PORTS.indexOf(port))), node));
+        PORTS.forEach(port ->
+            assertTrue(all.add(PublishedPorts.portFor(node, 2, PORTS.indexOf(port))), node));
       }
     }
 
@@ -33,6 +33,7 @@ class PublishedPortsTest {
 
   @Test
   void are_given_to_no_more_than_a_hundred_nodes_with_two_each() {
-    assertThrows(IllegalArgumentException.class, () -> PublishedPorts.of("10.213.0.102", 2, 0));
+    assertThrows(
+        IllegalArgumentException.class, () -> PublishedPorts.portFor("10.213.0.102", 2, 0));
   }
 }

@@ -18,7 +18,7 @@ class DiskContentTest {
 
   private DiskContent with(String text) throws IOException {
     Files.writeString(Files.createDirectories(folder.resolve("wal")).resolve("0.log"), text);
-    return DiskContent.of(folder);
+    return DiskContent.scanFolder(folder);
   }
 
   @Test
@@ -26,8 +26,8 @@ class DiskContentTest {
     DiskContent start = with("h".repeat(512));
     DiskContent before = with("h".repeat(512) + "x".repeat(1_000));
 
-    assertEquals(0, start.writtenSince(start));
-    assertEquals(1_000, before.writtenSince(start));
+    assertEquals(0, start.bytesWrittenSince(start));
+    assertEquals(1_000, before.bytesWrittenSince(start));
     assertEquals(700, before.lostBytes(with("h".repeat(512) + "x".repeat(300)), start));
   }
 
@@ -35,7 +35,7 @@ class DiskContentTest {
   void counts_writes_into_a_file_that_was_allocated_in_advance() throws IOException {
     DiskContent before = with("x".repeat(1_024) + "\0".repeat(9_000));
 
-    assertEquals(1_024, before.writtenSince(DiskContent.EMPTY));
+    assertEquals(1_024, before.bytesWrittenSince(DiskContent.EMPTY));
     assertEquals(
         512, before.lostBytes(with("x".repeat(512) + "\0".repeat(9_512)), DiskContent.EMPTY));
   }

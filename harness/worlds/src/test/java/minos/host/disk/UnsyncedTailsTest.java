@@ -19,7 +19,7 @@ class UnsyncedTailsTest {
   /** Underscores stand for zeros. */
   private String torn(String before, String after) throws Exception {
     Path log = Files.writeString(folder.resolve("log"), before.replace('_', '\0'));
-    UnsyncedTails tails = UnsyncedTails.of(folder);
+    UnsyncedTails tails = UnsyncedTails.snapshotOf(folder);
     Files.writeString(log, after.replace('_', '\0'));
     long unused = tails.tear(folder);
     return Files.readString(log).replace('\0', '_');

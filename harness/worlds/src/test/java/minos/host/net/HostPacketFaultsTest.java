@@ -36,7 +36,7 @@ class HostPacketFaultsTest {
   void also_hits_packets_for_the_service_of_a_peer() throws Exception {
     List<RemoteNode> nodes =
         List.of(node("n1", "192.0.2.1"), node("n2", "192.0.2.2", "192.0.2.102"));
-    HostPacketFaults faults = new HostPacketFaults(new Peers(List.copyOf(nodes)));
+    HostPacketFaults faults = new HostPacketFaults(new ClusterHosts(List.copyOf(nodes)));
 
     // The stand-in counts no packets, so there is no proof.
     assertThrows(

@@ -82,7 +82,8 @@ class PartitionScriptsTest {
         -A MINOS-IN -s 10.213.0.3/32 -c 2 60 -j DROP
         """;
 
-    assertEquals(Map.of("10.213.0.3", new Counter(2, true, 5)), PartitionScripts.parse(printed));
+    assertEquals(
+        Map.of("10.213.0.3", new Counter(2, true, 5)), PartitionScripts.parseCounters(printed));
   }
 
   @Test
@@ -104,11 +105,11 @@ class PartitionScriptsTest {
 
     assertEquals(
         Map.of("10.213.0.3", new Counter(17, true), "10.213.0.4", new Counter(4, false)),
-        PartitionScripts.parse(printed));
+        PartitionScripts.parseCounters(printed));
   }
 
   @Test
   void tell_nothing_where_there_are_none() {
-    assertEquals(Map.of(), PartitionScripts.parse(""));
+    assertEquals(Map.of(), PartitionScripts.parseCounters(""));
   }
 }

@@ -29,7 +29,7 @@ class ServerPathTest {
     Files.createSymbolicLink(folder.resolve("root/var/up"), Path.of("../../../var/run"));
     Files.createSymbolicLink(folder.resolve("root/loop"), Path.of("/loop"));
     Path node =
-        Files.writeString(folder.resolve("node"), BundledText.of(RemoteHost.class, "node.sh"));
+        Files.writeString(folder.resolve("node"), BundledText.read(RemoteHost.class, "node.sh"));
     return LocalProgram.of("bash", node.toString(), "resolve", folder + "/root", path)
         .run(Duration.ofSeconds(10));
   }

@@ -25,7 +25,7 @@ class CallTrapTest {
     CallTrap trap =
         new CallTrap(
             new CallPoint("fsync wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW),
-            new CallKinds());
+            new CallStatistics());
 
     for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
       assertFalse(trap.tryHold(1, Optional.of(kind), "wal", () -> {}, () -> {}));
@@ -36,21 +36,21 @@ class CallTrapTest {
 
   @Test
   void that_is_armed_prefers_calls_that_no_steady_leader_makes_if_the_store_has_many_files() {
-    CallKinds kinds = new CallKinds();
+    CallStatistics kinds = new CallStatistics();
     String routine = kinds.recordCall("write", Path.of("wal"), new HashMap<>(), true);
     String ofElection = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
     CallPoint fault =
         new CallPoint(
             CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
 
-    double electionChance = kinds.armedChance(ofElection, fault, 1, false);
-    assertEquals(electionChance, kinds.armedChance(routine, fault, 1, false));
+    double electionChance = kinds.armedPickProbability(ofElection, fault, 1, false);
+    assertEquals(electionChance, kinds.armedPickProbability(routine, fault, 1, false));
 
     kinds.recordCall("write", Path.of("snapshot"), new HashMap<>(), false);
     kinds.recordCall("write", Path.of("index"), new HashMap<>(), false);
 
-    assertTrue(electionChance > 3 * kinds.armedChance(routine, fault, 1, false));
-    assertEquals(electionChance, kinds.armedChance(routine, fault, 1, true));
+    assertTrue(electionChance > 3 * kinds.armedPickProbability(routine, fault, 1, false));
+    assertEquals(electionChance, kinds.armedPickProbability(routine, fault, 1, true));
   }
 
   @Test
@@ -61,7 +61,7 @@ class CallTrapTest {
   }
 
   private static boolean outlastsFirstFile(int seed) {
-    CallKinds kinds = new CallKinds();
+    CallStatistics kinds = new CallStatistics();
     for (String file : List.of("term", "wal", "snapshot", "index")) {
       kinds.recordCall("write", Path.of(file), new HashMap<>(), false);
     }
@@ -82,7 +82,7 @@ class CallTrapTest {
 
   @Test
   void avoids_a_call_that_another_type_of_fault_has_hit() {
-    CallKinds kinds = new CallKinds();
+    CallStatistics kinds = new CallStatistics();
     String hit = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
     String notHit = kinds.recordCall("truncate", Path.of("wal"), new HashMap<>(), false);
     kinds.recordHit(new CallPoint(hit, false, 0, CallPoint.Action.FAIL, CallPoint.Timing.NOW));
@@ -91,7 +91,8 @@ class CallTrapTest {
             CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
 
     assertTrue(
-        kinds.armedChance(hit, crash, 1, false) < kinds.armedChance(notHit, crash, 1, false));
+        kinds.armedPickProbability(hit, crash, 1, false)
+            < kinds.armedPickProbability(notHit, crash, 1, false));
   }
 
   @Test
@@ -99,7 +100,8 @@ class CallTrapTest {
     Path file = Path.of("snapshot-3f2b8c1e-bf07-4d2a-a9dd-0c5e7a1b9f44/data");
 
     assertEquals(
-        "write snapshot-*/data", new CallKinds().recordCall("write", file, new HashMap<>(), false));
+        "write snapshot-*/data",
+        new CallStatistics().recordCall("write", file, new HashMap<>(), false));
   }
 
   @Test
@@ -108,7 +110,7 @@ class CallTrapTest {
         CallPoint.parse("before 'write *-bf*-*d*-a*dd-*/data'; hold 0 ms; kill").orElseThrow();
 
     assertTrue(
-        new CallTrap(recorded, new CallKinds())
+        new CallTrap(recorded, new CallStatistics())
             .tryHold(1, Optional.of("write */data"), "data", () -> {}, () -> {}));
   }
 
@@ -126,6 +128,6 @@ class CallTrapTest {
   private static CallTrap armedStall(int seed) {
     String label =
         "armed; before '%s%d'; hold 9 ms; go on".formatted(CallPoint.ANY_KIND_PREFIX, seed);
-    return new CallTrap(CallPoint.parse(label).orElseThrow(), new CallKinds());
+    return new CallTrap(CallPoint.parse(label).orElseThrow(), new CallStatistics());
   }
 }

@@ -23,7 +23,8 @@ import minos.text.BundledText;
 final class SupervisedScripts {
   static final Duration LIMIT = Duration.ofSeconds(30);
 
-  private static final String FILE_CALLS = BundledText.of(SupervisedScripts.class, "file-calls.pl");
+  private static final String FILE_CALLS =
+      BundledText.read(SupervisedScripts.class, "file-calls.pl");
 
   private SupervisedScripts() {}
 
@@ -49,7 +50,7 @@ final class SupervisedScripts {
             allowsAsynchronousIo,
             Optional.empty(),
             any -> false,
-            new CallKinds()));
+            new CallStatistics()));
   }
 
   /** A program in Perl that may use the functions of {@code file-calls.pl}. */

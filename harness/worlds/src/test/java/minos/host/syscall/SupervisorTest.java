@@ -240,7 +240,7 @@ class SupervisorTest {
 
   @Test
   void takes_rare_kinds_of_calls_more_readily_and_those_that_were_hit_less() {
-    CallKinds kinds = new CallKinds();
+    CallStatistics kinds = new CallStatistics();
     Map<String, String> latest = new HashMap<>();
     CallPoint fault =
         new CallPoint(
@@ -250,7 +250,7 @@ class SupervisorTest {
       frequent = kinds.recordCall("write", Path.of("wal/" + write + ".log"), latest, false);
     }
     String rare = kinds.recordCall("rename", Path.of("wal/7.log"), latest, false);
-    double before = kinds.pickProbability(frequent, fault, 0);
+    double before = kinds.waitingPickProbability(frequent, fault, 0);
     for (int hits = 0; hits < 100; hits++) {
       kinds.recordHit(fault.withKind(frequent));
     }
@@ -258,26 +258,26 @@ class SupervisorTest {
     assertEquals(
         List.of("write wal/*.log after write", "rename wal/*.log after write"),
         List.of(frequent, rare));
-    assertTrue(kinds.pickProbability(rare, fault, 0) > 100 * before);
-    assertTrue(kinds.pickProbability(frequent, fault, 0) < before / 10);
+    assertTrue(kinds.waitingPickProbability(rare, fault, 0) > 100 * before);
+    assertTrue(kinds.waitingPickProbability(frequent, fault, 0) < before / 10);
   }
 
   @Test
   void avoids_the_calls_that_another_run_has_hit_only_if_they_share_their_hits() {
     CallPoint fault =
         new CallPoint("write wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW);
-    CallKinds earlier = new CallKinds();
-    CallKinds later = new CallKinds();
+    CallStatistics earlier = new CallStatistics();
+    CallStatistics later = new CallStatistics();
     Map<String, Integer> shared = new HashMap<>();
     earlier.shareHitCounts(shared);
     for (int call = 0; call < 1_000; call++) {
       earlier.recordHit(fault);
       later.recordCall(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>(), false);
     }
-    double alone = later.pickProbability("write wal", fault, 0);
+    double alone = later.waitingPickProbability("write wal", fault, 0);
 
     later.shareHitCounts(shared);
 
-    assertTrue(later.pickProbability("write wal", fault, 0) < alone / 10);
+    assertTrue(later.waitingPickProbability("write wal", fault, 0) < alone / 10);
   }
 }

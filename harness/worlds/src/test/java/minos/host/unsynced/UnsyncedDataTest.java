@@ -72,7 +72,7 @@ class UnsyncedDataTest {
         unsyncedNames.clear();
       } else if (content == null || choice < 5) {
         if (content == null) {
-          data.create(file);
+          data.beforeCreate(file);
         }
         String text = String.valueOf(random.nextInt(1000)).repeat(700);
         Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -85,11 +85,11 @@ class UnsyncedDataTest {
         content.synced = content.written;
       } else if (choice < 11) {
         String other = NAMES.get((NAMES.indexOf(name) + 1) % 3);
-        assertTrue(data.rename(file, folder.resolve(other)));
+        assertTrue(data.beforeRename(file, folder.resolve(other)));
         Files.move(file, folder.resolve(other), StandardCopyOption.ATOMIC_MOVE);
         names.put(other, names.remove(name));
       } else {
-        data.remove(file);
+        data.beforeRemove(file);
         Files.delete(file);
         names.remove(name);
       }
@@ -166,7 +166,7 @@ class UnsyncedDataTest {
     Trial trial = new Trial(root, PowerLossRule.LINUX);
     for (String name : List.of("a", "b")) {
       Path file = Files.writeString(trial.folder.resolve(name), "old");
-      trial.data.openForWriting(file);
+      trial.data.beforeOpenForWriting(file);
     }
     trial.data.copyFilesInUse(Instant.EPOCH);
     Files.writeString(trial.folder.resolve("a"), "new", StandardOpenOption.WRITE);
@@ -188,7 +188,7 @@ class UnsyncedDataTest {
     try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "rw")) {
       log.write("x".repeat(129 << 20).getBytes(StandardCharsets.UTF_8));
       log.seek(0);
-      trial.data.openForWriting(file);
+      trial.data.beforeOpenForWriting(file);
       assertFalse(trial.data.copyFilesInUse(Instant.EPOCH));
       log.write(7);
     }
@@ -203,7 +203,7 @@ class UnsyncedDataTest {
     Path file = trial.folder.resolve("a");
     try (RandomAccessFile table = new RandomAccessFile(file.toFile(), "rw")) {
       table.setLength(8L << 30);
-      trial.data.mapShared(file);
+      trial.data.beforeMapShared(file);
       trial.data.sync(file, file, false);
       assertTrue(trial.data.copyFilesInUse(Instant.parse("2999-01-01T00:00:00Z")));
       table.seek(7L << 30);
@@ -248,8 +248,10 @@ class UnsyncedDataTest {
   void keeps_synchronous_appends_of_two_threads_that_both_saw_the_old_size() throws IOException {
     Trial trial = new Trial(root, PowerLossRule.LINUX);
     Path file = Files.createFile(trial.folder.resolve("a"));
-    trial.data.writeSynchronously(file, new UnsyncedData.Write(1, OptionalLong.empty(), 2, true));
-    trial.data.writeSynchronously(file, new UnsyncedData.Write(2, OptionalLong.empty(), 3, true));
+    trial.data.beforeSynchronousWrite(
+        file, new UnsyncedData.Write(1, OptionalLong.empty(), 2, true));
+    trial.data.beforeSynchronousWrite(
+        file, new UnsyncedData.Write(2, OptionalLong.empty(), 3, true));
     trial.data.copyFilesInUse(Instant.EPOCH);
     Files.writeString(file, "11222 plain");
     UnsyncedData.Loss unused = trial.data.dropUnsynced(Optional.empty());
@@ -262,7 +264,7 @@ class UnsyncedDataTest {
   void keeps_what_linux_would_have_written_back(PowerLossRule rule, int untilYear, boolean survives)
       throws IOException {
     Trial trial = new Trial(root, rule);
-    trial.data.create(trial.folder.resolve("a"));
+    trial.data.beforeCreate(trial.folder.resolve("a"));
     Files.writeString(trial.folder.resolve("a"), "old");
     trial.data.writeBack(Instant.parse(untilYear + "-01-01T00:00:00Z"));
     UnsyncedData.Loss unused = trial.data.dropUnsynced(Optional.empty());

@@ -32,7 +32,7 @@ class FloodDetectorTest {
     for (int said = 0; said < 10; said++) {
       assertFalse(torrent.countAndDetectFlood(3 * MEGABYTE));
       now += SECOND;
-      torrent.reset();
+      torrent.endBurst();
     }
   }
 

@@ -20,7 +20,7 @@ import java.util.Set;
 import minos.cluster.Grudge;
 import minos.cluster.PowerLossRule;
 import minos.host.cluster.ServerLocation;
-import minos.host.syscall.CallKinds;
+import minos.host.syscall.CallStatistics;
 import minos.host.syscall.ProcessSupervisor;
 import minos.host.syscall.SupervisorProbe;
 import minos.host.syscall.WatchedCalls;
@@ -138,9 +138,9 @@ class RelayTransparencyTest {
             WatchedCalls.NONE,
             PowerLossRule.LINUX,
             false,
-            Optional.of(target -> OptionalInt.of(relay.redirect("n1", server, target))),
+            Optional.of(target -> OptionalInt.of(relay.portForRedirect("n1", server, target))),
             file -> false,
-            new CallKinds());
+            new CallStatistics());
     try (ProcessSupervisor supervisor =
         new ProcessSupervisor(data, folder.resolve("calls"), watch)) {
       assertEquals(output(calling(port)), output(supervisor.prepareLaunch(calling(port))));
@@ -151,7 +151,7 @@ class RelayTransparencyTest {
   void looks_like_a_direct_one_at_a_link_port() throws IOException {
     String direct = output(calling(port));
     relay.ports().openLink(link, server, port);
-    relay.ports().mirrorServers();
+    relay.ports().startMirroringServers();
 
     assertEquals(direct, output(calling(link).withArguments("retry until the link has opened")));
     assertThrows(IOException.class, () -> new ServerSocket(link).close(), "it stays reserved");
@@ -177,7 +177,8 @@ class RelayTransparencyTest {
 
   private Socket call(String node) throws IOException {
     InetAddress address = InetAddress.getLoopbackAddress();
-    return new Socket(address, relay.redirect(node, server, new InetSocketAddress(address, port)));
+    return new Socket(
+        address, relay.portForRedirect(node, server, new InetSocketAddress(address, port)));
   }
 
   private LocalProgram calling(int asked) {

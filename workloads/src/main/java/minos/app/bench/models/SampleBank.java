@@ -38,9 +38,9 @@ final class SampleBank implements SampleObject<List<Long>> {
     int to = arguments.get(1).intValue();
     long amount = arguments.get(2);
     if (state.get(from) < amount) {
-  return new Effect<>(state, false);
-}
-List<Long> debited = withElement(state, from, state.get(from) - amount);
-return new Effect<>(withElement(debited, to, state.get(to) + amount), true);
+      return new Effect<>(state, false);
+    }
+    List<Long> debited = withElement(state, from, state.get(from) - amount);
+    return new Effect<>(withElement(debited, to, state.get(to) + amount), true);
   }
 }

@@ -12,24 +12,24 @@ import minos.model.Call;
  * Generates histories of clients that call a {@link SampleObject} back to back.
  *
  * @param timeoutRate the fraction of calls that time out; half of them take effect
- * @param isFalsified whether one read in the last 10% returns an impossible value
+ * @param hasWrongRead whether one read in the last 10% returns an impossible value
  */
 public record SampleClients(
-    int operations, int clients, double timeoutRate, boolean isFalsified, long seed) {
+    int operations, int clients, double timeoutRate, boolean hasWrongRead, long seed) {
   public <S> History history(SampleObject<S> object) {
     SplittableRandom random = new SplittableRandom(seed);
     List<TimedCall> calls = new ArrayList<>();
     long[] idleSince = new long[clients];
     S state = object.initial();
-    boolean needsWrongRead = isFalsified;
+    boolean needsWrongRead = hasWrongRead;
     long now = 0;
     while (calls.size() < operations) {
       int client = random.nextInt(clients);
       long start = idleSince[client];
       now++;
-if (start > now) {
-  continue; // the client's previous call has not returned yet
-}
+      if (start > now) {
+        continue; // the client's previous call has not returned yet
+      }
       long end = now + random.nextInt(1, clients + 1);
       idleSince[client] = end + 1;
       Call call = object.randomCall(state, random);
@@ -49,8 +49,8 @@ if (start > now) {
                 start,
                 end));
         if (returnsWrongValue) {
-  needsWrongRead = false;
-}
+          needsWrongRead = false;
+        }
         state = effect.state();
       }
     }

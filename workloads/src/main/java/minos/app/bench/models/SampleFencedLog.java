@@ -47,7 +47,7 @@ final class SampleFencedLog implements SampleObject<List<Long>> {
       return new Effect<>(withElement(state, 0, token), true);
     }
     long length = state.get(1);
-long checksum = (31 * state.get(2) + arguments.getLast()) % PRIME;
-return new Effect<>(List.of(state.getFirst(), length + 1, checksum), length);
+    long checksum = (31 * state.get(2) + arguments.getLast()) % PRIME;
+    return new Effect<>(List.of(state.getFirst(), length + 1, checksum), length);
   }
 }

@@ -47,8 +47,7 @@ public interface SampleObject<S> {
         (state, call) -> {
           Effect<S> effect = apply(state, call);
           boolean isLegal = !call.known() || effect.result().equals(call.result());
-return isLegal ? Optional.of(effect.state())
-              : Optional.empty();
+          return isLegal ? Optional.of(effect.state()) : Optional.empty();
         });
   }
 

@@ -26,9 +26,12 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
     for (String name : ComposeFile.STANDARD_FILE_NAMES) {
       if (Files.isRegularFile(folder.resolve(name))) {
         ComposeFile compose = ComposeFile.read(folder.resolve(name), Map.of());
-        List<String> ignoredSettings = compose.ignoredFeatures(compose.startedServices(/* extraProfiles= */ List.of()));
+        List<String> ignoredSettings =
+            compose.ignoredFeatures(compose.startedServices(/* extraProfiles= */ List.of()));
         List<ServiceGroup> groups = ServiceGroup.of(compose);
-return groups.stream().anyMatch(ServiceGroup::isFaultTarget) ? Optional.of(new ComposeCluster(name, groups, ignoredSettings)) : Optional.empty();
+        return groups.stream().anyMatch(ServiceGroup::isFaultTarget)
+            ? Optional.of(new ComposeCluster(name, groups, ignoredSettings))
+            : Optional.empty();
       }
     }
     return Optional.empty();
@@ -42,8 +45,12 @@ return groups.stream().anyMatch(ServiceGroup::isFaultTarget) ? Optional.of(new C
             .thenComparingInt(group -> -group.containerCount()));
   }
 
-  boolean isCluster() {
-    int serverCount = groups.stream() .filter(ServiceGroup::isFaultTarget) .mapToInt(ServiceGroup::containerCount) .sum();
-return serverCount > 1;
+  boolean hasSeveralServers() {
+    int serverCount =
+        groups.stream()
+            .filter(ServiceGroup::isFaultTarget)
+            .mapToInt(ServiceGroup::containerCount)
+            .sum();
+    return serverCount > 1;
   }
 }

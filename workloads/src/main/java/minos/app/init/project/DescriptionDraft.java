@@ -45,15 +45,15 @@ public final class DescriptionDraft {
    *
    * @param warn receives a warning if the compose file is unusable
    */
-  public static String of(Path folder, Consumer<String> warn) throws IOException {
+  public static String generate(Path folder, Consumer<String> warn) throws IOException {
     DescriptionDraft draft = new DescriptionDraft(folder);
     Path dockerfile = folder.resolve(DockerfileFacts.FILE_NAME);
     Optional<ComposeCluster> compose = Optional.empty();
     try {
-  // If the compose file starts only one server, a Dockerfile takes precedence.
-  compose =
+      // If the compose file starts only one server, a Dockerfile takes precedence.
+      compose =
           ComposeCluster.readFrom(folder)
-              .filter(it -> it.isCluster() || !Files.isRegularFile(dockerfile));
+              .filter(it -> it.hasSeveralServers() || !Files.isRegularFile(dockerfile));
     } catch (MalformedYamlException | TextFiles.EncodingException e) {
       warn.accept("the compose file is not used: " + e.getMessage());
     }
@@ -90,7 +90,7 @@ public final class DescriptionDraft {
     ServiceGroup clientFacingGroup = compose.clientFacingGroup();
     if (compose.groups().size() == 1) {
       text.line("nodes: " + names(clientFacingGroup), "the services that are its nodes");
-      writePort(/* indent= */ "", clientFacingGroup, true);
+      writePort(/* indent= */ "", clientFacingGroup, /* servesClients= */ true);
       return;
     }
     text.line("roles:", "guessed from the names and images of the services");
@@ -121,9 +121,11 @@ public final class DescriptionDraft {
   private void writePort(String indent, ServiceGroup group, boolean servesClients) {
     Optional<String> port = group.clientPort();
     Optional<String> defaultPort = group.declaredPorts().stream().findFirst();
-boolean needsNoPort = defaultPort.isEmpty() && !servesClients;
-boolean usesDefaultPort = defaultPort.isPresent() && port.equals(defaultPort);
-if (needsNoPort || usesDefaultPort) { return; }
+    boolean needsNoPort = defaultPort.isEmpty() && !servesClients;
+    boolean usesDefaultPort = defaultPort.isPresent() && port.equals(defaultPort);
+    if (needsNoPort || usesDefaultPort) {
+      return;
+    }
     text.line(
         indent + "ports: [{client: " + port.orElse("8080") + "}]",
         port.isPresent()

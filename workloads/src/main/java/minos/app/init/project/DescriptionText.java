@@ -27,7 +27,7 @@ public final class DescriptionText {
     line("# How Minos starts the servers of this store, and how it reads and writes there.");
     line("# Test it: minos try. Every key: docs/reference/store-descriptions.md of Minos.");
     // Keeps at most 60 characters, from the first letter or digit on.
-String trimmed = name.replaceFirst("^[^\\p{L}\\p{N}]*(.{0,60}).*", "$1");
+    String trimmed = name.replaceFirst("^[^\\p{L}\\p{N}]*(.{0,60}).*", "$1");
     line("name: " + quoted(trimmed.isEmpty() ? "store" : trimmed));
   }
 
@@ -61,7 +61,7 @@ String trimmed = name.replaceFirst("^[^\\p{L}\\p{N}]*(.{0,60}).*", "$1");
 
   private static boolean isPlainYamlScalar(String value) {
     // Starts with a letter, "." or "/"; does not end with " " or ":"; has no ": " or " #".
-return value.matches("(?!null$|.*(: | #))[\\p{L}./].*[^ :]");
+    return value.matches("(?!null$|.*(: | #))[\\p{L}./].*[^ :]");
   }
 
   @Override

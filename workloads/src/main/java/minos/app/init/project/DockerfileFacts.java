@@ -16,27 +16,29 @@ import java.util.regex.Pattern;
 record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServer) {
   static final String FILE_NAME = "Dockerfile";
 
-  private static final Pattern INSTRUCTION = Pattern.compile("\\s*(?<keyword>[A-Za-z]+)\\s+(?<arguments>.*)");
+  private static final Pattern INSTRUCTION =
+      Pattern.compile("\\s*(?<keyword>[A-Za-z]+)\\s+(?<arguments>.*)");
+
   /** Matches {@code $PORT} or {@code ${PORT:-8080}}; the groups are the name and the default. */
-private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
 
   static DockerfileFacts of(String dockerfile) {
     List<String> ports = new ArrayList<>();
     boolean hasVolume = false;
     boolean startsServer = false;
     for (String each : dockerfile.lines().toList()) {
-      Matcher line = INSTRUCTION.matcher(each);
-      if (!line.matches()) {
+      Matcher instruction = INSTRUCTION.matcher(each);
+      if (!instruction.matches()) {
         continue;
       }
 
-      switch (line.group("keyword").toUpperCase(Locale.ROOT)) {
+      switch (instruction.group("keyword").toUpperCase(Locale.ROOT)) {
         case "FROM" -> {
           ports.clear();
           hasVolume = false;
           startsServer = false;
         }
-        case "EXPOSE" -> ports.addAll(tcpPorts(line.group("arguments"), dockerfile));
+        case "EXPOSE" -> ports.addAll(tcpPorts(instruction.group("arguments"), dockerfile));
         case "VOLUME" -> hasVolume = true;
         case "CMD", "ENTRYPOINT" -> startsServer = true;
         default -> {}
@@ -61,8 +63,10 @@ private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]
       return word;
     }
     // Matches ENV PORT=8080 or ARG PORT="8080".
-Matcher definition = Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)") .matcher(dockerfile);
-String defaultValue = String.valueOf(variable.group(2));
-return definition.find() ? definition.group(1) : defaultValue;
+    Matcher definition =
+        Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)")
+            .matcher(dockerfile);
+    String defaultValue = String.valueOf(variable.group(2));
+    return definition.find() ? definition.group(1) : defaultValue;
   }
 }

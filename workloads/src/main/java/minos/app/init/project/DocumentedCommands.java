@@ -17,16 +17,19 @@ public record DocumentedCommands(Path folder) {
   private static final int SUGGESTIONS_MAX = 12;
   private static final int FIRST_PORT = 5000;
   private static final int PORT_STEP = 100;
-private static final String PROMPT_OR_BACKTICKS = "^([$>] |`+)|`+$";
+  private static final String PROMPT_OR_BACKTICKS = "^([$>] |`+)|`+$";
 
-  /** Matches a common start command ({@code ./start.sh}, {@code go run .}), or a command with an argument that looks like a port ({@code ./server 8001}). */
+  /**
+   * Matches a common start command ({@code ./start.sh}, {@code go run .}), or a command with an
+   * argument that looks like a port ({@code ./server 8001}).
+   */
   private static final Pattern START_COMMAND =
       Pattern.compile(
           "(\\w+=\\S+ +)*(\\S*(start|run|cluster)\\S*\\.sh|npm start|(go|cargo) run|\\S+ --?config"
               + "|(\\.?/|\\$?\\w+/|(python3?|java|node) ).*\\b\\d{4,5})\\b.*");
 
   /** The commands of a Procfile, each with the {@code PORT} that foreman gives it. */
-  public static List<String> ofProcfile(Path file) throws IOException {
+  public static List<String> readProcfile(Path file) throws IOException {
     List<String> entries = lines(file).filter(line -> line.matches("[\\w-]+:.+")).toList();
     return IntStream.range(0, entries.size())
         .mapToObj(i ->

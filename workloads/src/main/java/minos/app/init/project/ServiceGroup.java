@@ -30,7 +30,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
           "(^|[-_.])(master|primary|leader|seed|first|slave|replica|secondary|follower|standby|arbiter|node|one|two|three)s?(?=$|[-_.])");
 
   // These patterns guess the kind of a service from its name or its image.
-private static final Pattern JOB =
+  private static final Pattern JOB =
       Pattern.compile(".*(init|setup|bootstrap|migrat|create|provision|configur).*");
   private static final Pattern TOOL =
       Pattern.compile(
@@ -76,7 +76,7 @@ private static final Pattern JOB =
   }
 
   /** Groups the services that have the same image and name stem. Each job is a group of its own. */
-static List<ServiceGroup> of(ComposeFile file) {
+  static List<ServiceGroup> of(ComposeFile file) {
     Map<List<Object>, List<ComposeService>> groups =
         file.startedServices(/* extraProfiles= */ List.of()).stream()
             .collect(
@@ -87,32 +87,34 @@ static List<ServiceGroup> of(ComposeFile file) {
                             isJob(file, service) ? service.name() : stem(service.name())),
                     LinkedHashMap::new,
                     Collectors.toList()));
-    boolean hasCluster =
+    boolean hasReplicatedGroup =
         groups.values().stream().anyMatch(group -> ComposeFile.containerCount(group) > 1);
     // Reserved, since placeholders such as {env.HOME} begin with these names.
-Set<String> usedNames = new HashSet<>(List.of("env", "var"));
+    Set<String> usedNames = new HashSet<>(List.of("env", "var"));
     List<ServiceGroup> all = new ArrayList<>();
     for (List<ComposeService> group : groups.values()) {
-      String first = group.getFirst().name();
-      String stem = stem(first).isEmpty() ? "node" : stem(first);
-      boolean namesServiceOutsideGroup = file.serviceNames().contains(stem) && group.stream().noneMatch(it -> it.name().equals(stem));
-boolean isTaken = usedNames.contains(stem) || namesServiceOutsideGroup;
-      String name = group.size() == 1 || isTaken ? first : stem;
+      String firstName = group.getFirst().name();
+      String stem = stem(firstName).isEmpty() ? "node" : stem(firstName);
+      boolean namesServiceOutsideGroup =
+          file.serviceNames().contains(stem)
+              && group.stream().noneMatch(it -> it.name().equals(stem));
+      boolean isTaken = usedNames.contains(stem) || namesServiceOutsideGroup;
+      String name = group.size() == 1 || isTaken ? firstName : stem;
       usedNames.add(name);
-      all.add(new ServiceGroup(name, group, kind(file, group, hasCluster)));
+      all.add(new ServiceGroup(name, group, kind(file, group, hasReplicatedGroup)));
     }
     return all;
   }
 
   /** The name without its number and replica words: {@code redis} for {@code redis-replica-2}. */
-private static String stem(String name) {
+  private static String stem(String name) {
     String unnumbered =
         name.toLowerCase(Locale.ROOT).replaceFirst("([-_.]?\\d+[a-z]?|[-_.][a-e])$", "");
     return REPLICA_WORD.matcher(unnumbered).replaceAll("").replaceFirst("^[-_.]+", "");
   }
 
   /** The image without its registry and tag: {@code etcd} for {@code quay.io/coreos/etcd:v3.5}. */
-private static String imageName(ComposeService service) {
+  private static String imageName(ComposeService service) {
     return service.image().name().orElse("").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
   }
 
@@ -121,7 +123,8 @@ private static String imageName(ComposeService service) {
         || (JOB.matcher(service.name()).matches() && service.network().ports().isEmpty());
   }
 
-  private static Kind kind(ComposeFile file, List<ComposeService> group, boolean hasCluster) {
+  private static Kind kind(
+      ComposeFile file, List<ComposeService> group, boolean hasReplicatedGroup) {
     ComposeService first = group.getFirst();
     String stem = stem(first.name());
     String nameAndImage = (stem + " " + imageName(first)).replace('_', ' ');
@@ -137,8 +140,8 @@ private static String imageName(ComposeService service) {
     if (COORDINATOR.matcher(nameAndImage).matches()) {
       return Kind.COORDINATOR;
     }
-    boolean isSingleBesideCluster = hasCluster && ComposeFile.containerCount(group) <= 1;
-return isSingleBesideCluster && defaultPort(first).isEmpty() ? Kind.HELPER : Kind.SERVER;
+    boolean isSingleBesideCluster = hasReplicatedGroup && ComposeFile.containerCount(group) <= 1;
+    return isSingleBesideCluster && defaultPort(first).isEmpty() ? Kind.HELPER : Kind.SERVER;
   }
 
   boolean isFaultTarget() {

@@ -2,7 +2,7 @@ package minos.app.init.watch;
 
 import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
 import static minos.app.init.project.DescriptionText.quoted;
-import static minos.app.init.watch.RequestProbe.VALUE;
+import static minos.app.init.watch.RequestProbe.PROBE_VALUE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
@@ -31,10 +31,11 @@ import minos.text.Base64Text;
 record AnswerRules(ExampleRequest request, DescriptionText text) {
 
   /**
-   * Matches the probe value with the word before it and the character after it, as in {@code value=73519046;}. The rest of a response may vary.
+   * Matches the probe value with the word before it and the character after it, as in {@code
+   * value=73519046;}. The rest of a response may vary.
    */
   private static final Pattern AROUND_VALUE =
-      Pattern.compile("(\\{key}|[A-Za-z]*)[\\p{Punct} ]*" + VALUE + "( *[^\\s\\d])?");
+      Pattern.compile("(\\{key}|[A-Za-z]*)[\\p{Punct} ]*" + PROBE_VALUE + "( *[^\\s\\d])?");
 
   /**
    * Matches definite rejections such as "not the leader", but not the indeterminate "leadership
@@ -61,35 +62,38 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * @param answers the responses for an existing key, starting with the leader's
    */
   void describeRead(List<Answer> answers, long key, Answer absentAnswer, long absentKey) {
-    request.describe(text, "  ", "{address}:{client}");
+    request.writeTo(text, "  ", "{address}:{client}");
     Answer valueAnswer = answers.getFirst();
-    String valuePointer =
+    String absentKeyPointer =
         describeValue(valueAnswer, key)
             .replace("" + key, "" + absentKey)
-            .replace(TextTemplate.BASE64, "");
+            .replace(TextTemplate.BASE64_MODIFIER, "");
     List<String> successFlags =
-        commonFlags(answers.stream().filter(RequestProbe::hasValue).toList());
+        commonStatusFlags(answers.stream().filter(RequestProbe::containsProbeValue).toList());
     if (!successFlags.isEmpty()) {
       text.line(
           "  ok: " + flagsRule(valueAnswer, successFlags), "errors may have such a status, too");
-    } else if (request instanceof ClientCommand && valueAnswer.text().strip().equals(VALUE)) {
+    } else if (request instanceof ClientCommand && valueAnswer.text().strip().equals(PROBE_VALUE)) {
       text.line(
           "  ok: {status: 0, lacks: '(?i)\\b(err(or)?|warn(ing)?|failed|time(d )?out|refused)\\b'}",
           "any other output counts as the value");
     }
     Optional<Answer> refusal =
         answers.stream()
-            .filter(
-                it -> !RequestProbe.hasValue(it) && it.status() != RequestProbe.NO_ANSWER_STATUS)
+            .filter(it ->
+                !RequestProbe.containsProbeValue(it)
+                    && it.status() != RequestProbe.NO_ANSWER_STATUS)
             .findFirst();
     Optional<Answer> sameStatusRefusal = refusal.filter(it -> it.status() == absentAnswer.status());
-    boolean refusalLooksAbsent = sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absentAnswer))).isPresent();
-    JsonNode value = json(absentAnswer).at(valuePointer);
-    boolean hasEmptyValue = isSuccess(absentAnswer)
+    boolean refusalLooksAbsent =
+        sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absentAnswer))).isPresent();
+    JsonNode value = json(absentAnswer).at(absentKeyPointer);
+    boolean hasEmptyValue =
+        isSuccess(absentAnswer)
             && statusFlags(absentAnswer).containsAll(successFlags)
             && (value.isNull() || (value.isTextual() && value.asText().isBlank()));
     // An empty value needs no rule, since Minos reads it as "absent" anyway.
-if (!hasEmptyValue && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
+    if (!hasEmptyValue && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
       String rule =
           absenceRule(
               absentAnswer, valueAnswer, refusalLooksAbsent ? Optional.empty() : sameStatusRefusal);
@@ -114,7 +118,7 @@ if (!hasEmptyValue && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
    * @param appliedWrites the responses to writes that took effect, starting with the leader's
    */
   void describeWrite(List<Answer> appliedWrites, List<Answer> refusedWrites) {
-    request.describe(text, "  ", "{address}:{client}");
+    request.writeTo(text, "  ", "{address}:{client}");
     if (request instanceof ClientCommand) {
       text.line(
           "  # "
@@ -134,7 +138,9 @@ if (!hasEmptyValue && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
             rule -> text.line("  ok: " + rule, "after any other answer, the outcome is unknown"));
     refusal
         .flatMap(it -> distinguishingRule(it, List.of(success)))
-        .ifPresent(rule -> text.line( (rule.matches(NOT_LEADER_REGEX) ? "  fail: " : "  # fail: ") + rule,
+        .ifPresent(rule ->
+            text.line(
+                (rule.matches(NOT_LEADER_REGEX) ? "  fail: " : "  # fail: ") + rule,
                 OPEN_PREFIX
                     + "does such a write never take effect? It did not when a follower "
                     + refusal.orElseThrow()));
@@ -149,9 +155,9 @@ if (!hasEmptyValue && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
       return Optional.empty();
     }
     Answer first = appliedWrites.getFirst();
-    List<String> flags = commonFlags(appliedWrites);
+    List<String> flags = commonStatusFlags(appliedWrites);
     boolean refusalHasFlags = refusal.isPresent() && statusFlags(refusal.get()).containsAll(flags);
-if (!flags.isEmpty() && !refusalHasFlags) {
+    if (!flags.isEmpty() && !refusalHasFlags) {
       return Optional.of(flagsRule(first, flags));
     }
     if (refusal.isPresent()) {
@@ -160,7 +166,7 @@ if (!flags.isEmpty() && !refusalHasFlags) {
     }
     boolean areIdentical = appliedWrites.stream().map(this::exactRule).distinct().count() == 1;
     boolean isShortLineWithoutDigits = first.text().strip().matches("[^\\d\\n]{1,40}");
-if (areIdentical && isShortLineWithoutDigits) {
+    if (areIdentical && isShortLineWithoutDigits) {
       return Optional.of(exactRule(first));
     }
     return request instanceof ClientCommand
@@ -197,8 +203,9 @@ if (areIdentical && isShortLineWithoutDigits) {
   private String describeValue(Answer valueAnswer, long key) {
     Optional<String> pointer = valuePointer(json(valueAnswer));
     Matcher valueContext = AROUND_VALUE.matcher(valueAnswer.text().replace("" + key, "{key}"));
-    boolean hasOwnLine = valueAnswer.text().lines().anyMatch(line -> line.strip().equals(VALUE));
-if (pointer.isEmpty() && hasOwnLine) {
+    boolean hasOwnLine =
+        valueAnswer.text().lines().anyMatch(line -> line.strip().equals(PROBE_VALUE));
+    if (pointer.isEmpty() && hasOwnLine) {
       text.line(
           "  # "
               + OPEN_PREFIX
@@ -206,12 +213,12 @@ if (pointer.isEmpty() && hasOwnLine) {
               + " value");
     } else if (pointer.isEmpty() && valueContext.find()) {
       text.line(
-          "  value: " + quoted(valueContext.group().replace(VALUE, "{value}")),
+          "  value: " + quoted(valueContext.group().replace(PROBE_VALUE, "{value}")),
           "the store " + valueAnswer);
     } else if (pointer.isEmpty()) {
       text.line(
           "  # value: /value",
-          OPEN_PREFIX + "where is " + VALUE + " in what the store " + valueAnswer);
+          OPEN_PREFIX + "where is " + PROBE_VALUE + " in what the store " + valueAnswer);
     } else if (!pointer.get().isEmpty()) {
       text.line("  value: " + quoted(pointer.get().replace("" + key, "{key}")));
     }
@@ -231,12 +238,13 @@ if (pointer.isEmpty() && hasOwnLine) {
     List<String> flags = statusFlags(absentAnswer);
     boolean mentionsAbsence =
         phrases(absentAnswer).anyMatch(it -> it.matches("(?i).*no.*(found|exist).*"));
-    boolean hasUniqueFlags = otherAnswers.stream().noneMatch(it -> statusFlags(it).containsAll(flags));
-if (!mentionsAbsence && hasUniqueFlags) {
+    boolean hasUniqueFlags =
+        otherAnswers.stream().noneMatch(it -> statusFlags(it).containsAll(flags));
+    if (!mentionsAbsence && hasUniqueFlags) {
       return flagsRule(absentAnswer, flags);
     }
     // Protobuf's JSON leaves out an optional field that is not set, such as the value.
-    Optional<String> withoutField =
+    Optional<String> missingFieldRule =
         json(valueAnswer)
             .propertyStream()
             .map(Map.Entry::getKey)
@@ -249,7 +257,7 @@ if (!mentionsAbsence && hasUniqueFlags) {
             && otherAnswers.stream().noneMatch(it -> it.text().contains("[]"));
     return distinguishingRule(absentAnswer, otherAnswers)
         .or(() -> hasUniqueEmptyList ? Optional.of(rule(absentAnswer, "\\[]")) : Optional.empty())
-        .or(() -> withoutField)
+        .or(() -> missingFieldRule)
         .or(() -> keyLineRule(absentAnswer))
         .orElse(exactRule(absentAnswer));
   }
@@ -262,19 +270,20 @@ if (!mentionsAbsence && hasUniqueFlags) {
     Stream<String> uniquePhrases =
         phrases(answer)
             .filter(it -> others.stream().noneMatch(other -> fullOutput(other).contains(it)));
-    Stream<String> flags =
+    Stream<String> uniqueBooleanFlags =
         statusFlags(answer).stream()
             .filter(it ->
                 it.matches(".*(true|false)")
                     && others.stream().noneMatch(other -> statusFlags(other).contains(it)));
     boolean hasUniqueStatus = others.stream().noneMatch(it -> it.status() == answer.status());
-    return Stream.concat(uniquePhrases, flags)
+    return Stream.concat(uniquePhrases, uniqueBooleanFlags)
         .max(
             Comparator.comparing((String it) ->
                     it.matches(NOT_LEADER_REGEX) || it.matches("(?i).*no.*(leader|found|exist).*"))
                 .thenComparingInt(String::length))
         .map(it -> rule(answer, it))
-        .or(() -> hasUniqueStatus ? Optional.of(request.statusName(answer.status())) : Optional.empty());
+        .or(() ->
+            hasUniqueStatus ? Optional.of(request.statusName(answer.status())) : Optional.empty());
   }
 
   /**
@@ -283,9 +292,9 @@ if (!mentionsAbsence && hasUniqueFlags) {
    */
   private Optional<String> keyLineRule(Answer answer) {
     boolean hasTimestamp = answer.text().matches("(?s).*\\d\\d:\\d\\d:\\d\\d.*");
-if (!hasTimestamp || !answer.text().strip().contains("\n")) {
-  return Optional.empty();
-}
+    if (!hasTimestamp || !answer.text().strip().contains("\n")) {
+      return Optional.empty();
+    }
     return Pattern.compile("\\b" + RequestProbe.KEY_REGEX + "\\b(.+)")
         .matcher(answer.text())
         .results()
@@ -299,7 +308,7 @@ if (!hasTimestamp || !answer.text().strip().contains("\n")) {
    */
   private String exactRule(Answer answer) {
     // Each replacement interrupts the quotation with \E\d+\Q, which matches any number.
-String answerRegex =
+    String answerRegex =
         Pattern.quote(answer.text().strip())
             .replaceAll(RequestProbe.KEY_REGEX, "\\\\E\\\\d+\\\\Q")
             .replaceAll("(?i)((?:leader|term)[a-z_]*\\W+[a-z-]*)\\d+", "$1\\\\E\\\\d+\\\\Q");
@@ -331,7 +340,7 @@ String answerRegex =
         .toList();
   }
 
-  private static List<String> commonFlags(List<Answer> answers) {
+  private static List<String> commonStatusFlags(List<Answer> answers) {
     return answers.stream()
         .limit(1)
         .flatMap(first -> statusFlags(first).stream())
@@ -352,10 +361,10 @@ String answerRegex =
   }
 
   /** The JSON pointer to the probe value, with a suffix if the value is in Base64. */
-private static Optional<String> valuePointer(JsonNode node) {
+  private static Optional<String> valuePointer(JsonNode node) {
     if (node.isValueNode()) {
       return Optional.ofNullable(
-          Map.of(VALUE, "", Base64Text.encode(VALUE), TextTemplate.BASE64)
+          Map.of(PROBE_VALUE, "", Base64Text.encode(PROBE_VALUE), TextTemplate.BASE64_MODIFIER)
               .get(node.asText().strip()));
     }
     Map<String, JsonNode> children = new LinkedHashMap<>();

@@ -13,8 +13,8 @@ import minos.store.request.TextTemplate;
 
 /** A command line for the store's CLI client, run once per operation. */
 record ClientCommand(String text) implements ExampleRequest {
-/** Matches {@code ./client} or {@code client.py}. */
-private static final String FILE_NAME_REGEX = "\\.\\S*|\\S+\\.[a-z]+";
+  /** Matches {@code ./client} or {@code client.py}. */
+  private static final String FILE_NAME_REGEX = "\\.\\S*|\\S+\\.[a-z]+";
 
   /**
    * Parses a command line.
@@ -42,7 +42,7 @@ private static final String FILE_NAME_REGEX = "\\.\\S*|\\S+\\.[a-z]+";
   @Override
   public ClientCommand withPortPlaceholder(List<Integer> ports) {
     String port = PlaceholderFinder.anyPortRegex(ports);
-    String server = LOCAL_HOST + ":" + port;
+    String server = LOCAL_HOST_REGEX + ":" + port;
     return new ClientCommand(
         text.replaceAll(server + "([,; ](\\w+://)?" + server + ")*", PROBE_ADDRESS)
             .replaceAll(port + "(," + port + ")*", "{client}"));
@@ -62,15 +62,15 @@ private static final String FILE_NAME_REGEX = "\\.\\S*|\\S+\\.[a-z]+";
         .filter(word -> !word.matches(FILE_NAME_REGEX))
         // An argument with spaces is either a value or a whole command, such as "SET foo bar".
         .flatMap(word -> ExampleRequest.tokenize(word.replace(' ', ',') + "," + word).stream())
-        .filter(part -> part.matches("\\w.*") && !part.matches(LOCAL_HOST))
+        .filter(part -> part.matches("\\w.*") && !part.matches(LOCAL_HOST_REGEX))
         .toList();
   }
 
   /** The command, wrapped in bash if it uses pipes, variables or redirections. */
   private String command() {
     // Ignore quoted text, and the "|" in a placeholder such as {key|base64}.
-String unquotedText = text.replaceAll("'[^']*'|\\|base64}", "");
-boolean needsShell = unquotedText.matches("(?s)\\w+=.*|.*[|&;<>$`].*");
+    String unquotedText = text.replaceAll("'[^']*'|\\|base64}", "");
+    boolean needsShell = unquotedText.matches("(?s)\\w+=.*|.*[|&;<>$`].*");
     return needsShell ? ShellText.quoteAll(List.of("bash", "-c", text)) : text;
   }
 
@@ -81,7 +81,7 @@ boolean needsShell = unquotedText.matches("(?s)\\w+=.*|.*[|&;<>$`].*");
   }
 
   @Override
-  public void describe(DescriptionText lines, String indent, String server) {
+  public void writeTo(DescriptionText lines, String indent, String server) {
     lines.line(indent + "command: " + quoted(command().replace(PROBE_ADDRESS, server)));
   }
 }

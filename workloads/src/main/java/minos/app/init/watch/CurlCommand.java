@@ -26,7 +26,7 @@ import minos.text.Base64Text;
 record CurlCommand(String method, int port, String path, List<String> headers, String body)
     implements ExampleRequest {
   private static final Pattern URL =
-      Pattern.compile("(?:http://)?" + LOCAL_HOST + ":(?<port>\\d{1,5})(?<path>[/?].*)?");
+      Pattern.compile("(?:http://)?" + LOCAL_HOST_REGEX + ":(?<port>\\d{1,5})(?<path>[/?].*)?");
 
   /** Options that change only what curl prints, or how long it tries. */
   private static final Pattern IGNORED_FLAGS =
@@ -36,7 +36,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   private static final Pattern IGNORED_WITH_VALUE =
       Pattern.compile(
           "-[mowD]|--(max-time|connect-timeout|output|write-out|dump-header|noproxy|max-redirs|retry(-delay|-max-time)?)");
-  private static final String SHORT_WITH_VALUE = "XHdubAmowD";
+  private static final String SHORT_OPTIONS_WITH_VALUE = "XHdubAmowD";
 
   /**
    * Parses the arguments of curl.
@@ -48,9 +48,9 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
     while (arguments.hasNext()) {
       String argument = arguments.next();
       if (argument.matches("(?s)-[^-].+")) { // split combined options, such as -sXPUT
-        boolean takesValue = SHORT_WITH_VALUE.indexOf(argument.charAt(1)) >= 0;
-String remainder = argument.substring(2);
-arguments.pushBack(takesValue ? remainder : "-" + remainder);
+        boolean takesValue = SHORT_OPTIONS_WITH_VALUE.indexOf(argument.charAt(1)) >= 0;
+        String remainder = argument.substring(2);
+        arguments.pushBack(takesValue ? remainder : "-" + remainder);
         argument = argument.substring(0, 2);
       }
       options.add(argument, arguments);
@@ -108,7 +108,7 @@ arguments.pushBack(takesValue ? remainder : "-" + remainder);
         path += (path.contains("?") ? "&" : "?") + data;
       }
       boolean isFormData = body.matches("\\w+=.*");
-if (isFormData && headers.stream().noneMatch(it -> it.matches("(?i)content-type:.*"))) {
+      if (isFormData && headers.stream().noneMatch(it -> it.matches("(?i)content-type:.*"))) {
         headers.add("Content-Type: application/x-www-form-urlencoded");
       }
       String defaultMethod = body.isEmpty() ? "GET" : "POST";
@@ -135,7 +135,7 @@ if (isFormData && headers.stream().noneMatch(it -> it.matches("(?i)content-type:
   public CurlCommand withText(String newText) {
     String[] parts = newText.split(PART_SEPARATOR, -1);
     List<String> newHeaders = parts[0].lines().toList();
-return new CurlCommand(method, port, /* path= */ parts[1], newHeaders, /* body= */ parts[2]);
+    return new CurlCommand(method, port, /* path= */ parts[1], newHeaders, /* body= */ parts[2]);
   }
 
   @Override
@@ -153,7 +153,7 @@ return new CurlCommand(method, port, /* path= */ parts[1], newHeaders, /* body= 
   }
 
   @Override
-  public void describe(DescriptionText text, String indent, String server) {
+  public void writeTo(DescriptionText text, String indent, String server) {
     text.line(indent + "http: " + quoted(method + " http://" + server + path));
     text.bodyAndHeaders(indent, body, headers);
   }

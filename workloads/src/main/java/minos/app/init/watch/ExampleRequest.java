@@ -17,7 +17,7 @@ import minos.store.request.TextTemplate;
  * placeholders.
  */
 sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientCommand {
-  String LOCAL_HOST = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
+  String LOCAL_HOST_REGEX = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
 
   /** The server address in a request during the probe. */
   String PROBE_ADDRESS = "127.0.0.1:{client}";
@@ -61,9 +61,9 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
   /** Replaces a token's last occurrence, so that {@code {"key": "key"}} keeps its field name. */
   default ExampleRequest withPlaceholder(String token, String placeholder) {
     // Also replace the token's Base64 padding.
-    String padding = placeholder.contains(TextTemplate.BASE64) ? "=*" : "";
+    String padding = placeholder.contains(TextTemplate.BASE64_MODIFIER) ? "=*" : "";
     // Matches up to the last occurrence that is a whole word, and not the name in a placeholder.
-String lastMatchRegex =
+    String lastMatchRegex =
         "(?s)(.*)(?<![\\w-])"
             + Pattern.quote(token)
             + "(?![\\w-]|\\|base64})(?<!\\{key|\\{client)"
@@ -96,5 +96,5 @@ String lastMatchRegex =
    *
    * @param server the server's address and port
    */
-  void describe(DescriptionText text, String indent, String server);
+  void writeTo(DescriptionText text, String indent, String server);
 }

@@ -37,10 +37,12 @@ record GrpcurlCommand(
     String body)
     implements ExampleRequest {
   /** Matches {@code localhost:50051 kv.KV/Get}. */
-private static final Pattern CALL = Pattern.compile(LOCAL_HOST + "?:(?<port>\\d{1,5}) (?<service>[\\w.]+)[./](?<method>\\w+)");
+  private static final Pattern CALL =
+      Pattern.compile(
+          LOCAL_HOST_REGEX + "?:(?<port>\\d{1,5}) (?<service>[\\w.]+)[./](?<method>\\w+)");
 
-/** The option name under which the positional arguments are collected. */
-private static final String POSITIONAL = "";
+  /** The option name under which the positional arguments are collected. */
+  private static final String POSITIONAL = "";
 
   /**
    * Parses the arguments of grpcurl.
@@ -78,18 +80,15 @@ private static final String POSITIONAL = "";
     }
   }
 
-  /**
-   * Groups the arguments by option name. Like Go, treats {@code
-   * --d=x} as {@code -d x}.
-   */
+  /** Groups the arguments by option name. Like Go, treats {@code --d=x} as {@code -d x}. */
   private static Map<String, List<String>> options(ToolArguments arguments) {
     Map<String, List<String>> options = new HashMap<>();
     while (arguments.hasNext()) {
       String argument = arguments.next();
       String[] parts = argument.replaceFirst("^--", "-").split("=", 2);
       String name = argument.startsWith("-") ? parts[0].replace("-rpc-header", "-H") : POSITIONAL;
-boolean hasInlineValue = parts.length == 2 && !name.equals(POSITIONAL);
-if (hasInlineValue) {
+      boolean hasInlineValue = parts.length == 2 && !name.equals(POSITIONAL);
+      if (hasInlineValue) {
         arguments.pushBack(parts[1]);
       }
       String value =
@@ -146,7 +145,12 @@ if (hasInlineValue) {
   public GrpcurlCommand withText(String newText) {
     String[] parts = newText.split(PART_SEPARATOR, -1);
     return new GrpcurlCommand(
-        port, method, protos, definition, /* headers= */ parts[0].lines().toList(), /* body= */ parts[1]);
+        port,
+        method,
+        protos,
+        definition,
+        /* headers= */ parts[0].lines().toList(),
+        /* body= */ parts[1]);
   }
 
   /** Excludes JSON field names. */
@@ -163,7 +167,7 @@ if (hasInlineValue) {
         definition,
         body.isEmpty() ? Optional.empty() : Optional.of(new TextTemplate(body)),
         ExampleRequest.headersByName(headers),
-        false);
+        /* mayChangeState= */ false);
   }
 
   @Override
@@ -172,7 +176,7 @@ if (hasInlineValue) {
   }
 
   @Override
-  public void describe(DescriptionText text, String indent, String server) {
+  public void writeTo(DescriptionText text, String indent, String server) {
     text.line(indent + "grpc: " + quoted(server + "/" + method));
     text.bodyAndHeaders(indent, body, headers);
   }

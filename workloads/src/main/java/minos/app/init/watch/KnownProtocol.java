@@ -20,25 +20,25 @@ enum KnownProtocol {
       ".*(cluster_id|etcdserver).*",
       "2379"),
   /** Probed with an SSLRequest, which the server answers with S or N. */
-POSTGRESQL("\0\0\0\b\4\322\26/", "[SN]", "5432"),
+  POSTGRESQL("\0\0\0\b\4\322\26/", "[SN]", "5432"),
   /** The server speaks first, and names its login plugin, such as {@code mysql_native_password}. */
-MYSQL("", ".*_password.*", "3306");
+  MYSQL("", ".*_password.*", "3306");
 
   private static final int TIMEOUT_MILLIS = 1_000;
 
-  private final String greeting;
+  private final String probeMessage;
   private final String answerRegex;
   private final String defaultPort;
 
-  KnownProtocol(String greeting, String answerRegex, String defaultPort) {
-    this.greeting = greeting;
+  KnownProtocol(String probeMessage, String answerRegex, String defaultPort) {
+    this.probeMessage = probeMessage;
     this.answerRegex = answerRegex;
     this.defaultPort = defaultPort;
   }
 
   static Optional<KnownProtocol> detectAt(int port) {
     return Stream.of(values())
-        .filter(it -> exchange(port, it.greeting).matches("(?s)" + it.answerRegex))
+        .filter(it -> exchange(port, it.probeMessage).matches("(?s)" + it.answerRegex))
         .findFirst();
   }
 
@@ -58,7 +58,7 @@ MYSQL("", ".*_password.*", "3306");
   }
 
   private String writeRequest() {
-    String value = RequestProbe.VALUE;
+    String value = RequestProbe.PROBE_VALUE;
     String json = "{\"key\":\"%1$s\",\"value\":\"%1$s\"}".formatted(Base64Text.encode(value));
     return this == REDIS
         ? "*3\r\n$3\r\nSET\r\n" + ("$" + value.length() + "\r\n" + value + "\r\n").repeat(2)

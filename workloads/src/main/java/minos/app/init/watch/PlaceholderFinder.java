@@ -18,20 +18,20 @@ import minos.store.request.Placeholders;
 final class PlaceholderFinder {
   private static final Pattern TOKEN = Pattern.compile("(?s)\\d+|[A-Za-z]+|.");
 
-/** The server index of a string that belongs to no particular server. */
-private static final int NO_SERVER = -1;
+  /** The server index of a string that belongs to no particular server. */
+  private static final int NO_SERVER = -1;
 
   /** For each server, its port numbers by name. */
   private final List<Map<String, Integer>> ports;
 
   /** Matches the port of any server. */
-  private final String anyPort;
+  private final String anyPortRegex;
 
   private Optional<String> memberTemplate = Optional.empty();
 
   PlaceholderFinder(List<Map<String, Integer>> ports) {
     this.ports = ports;
-    this.anyPort = anyPortRegex(ports.stream().flatMap(it -> it.values().stream()).toList());
+    this.anyPortRegex = anyPortRegex(ports.stream().flatMap(it -> it.values().stream()).toList());
   }
 
   /** A regex that matches any of the given ports. */
@@ -62,10 +62,11 @@ private static final int NO_SERVER = -1;
       }
     }
     List<String> templates = templates(texts, mayRename);
-    boolean listRenamesServers = !memberTemplate.equals(oldTemplate) && memberTemplate.orElse("").contains("{id}");
-// With several templates, a server may keep its name, such as A. It would not find itself in
-// the list n1, n2, n3, so undo the list replacement.
-if (templates.size() > 1 && listRenamesServers) {
+    boolean listRenamesServers =
+        !memberTemplate.equals(oldTemplate) && memberTemplate.orElse("").contains("{id}");
+    // With several templates, a server may keep its name, such as A. It would not find itself in
+    // the list n1, n2, n3, so undo the list replacement.
+    if (templates.size() > 1 && listRenamesServers) {
       memberTemplate = oldTemplate;
       return templates(normalized, mayRename);
     }
@@ -76,20 +77,25 @@ if (templates.size() > 1 && listRenamesServers) {
     List<Integer> servers = IntStream.range(0, strings.size()).boxed().toList();
     List<String> perServer =
         servers.stream()
-            .map(i -> commonTemplate(List.of(strings.get(i)), List.of(i), false).orElseThrow())
+            .map(i ->
+                commonTemplate(List.of(strings.get(i)), List.of(i), /* mayRename= */ false)
+                    .orElseThrow())
             .toList();
     return commonTemplate(strings, servers, mayRename)
         .map(List::of)
         .or(() ->
             commonTemplate(
-                    strings.subList(1, strings.size()), servers.subList(1, strings.size()), false)
+                    strings.subList(1, strings.size()),
+                    servers.subList(1, strings.size()),
+                    /* mayRename= */ false)
                 .map(rest -> List.of(perServer.getFirst(), rest)))
         .orElse(perServer);
   }
 
   /** Replaces ports with placeholders in a string that is not server-specific. */
   String replacePorts(String text) {
-    return commonTemplate(List.of(withLoopback(text)), List.of(NO_SERVER), false).orElseThrow();
+    return commonTemplate(List.of(withLoopback(text)), List.of(NO_SERVER), /* mayRename= */ false)
+        .orElseThrow();
   }
 
   /**
@@ -97,21 +103,24 @@ if (templates.size() > 1 && listRenamesServers) {
    * cannot cut connections.
    */
   private String withLoopback(String text) {
-    return text.replaceAll("(?:localhost|(?<![^\\s=,;'/@])):(" + anyPort + ")", "127.0.0.1:$1");
+    return text.replaceAll(
+        "(?:localhost|(?<![^\\s=,;'/@])):(" + anyPortRegex + ")", "127.0.0.1:$1");
   }
 
   /**
- * Replaces a list of servers with a placeholder, if every string contains such a list.
- *
- * @param group {@code members} for a list of all servers, {@code others} for a list without the server itself
- */
+   * Replaces a list of servers with a placeholder, if every string contains such a list.
+   *
+   * @param group {@code members} for a list of all servers, {@code others} for a list without the
+   *     server itself
+   */
   private List<String> replaceLists(List<String> texts, String separator, String group) {
     String elementChars = "[^\\s'\"\\[\\]" + separator + "]*";
     Pattern listPattern =
         Pattern.compile(
-            "%1$s(?:%2$s%1$s)+".formatted(elementChars + anyPort + elementChars, separator));
-    Map<String, String> suffixBySeparator = Map.of(",", "", ";", "|;", " ", Placeholders.SPREAD_SUFFIX);
-String placeholder = "{" + group + suffixBySeparator.get(separator) + "}";
+            "%1$s(?:%2$s%1$s)+".formatted(elementChars + anyPortRegex + elementChars, separator));
+    Map<String, String> suffixBySeparator =
+        Map.of(",", "", ";", "|;", " ", Placeholders.SPREAD_SUFFIX);
+    String placeholder = "{" + group + suffixBySeparator.get(separator) + "}";
     Optional<String> elementTemplate = memberTemplate;
     List<String> replaced = new ArrayList<>();
     for (String text : texts) {
@@ -122,15 +131,15 @@ String placeholder = "{" + group + suffixBySeparator.get(separator) + "}";
               .boxed()
               .toList();
       boolean isReplaced = false;
-for (MatchResult list : listPattern.matcher(text).results().toList()) {
+      for (MatchResult list : listPattern.matcher(text).results().toList()) {
         List<String> elements = lastElements(list.group(), separator, listedServers.size());
         // A template for any member must not name a port of one node, such as {n1.client}.
-Optional<String> candidate =
-            commonTemplate(elements, listedServers, true)
+        Optional<String> candidate =
+            commonTemplate(elements, listedServers, /* mayRename= */ true)
                 .filter(it -> !it.contains("{n1.") && elements.size() == listedServers.size());
         boolean fitsEarlierLists = elementTemplate.isEmpty() || elementTemplate.equals(candidate);
         if (!isReplaced && candidate.isPresent() && fitsEarlierLists) {
-  isReplaced = true;
+          isReplaced = true;
           elementTemplate = candidate;
           replaced.add(text.replace(String.join(separator, elements), placeholder));
         }
@@ -152,11 +161,12 @@ Optional<String> candidate =
     while (countEqualsSigns(elements.getFirst()) > countEqualsSigns(elements.getLast())) {
       elements.set(0, elements.getFirst().split("=", 2)[1]);
     }
-    return elements.subList(Math.max(0, elements.size() - count), elements.size()); }
+    return elements.subList(Math.max(0, elements.size() - count), elements.size());
+  }
 
-private static long countEqualsSigns(String text) {
-  return text.chars().filter(it -> it == '=').count();
-}
+  private static long countEqualsSigns(String text) {
+    return text.chars().filter(it -> it == '=').count();
+  }
 
   /**
    * Merges the servers' strings, token by token, into one template. Empty if they differ in a way
@@ -193,12 +203,13 @@ private static long countEqualsSigns(String text) {
   }
 
   /** Merges the tokens that the servers have at one position into a placeholder or a literal. */
-private Optional<String> generalizeToken(
+  private Optional<String> generalizeToken(
       List<String> column, List<Integer> servers, boolean mayRename) {
     Set<String> portNames = servers.getFirst() == NO_SERVER ? Set.of() : ports.getFirst().keySet();
-for (String name : portNames) {
-  List<String> ownPorts = servers.stream().map(i -> String.valueOf(ports.get(i).get(name))).toList();
-  if (column.equals(ownPorts)) {
+    for (String name : portNames) {
+      List<String> ownPorts =
+          servers.stream().map(i -> String.valueOf(ports.get(i).get(name))).toList();
+      if (column.equals(ownPorts)) {
         return Optional.of("{" + name + "}");
       }
     }
@@ -206,7 +217,7 @@ for (String name : portNames) {
     if (Set.copyOf(column).size() == 1) {
       return Optional.of(nodePortPlaceholder(first).orElse(first));
     }
-    if (column.stream().allMatch(it -> it.matches("\\d{1,5}") && !it.matches(anyPort))) {
+    if (column.stream().allMatch(it -> it.matches("\\d{1,5}") && !it.matches(anyPortRegex))) {
       return offsetPlaceholder(
           "number",
           column.stream().map(Integer::valueOf).toList(),
@@ -230,7 +241,7 @@ for (String name : portNames) {
 
   /** Returns a placeholder such as {@code {number|-1}}, if values[i] - bases[i] is constant. */
   static Optional<String> offsetPlaceholder(
-      String base, List<Integer> values, List<Integer> bases) {
+      String name, List<Integer> values, List<Integer> bases) {
     List<Integer> offsets =
         IntStream.range(0, values.size())
             .mapToObj(i -> values.get(i) - bases.get(i))
@@ -240,6 +251,6 @@ for (String name : portNames) {
       return Optional.empty();
     }
     int offset = offsets.getFirst();
-    return Optional.of(offset == 0 ? "{" + base + "}" : "{%s|%+d}".formatted(base, offset));
+    return Optional.of(offset == 0 ? "{" + name + "}" : "{%s|%+d}".formatted(name, offset));
   }
 }

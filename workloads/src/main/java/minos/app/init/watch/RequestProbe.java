@@ -29,7 +29,7 @@ import minos.time.WallClock;
  */
 final class RequestProbe {
   /** A value to look for in answers and files. */
-  static final String VALUE = "73519046";
+  static final String PROBE_VALUE = "73519046";
 
   /** Matches the keys of a probe, which fit into 32 bits. */
   static final String KEY_REGEX = "\\d{9}";
@@ -38,11 +38,13 @@ final class RequestProbe {
   static final int NO_ANSWER_STATUS = -1;
 
   private static final String ID_VALUE_REGEX = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
+
   /** Matches {@code "client_id": "c1"}. Group 1 is everything before the value. */
-private static final Pattern CLIENT_ID =
+  private static final Pattern CLIENT_ID =
       Pattern.compile("(?i)((?:client|clerk|session)(?:[-_]?id|(?=\"?[:=]))" + ID_VALUE_REGEX);
+
   /** Matches {@code request_id=7} or {@code seq: 7}. Group 1 is everything before the value. */
-private static final Pattern REQUEST_ID =
+  private static final Pattern REQUEST_ID =
       Pattern.compile(
           "(?i)(\\b(?:(?:request|req|command|op|msg|message)[-_]?id|idempotency[-_]?key|(?:seq|sequence|serial)(?:[-_]?(?:num|number|no|id))?|nonce)"
               + ID_VALUE_REGEX);
@@ -90,7 +92,7 @@ private static final Pattern REQUEST_ID =
     WorkingRequests working = locateKeyAndValue();
     int leaderPort = working.leaderPort();
     RequestPair requests =
-        probeDeduplication(working) ? working.requests().withIds() : working.requests();
+        deduplicatesById(working) ? working.requests().withIds() : working.requests();
     ExampleRequest write = requests.write();
     ExampleRequest read = requests.read();
     long writtenKey = nextKey++;
@@ -98,11 +100,11 @@ private static final Pattern REQUEST_ID =
     RealTime clock = new RealTime();
     BadArguments.unless(
         Polling.untilWithBackoff(
-            ELECTION_TIMEOUT, () -> hasValue(send(read, leaderPort, writtenKey))),
+            ELECTION_TIMEOUT, () -> containsProbeValue(send(read, leaderPort, writtenKey))),
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
     long nanosUntilReadable = clock.nanos();
-Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * nanosUntilReadable);
+    Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * nanosUntilReadable);
     List<Answer> reads = new ArrayList<>(List.of(send(read, leaderPort, writtenKey)));
     appliedWrites.add(send(write, leaderPort, writtenKey));
     long absentKey = nextKey++;
@@ -111,18 +113,18 @@ Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * nanosUntilReadable)
     // Give each follower time to catch up before sampling its responses.
     List<Answer> refusedWrites = new ArrayList<>();
     List<Integer> followerPorts = ports.stream().filter(it -> it != leaderPort).limit(2).toList();
-for (int port : followerPorts) {
+    for (int port : followerPorts) {
       long freshKey = nextKey++;
       Answer answer = send(write, port, freshKey);
       boolean tookEffect =
           Polling.untilWithBackoff(
               maxLag,
               () ->
-                  hasValue(send(read, leaderPort, freshKey))
-                      || hasValue(send(read, port, freshKey)));
+                  containsProbeValue(send(read, leaderPort, freshKey))
+                      || containsProbeValue(send(read, port, freshKey)));
       (tookEffect ? appliedWrites : refusedWrites).add(answer);
       boolean unused =
-          Polling.untilWithBackoff(maxLag, () -> hasValue(send(read, port, writtenKey)));
+          Polling.untilWithBackoff(maxLag, () -> containsProbeValue(send(read, port, writtenKey)));
       reads.add(send(read, port, writtenKey));
     }
     text.line("read:");
@@ -130,7 +132,7 @@ for (int port : followerPorts) {
     text.line("write:");
     new AnswerRules(write, text).describeWrite(appliedWrites, refusedWrites);
     boolean idIsSequenceNumber = write.text().matches("(?is).*(seq|serial)[\\w-]*\\W+request-id.*");
-if (idIsSequenceNumber) {
+    if (idIsSequenceNumber) {
       text.line(
           "  # "
               + OPEN_PREFIX
@@ -152,17 +154,19 @@ if (idIsSequenceNumber) {
    * Tests whether the store deduplicates by id. Minos retries requests that have an id, which is
    * unsafe if the id is only for tracing.
    */
-  private boolean probeDeduplication(WorkingRequests working) {
+  private boolean deduplicatesById(WorkingRequests working) {
     RequestPair requests = working.requests();
     boolean hasIdField = !requests.equals(requests.withIds());
-if (!hasIdField) { return false; }
-// Both writes have the example's fixed id, so a store that deduplicates drops the second.
+    if (!hasIdField) {
+      return false;
+    }
+    // Both writes have the example's fixed id, so a store that deduplicates drops the second.
     Answer unused = send(requests.write(), working.leaderPort(), nextKey++);
     long secondKey = nextKey++;
     unused = send(requests.write(), working.leaderPort(), secondKey);
     return !Polling.untilWithBackoff(
         REQUEST_TIMEOUT,
-        () -> hasValue(send(withId(requests.read()), working.leaderPort(), secondKey)));
+        () -> containsProbeValue(send(withId(requests.read()), working.leaderPort(), secondKey)));
   }
 
   private WorkingRequests locateKeyAndValue() throws BadArguments {
@@ -178,7 +182,7 @@ if (!hasIdField) { return false; }
                 for (int port : ports) {
                   if (tryWriteAndRead(candidate.withIds(), port)) {
                     matches.add(new WorkingRequests(candidate, port));
-return true;
+                    return true;
                   }
                 }
               }
@@ -195,7 +199,7 @@ return true;
                   send(likeliest.read(), ports.getFirst(), nextKey)));
     }
     // Skip all keys that a round may have used: two for each candidate and port.
-nextKey = firstKey + 2L * candidates.size() * ports.size();
+    nextKey = firstKey + 2L * candidates.size() * ports.size();
     return matches.getFirst();
   }
 
@@ -212,8 +216,10 @@ nextKey = firstKey + 2L * candidates.size() * ports.size();
     List<RequestPair> candidates = new ArrayList<>();
     for (String key : keys) {
       String keyPlaceholder = placeholder("key", key);
-      boolean keyMayAlsoBeValue = Collections.frequency(writeTokens, key) > Collections.frequency(readTokens, key);
-writeTokens.stream() .filter(it -> !readTokens.contains(it) || (it.equals(key) && keyMayAlsoBeValue))
+      boolean keyMayAlsoBeValue =
+          Collections.frequency(writeTokens, key) > Collections.frequency(readTokens, key);
+      writeTokens.stream()
+          .filter(it -> !readTokens.contains(it) || (it.equals(key) && keyMayAlsoBeValue))
           .distinct()
           .forEach(value ->
               candidates.add(
@@ -252,7 +258,7 @@ writeTokens.stream() .filter(it -> !readTokens.contains(it) || (it.equals(key) &
         padded.matches("[A-Za-z0-9+]+={0,2}")
             && examples.write().text().contains('"' + padded + '"')
             && Base64Text.decode(padded).matches("[\\w /.:!-]+");
-    return "{" + name + (isBase64 ? TextTemplate.BASE64 : "") + "}";
+    return "{" + name + (isBase64 ? TextTemplate.BASE64_MODIFIER : "") + "}";
   }
 
   /** Tests a guess: a written key must return the value, and an unwritten key must not. */
@@ -260,28 +266,35 @@ writeTokens.stream() .filter(it -> !readTokens.contains(it) || (it.equals(key) &
     long freshKey = nextKey++;
     long unwrittenKey = nextKey++;
     return requests.write().template().isSuccess(send(requests.write(), port, freshKey).status())
-        && hasValue(send(requests.read(), port, freshKey))
-        && !hasValue(send(requests.read(), port, unwrittenKey));
+        && containsProbeValue(send(requests.read(), port, freshKey))
+        && !containsProbeValue(send(requests.read(), port, unwrittenKey));
   }
 
-  static boolean hasValue(Answer answer) {
-    return answer.text().contains(VALUE) || answer.text().contains(Base64Text.encode(VALUE));
+  static boolean containsProbeValue(Answer answer) {
+    return answer.text().contains(PROBE_VALUE)
+        || answer.text().contains(Base64Text.encode(PROBE_VALUE));
   }
 
   /** Sends a request in the same way as a client of a run. */
   private Answer send(ExampleRequest request, int port, long requestKey) {
     RequestDescription call =
         new RequestDescription(
-            request.template(), true, false, /* ok= */ List.of(), /* fail= */ List.of(), /* absent= */ List.of(), /* valueLocator= */ Optional.empty());
+            request.template(),
+            /* mayChangeState= */ true,
+            /* returnsValue= */ false,
+            /* ok= */ List.of(),
+            /* fail= */ List.of(),
+            /* absent= */ List.of(),
+            /* valueLocator= */ Optional.empty());
     lastRequestId++;
-Map<String, String> placeholderValues =
+    Map<String, String> placeholderValues =
         Map.of(
             "client",
             "" + port,
             "key",
             "" + requestKey,
             "value",
-            VALUE,
+            PROBE_VALUE,
             Placeholders.REQUEST_ID,
             "" + lastRequestId);
     RequestResult result =

@@ -10,7 +10,8 @@ import minos.local.CommandSplitter;
 import minos.local.LocalProgram;
 
 /**
- * Chooses a server command that is portable and runs the current code. The command line in /proc is not always such a command: it can name a cached build or a machine-specific interpreter.
+ * Chooses a server command that is portable and runs the current code. The command line in /proc is
+ * not always such a command: it can name a cached build or a machine-specific interpreter.
  */
 final class ServerCommand {
   /**
@@ -42,12 +43,12 @@ final class ServerCommand {
     }
     List<String> argv = CommandSplitter.split(bareCommand);
     List<String> arguments = observedCommand.subList(1, observedCommand.size());
-    boolean hasAllArguments =
+    boolean endsWithObservedArguments =
         argv.size() > arguments.size()
             && argv.subList(argv.size() - arguments.size(), argv.size()).equals(arguments);
     boolean isMaven = argv.getFirst().matches("mvn|\\./mvnw");
     boolean isWrapper = argv.getFirst().matches(WRAPPER_REGEX);
-    return isMaven || (hasAllArguments && !isWrapper) ? argv : observedCommand;
+    return isMaven || (endsWithObservedArguments && !isWrapper) ? argv : observedCommand;
   }
 
   /**
@@ -93,12 +94,12 @@ final class ServerCommand {
    */
   static Optional<String> goRunInDataFolder(String command) {
     String rewritten = command.replaceFirst("\\bgo run ", "go run -exec 'env -C {data}' ");
-return rewritten.equals(command) ? Optional.empty() : Optional.of(rewritten);
+    return rewritten.equals(command) ? Optional.empty() : Optional.of(rewritten);
   }
 
   /**
-   * Returns a question to the user for each file in the command that is machine-specific or was built
-   * during startup.
+   * Returns a question to the user for each file in the command that is machine-specific or was
+   * built during startup.
    */
   static Stream<String> openQuestions(String command, Path project, Instant startTime) {
     return Stream.of(command.split("[\\s=:']+"))
@@ -111,7 +112,8 @@ return rewritten.equals(command) ? Optional.empty() : Optional.of(rewritten);
                     .formatted(word));
           }
           boolean isMachineSpecific = word.matches("/(?!(usr|bin|etc)/).*");
-return isMachineSpecific ? Stream.of(
+          return isMachineSpecific
+              ? Stream.of(
                   "do other machines have %s? If not, name it from this folder".formatted(word))
               : Stream.empty();
         });

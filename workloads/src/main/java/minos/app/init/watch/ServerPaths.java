@@ -26,8 +26,11 @@ final class ServerPaths {
   private final WatchedServer server;
   private final Path project;
   private final Instant firstWriteTime;
-  /** Matches a word that may be a path, such as {@code ./data/n1} or {@code db}, but not in a URL. */
-private final Pattern pathPattern;
+
+  /**
+   * Matches a word that may be a path, such as {@code ./data/n1} or {@code db}, but not in a URL.
+   */
+  private final Pattern pathPattern;
 
   /** The placeholder for each data path. */
   private final Map<Path, String> dataPlaceholders = new LinkedHashMap<>();
@@ -86,11 +89,11 @@ private final Pattern pathPattern;
   }
 
   /**
- * Returns a placeholder if {@code name} is a data path, and otherwise the name itself.
- *
- * @param prefix the text before the name, such as {@code --dir=}
- */
-private String replacementFor(String name, String prefix, List<String> otherServersTexts) {
+   * Returns a placeholder if {@code name} is a data path, and otherwise the name itself.
+   *
+   * @param prefix the text before the name, such as {@code --dir=}
+   */
+  private String replacementFor(String name, String prefix, List<String> otherServersTexts) {
     // Redis changes its working directory to the --dir folder.
     boolean isWorkingDirectory =
         prefix.matches("(?is).*dir\\W+") && server.folder().endsWith(Path.of(name).normalize());
@@ -98,10 +101,17 @@ private String replacementFor(String name, String prefix, List<String> otherServ
     boolean isFolder = Files.isDirectory(path);
     boolean isId = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
     boolean hasSlashOrExtension = name.matches(".*(/.+|\\.[a-z]{2,4})");
-boolean isExclusive = !otherServersTexts.isEmpty() && otherServersTexts.stream().noneMatch(other -> other.contains(name)) && (isFolder || (hasSlashOrExtension && !Files.exists(path)));
-boolean containsServerFolder = server.folder().startsWith(path) && !isWorkingDirectory;
-boolean isData = !isId && !isProgram(name) && !containsServerFolder && (isExclusive || !filesWrittenUnder(path).isEmpty());
-if (!isData) {
+    boolean isExclusive =
+        !otherServersTexts.isEmpty()
+            && otherServersTexts.stream().noneMatch(other -> other.contains(name))
+            && (isFolder || (hasSlashOrExtension && !Files.exists(path)));
+    boolean containsServerFolder = server.folder().startsWith(path) && !isWorkingDirectory;
+    boolean isData =
+        !isId
+            && !isProgram(name)
+            && !containsServerFolder
+            && (isExclusive || !filesWrittenUnder(path).isEmpty());
+    if (!isData) {
       return Matcher.quoteReplacement(name);
     }
     return dataPlaceholders.computeIfAbsent(
@@ -129,7 +139,8 @@ if (!isData) {
    */
   static List<String> withDataOption(List<String> commands) {
     // For example " --dir={data}"; empty if the last command has no such option.
-String option = commands.getLast().replaceFirst("(?s).*( -[\\w.-]+[ =]\\{data}\\S*).*|.*", "$1");
+    String option =
+        commands.getLast().replaceFirst("(?s).*( -[\\w.-]+[ =]\\{data}\\S*).*|.*", "$1");
     return commands.stream().map(it -> it.contains("{data}") ? it : it + option).toList();
   }
 
@@ -140,20 +151,20 @@ String option = commands.getLast().replaceFirst("(?s).*( -[\\w.-]+[ =]\\{data}\\
   boolean detectWorkingFolderData() {
     // Knowing single data files is not enough: others, such as snapshots, may appear next to them.
     if (!dataPlaceholders.containsValue("{data}")
-        && filesWrittenUnder(server.folder()).stream()
-            .anyMatch(ServerPaths::isDataFile)) {
+        && filesWrittenUnder(server.folder()).stream().anyMatch(ServerPaths::isDataFile)) {
       dataPlaceholders.put(server.folder(), "{data}");
     }
-    return dataPlaceholders.containsKey(server.folder()); }
+    return dataPlaceholders.containsKey(server.folder());
+  }
 
-private static boolean isDataFile(Path file) {
-  boolean isNamedLikeOutput = file.toString().matches(".*\\.(out|log)");
-  return !isNamedLikeOutput || containsProbeValue(file);
-}
+  private static boolean isDataFile(Path file) {
+    boolean isNamedLikeOutput = file.toString().matches(".*\\.(out|log)");
+    return !isNamedLikeOutput || containsProbeValue(file);
+  }
 
   /**
-   * Converts a data file's path to a glob, such as {@code {data}/wal-*.log} for {@code n1/wal-7.log}; empty if the file is not this server's
-   * data.
+   * Converts a data file's path to a glob, such as {@code {data}/wal-*.log} for {@code
+   * n1/wal-7.log}; empty if the file is not this server's data.
    */
   Optional<String> globFor(Path file) {
     return dataPlaceholders.entrySet().stream()
@@ -170,7 +181,7 @@ private static boolean isDataFile(Path file) {
   static boolean containsProbeValue(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1)
-          .contains(RequestProbe.VALUE);
+          .contains(RequestProbe.PROBE_VALUE);
     } catch (IOException e) {
       return false;
     }
@@ -181,7 +192,9 @@ private static boolean isDataFile(Path file) {
         Files.find(
             path,
             DEPTH_MAX,
-            (file, attributes) -> attributes.isRegularFile() && attributes.lastModifiedTime().toInstant().isAfter(firstWriteTime))) {
+            (file, attributes) ->
+                attributes.isRegularFile()
+                    && attributes.lastModifiedTime().toInstant().isAfter(firstWriteTime))) {
       return files.sorted().toList();
     } catch (IOException | UncheckedIOException e) {
       return List.of(); // Expected, since most words of a command are not paths.

@@ -26,7 +26,7 @@ record WatchedClients(
     int port,
     boolean needsFixedPorts) {
 
-  static WatchedClients of(List<ExampleRequest> examples, List<WatchedServer> servers) {
+  static WatchedClients detect(List<ExampleRequest> examples, List<WatchedServer> servers) {
     List<Integer> listeningPorts = servers.getFirst().ports();
     if (!examples.isEmpty()) {
       OptionalInt examplePort =
@@ -34,13 +34,23 @@ record WatchedClients(
               .getFirst()
               .findPort(servers.stream().flatMap(it -> it.ports().stream()).toList());
       return new WatchedClients(
-          examples, /* protocol= */ Optional.empty(), examplePort.orElse(listeningPorts.getFirst()), /* needsFixedPorts= */ examplePort.isEmpty());
+          examples,
+          /* protocol= */ Optional.empty(),
+          examplePort.orElse(listeningPorts.getFirst()),
+          /* needsFixedPorts= */ examplePort.isEmpty());
     }
     return listeningPorts.stream()
-        .map(port -> new WatchedClients(examples, KnownProtocol.detectAt(port), port, false))
+        .map(port ->
+            new WatchedClients(
+                examples, KnownProtocol.detectAt(port), port, /* needsFixedPorts= */ false))
         .filter(it -> it.protocol().isPresent())
         .findFirst()
-        .orElse(new WatchedClients(examples, Optional.empty(), listeningPorts.getFirst(), false));
+        .orElse(
+            new WatchedClients(
+                examples,
+                Optional.empty(),
+                listeningPorts.getFirst(),
+                /* needsFixedPorts= */ false));
   }
 
   /** Whether the write or the read goes to this server. */

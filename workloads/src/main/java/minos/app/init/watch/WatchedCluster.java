@@ -27,7 +27,10 @@ import minos.time.Polling;
  * Runs the user's commands, finds their servers in /proc, and kills all their processes on close.
  */
 final class WatchedCluster implements AutoCloseable {
-  /** Runs the command $0 and writes its exit code to the file $1. Kills the process group when Minos closes the script's input or dies. */
+  /**
+   * Runs the command $0 and writes its exit code to the file $1. Kills the process group when Minos
+   * closes the script's input or dies.
+   */
   private static final String GUARD_SCRIPT =
       "(bash -c \"$0\" </dev/null; echo $? >\"$1\") & read _; kill -9 -$$";
 
@@ -45,7 +48,7 @@ final class WatchedCluster implements AutoCloseable {
       "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|MFLAGS|NODE|INIT_CWD|COLOR|EDITOR)=.*";
 
   /** Also matches the empty name of a process that has just exited. */
-private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
+  private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration LATE_SERVER_TIMEOUT = Duration.ofSeconds(30);
@@ -114,16 +117,18 @@ private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|ca
   }
 
   /** Pauses, and returns whether the servers are unchanged and no script of the command sleeps. */
-private boolean isSettledAfterPause(StartedCommand started) throws IOException {
-  List<WatchedServer> before = servers(started);
-  boolean expectsNoMorePorts = processes(started).isEmpty() || hasOpenedAllPorts(started);
-  Polling.pause(expectsNoMorePorts ? PAUSE_AFTER_STEP : QUIET_PERIOD);
-  return before.equals(servers(started)) && processes(started).stream().noneMatch(it -> readProcFile(it, "comm").equals("sleep\n"));
-}
+  private boolean isSettledAfterPause(StartedCommand started) throws IOException {
+    List<WatchedServer> before = servers(started);
+    boolean expectsNoMorePorts = processes(started).isEmpty() || hasOpenedAllPorts(started);
+    Polling.pause(expectsNoMorePorts ? PAUSE_AFTER_STEP : QUIET_PERIOD);
+    return before.equals(servers(started))
+        && processes(started).stream().noneMatch(it -> readProcFile(it, "comm").equals("sleep\n"));
+  }
 
-/**
- * Whether a later command has opened as many ports as the first command. If so, the quiet period
-   * is skipped, because some stores elect a leader only if their servers start close together, as in a run.
+  /**
+   * Whether a later command has opened as many ports as the first command. If so, the quiet period
+   * is skipped, because some stores elect a leader only if their servers start close together, as
+   * in a run.
    */
   private boolean hasOpenedAllPorts(StartedCommand started) throws IOException {
     StartedCommand first = commands.getFirst();
@@ -169,7 +174,7 @@ private boolean isSettledAfterPause(StartedCommand started) throws IOException {
     List<WatchedServer> servers = new ArrayList<>();
     for (ProcessHandle process : processes(started)) {
       List<Integer> ports =
-          List.copyOf(ConnectionOwners.listeningPorts(process.pid()).addresses().keySet());
+          List.copyOf(ConnectionOwners.listeningPorts(process.pid()).addressesByPort().keySet());
       // Skip workers that inherited the server's sockets. For "go run", use the parent, since the
       // binary is temporary.
       if (!ports.isEmpty() && servers.stream().noneMatch(it -> it.ports().equals(ports))) {
@@ -187,8 +192,8 @@ private boolean isSettledAfterPause(StartedCommand started) throws IOException {
         Stream.of(readProcFile(process, "environ").split("\0"))
             .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(IGNORED_VARIABLES))
             .filter(it -> !isInheritedFromMinos(it))
-// Keep PORT only if the server listens on it.
-.filter(it ->
+            // Keep PORT only if the server listens on it.
+            .filter(it ->
                 !it.startsWith("PORT=") || it.matches(".*" + PlaceholderFinder.anyPortRegex(ports)))
             .sorted()
             .toList();
@@ -197,11 +202,11 @@ private boolean isSettledAfterPause(StartedCommand started) throws IOException {
   }
 
   private static boolean isInheritedFromMinos(String assignment) {
-  String[] nameAndValue = assignment.split("=", 2);
-  return nameAndValue[1].equals(System.getenv(nameAndValue[0]));
-}
+    String[] nameAndValue = assignment.split("=", 2);
+    return nameAndValue[1].equals(System.getenv(nameAndValue[0]));
+  }
 
-private static List<String> commandLine(ProcessHandle process) {
+  private static List<String> commandLine(ProcessHandle process) {
     return List.of(readProcFile(process, "cmdline").split("\0"));
   }
 
@@ -212,11 +217,12 @@ private static List<String> commandLine(ProcessHandle process) {
    */
   List<String> awaitLateServers() throws IOException {
     if (!nonListeningPrograms().isEmpty()) {
-  boolean allListen = Polling.until(LATE_SERVER_TIMEOUT, () -> nonListeningPrograms().isEmpty());
-  if (allListen) {
-    Polling.pause(QUIET_PERIOD); // let them open their remaining ports
-  }
-}
+      boolean allListen =
+          Polling.until(LATE_SERVER_TIMEOUT, () -> nonListeningPrograms().isEmpty());
+      if (allListen) {
+        Polling.pause(QUIET_PERIOD); // let them open their remaining ports
+      }
+    }
     return nonListeningPrograms();
   }
 
@@ -224,7 +230,7 @@ private static List<String> commandLine(ProcessHandle process) {
     Set<ProcessHandle> serverProcesses = new HashSet<>();
     List<ProcessHandle> all = commands.stream().flatMap(it -> processes(it).stream()).toList();
     for (ProcessHandle process : all) {
-      if (!ConnectionOwners.listeningPorts(process.pid()).addresses().isEmpty()) {
+      if (!ConnectionOwners.listeningPorts(process.pid()).addressesByPort().isEmpty()) {
         serverProcesses.add(process);
         process.descendants().forEach(serverProcesses::add);
       }
@@ -280,8 +286,8 @@ private static List<String> commandLine(ProcessHandle process) {
   /** The processes that are in a command's session or have its label. */
   private static List<ProcessHandle> processes(StartedCommand started) {
     long session = started.guard().pid();
-// /proc/PID/stat reads "pid (name) state parent group session ..."; state Z is a zombie.
-String aliveInSessionRegex = "(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*";
+    // /proc/PID/stat reads "pid (name) state parent group session ..."; state Z is a zombie.
+    String aliveInSessionRegex = "(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*";
     return ProcessHandle.allProcesses()
         .filter(it -> it.pid() != session)
         .filter(it ->
@@ -312,10 +318,11 @@ String aliveInSessionRegex = "(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*";
       started.guard().destroyForcibly();
     }
     recorders.forEach(FileCallRecorder::close);
-    Folders.deleteTemporary(tempFolder); }
+    Folders.deleteTemporary(tempFolder);
+  }
 
-/** Returns the number of killed processes. */
-private static int killProcesses(StartedCommand started) {
-  return processes(started).stream().filter(ProcessHandle::destroyForcibly).toList().size();
-}
+  /** Returns the number of killed processes. */
+  private static int killProcesses(StartedCommand started) {
+    return processes(started).stream().filter(ProcessHandle::destroyForcibly).toList().size();
+  }
 }

@@ -26,13 +26,13 @@ import minos.time.WallClock;
 public final class WatchedDescription {
 
   /** Matches the start of a placeholder such as {@code {n2.client}}. */
-private static final Pattern SERVER_PLACEHOLDER = Pattern.compile("\\{n\\d");
+  private static final Pattern SERVER_PLACEHOLDER = Pattern.compile("\\{n\\d");
 
-private static final int FILE_NAME_LENGTH_MAX = 255;
+  private static final int FILE_NAME_LENGTH_MAX = 255;
 
   private final Path project;
   private final Instant startTime;
-  private final boolean keepsPorts;
+  private final boolean clientNeedsFixedPorts;
   private final List<WatchedServer> servers;
   private final DescriptionText text;
 
@@ -46,7 +46,7 @@ private static final int FILE_NAME_LENGTH_MAX = 255;
       throws BadArguments {
     int clientPort = clients.port();
     this.startTime = startTime;
-    this.keepsPorts = clients.needsFixedPorts();
+    this.clientNeedsFixedPorts = clients.needsFixedPorts();
     WatchedServer targetServer =
         allServers.stream()
             .filter(it -> it.ports().contains(clientPort))
@@ -59,7 +59,8 @@ private static final int FILE_NAME_LENGTH_MAX = 255;
     this.project = project;
     this.text = new DescriptionText(project);
     // Leave out servers with a different number of ports, which probably have another role.
-this.servers = allServers.stream().filter(it -> it.ports().size() == targetServer.ports().size()).toList();
+    this.servers =
+        allServers.stream().filter(it -> it.ports().size() == targetServer.ports().size()).toList();
     allServers.stream()
         .filter(it -> !servers.contains(it))
         .forEach(it ->
@@ -83,7 +84,7 @@ this.servers = allServers.stream().filter(it -> it.ports().size() == targetServe
    *
    * @param examples the commands of {@code --write} and {@code --read}, or none
    */
-  public static Result of(
+  public static Result observe(
       Path project, List<String> startCommands, List<String> examples, Consumer<String> progress)
       throws IOException, BadArguments {
     List<ExampleRequest> requests =
@@ -104,7 +105,7 @@ this.servers = allServers.stream().filter(it -> it.ports().size() == targetServe
       progress.accept(
           "watching servers with the ports "
               + allServers.stream().map(WatchedServer::ports).toList());
-      WatchedClients clients = WatchedClients.of(requests, allServers);
+      WatchedClients clients = WatchedClients.detect(requests, allServers);
       WatchedDescription description =
           new WatchedDescription(project, allServers, clients, startTime);
       nonListening.forEach(name ->
@@ -124,43 +125,47 @@ this.servers = allServers.stream().filter(it -> it.ports().size() == targetServe
   }
 
   private void describeServers(WatchedFiles watchedFiles, String setupSteps) {
-    List<ServerPaths> paths = watchedFiles.servers();
+    List<ServerPaths> paths = watchedFiles.serverPaths();
     List<String> commands = new ArrayList<>(commands());
-    Map<String, String> templates = new LinkedHashMap<>();
+    Map<String, String> configTemplates = new LinkedHashMap<>();
     List<String> lastServerConfig = new ArrayList<>(List.of(commands.getLast()));
     List<List<String>> configFiles = mapServers(i -> paths.get(i).configFiles(commands.get(i)));
     int configFileCount = Collections.min(configFiles.stream().map(List::size).toList());
-for (int file = 0; file < configFileCount; file++) {
+    for (int file = 0; file < configFileCount; file++) {
       int index = file;
       List<String> contents = mapServers(i -> paths.get(i).content(configFiles.get(i).get(index)));
       lastServerConfig.add(contents.getLast());
-      List<String> variants = finder.generalize(replaceDataPaths(paths, contents), false);
+      List<String> variants =
+          finder.generalize(replaceDataPaths(paths, contents), /* mayRename= */ false);
       for (int i = 0; i < servers.size(); i++) {
         int variantIndex = Math.min(i, variants.size() - 1);
         String name =
             (variants.size() == 1 ? "" : "n" + (variantIndex + 1) + "-")
                 + Path.of(configFiles.getFirst().get(index)).getFileName();
-        templates.put(name, variants.get(variantIndex));
+        configTemplates.put(name, variants.get(variantIndex));
         commands.set(i, commands.get(i).replace(configFiles.get(i).get(index), "{data}/" + name));
       }
     }
     List<String> variants =
         finder.generalize(
-            ServerPaths.withDataOption(replaceDataPaths(paths, commands)), /* mayRename= */ templates.isEmpty());
-    boolean runsInData = paths.getLast().detectWorkingFolderData();
-    if (runsInData) {
+            ServerPaths.withDataOption(replaceDataPaths(paths, commands)),
+            /* mayRename= */ configTemplates.isEmpty());
+    boolean runsInDataFolder = paths.getLast().detectWorkingFolderData();
+    if (runsInDataFolder) {
       // Servers that run in {data} need copies of the config files that they read implicitly.
       for (String name : watchedFiles.configFilesIn(servers.getLast().folder())) {
         if (servers.stream().noneMatch(it -> it.commandLine().toString().contains(name))) {
           lastServerConfig.add(paths.getLast().content(name));
-          templates.put(
+          configTemplates.put(
               name,
-              finder.generalize(mapServers(i -> paths.get(i).content(name)), false).getLast());
+              finder
+                  .generalize(mapServers(i -> paths.get(i).content(name)), /* mayRename= */ false)
+                  .getLast());
         }
       }
     }
     describeCommandsAndPorts(
-        runsInData
+        runsInDataFolder
             ? variants.stream().map(it -> ServerCommand.goRunInDataFolder(it).orElse(it)).toList()
             : variants,
         String.join(" ", lastServerConfig),
@@ -170,17 +175,17 @@ for (int file = 0; file < configFileCount; file++) {
           "start: {head-start: %ds}".formatted(WatchedCluster.QUIET_PERIOD.toSeconds()),
           "the first server starts alone");
     }
-    if (runsInData && ServerCommand.goRunInDataFolder(variants.getLast()).isEmpty()) {
+    if (runsInDataFolder && ServerCommand.goRunInDataFolder(variants.getLast()).isEmpty()) {
       text.line("folder: '{data}'", "servers write to their working directory");
     }
     finder
         .memberTemplate()
-        .map(it -> withRelayPorts(it, variants + " " + templates))
+        .map(it -> withRelayPorts(it, variants + " " + configTemplates))
         .ifPresent(member -> text.line("member: " + quoted(member)));
 
-    if (!templates.isEmpty()) {
+    if (!configTemplates.isEmpty()) {
       text.line("templates:");
-      templates.forEach(
+      configTemplates.forEach(
           (name, content) -> text.line("  " + name + ": |2\n" + content.indent(4).stripTrailing()));
     }
     watchedFiles.describe(text);
@@ -191,8 +196,9 @@ for (int file = 0; file < configFileCount; file++) {
   }
 
   /**
-   * Rewrites the member template to use the ports of Minos' TCP relay ({@code {peer.link}}) if Minos cannot redirect connections, as in a default container. Skipped with {@code {members}}, where a server would try to bind its own
-   * relay port.
+   * Rewrites the member template to use the ports of Minos' TCP relay ({@code {peer.link}}) if
+   * Minos cannot redirect connections, as in a default container. Skipped with {@code {members}},
+   * where a server would try to bind its own relay port.
    */
   private static String withRelayPorts(String member, String allTemplates) {
     boolean needsRelayPorts =
@@ -207,10 +213,11 @@ for (int file = 0; file < configFileCount; file++) {
    * @param lastServerConfig the command and the configuration files of the last server
    */
   private void describeCommandsAndPorts(
-      List<String> variants, String lastServerConfig, boolean hasSetup) {
-    boolean hasFixedPorts = keepsPorts || (!hasSetup && ports.omitsPeerPorts(lastServerConfig));
-    roles.describe(text, variants, finder.memberTemplate().isPresent());
-    ServerCommand.openQuestions(String.join(" ", variants), project, startTime)
+      List<String> commandVariants, String lastServerConfig, boolean hasSetup) {
+    boolean hasFixedPorts =
+        clientNeedsFixedPorts || (!hasSetup && ports.omitsPeerPorts(lastServerConfig));
+    roles.describe(text, commandVariants, finder.memberTemplate().isPresent());
+    ServerCommand.openQuestions(String.join(" ", commandVariants), project, startTime)
         .forEach(question -> text.line("# " + OPEN_PREFIX + question));
     ports.describe(text, hasFixedPorts ? "" : lastServerConfig);
   }
@@ -234,32 +241,37 @@ for (int file = 0; file < configFileCount; file++) {
           return argv;
         });
     if (servers.getFirst().runsSameProgramAs(servers.getLast())) {
-  addMissingPortOptions(commands.getFirst(), commands.getLast());
-}
-return commands.stream().map(ShellText::quoteAll).toList();
-}
+      addMissingPortOptions(commands.getFirst(), commands.getLast());
+    }
+    return commands.stream().map(ShellText::quoteAll).toList();
+  }
 
-/**
- * The first server often uses a default port. Makes that port explicit in the command {@code first}, by copying the option from the last server's command.
- */
-private void addMissingPortOptions(List<String> first, List<String> last) {
-for (int i = 1; i < last.size(); i++) {
-      for (List<Integer> numbers : ports.names().stream().map(ports::numbers).toList()) {
+  /**
+   * The first server often uses a default port. Makes that port explicit in the command {@code
+   * first}, by copying the option from the last server's command.
+   */
+  private void addMissingPortOptions(List<String> first, List<String> last) {
+    for (int i = 1; i < last.size(); i++) {
+      for (List<Integer> numbers : ports.names().stream().map(ports::portsNamed).toList()) {
         String firstServerPort = numbers.getFirst().toString();
         String argument = last.get(i).replace(numbers.getLast().toString(), firstServerPort);
         boolean containsPort = !argument.equals(last.get(i));
-if (containsPort && !first.toString().contains(firstServerPort)) {
-  boolean isOptionValue = last.get(i - 1).startsWith("-") && !argument.startsWith("-");
-  int optionIndex = isOptionValue ? i - 1 : i;
-  first.addAll(Math.min(optionIndex, first.size()), isOptionValue ? List.of(last.get(optionIndex), argument) : List.of(argument));
-} } }
+        if (containsPort && !first.toString().contains(firstServerPort)) {
+          boolean isOptionValue = last.get(i - 1).startsWith("-") && !argument.startsWith("-");
+          int optionIndex = isOptionValue ? i - 1 : i;
+          first.addAll(
+              Math.min(optionIndex, first.size()),
+              isOptionValue ? List.of(last.get(optionIndex), argument) : List.of(argument));
+        }
+      }
+    }
   }
 
   private String relativeToProject(Path folder, String argument) {
     if (argument.length() > FILE_NAME_LENGTH_MAX || argument.isEmpty()) {
-  return argument;
-}
-Path file = folder.resolve(argument).normalize();
+      return argument;
+    }
+    Path file = folder.resolve(argument).normalize();
     boolean needsRebase = argument.startsWith("/") || !folder.equals(project);
     return needsRebase && Files.isRegularFile(file) && file.startsWith(project)
         ? "./" + project.relativize(file)
@@ -270,7 +282,7 @@ Path file = folder.resolve(argument).normalize();
     return mapServers(i -> {
       List<String> otherServersTexts = new ArrayList<>(texts);
       String ownText = otherServersTexts.remove(/* index */ i);
-return paths.get(i).replaceDataPaths(ownText, otherServersTexts);
+      return paths.get(i).replaceDataPaths(ownText, otherServersTexts);
     });
   }
 
@@ -297,7 +309,7 @@ return paths.get(i).replaceDataPaths(ownText, otherServersTexts);
     steps.line("  - within: 20s");
     try {
       CurlCommand request = CurlCommand.of(new ToolArguments(arguments));
-      request.describe(steps, /* indent= */ "    ", "127.0.0.1:" + request.port());
+      request.writeTo(steps, /* indent= */ "    ", "127.0.0.1:" + request.port());
     } catch (IllegalArgumentException e) {
       steps.line("    command: " + quoted(command));
     }
@@ -306,7 +318,7 @@ return paths.get(i).replaceDataPaths(ownText, otherServersTexts);
   private List<Integer> clientPorts() {
     return IntStream.range(0, servers.size())
         .filter(i -> roles.servesClients(servers.get(i)))
-        .mapToObj(ports.numbers(WatchedPorts.CLIENT)::get)
+        .mapToObj(ports.portsNamed(WatchedPorts.CLIENT)::get)
         .toList();
   }
 

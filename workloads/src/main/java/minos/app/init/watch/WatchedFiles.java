@@ -14,9 +14,9 @@ import minos.host.syscall.FileCallRecorder.UseKind;
  *
  * @param uses empty if system calls could not be watched
  */
-record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
+record WatchedFiles(List<ServerPaths> serverPaths, List<FileUse> uses) {
   /** Matches {@code node.yaml} or {@code conf/node.toml}, but not {@code package.json}. */
-private static final String CONFIG_FILE =
+  private static final String CONFIG_FILE =
       "(?!package\\.json)([\\w-]+/)?[\\w.-]+\\.(json|ya?ml|toml|ini|conf|cfg|properties|xml)";
 
   /** The config files that servers have read but not changed, relative to a folder. */
@@ -45,7 +45,8 @@ private static final String CONFIG_FILE =
   void describe(DescriptionText text) {
     List<Path> replaced = files(UseKind.REPLACED).toList();
     Stream<Path> logs =
-        Stream.concat(files(UseKind.SYNCED), servers.stream().flatMap(ServerPaths::writtenFiles))
+        Stream.concat(
+                files(UseKind.SYNCED), serverPaths.stream().flatMap(ServerPaths::writtenFiles))
             .filter(file -> !replaced.contains(file));
     List<String> logEntry = entry("log", logs).toList();
     List<String> entries =
@@ -63,8 +64,10 @@ private static final String CONFIG_FILE =
     }
   }
 
-  /** An entry such as {@code log: '{data}/wal'} for the first file with the probe's value, if any. */
-private Stream<String> entry(String kind, Stream<Path> files) {
+  /**
+   * An entry such as {@code log: '{data}/wal'} for the first file with the probe's value, if any.
+   */
+  private Stream<String> entry(String kind, Stream<Path> files) {
     return files
         .filter(ServerPaths::containsProbeValue)
         .flatMap(file -> globFor(file).stream())
@@ -73,7 +76,7 @@ private Stream<String> entry(String kind, Stream<Path> files) {
   }
 
   private Optional<String> globFor(Path file) {
-    return servers.stream().flatMap(server -> server.globFor(file).stream()).findFirst();
+    return serverPaths.stream().flatMap(server -> server.globFor(file).stream()).findFirst();
   }
 
   private Stream<Path> files(UseKind use) {

@@ -26,14 +26,14 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
   static WatchedPorts of(List<WatchedServer> servers, int clientIndex) {
     List<Map<String, Integer>> ports = new ArrayList<>();
     for (WatchedServer server : servers) {
-      List<Integer> rest = new ArrayList<>(server.ports());
+      List<Integer> otherPorts = new ArrayList<>(server.ports());
       Map<String, Integer> portsByName =
-          new LinkedHashMap<>(Map.of(CLIENT, rest.remove(/* index */ clientIndex)));
+          new LinkedHashMap<>(Map.of(CLIENT, otherPorts.remove(/* index */ clientIndex)));
       // Reversed, since the likely peer ports come last. The names are peer, port-3, port-4, ...
-for (int port : rest.reversed()) {
-  int position = portsByName.size() + 1;
-  portsByName.put(position == 2 ? "peer" : "port-" + position, port);
-}
+      for (int port : otherPorts.reversed()) {
+        int position = portsByName.size() + 1;
+        portsByName.put(position == 2 ? "peer" : "port-" + position, port);
+      }
       ports.add(portsByName);
     }
     return new WatchedPorts(ports);
@@ -43,7 +43,7 @@ for (int port : rest.reversed()) {
     return List.copyOf(byServer.getLast().keySet());
   }
 
-  List<Integer> numbers(String name) {
+  List<Integer> portsNamed(String name) {
     return byServer.stream().map(it -> it.getOrDefault(name, 0)).toList();
   }
 
@@ -68,25 +68,26 @@ for (int port : rest.reversed()) {
   void describe(DescriptionText text, String lastServerConfig) {
     List<String> mentioned =
         names().stream()
-            .filter(name -> lastServerConfig.contains(numbers(name).getLast().toString()))
+            .filter(name -> lastServerConfig.contains(portsNamed(name).getLast().toString()))
             .toList();
     boolean keepsObservedPorts = lastServerConfig.isEmpty();
-List<String> entries = new ArrayList<>(mentioned);
+    List<String> entries = new ArrayList<>(mentioned);
     for (String name : names().stream().filter(it -> !mentioned.contains(it)).toList()) {
       Optional<String> derivedPort =
           mentioned.stream()
               .flatMap(base ->
-                  PlaceholderFinder.offsetPlaceholder(base, numbers(name), numbers(base)).stream())
+                  PlaceholderFinder.offsetPlaceholder(base, portsNamed(name), portsNamed(base))
+                      .stream())
               .findFirst()
-              .or(() -> fromNodeNumber(name));
+              .or(() -> offsetFromNodeNumber(name));
       if (derivedPort.isEmpty() && keepsObservedPorts) {
-        entries.add("{%s: %s}".formatted(name, numbers(name)));
+        entries.add("{%s: %s}".formatted(name, portsNamed(name)));
         continue;
       }
       if (derivedPort.isEmpty()) {
         text.line(
             "# %show do the servers learn the ports %s? Pass {%s} to them"
-                .formatted(OPEN_PREFIX, numbers(name), name));
+                .formatted(OPEN_PREFIX, portsNamed(name), name));
       }
       entries.add(
           "{%s: %s}".formatted(name, derivedPort.map(DescriptionText::quoted).orElse("optional")));
@@ -94,8 +95,8 @@ List<String> entries = new ArrayList<>(mentioned);
     text.line("ports: " + entries);
   }
 
-  private Optional<String> fromNodeNumber(String name) {
+  private Optional<String> offsetFromNodeNumber(String name) {
     return PlaceholderFinder.offsetPlaceholder(
-        "number", numbers(name), IntStream.rangeClosed(1, byServer.size()).boxed().toList());
+        "number", portsNamed(name), IntStream.rangeClosed(1, byServer.size()).boxed().toList());
   }
 }

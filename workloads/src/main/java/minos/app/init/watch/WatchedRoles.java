@@ -30,19 +30,19 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     }
     text.line("roles:", "one for each program");
     List<String> clientRoles = new ArrayList<>();
-    int number = 0;
-    for (List<Integer> role : groupByProgram()) {
-      number++;
-text.line("  role-%d:\n    count: %d".formatted(number, role.size()));
+    int roleNumber = 0;
+    for (List<Integer> serverIndexes : groupByProgram()) {
+      roleNumber++;
+      text.line("  role-%d:\n    count: %d".formatted(roleNumber, serverIndexes.size()));
       writeCommand(
           text,
           "    ",
-          role.stream().map(i -> commands.get(Math.min(i, commands.size() - 1))).toList());
-      if (number > 1) {
-        text.line("    after: role-" + (number - 1));
+          serverIndexes.stream().map(i -> commands.get(Math.min(i, commands.size() - 1))).toList());
+      if (roleNumber > 1) {
+        text.line("    after: role-" + (roleNumber - 1));
       }
-      if (servesClients(servers.get(role.getFirst()))) {
-        clientRoles.add("role-" + number);
+      if (servesClients(servers.get(serverIndexes.getFirst()))) {
+        clientRoles.add("role-" + roleNumber);
       }
     }
     text.line(
@@ -51,7 +51,8 @@ text.line("  role-%d:\n    count: %d".formatted(number, role.size()));
   }
 
   /**
-   * Groups the indexes of servers that run the same program. Only consecutive servers form a group, so that every server keeps its number.
+   * Groups the indexes of servers that run the same program. Only consecutive servers form a group,
+   * so that every server keeps its number.
    */
   private List<List<Integer>> groupByProgram() {
     List<List<Integer>> roles = new ArrayList<>();

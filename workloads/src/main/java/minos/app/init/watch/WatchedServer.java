@@ -23,14 +23,14 @@ record WatchedServer(
    */
   static List<WatchedServer> withPeerPortsLast(
       List<WatchedServer> servers, Set<Integer> connectedPorts) {
-    List<Integer> positions =
+    List<Integer> peerPortIndexes =
         servers.stream().flatMap(it -> connectedPorts.stream().map(it.ports::indexOf)).toList();
-    return servers.stream().map(it -> it.withPortsLast(positions)).toList();
+    return servers.stream().map(it -> it.withPortsLast(peerPortIndexes)).toList();
   }
 
-  private WatchedServer withPortsLast(List<Integer> positions) {
+  private WatchedServer withPortsLast(List<Integer> peerPortIndexes) {
     Comparator<Integer> order =
-        Comparator.comparing(port -> positions.contains(ports.indexOf(port)));
+        Comparator.comparing(port -> peerPortIndexes.contains(ports.indexOf(port)));
     return new WatchedServer(variables, commandLine, folder, ports.stream().sorted(order).toList());
   }
 
@@ -42,7 +42,8 @@ record WatchedServer(
   }
 
   /** The name of the script, the jar or else the executable, without its folder and digits. */
-private String program() { String file =
+  private String program() {
+    String file =
         commandLine.stream()
             .filter(word -> word.matches("[^-:][^:]*\\.(py|js|ts|jar|rb|go)"))
             .findFirst()

@@ -41,7 +41,7 @@ public record ClusterStatus(
           .thenComparing(Comparator.naturalOrder());
 
   /** Asks all servers at the same time, and waits at most one second for their answers. */
-  public static ClusterStatus of(ShellCluster cluster) {
+  public static ClusterStatus query(ShellCluster cluster) {
     Map<NodeId, CompletableFuture<ServerAdminResponse>> answers = new HashMap<>();
     SortedMap<NodeId, ServerStatus> statuses = new TreeMap<>(BY_NUMBER);
     SortedMap<NodeId, String> errors = new TreeMap<>(BY_NUMBER);
@@ -75,10 +75,10 @@ public record ClusterStatus(
     Polling.until(
         ELECTION_TIMEOUT,
         () -> {
-  Optional<T> value = extractor.apply(of(cluster));
-  result.set(value);
-  return value.isPresent();
-});
+          Optional<T> value = extractor.apply(query(cluster));
+          result.set(value);
+          return value.isPresent();
+        });
     return result.get();
   }
 

@@ -64,7 +64,9 @@ final class ServerList {
       list.read();
     } else {
       for (int i = 0; i < initialCount; i++) {
-        list.entries.put(new NodeId("n" + (i + 1)), new ServerEntry(freeAddress(), false, false));
+        list.entries.put(
+            new NodeId("n" + (i + 1)),
+            new ServerEntry(freeAddress(), /* joinedLater= */ false, /* isRemoved= */ false));
       }
       list.write();
     }
@@ -111,15 +113,16 @@ final class ServerList {
     entries.put(
         node,
         oldEntry == null
-            ? new ServerEntry(freeAddress(), true, false)
-            : new ServerEntry(oldEntry.address(), oldEntry.joinedLater(), false));
+            ? new ServerEntry(freeAddress(), /* joinedLater= */ true, /* isRemoved= */ false)
+            : new ServerEntry(oldEntry.address(), oldEntry.joinedLater(), /* isRemoved= */ false));
     write();
   }
 
   /** Marks a server as removed. */
   void markRemoved(NodeId node) throws IOException {
     ServerEntry oldEntry = entry(node);
-    entries.put(node, new ServerEntry(oldEntry.address(), oldEntry.joinedLater(), true));
+    entries.put(
+        node, new ServerEntry(oldEntry.address(), oldEntry.joinedLater(), /* isRemoved= */ true));
     write();
   }
 
@@ -130,8 +133,9 @@ final class ServerList {
   private void read() throws IOException, ClusterFailed {
     for (String line : Files.readAllLines(file)) {
       int separator = line.indexOf('=');
-String name = separator < 0 ? "" : line.substring(0, separator);
-try { entries.put( new NodeId(name), ServerEntry.parse(line.substring(separator + 1)));
+      String name = separator < 0 ? "" : line.substring(0, separator);
+      try {
+        entries.put(new NodeId(name), ServerEntry.parse(line.substring(separator + 1)));
       } catch (IllegalArgumentException e) {
         throw new ClusterFailed(file + ": '" + line + "' does not have the form NAME=HOST:PORT", e);
       }

@@ -46,7 +46,7 @@ final class ClusterVerbs {
   }
 
   private static VerbResult status(ShellSession session) {
-    ClusterStatus clusterStatus = ClusterStatus.of(session.cluster());
+    ClusterStatus clusterStatus = ClusterStatus.query(session.cluster());
     String summary =
         clusterStatus
             .leader()
@@ -58,15 +58,17 @@ final class ClusterVerbs {
   private static VerbResult log(ShellSession session, List<String> arguments)
       throws ClusterFailed, IOException {
     int count = arguments.isEmpty() ? LOG_LINES : ShellWords.parseCount(arguments.getFirst());
-    ServerStatus leader = LeaderWait.leader(session);
+    ServerStatus leader = LeaderWait.currentLeader(session);
     List<String> lines = new ArrayList<>();
     lines.add(LogEntryText.header());
     long fromIndex = Math.max(1, leader.log().lastIndex() - count + 1);
     long nextIndex = Math.max(leader.log().firstIndex(), fromIndex);
     while (nextIndex <= leader.log().lastIndex()) {
       int remaining = (int) (leader.log().lastIndex() - nextIndex + 1);
-ServerAdminResponse response = sendAdminRequest(session, leader.self(), new ServerAdminRequest.Entries(nextIndex, remaining));
-if (!(response instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
+      ServerAdminResponse response =
+          sendAdminRequest(
+              session, leader.self(), new ServerAdminRequest.Entries(nextIndex, remaining));
+      if (!(response instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
           || entries.isEmpty()
           || entries.getFirst().index() != nextIndex) {
         throw new ClusterFailed("the log of " + leader.self() + " has just changed; try again");
@@ -89,7 +91,7 @@ if (!(response instanceof ServerAdminResponse.LogEntries(long commit, List<Entry
     EmbeddedCluster cluster = requireEmbedded(session, "kill");
     NodeId node =
         arguments.isEmpty()
-            ? LeaderWait.leader(session).self()
+            ? LeaderWait.currentLeader(session).self()
             : requireKnownNode(session, arguments.getFirst());
     if (!cluster.runningNodes().contains(node)) {
       throw new ClusterFailed(node + " is not running");

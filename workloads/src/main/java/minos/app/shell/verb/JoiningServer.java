@@ -62,7 +62,7 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
   /** The address of a server that is already a member, such as a learner. */
   private Optional<String> knownAddress(ShellSession session) {
     CallOutcome outcome = session.administer(new ClusterAdminRequest.Members());
-return outcome instanceof CallOutcome.Administered(ClusterView view)
+    return outcome instanceof CallOutcome.Administered(ClusterView view)
         ? Optional.ofNullable(view.membership().members().get(node)).map(Member::address)
         : Optional.empty();
   }

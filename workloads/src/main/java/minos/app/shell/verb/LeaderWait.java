@@ -17,8 +17,8 @@ final class LeaderWait {
    *
    * @throws ClusterFailed if there is no leader
    */
-  static ServerStatus leader(ShellSession session) throws ClusterFailed {
-    return ClusterStatus.of(session.cluster())
+  static ServerStatus currentLeader(ShellSession session) throws ClusterFailed {
+    return ClusterStatus.query(session.cluster())
         .leader()
         .orElseThrow(() -> new ClusterFailed("there is no leader; see status"));
   }
@@ -30,7 +30,7 @@ final class LeaderWait {
    */
   static VerbResult untilReplaced(ShellSession session, NodeId lostNode, String event) {
     long startNanos = session.nanos();
-    ClusterStatus initial = ClusterStatus.of(session.cluster());
+    ClusterStatus initial = ClusterStatus.query(session.cluster());
     Set<NodeId> knownVoters = initial.voters();
     Set<NodeId> voters =
         knownVoters.isEmpty() ? session.cluster().addresses().keySet() : knownVoters;
@@ -67,11 +67,14 @@ final class LeaderWait {
     ServerStatus serverStatus = clusterStatus.statuses().get(server);
     return clusterStatus
         .leader()
-        .filter(it ->
+        .filter(leader ->
             serverStatus != null
-                && serverStatus.term() == it.term()
-                && serverStatus.leader().equals(Optional.of(it.self())))
-        .map(it -> it.self().equals(server) ? "leads term " + it.term() : "follows " + it.self() + " in term " + it.term());
+                && serverStatus.term() == leader.term()
+                && serverStatus.leader().equals(Optional.of(leader.self())))
+        .map(leader ->
+            leader.self().equals(server)
+                ? "leads term " + leader.term()
+                : "follows " + leader.self() + " in term " + leader.term());
   }
 
   private static Optional<ServerStatus> leaderOtherThan(

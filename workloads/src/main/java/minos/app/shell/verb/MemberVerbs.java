@@ -51,7 +51,7 @@ final class MemberVerbs {
     CallOutcome outcome = session.administer(new ClusterAdminRequest.Transfer(target));
     return outcome instanceof CallOutcome.Administered(ClusterView view)
         ? VerbResult.ok(describeLeader(view))
-        : ReplyText.result(outcome);
+        : ReplyText.toResult(outcome);
   }
 
   private static VerbResult members(ShellSession session, List<String> arguments)
@@ -72,7 +72,8 @@ final class MemberVerbs {
       }
       case "remove" -> {
         requireUsage(nodes.size() == 1, REMOVE_USAGE);
-        yield applyChange(session, removal(session, nodes), /* newServers= */ List.of(), MembershipChange::add);
+        yield applyChange(
+            session, removal(session, nodes), /* newServers= */ List.of(), MembershipChange::add);
       }
       case "replace" -> {
         requireUsage(nodes.size() >= 2, REPLACE_USAGE);
@@ -89,7 +90,10 @@ final class MemberVerbs {
     };
   }
 
-  /** The change that removes the first of the nodes. Rejects unknown names, which the cluster would ignore. */
+  /**
+   * The change that removes the first of the nodes. Rejects unknown names, which the cluster would
+   * ignore.
+   */
   private static MembershipChange removal(ShellSession session, List<String> nodes)
       throws ClusterFailed {
     return MembershipChange.remove(ClusterVerbs.requireKnownNode(session, nodes.getFirst()));
@@ -108,7 +112,7 @@ final class MemberVerbs {
   private static VerbResult show(ShellSession session) throws ClusterFailed {
     CallOutcome outcome = session.administer(new ClusterAdminRequest.Members());
     if (!(outcome instanceof CallOutcome.Administered(ClusterView view))) {
-      return ReplyText.result(outcome);
+      return ReplyText.toResult(outcome);
     }
     switch (session.cluster()) {
       case ConnectedCluster cluster ->
@@ -156,7 +160,7 @@ final class MemberVerbs {
   private static VerbResult afterChange(
       ShellSession session, Set<NodeId> oldNodes, CallOutcome outcome) throws ClusterFailed {
     if (!(outcome instanceof CallOutcome.Administered(ClusterView view))) {
-      return ReplyText.result(outcome);
+      return ReplyText.toResult(outcome);
     }
     session.adoptMembership(view.membership());
     Set<NodeId> removedNodes = new TreeSet<>(oldNodes);
@@ -194,8 +198,9 @@ final class MemberVerbs {
 
   private static String memberRole(Membership membership, NodeId node) {
     if (membership.voters().contains(node)) {
-      boolean isOnlyInNewConfiguration = membership.isJoint() && !membership.outgoing().contains(node);
-return isOnlyInNewConfiguration ? "joining" : "voter";
+      boolean isOnlyInNewConfiguration =
+          membership.isJoint() && !membership.outgoing().contains(node);
+      return isOnlyInNewConfiguration ? "joining" : "voter";
     }
     return membership.learners().contains(node) ? "learner" : "leaving";
   }

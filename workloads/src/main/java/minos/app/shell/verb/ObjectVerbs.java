@@ -134,7 +134,7 @@ final class ObjectVerbs {
   }
 
   private static Verb query(String usage, String help, Function<List<String>, StateQuery> query) {
-    return verb(usage, help, a -> new ClientCall.Read(query.apply(a), false));
+    return verb(usage, help, a -> new ClientCall.Read(query.apply(a), /* allowsFollower= */ false));
   }
 
   private static Verb verb(String usage, String help, Function<List<String>, ClientCall> parser) {
@@ -144,7 +144,7 @@ final class ObjectVerbs {
         (session, arguments) -> {
           ClientCall call = parser.apply(arguments);
           session.rememberName(arguments.getFirst());
-          return ReplyText.result(session.call(call));
+          return ReplyText.toResult(session.call(call));
         });
   }
 }

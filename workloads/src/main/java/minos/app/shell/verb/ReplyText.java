@@ -15,9 +15,9 @@ final class ReplyText {
 
   private ReplyText() {}
 
-  static VerbResult result(CallOutcome outcome) {
+  static VerbResult toResult(CallOutcome outcome) {
     return switch (outcome) {
-      case CallOutcome.Ok(Reply reply) -> result(reply);
+      case CallOutcome.Ok(Reply reply) -> toResult(reply);
       case CallOutcome.Administered(ClusterView cluster) ->
           VerbResult.ok(cluster.membership().toString());
       case CallOutcome.Rejected(String why) -> new VerbResult.Failed(why);
@@ -25,7 +25,7 @@ final class ReplyText {
     };
   }
 
-  private static VerbResult result(Reply reply) {
+  private static VerbResult toResult(Reply reply) {
     return switch (reply) {
       case Reply.Done() -> VerbResult.ok("");
       case Reply.Swapped(boolean matched) -> VerbResult.ok(matched ? "swapped" : "not swapped");

@@ -19,7 +19,8 @@ public final class ShellWords {
    * @throws IllegalArgumentException with a one-line message, if a quote is not closed
    */
   public static List<String> split(String line) {
-    return CommandSplitter.split(line, true, /* unclosedMessage= */ "missing closing ");
+    return CommandSplitter.split(
+        line, /* hasEscapes= */ true, /* unclosedMessage= */ "missing closing ");
   }
 
   /**

@@ -28,7 +28,7 @@ final class StatusText {
   }
 
   /** The last cell marks a server that {@code detach} has disconnected from its peers. */
-private static List<String> row(NodeId node, ServerStatus status, Set<NodeId> learners) {
+  private static List<String> row(NodeId node, ServerStatus status, Set<NodeId> learners) {
     return List.of(
         node.name(),
         learners.contains(node) ? "learner" : status.role().name().toLowerCase(Locale.ROOT),

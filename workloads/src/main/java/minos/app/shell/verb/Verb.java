@@ -55,13 +55,14 @@ public record Verb(String name, List<String> parameters, String help, Action act
    */
   public Optional<String> parameter(int position) {
     if (position > parameters.size() && !isVariadic()) {
-  return Optional.empty();
-}
-String parameter = parameters.get(Math.min(position, parameters.size()) - 1);
-return Optional.of(parameter.replaceAll("[\\[\\].]", ""));
+      return Optional.empty();
+    }
+    String parameter = parameters.get(Math.min(position, parameters.size()) - 1);
+    return Optional.of(parameter.replaceAll("[\\[\\].]", ""));
   }
 
   private boolean isVariadic() {
-    return !parameters.isEmpty() && (parameters.getLast().endsWith("...") || parameters.getLast().endsWith("...]"));
+    return !parameters.isEmpty()
+        && (parameters.getLast().endsWith("...") || parameters.getLast().endsWith("...]"));
   }
 }

@@ -39,15 +39,17 @@ final class WatchVerb {
   private static VerbResult watch(ShellSession session, List<String> arguments)
       throws ClusterFailed {
     boolean hasCount = arguments.size() >= 2;
-if (!session.isInteractive() && !hasCount) {
+    if (!session.isInteractive() && !hasCount) {
       throw new IllegalArgumentException("COUNT is required in a script: watch FROM COUNT");
     }
-    ClusterStatus clusterStatus = ClusterStatus.of(session.cluster());
+    ClusterStatus clusterStatus = ClusterStatus.query(session.cluster());
     if (clusterStatus.statuses().isEmpty()) {
       throw new ClusterFailed("no server answers");
     }
     long from =
-        arguments.isEmpty() ? nextIndex(clusterStatus) : ShellWords.parseNumber(arguments.get(0));
+        arguments.isEmpty()
+            ? firstUncommittedIndex(clusterStatus)
+            : ShellWords.parseNumber(arguments.get(0));
     long count = hasCount ? ShellWords.parseCount(arguments.get(1)) : Long.MAX_VALUE;
     NodeId firstServer =
         clusterStatus
@@ -58,7 +60,7 @@ if (!session.isInteractive() && !hasCount) {
     return new WatchVerb(session, from, count).follow(firstServer);
   }
 
-  private static long nextIndex(ClusterStatus clusterStatus) {
+  private static long firstUncommittedIndex(ClusterStatus clusterStatus) {
     return 1
         + clusterStatus.statuses().values().stream()
             .mapToLong(status -> status.log().commitIndex())
@@ -88,16 +90,17 @@ if (!session.isInteractive() && !hasCount) {
 
   /** Picks another server after a lost connection, or the same one if no other answers. */
   private NodeId failOver(NodeId lostServer, String reason) throws ClusterFailed {
-    Map<NodeId, ServerStatus> statuses = ClusterStatus.of(session.cluster()).statuses();
-    NodeId other =
+    Map<NodeId, ServerStatus> statuses = ClusterStatus.query(session.cluster()).statuses();
+    NodeId nextServer =
         statuses.keySet().stream()
             .filter(node -> !node.equals(lostServer))
             .findFirst()
             .or(() -> statuses.keySet().stream().findFirst())
             .orElseThrow(
                 () -> new ClusterFailed("no server answers; the next index is " + nextIndex));
-    session.printLine("  " + lostServer + " is lost (" + reason + "); continuing with " + other);
-    return other;
+    session.printLine(
+        "  " + lostServer + " is lost (" + reason + "); continuing with " + nextServer);
+    return nextServer;
   }
 
   private InetSocketAddress address(NodeId server) throws ClusterFailed {

@@ -25,7 +25,7 @@ class AnswerRulesTest {
   void do_not_call_the_answer_for_an_absent_key_a_failure() {
     Answer missing = new Answer(404, "", "");
     rules.describeRead(
-        List.of(new Answer(200, RequestProbe.VALUE, ""), missing), 111, missing, 222);
+        List.of(new Answer(200, RequestProbe.PROBE_VALUE, ""), missing), 111, missing, 222);
 
     assertFalse(text.toString().contains("fail:"), text::toString);
     assertTrue(text.toString().contains("OPEN: do followers serve reads?"), text::toString);
@@ -54,7 +54,7 @@ class AnswerRulesTest {
     String log = "10:00:0%d connected%nget %d, got {%s}%n10:00:09 closed";
 
     rules.describeRead(
-        List.of(new Answer(200, log.formatted(1, 111111111, RequestProbe.VALUE), "")),
+        List.of(new Answer(200, log.formatted(1, 111111111, RequestProbe.PROBE_VALUE), "")),
         111111111,
         new Answer(200, log.formatted(2, 222222222, ""), ""),
         222222222);

@@ -35,7 +35,7 @@ class ExampleRequestTest {
     ExampleRequest request =
         ExampleRequest.of("--read", command, Path.of("")).withPortPlaceholder(List.of(81, 82));
     DescriptionText text = new DescriptionText();
-    request.withPlaceholder("foo", "{key}").describe(text, "", "S");
+    request.withPlaceholder("foo", "{key}").writeTo(text, "", "S");
 
     assertTrue(request.candidateTokens().contains("foo"), request.candidateTokens()::toString);
     assertEquals(described, text.toString().strip().replace('\n', ' '));

@@ -23,7 +23,7 @@ class ServerPathsTest {
   @Test
   void moves_a_written_file_into_the_data_folder_and_runs_the_server_there(@TempDir Path folder)
       throws IOException {
-    Files.writeString(folder.resolve("1.db"), RequestProbe.VALUE);
+    Files.writeString(folder.resolve("1.db"), RequestProbe.PROBE_VALUE);
     ServerPaths paths =
         new ServerPaths(
             new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
@@ -37,7 +37,7 @@ class ServerPathsTest {
   void finds_a_folder_with_a_blank_and_one_that_the_server_has_entered(@TempDir Path root)
       throws IOException {
     Path folder = Files.createDirectories(root.resolve("my store/db"));
-    Files.writeString(folder.resolve("log"), RequestProbe.VALUE);
+    Files.writeString(folder.resolve("log"), RequestProbe.PROBE_VALUE);
     ServerPaths paths =
         new ServerPaths(
             new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);

@@ -34,8 +34,8 @@ public final class KafkaCheck {
   public static final List<String> OPERATIONS =
       List.of(
           KafkaSteps.SEND,
-          KafkaSteps.COMMIT,
-          KafkaSteps.ABORT,
+          KafkaSteps.SEND_COMMIT,
+          KafkaSteps.SEND_ABORT,
           KafkaSteps.POLL,
           KafkaSteps.POLL_ALL,
           KafkaSteps.TXN,
@@ -69,13 +69,16 @@ public final class KafkaCheck {
     deliveryGraph = new DependencyGraph.Builder(transactionCount);
   }
 
-  public static CheckFindings of(ObjectHistory history) {
+  public static CheckFindings run(ObjectHistory history) {
     KafkaCheck check = new KafkaCheck(history);
     history.validateEach(
         "kafka",
         OPERATIONS,
         operation ->
-            check.steps.messagesOf(operation).forEach(message -> check.log(message).add(message)));
+            check
+                .steps
+                .messagesOf(operation)
+                .forEach(message -> check.logOf(message).add(message)));
     history.operations().filter(history::isUnknown).forEach(check::recordIfCommitted);
     history.operations().forEach(check::recordAbortedPolls);
     history.operations().filter(history::isOk).forEach(check::checkClientPosition);
@@ -88,16 +91,17 @@ public final class KafkaCheck {
     return check.findings;
   }
 
-  private KafkaLog log(KafkaSteps.Message message) {
+  private KafkaLog logOf(KafkaSteps.Message message) {
     return logs.computeIfAbsent(message.log(), name -> new KafkaLog(history, findings));
   }
 
   /** A transaction of unknown outcome has committed if one of its messages was polled. */
   private void recordIfCommitted(int operation) {
-    if (steps.messagesOf(operation).stream().anyMatch(message -> log(message).isPolled(message))) {
+    if (steps.messagesOf(operation).stream()
+        .anyMatch(message -> logOf(message).isPolled(message))) {
       steps.messagesBeforeError(operation).stream()
           .filter(KafkaSteps.Message::isSend)
-          .forEach(message -> log(message).recordOffset(message));
+          .forEach(message -> logOf(message).recordOffset(message));
     }
   }
 
@@ -105,7 +109,7 @@ public final class KafkaCheck {
   private void recordAbortedPolls(int operation) {
     steps.messagesBeforeError(operation).stream()
         .filter(message -> !message.isSend())
-        .forEach(message -> log(message).recordOffset(message));
+        .forEach(message -> logOf(message).recordOffset(message));
   }
 
   /**
@@ -115,17 +119,19 @@ public final class KafkaCheck {
   private void checkClientPosition(int operation) {
     int process = history.columns().process(operation);
     String f = history.f(operation);
-    Map<String, KafkaSteps.Message> sent =
-        lastSent.computeIfAbsent(process, none -> new HashMap<>());
+    Map<String, KafkaSteps.Message> lastSentByLog =
+        lastSent.computeIfAbsent(process, newProcess -> new HashMap<>());
     boolean ignoresEarlierPolls = f.equals(KafkaSteps.POLL_ALL) || hasConsumerGroups;
-    Map<String, KafkaSteps.Message> polled =
+    Map<String, KafkaSteps.Message> lastPolledByLog =
         ignoresEarlierPolls
             ? new HashMap<>()
-            : lastPolled.computeIfAbsent(process, none -> new HashMap<>());
+            : lastPolled.computeIfAbsent(process, newProcess -> new HashMap<>());
     if (steps.rewinds(operation)) {
-      polled.clear();
+      lastPolledByLog.clear();
     } else if (f.equals(ASSIGN) && history.argument(operation) instanceof List<?> assigned) {
-      polled.keySet().retainAll(assigned.stream().map(String::valueOf).collect(Collectors.toSet()));
+      lastPolledByLog
+          .keySet()
+          .retainAll(assigned.stream().map(String::valueOf).collect(Collectors.toSet()));
     }
     boolean isRebalanced =
         history.extraField(operation, REBALANCE_FIELD) instanceof List<?> changes
@@ -133,14 +139,14 @@ public final class KafkaCheck {
     for (KafkaSteps.Message message : steps.messagesOf(operation)) {
       if (!message.isSend()) {
         checkSender(message);
-        KafkaSteps.Message previous = polled.put(message.log(), message);
+        KafkaSteps.Message previous = lastPolledByLog.put(message.log(), message);
         if (previous != null && !isRebalanced) {
           checkPollOrder(previous, message);
         } else if (previous == null && f.equals(KafkaSteps.POLL_ALL)) {
           checkLogStart(message);
         }
       } else if (message.offset().isPresent()) {
-        KafkaSteps.Message previous = sent.put(message.log(), message);
+        KafkaSteps.Message previous = lastSentByLog.put(message.log(), message);
         checkSendOrder(previous, message);
       }
     }
@@ -164,7 +170,7 @@ public final class KafkaCheck {
 
   private void checkSender(KafkaSteps.Message message) {
     int poll = message.operation();
-    Optional<Integer> send = log(message).sender(message.payload());
+    Optional<Integer> send = logOf(message).sender(message.payload());
     if (send.isEmpty()) {
       findings.addViolation(Reason.of(describePoll(message), ", which nobody sent."), poll);
     } else if (history.isFailed(send.get())) {
@@ -173,7 +179,7 @@ public final class KafkaCheck {
               .formatted(describePoll(message), history.describe(send.get())),
           poll,
           send.get());
-    } else if (history.f(send.get()).equals(KafkaSteps.ABORT)) {
+    } else if (history.f(send.get()).equals(KafkaSteps.SEND_ABORT)) {
       findings.addViolation(
           Reason.of("%s, which %s never committed.")
               .formatted(describePoll(message), history.describe(send.get())),
@@ -202,7 +208,7 @@ public final class KafkaCheck {
           previous.operation());
       return;
     }
-    KafkaSteps.Message next = log(message).messageAfter(previous.knownOffset());
+    KafkaSteps.Message next = logOf(message).messageAfter(previous.knownOffset());
     if (next.knownOffset() < message.knownOffset()) {
       findings.addViolation(
           Reason.of("%s, and skipped the message at offset %d, which is known from %s.")
@@ -217,7 +223,7 @@ public final class KafkaCheck {
 
   /** Checks that a read from the beginning of a log misses none of its first messages. */
   private void checkLogStart(KafkaSteps.Message message) {
-    KafkaSteps.Message first = log(message).firstMessage();
+    KafkaSteps.Message first = logOf(message).firstMessage();
     if (first.knownOffset() < message.knownOffset()) {
       findings.addViolation(
           Reason.of(
@@ -249,7 +255,7 @@ public final class KafkaCheck {
       if (message.isSend()) {
         continue;
       }
-      log(message)
+      logOf(message)
           .sender(message.payload())
           .filter(send -> history.invokedAt(send) > history.completedAt(poll))
           .ifPresent(send ->

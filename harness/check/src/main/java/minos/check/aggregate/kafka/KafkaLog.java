@@ -17,7 +17,7 @@ final class KafkaLog {
   private final CheckFindings findings;
 
   /** The operation that sent each message. */
-  private final Map<String, Integer> sends = new HashMap<>();
+  private final Map<String, Integer> senderByPayload = new HashMap<>();
 
   private final TreeMap<Long, KafkaSteps.Message> byOffset = new TreeMap<>();
   private final Map<String, KafkaSteps.Message> firstByPayload = new HashMap<>();
@@ -32,7 +32,7 @@ final class KafkaLog {
   void add(KafkaSteps.Message message) {
     if (message.isSend()) {
       // If a failed send was retried, the retry counts as the sender.
-      sends.merge(
+      senderByPayload.merge(
           message.payload(),
           message.operation(),
           (earlier, retry) -> history.isFailed(earlier) ? retry : earlier);
@@ -82,7 +82,7 @@ final class KafkaLog {
   }
 
   Optional<Integer> sender(String payload) {
-    return Optional.ofNullable(sends.get(payload));
+    return Optional.ofNullable(senderByPayload.get(payload));
   }
 
   /** The next known message after an offset; there must be one. */

@@ -55,7 +55,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    * assign followed by a non-empty poll. Maelstrom 0.2.3 has no such polls.
    */
   private OptionalInt finalRead() {
-    int lastPoll =
+    int lastNonEmptyPoll =
         history
             .operations()
             .filter(op ->
@@ -66,7 +66,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
     return history
         .operations()
         .filter(history::isOk)
-.filter(op -> isPollAll(op) || (steps.rewinds(op) && op < lastPoll))
+        .filter(op -> isPollAll(op) || (steps.rewinds(op) && op < lastNonEmptyPoll))
         .max();
   }
 
@@ -109,23 +109,23 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    */
   private void checkAtomicity(int finalRead) {
     Set<List<String>> finalIds = finalPollIds(finalRead);
-    Set<List<String>> polledIds = new HashSet<>();
+    Set<List<String>> idsPolledEarlier = new HashSet<>();
     history
         .operations()
         .filter(it -> history.f(it).equals(KafkaSteps.POLL) || isPollAll(it))
         .mapToObj(steps::messagesOf)
         .flatMap(List::stream)
         .filter(it -> isKnownBefore(it, finalRead))
-        .forEach(it -> polledIds.add(it.id()));
+        .forEach(it -> idsPolledEarlier.add(it.id()));
     int[] indeterminateCommits =
-        history.operationsNamed(KafkaSteps.COMMIT).filter(history::isUnknown).toArray();
+        history.operationsNamed(KafkaSteps.SEND_COMMIT).filter(history::isUnknown).toArray();
     for (int commit : indeterminateCommits) {
       List<Message> sent = steps.messagesOf(commit);
       Optional<Message> polled =
-          sent.stream().filter(it -> polledIds.contains(it.id())).findFirst();
+          sent.stream().filter(it -> idsPolledEarlier.contains(it.id())).findFirst();
       Optional<Message> lost = sent.stream().filter(it -> !finalIds.contains(it.id())).findFirst();
       // If the lost message was polled earlier, checkRetained covers it.
-      if (polled.isPresent() && lost.isPresent() && !polledIds.contains(lost.get().id())) {
+      if (polled.isPresent() && lost.isPresent() && !idsPolledEarlier.contains(lost.get().id())) {
         findings.addViolation(
             Reason.of("%s is torn: clients received %s of log %s, but never %s of log %s.")
                 .formatted(

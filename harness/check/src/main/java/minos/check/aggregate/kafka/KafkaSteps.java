@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 record KafkaSteps(ObjectHistory history) {
   static final String SEND = "send";
-  static final String COMMIT = "send-commit";
-  static final String ABORT = "send-abort";
+  static final String SEND_COMMIT = "send-commit";
+  static final String SEND_ABORT = "send-abort";
   static final String POLL = "poll";
   static final String POLL_ALL = "poll-all";
   static final String TXN = "txn";
@@ -60,9 +60,9 @@ record KafkaSteps(ObjectHistory history) {
       OptionalLong offset =
           isOk ? parseOffset(operation, history.result(operation)) : OptionalLong.empty();
       messages.add(sentMessage(operation, history.argument(operation), offset));
-    } else if (f.equals(COMMIT) || f.equals(ABORT)) {
-      boolean hasOffsets = isOk && f.equals(COMMIT);
-addTransaction(operation, hasOffsets, messages);
+    } else if (f.equals(SEND_COMMIT) || f.equals(SEND_ABORT)) {
+      boolean hasOffsets = isOk && f.equals(SEND_COMMIT);
+      addTransaction(operation, hasOffsets, messages);
     } else if (isOk && (f.equals(POLL) || f.equals(POLL_ALL))) {
       addPolled(operation, history.result(operation), messages);
     }
@@ -76,23 +76,25 @@ addTransaction(operation, hasOffsets, messages);
     List<?> offsets =
         hasOffsets && history.result(operation) instanceof List<?> list ? list : List.of();
     if (hasOffsets && offsets.size() != sends.size()) {
-      throw history.badInput(operation, COMMIT + " returns an offset for each message");
+      throw history.badInput(operation, SEND_COMMIT + " returns an offset for each message");
     }
     for (int i = 0; i < sends.size(); i++) {
-      OptionalLong offset = hasOffsets ? parseOffset(operation, offsets.get(i)) : OptionalLong.empty();
+      OptionalLong offset =
+          hasOffsets ? parseOffset(operation, offsets.get(i)) : OptionalLong.empty();
       messages.add(sentMessage(operation, sends.get(i), offset));
     }
   }
 
   /**
-   * The messages that a failed or timed-out operation sent or polled, as far as their offsets are known. Jepsen format only.
+   * The messages that a failed or timed-out operation sent or polled, as far as their offsets are
+   * known. Jepsen format only.
    */
   List<Message> messagesBeforeError(int operation) {
     if (history.isOk(operation) || !isJepsenFormat(operation)) {
       return List.of();
     }
     try {
-      return parseJepsenSteps(operation, true).stream()
+      return parseJepsenSteps(operation, /* fromCompletion= */ true).stream()
           .filter(it -> it.offset().isPresent())
           .toList();
     } catch (IllegalArgumentException e) {
@@ -148,7 +150,8 @@ addTransaction(operation, hasOffsets, messages);
 
   private static Message sentMessage(
       int operation, @Nullable Object log, OptionalLong offset, @Nullable Object message) {
-    return new Message(operation, true, String.valueOf(log), offset, String.valueOf(message));
+    return new Message(
+        operation, /* isSend= */ true, String.valueOf(log), offset, String.valueOf(message));
   }
 
   private void addPolled(int operation, @Nullable Object polled, List<Message> messages) {
@@ -166,7 +169,7 @@ addTransaction(operation, hasOffsets, messages);
         messages.add(
             new Message(
                 operation,
-                false,
+                /* isSend= */ false,
                 String.valueOf(log),
                 parseOffset(operation, entry.getFirst()),
                 String.valueOf(entry.getLast())));

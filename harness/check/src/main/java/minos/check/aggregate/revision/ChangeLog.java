@@ -68,13 +68,14 @@ final class ChangeLog {
     if (changes.isEmpty()) {
       return;
     }
-    Integer other = txnByRevision.putIfAbsent(revision, transaction);
-    if (other != null) {
+    Integer sameRevisionTxn = txnByRevision.putIfAbsent(revision, transaction);
+    if (sameRevisionTxn != null) {
       reportConflict(
           Reason.of("%s and %s have both made revision %d.")
-              .formatted(history.describe(other), history.describe(transaction), revision),
+              .formatted(
+                  history.describe(sameRevisionTxn), history.describe(transaction), revision),
           transaction,
-          other);
+          sameRevisionTxn);
     }
   }
 

@@ -34,8 +34,10 @@ final class LogReplay {
   private final NavigableMap<Long, Long> watchedRanges = new TreeMap<>();
 
   private final NavigableMap<Long, List<Integer>> readsByRevision = new TreeMap<>();
+
   /** The store's contents at the revision being replayed; null while they are unknown. */
   private @Nullable Map<String, EtcdStore.Entry> entries;
+
   private int uncheckedCount;
 
   LogReplay(

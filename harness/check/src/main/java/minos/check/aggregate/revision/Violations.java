@@ -25,7 +25,10 @@ final class Violations {
     PROGRESS_FORWARD("progress that goes back"),
     RESULTS("wrong result at a revision");
 
-    /** The name of the anomaly. It must not change, since the stored fingerprints of findings contain it. */
+    /**
+     * The name of the anomaly. It must not change, since the stored fingerprints of findings
+     * contain it.
+     */
     private final String anomaly;
 
     Rule(String anomaly) {

@@ -44,7 +44,7 @@ public final class WatchCheck {
     this.log = new ChangeLog(history, violations);
   }
 
-  public static CheckFindings of(ObjectHistory history) {
+  public static CheckFindings run(ObjectHistory history) {
     WatchCheck check = new WatchCheck(history);
     history.validateEach(
         "watch",
@@ -56,7 +56,7 @@ public final class WatchCheck {
         history
             .operations()
             .filter(it -> history.isOk(it) && history.f(it).startsWith("watch"))
-            .mapToObj(it -> WatchResult.of(history, it))
+            .mapToObj(it -> WatchResult.parse(history, it))
             .toList();
     txnsAndRanges.forEach(check::recordChanges);
     watches.forEach(watch -> watch.changes().forEach(check.log::add));
@@ -182,8 +182,8 @@ public final class WatchCheck {
 
   private void checkNotStale(int operation, EtcdCalls.ObservedKey observed) {
     log.lastChange(observed.key(), observed.unchangedUntil())
-        .filter(last -> last.revision() > observed.revision())
-        .ifPresent(last ->
+        .filter(lastChange -> lastChange.revision() > observed.revision())
+        .ifPresent(lastChange ->
             violations.add(
                 Violations.Rule.RESULTS,
                 Reason.of("%s found %s unchanged from revision %d to %d, but %s.")
@@ -192,9 +192,9 @@ public final class WatchCheck {
                         observed.key(),
                         observed.revision(),
                         observed.unchangedUntil(),
-                        last.describe(history)),
+                        lastChange.describe(history)),
                 operation,
-                last.observer()));
+                lastChange.observer()));
   }
 
   private void checkAbsentKeys(int read, Set<String> present) {
@@ -203,22 +203,25 @@ public final class WatchCheck {
         .sorted()
         .filter(key -> !present.contains(key) && !log.mayBeDeleted(key, read))
         .flatMap(key -> log.lastChange(key, revision).stream())
-        .filter(last -> last.value() != null)
+        .filter(lastChange -> lastChange.value() != null)
         .findFirst()
-        .ifPresent(last ->
+        .ifPresent(lastChange ->
             violations.add(
                 Violations.Rule.RESULTS,
                 Reason.of("%s did not find %s at revision %d, but %s.")
                     .formatted(
-                        history.describe(read), last.key(), revision, last.describe(history)),
+                        history.describe(read),
+                        lastChange.key(),
+                        revision,
+                        lastChange.describe(history)),
                 read,
-                last.observer()));
+                lastChange.observer()));
   }
 
   /** Checks that a final watch received all transactions acknowledged before the watch began. */
   private void checkFinalWatch(WatchResult finalWatch) {
-    long reached = finalWatch.lastRevision();
-    log.revisions().tailSet(reached, /* inclusive= */ false).stream()
+    long reachedRevision = finalWatch.lastRevision();
+    log.revisions().tailSet(reachedRevision, /* inclusive= */ false).stream()
         .flatMap(revision -> log.transactionAt(revision).stream())
         .filter(txn -> history.completedAt(txn) < history.invokedAt(finalWatch.operation()))
         .findFirst()
@@ -228,7 +231,7 @@ public final class WatchCheck {
                 Reason.of("%s ended at revision %d, but %s had made revision %d before.")
                     .formatted(
                         history.describe(finalWatch.operation()),
-                        reached,
+                        reachedRevision,
                         history.describe(txn),
                         revisionByOp.get(txn)),
                 finalWatch.operation(),

@@ -32,7 +32,7 @@ record WatchResult(
    */
   record Progress(long revision, int position) {}
 
-  static WatchResult of(ObjectHistory history, int operation) {
+  static WatchResult parse(ObjectHistory history, int operation) {
     if (!(history.result(operation) instanceof Map<?, ?> fields
         && fields.get("after") instanceof Long after
         && fields.get("changes") instanceof List<?> entries)) {
@@ -58,12 +58,7 @@ record WatchResult(
       }
     }
     long streamStart = fields.get("start") instanceof Long start ? start : Long.MIN_VALUE;
-    return new WatchResult(
-        operation,
-        streamStart,
-        after,
-        changes,
-        notifications);
+    return new WatchResult(operation, streamStart, after, changes, notifications);
   }
 
   private static boolean hasEntryShape(List<?> entry) {

@@ -20,11 +20,12 @@ public final class AdyaG2Check {
    * @param inRealTime whether a read must find the row of an insert that ended before the read
    *     began
    */
-  public static CheckFindings of(ObjectHistory history, boolean inRealTime) {
+  public static CheckFindings run(ObjectHistory history, boolean inRealTime) {
     history.validateEach("adya-g2", List.of("insert", "read"), operation -> {});
-    boolean lacksKeys = history
-        .operations()
-        .anyMatch(insert -> history.columns().keyAt(history.columns().key(insert)) == null);
+    boolean lacksKeys =
+        history
+            .operations()
+            .anyMatch(insert -> history.columns().keyAt(history.columns().key(insert)) == null);
     if (lacksKeys) {
       // One malformed operation keeps the whole history from being split by keys. Report it.
       int malformed =

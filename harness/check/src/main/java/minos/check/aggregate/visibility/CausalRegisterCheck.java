@@ -32,14 +32,14 @@ public final class CausalRegisterCheck {
   private final Set<Object> possibleValues = new LinkedHashSet<>(List.of(INITIAL_VALUE));
 
   /** The last successful operation. */
-private int previousOp = NONE;
+  private int previousOp = NONE;
 
   private CausalRegisterCheck(ObjectHistory history) {
     this.history = history;
     this.findings = new CheckFindings(history);
   }
 
-  public static CheckFindings of(ObjectHistory history) {
+  public static CheckFindings run(ObjectHistory history) {
     CausalRegisterCheck check = new CausalRegisterCheck(history);
     history.validateEach("causal", List.of(READ_INIT, "read", "write"), check::checkOperation);
     return check.findings;
@@ -75,7 +75,9 @@ private int previousOp = NONE;
               .formatted(
                   history.describe(operation),
                   value == null ? "nil" : value,
-                  possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))), operation, previousOp == NONE ? operation : previousOp);
+                  possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
+          operation,
+          previousOp == NONE ? operation : previousOp);
     }
     previousOp = operation;
   }
@@ -88,7 +90,8 @@ private int previousOp = NONE;
       findings.addViolation(
           Reason.of("%s follows position %s, but the last one seen is %s.")
               .formatted(history.describe(operation), link, position),
-          operation, previousOp == NONE ? operation : previousOp);
+          operation,
+          previousOp == NONE ? operation : previousOp);
     }
   }
 }

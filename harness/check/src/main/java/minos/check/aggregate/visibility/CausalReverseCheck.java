@@ -21,7 +21,7 @@ public final class CausalReverseCheck {
    *
    * @param strict whether reads may find only elements that were written
    */
-  public static CheckFindings of(ObjectHistory history, boolean strict) {
+  public static CheckFindings run(ObjectHistory history, boolean strict) {
     CheckFindings findings = new CheckFindings(history, strict);
     history.validateEach("causal-reverse", List.of("write", "read"), operation -> {});
     Map<Object, Integer> writes = history.writesByElement();
@@ -32,7 +32,7 @@ public final class CausalReverseCheck {
       for (Object element : elementsRead) {
         Integer write = writes.get(element);
         if (write == null || history.isFailed(write)) {
-          findings.addStrictViolation(
+          findings.addViolationIfStrict(
               Reason.of("%s found %s, %s.")
                   .formatted(
                       history.describe(read),
@@ -49,8 +49,7 @@ public final class CausalReverseCheck {
       }
       int laterWrite = lastSeenWrite;
       acknowledged.stream()
-          .takeWhile(write ->
-              history.completedAt(write) < history.invokedAt(laterWrite))
+          .takeWhile(write -> history.completedAt(write) < history.invokedAt(laterWrite))
           .filter(write -> !elementsRead.contains(history.element(write)))
           .findFirst()
           .ifPresent(missed ->

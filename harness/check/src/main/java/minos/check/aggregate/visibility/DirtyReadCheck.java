@@ -28,14 +28,15 @@ public final class DirtyReadCheck {
    *
    * @param strict whether all rows of a read must have the same value
    */
-  public static CheckFindings of(ObjectHistory history, boolean strict) {
+  public static CheckFindings run(ObjectHistory history, boolean strict) {
     history.validateEach("dirty-read", OPERATIONS, operation -> {});
     CheckFindings findings = new CheckFindings(history, strict);
-    boolean isRowWorkload = history
-        .operations()
-        .allMatch(op ->
-            history.f(op).equals("write")
-                || (history.f(op).equals("read") && history.argument(op) == null));
+    boolean isRowWorkload =
+        history
+            .operations()
+            .allMatch(op ->
+                history.f(op).equals("write")
+                    || (history.f(op).equals("read") && history.argument(op) == null));
     if (isRowWorkload) {
       checkRows(history, findings);
     } else {
@@ -59,7 +60,7 @@ public final class DirtyReadCheck {
         }
       }
       if (values.size() > 1) {
-        findings.addStrictViolation(
+        findings.addViolationIfStrict(
             Reason.of("%s found the values of several writes: %s.")
                 .formatted(history.describe(read), values),
             read);
@@ -89,15 +90,15 @@ public final class DirtyReadCheck {
       List<Object> missing =
           provenBy.keySet().stream().filter(element -> !elementsRead.contains(element)).toList();
       if (!missing.isEmpty()) {
-        int witness = Objects.requireNonNull(provenBy.get(missing.getFirst()));
+        int provingOperation = Objects.requireNonNull(provenBy.get(missing.getFirst()));
         findings.addViolation(
             Reason.of("%s lacks %s. The first is known from %s.")
                 .formatted(
                     history.describe(read),
                     ObjectHistory.summarize(missing),
-                    history.describe(witness)),
+                    history.describe(provingOperation)),
             read,
-            witness);
+            provingOperation);
       }
     }
   }

@@ -41,7 +41,7 @@ public final class MonotonicCheck {
     this.findings = new CheckFindings(history);
   }
 
-  public static CheckFindings of(ObjectHistory history) {
+  public static CheckFindings run(ObjectHistory history) {
     MonotonicCheck check = new MonotonicCheck(history);
     boolean hasRows = history.hasOperation("add");
     history.validateEach("monotonic", List.of(hasRows ? "add" : "inc", "read"), operation -> {});
@@ -120,15 +120,15 @@ public final class MonotonicCheck {
   private void checkRows(int read) {
     List<?> rows = history.resultList(read).orElse(List.of());
     for (int at = 1; at < rows.size(); at++) {
-      Object before = rows.get(at - 1);
+      Object previousRow = rows.get(at - 1);
       Object row = rows.get(at);
       boolean isInOrder =
-          compareRows(read, before, row, VALUE_FIELD) < 0
-              && compareRows(read, before, row, TIMESTAMP_FIELD) <= 0;
+          compareRows(read, previousRow, row, VALUE_FIELD) < 0
+              && compareRows(read, previousRow, row, TIMESTAMP_FIELD) <= 0;
       if (!isInOrder) {
         findings.addViolation(
             Reason.of("%s found %s after %s, but values must rise with their timestamps.")
-                .formatted(history.describe(read), row, before),
+                .formatted(history.describe(read), row, previousRow),
             read);
       }
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class SubkeyOrderCheck {
   private SubkeyOrderCheck() {}
 
-  public static CheckFindings of(ObjectHistory history) {
+  public static CheckFindings run(ObjectHistory history) {
     history.validateEach("sequential", List.of("write", "read"), operation -> {});
     CheckFindings findings = new CheckFindings(history);
     for (int read : findings.requireReads()) {
@@ -25,7 +25,8 @@ public final class SubkeyOrderCheck {
               .orElseThrow(() ->
                   history.badInput(
                       read, "a read returns [key, subkeys], not " + history.result(read)));
-      boolean hasMissAfterHit = subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull);
+      boolean hasMissAfterHit =
+          subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull);
       if (hasMissAfterHit) {
         findings.addViolation(
             Reason.of(

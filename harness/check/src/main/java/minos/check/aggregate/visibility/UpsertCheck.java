@@ -19,7 +19,7 @@ public final class UpsertCheck {
    * @param strict whether a read that begins after the upsert must find the id that the upsert
    *     returned
    */
-  public static CheckFindings of(ObjectHistory history, boolean strict) {
+  public static CheckFindings run(ObjectHistory history, boolean strict) {
     history.validateEach("upsert", List.of("upsert", "read"), operation -> {});
     CheckFindings findings = new CheckFindings(history, strict);
     List<Integer> upserts = history.okByCompletion("upsert");
@@ -46,14 +46,15 @@ public final class UpsertCheck {
       if (id == null && !ids.isEmpty()) {
         id = ids.getFirst();
       }
-      boolean mustExist = firstUpsert >= 0 && history.completedAt(firstUpsert) < history.invokedAt(read);
+      boolean mustExist =
+          firstUpsert >= 0 && history.completedAt(firstUpsert) < history.invokedAt(read);
       boolean missesRecord = ids.isEmpty() && mustExist;
       boolean findsWrongRecord = ids.size() == 1 && !(mayExist && ids.contains(id));
       Reason readText = Reason.of("%s found the records %s").formatted(history.describe(read), ids);
       if (ids.size() > 1) {
         findings.addViolation(Reason.of(readText, ", but only one may exist."), read);
       } else if (missesRecord || findsWrongRecord) {
-        findings.addStrictViolation(
+        findings.addViolationIfStrict(
             Reason.of(readText, ", but ", mayExist ? "the id is " + id : "none was created", "."),
             read);
       }

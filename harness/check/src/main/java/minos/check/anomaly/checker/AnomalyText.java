@@ -1,9 +1,9 @@
 package minos.check.anomaly.checker;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.check.anomaly.graph.Cycle;
 import minos.check.anomaly.graph.DependencyGraph;
@@ -52,20 +52,20 @@ record AnomalyText(Transactions transactions) {
   /** Explains why no version order of a key is valid. Omits the final period. */
   Reason explain(OrderSearch.Contradiction contradiction) {
     OrderSearch.OrderConflict conflict = contradiction.conflict();
-    String key = String.valueOf(transactions.key(conflict.key()));
+    String key = String.valueOf(transactions.keyName(conflict.key()));
     Reason writer = transactions.describe(conflict.writer());
-    Reason other = transactions.describe(conflict.otherWriter());
+    Reason otherWriter = transactions.describe(conflict.otherWriter());
     boolean isWriteWriteConflict = conflict.reader() < 0;
     Reason description =
         isWriteWriteConflict
             ? Reason.of(
                     "%s and %s both wrote %s, so one of them must have committed before the other"
                         + " began, but the reads rule out both orders")
-                .formatted(writer, other, key)
+                .formatted(writer, otherWriter, key)
             : Reason.of(
                     "%s read %s as %s wrote it; %s also wrote %s, but the reads rule out that it"
                         + " did so before that write or after that read")
-                .formatted(transactions.describe(conflict.reader()), key, writer, other, key);
+                .formatted(transactions.describe(conflict.reader()), key, writer, otherWriter, key);
     List<Integer> otherTransactions = new ArrayList<>(contradiction.transactions());
     otherTransactions.removeAll(
         List.of(conflict.writer(), conflict.otherWriter(), conflict.reader()));
@@ -83,7 +83,7 @@ record AnomalyText(Transactions transactions) {
     return Reason.of("%s read %s as %s, without the write of %s, %s")
         .formatted(
             transactions.describe(steps.transaction(read)),
-            transactions.key(steps.key(read)),
+            transactions.keyName(steps.key(read)),
             format(transactions.values().get(steps.value(read))),
             transactions.describe(seenWriter),
             howSeen);
@@ -98,7 +98,7 @@ record AnomalyText(Transactions transactions) {
           .formatted(
               transactions.describe(steps.transaction(read)),
               fromName,
-              transactions.key(steps.key(read)),
+              transactions.keyName(steps.key(read)),
               format(transactions.values().get(steps.value(read))),
               toName);
     }
@@ -106,23 +106,22 @@ record AnomalyText(Transactions transactions) {
   }
 
   private String explainDependency(Cycle.Link link, int next, String fromName, String toName) {
-    boolean byTime = hasKind(link, DependencyGraph.REALTIME);
+    boolean isFromRealTime = hasKind(link, DependencyGraph.REALTIME);
     if (!hasKind(link, DependencyGraph.DATA)) {
-      return byTime
+      return isFromRealTime
           ? "%s had completed before %s began".formatted(fromName, toName)
           : "%s was before %s in process %d"
               .formatted(fromName, toName, transactions.get(next).process());
     }
     TransactionKeyEffect first = transactions.effect(link.transaction(), link.key());
     TransactionKeyEffect second = transactions.effect(next, link.key());
-    String key = String.valueOf(transactions.key(link.key()));
+    String key = String.valueOf(transactions.keyName(link.key()));
     if (hasKind(link, DependencyGraph.WR) && !hasKind(link, DependencyGraph.WW)) {
       return explainWr(link, next, fromName, toName);
     }
     return hasKind(link, DependencyGraph.RW)
         ? explainRw(key, first, second, fromName, toName)
-        : explainWw(
-            key, first, second, fromName, toName, byTime);
+        : explainWw(key, first, second, fromName, toName, isFromRealTime);
   }
 
   private static boolean hasKind(Cycle.Link link, int anyOfKinds) {
@@ -130,13 +129,13 @@ record AnomalyText(Transactions transactions) {
   }
 
   private String explainWr(Cycle.Link link, int reader, String fromName, String toName) {
-    String key = String.valueOf(transactions.key(link.key()));
+    String key = String.valueOf(transactions.keyName(link.key()));
     for (MicroOp step : transactions.get(reader).steps()) {
       if (!step.isRead() || step.key() != link.key()) {
         continue;
       }
       List<?> valuesRead =
-          transactions.hasListValues() ? step.list() : Collections.singletonList(step.value());
+          transactions.hasListValues() ? step.listValue() : Collections.singletonList(step.value());
       for (Object value : valuesRead.reversed()) {
         Optional<Transactions.Write> write = transactions.findWrite(link.key(), value);
         if (write.isPresent() && write.get().transaction() == link.transaction()) {
@@ -180,8 +179,8 @@ record AnomalyText(Transactions transactions) {
       TransactionKeyEffect second,
       String fromName,
       String toName,
-      boolean byTime) {
-    if (byTime) {
+      boolean isFromRealTime) {
+    if (isFromRealTime) {
       return "%s wrote %s to %s and completed before %s began and wrote %s"
           .formatted(
               fromName,

@@ -9,8 +9,9 @@ import minos.check.anomaly.transaction.Transactions;
  * Finds the writes that causally precede each read.
  *
  * <p>A transaction sees a prefix of each process's transactions, so a vector clock would describe
- * its past. To avoid storing vector clocks, this class computes one component at a time, in one pass per process. A pass
- * runs from the process's first write to the last read of any key it wrote.
+ * its past. To avoid storing vector clocks, this class computes one component at a time, in one
+ * pass per process. A pass runs from the process's first write to the last read of any key it
+ * wrote.
  */
 final class CausalPast {
   private static final int NO_TRANSACTION = -1;
@@ -41,7 +42,9 @@ final class CausalPast {
   /** The writes of the current process, each packed as (key, step), in ascending order. */
   private long[] writes = {};
 
-  /** For each key, its range in {@link #writes}. The end is 0 if the process never wrote the key. */
+  /**
+   * For each key, its range in {@link #writes}. The end is 0 if the process never wrote the key.
+   */
   private final int[] writeStarts;
 
   private final int[] writeEnds;
@@ -103,7 +106,7 @@ final class CausalPast {
     int process = transactions.process(lastTxn);
     for (int position = begin; position < end; position++) {
       int transaction = order[position];
-      int lastSeenTxn = lastSeenBy(transaction);
+      int lastSeenTxn = computeLastSeen(transaction);
       lastSeen[transaction] =
           transactions.process(transaction) == process ? transaction : lastSeenTxn;
       visit(transaction, lastSeenTxn, visitor);
@@ -158,7 +161,7 @@ final class CausalPast {
     return (int) write;
   }
 
-  private int lastSeenBy(int transaction) {
+  private int computeLastSeen(int transaction) {
     int lastSeenTxn =
         previousInProcess[transaction] < 0
             ? NO_TRANSACTION
@@ -186,10 +189,12 @@ final class CausalPast {
       boolean readsWrittenKey = readSources.source(step) != ReadSources.NONE && writeEnds[key] > 0;
       if (readsWrittenKey && lastSeenTxn > seenBySource(step)) {
         long firstUnseen = pack(key, steps.endOfSteps(lastSeenTxn));
-        int found = Arrays.binarySearch(writes, writeStarts[key], writeEnds[key], firstUnseen);
-        int firstUnseenAt = found < 0 ? -found - 1 : found;
+        int searchResult =
+            Arrays.binarySearch(writes, writeStarts[key], writeEnds[key], firstUnseen);
+        int firstUnseenAt = searchResult < 0 ? -searchResult - 1 : searchResult;
         int lastSeenAt = firstUnseenAt - 1;
-        if (lastSeenAt >= writeStarts[key] && steps.transaction(stepOf(writes[lastSeenAt])) > seenBySource(step)) {
+        if (lastSeenAt >= writeStarts[key]
+            && steps.transaction(stepOf(writes[lastSeenAt])) > seenBySource(step)) {
           visitor.visit(step, stepOf(writes[lastSeenAt]));
         }
       } else if (isObservedAppend(step)) {

@@ -65,28 +65,30 @@ public final class IsolationChecker implements Checker {
   public Verdict check(Columns columns, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
     Columns.ByKey byKey = columns.byKey();
-    List<Verdict> parts = new ArrayList<>();
+    List<Verdict> verdicts = new ArrayList<>();
     for (int key = 0; key < columns.keys(); key++) {
-      Object name = columns.keyAt(key);
+      Object keyName = columns.keyAt(key);
       IntStream operations =
           IntStream.range(byKey.starts()[key], byKey.starts()[key + 1])
               .map(at -> byKey.events()[at])
               .filter(Events::isInvocation)
               .map(Events::operationOf);
-      String checkerName = name == null ? name() : name() + " key " + name;
-      parts.add(
+      String checkerName = keyName == null ? name() : name() + " key " + keyName;
+      verdicts.add(
           isTimedOut.getAsBoolean()
               ? Verdict.unknown(checkerName, UniqueValueHistoryChecker.TIMEOUT_REASON)
               : checkDatabase(checkerName, columns, operations, isTimedOut));
     }
-    return parts.size() == 1 ? parts.getFirst() : Verdict.of(name(), parts);
+    return verdicts.size() == 1 ? verdicts.getFirst() : Verdict.of(name(), verdicts);
   }
 
   private Verdict checkDatabase(
       String name, Columns columns, IntStream operations, BooleanSupplier isTimedOut) {
     try {
       return checkDatabase(
-          name, TransactionParser.parse(columns, operations, initialValues, /* noun= */ "txn"), isTimedOut);
+          name,
+          TransactionParser.parse(columns, operations, initialValues, /* noun= */ "txn"),
+          isTimedOut);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
@@ -97,7 +99,7 @@ public final class IsolationChecker implements Checker {
     if (!transactions.hasReads()) {
       return Verdict.unknown(name, "Not checked: no committed transaction reads.");
     }
-    return switch (IsolationResult.of(transactions, isolation, isTimedOut)) {
+    return switch (IsolationResult.check(transactions, isolation, isTimedOut)) {
       case IsolationResult.Valid valid -> Verdict.valid(name);
       case IsolationResult.Violated violated ->
           new ViolationReport(name, transactions, violated.anomalies()).verdict();
@@ -113,7 +115,7 @@ public final class IsolationChecker implements Checker {
       FoundAnomaly worst = anomalies.getFirst();
       List<Reason> reasons = new ArrayList<>();
       anomalies.forEach(
-          found -> reasons.add(Reason.of(found.type().name(), ": ", evidence(found))));
+          anomaly -> reasons.add(Reason.of(anomaly.type().name(), ": ", evidence(anomaly))));
       reasons.add(Reason.of(summary()));
       return new Verdict(
           Validity.INVALID,
@@ -123,9 +125,9 @@ public final class IsolationChecker implements Checker {
           Optional.of(counterexample(worst)));
     }
 
-    private static Reason evidence(FoundAnomaly found) {
+    private static Reason evidence(FoundAnomaly anomaly) {
       return Reason.of("%s. This %s.")
-          .formatted(found.description(), found.type().describeViolatedModels());
+          .formatted(anomaly.description(), anomaly.type().describeViolatedModels());
     }
 
     private String summary() {
@@ -145,13 +147,14 @@ public final class IsolationChecker implements Checker {
       return model.isAtLeast(other) && !model.equals(other);
     }
 
-    private Counterexample counterexample(FoundAnomaly found) {
-      List<Operation> core =
-          found.transactions().stream().sorted().map(transactions::operation).toList();
+    private Counterexample counterexample(FoundAnomaly anomaly) {
+      List<Operation> involved =
+          anomaly.transactions().stream().sorted().map(transactions::operation).toList();
       return new Counterexample(
-          transactions.operation(found.offender()),
+          transactions.operation(anomaly.offender()),
           /* possible= */ List.of(),
-          new Certificate.Told(found.type().name(), core, evidence(found), true));
+          new Certificate.InProse(
+              anomaly.type().name(), involved, evidence(anomaly), /* isTitled= */ true));
     }
   }
 }

@@ -11,11 +11,11 @@ import minos.check.proof.Reason;
 public sealed interface IsolationResult {
 
   /** Checks the transactions of one database. At least one transaction must read. */
-  static IsolationResult of(
-      Transactions transactions, Isolation level, BooleanSupplier isTimedOut) {
+  static IsolationResult check(
+      Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     return transactions.hasRepeatedValues()
-        ? RepeatedValueHistoryChecker.check(transactions, level, isTimedOut)
-        : UniqueValueHistoryChecker.of(transactions, level, isTimedOut);
+        ? RepeatedValueHistoryChecker.check(transactions, isolation, isTimedOut)
+        : UniqueValueHistoryChecker.check(transactions, isolation, isTimedOut);
   }
 
   /** There is a commit order in which every transaction satisfies the level. */

@@ -17,8 +17,9 @@ final class ReadSources {
   static final int INITIAL = -1;
 
   /**
- * No source. Only a transaction's first external read of each key has a source. A read is external if it shows what other transactions wrote.
- */
+   * No source. Only a transaction's first external read of each key has a source. A read is
+   * external if it shows what other transactions wrote.
+   */
   static final int NONE = -2;
 
   /** The version of an append that nobody read. */
@@ -58,41 +59,42 @@ final class ReadSources {
     IntStream.range(0, transactions.size())
         .filter(transactions::isCommitted)
         .forEach(tookEffect::set);
-    int[] lengths = transactions.hasListValues() ? transactions.values().lengths() : new int[0];
+    int[] listLengths = transactions.hasListValues() ? transactions.values().lengths() : new int[0];
     for (int key = 0; key < transactions.keyCount() && isWellFormed; key++) {
-      findWrites(key, lengths);
-      findSources(key, lengths);
+      findWrites(key, listLengths);
+      findSources(key, listLengths);
     }
   }
 
-  private void findWrites(int key, int[] lengths) {
+  private void findWrites(int key, int[] listLengths) {
     Indices.Groups byKey = transactions.stepsByKey();
-    int longest = Values.NIL;
+    int longestRead = Values.NIL;
     for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
       int value = steps.value(byKey.member(at));
       if (!steps.isRead(byKey.member(at))) {
         writeByValue[value] = byKey.member(at);
-      } else if (transactions.hasListValues() && lengths[value] > lengths[longest]) {
-        longest = value;
+      } else if (transactions.hasListValues() && listLengths[value] > listLengths[longestRead]) {
+        longestRead = value;
       }
     }
-    int next = keyStarts[key];
-    int[] elements = longest == Values.NIL ? new int[0] : transactions.values().elements(longest);
+    int nextVersion = keyStarts[key];
+    int[] elements =
+        longestRead == Values.NIL ? new int[0] : transactions.values().elements(longestRead);
     for (int element : elements) {
       int append = resolveWrite(key, element);
       // Each element must have been appended, and may occur only once.
       isWellFormed &= append != NONE && versions[append] == UNREAD;
       if (isWellFormed) {
-        versions[append] = next;
-        appends[next++] = append;
+        versions[append] = nextVersion;
+        appends[nextVersion++] = append;
       }
     }
-    keyStarts[key + 1] = next;
+    keyStarts[key + 1] = nextVersion;
   }
 
   /**
-   * Returns the step that wrote an observed value, and records that its transaction took effect; {@link
-   * #NONE} if no step wrote the value or the writer aborted.
+   * Returns the step that wrote an observed value, and records that its transaction took effect;
+   * {@link #NONE} if no step wrote the value or the writer aborted.
    */
   private int resolveWrite(int key, int value) {
     int step = writeByValue[value];
@@ -104,7 +106,7 @@ final class ReadSources {
     return step;
   }
 
-  private void findSources(int key, int[] lengths) {
+  private void findSources(int key, int[] listLengths) {
     Indices.Groups byKey = transactions.stepsByKey();
     int initial = transactions.hasListValues() ? Values.NONE : transactions.initialValueId(key);
     int transaction = NONE;
@@ -123,7 +125,7 @@ final class ReadSources {
         ownWriteCount++;
         lastWrite = step;
       } else if (transactions.hasListValues()) {
-        versions[step] = keyStarts[key] + lengths[value] - ownWriteCount;
+        versions[step] = keyStarts[key] + listLengths[value] - ownWriteCount;
         boolean isLongEnough = versions[step] >= keyStarts[key];
         boolean endsWithOwnAppends =
             ownWriteCount == 0 || versions[lastWrite] == versions[step] + ownWriteCount - 1;
@@ -166,7 +168,8 @@ final class ReadSources {
   }
 
   /**
-   * An index into the observed appends. For an append, this is its own index. For a read, it is the index just after the last append of other transactions that it saw.
+   * An index into the observed appends. For an append, this is its own index. For a read, it is the
+   * index just after the last append of other transactions that it saw.
    */
   int version(int step) {
     return versions[step];

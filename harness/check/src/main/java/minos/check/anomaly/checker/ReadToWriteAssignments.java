@@ -32,7 +32,7 @@ final class ReadToWriteAssignments {
    * Whether no valid assignment exists. This class then ignores the order of appends, so that it
    * can still produce one assignment, in which the checker finds the anomaly.
    */
-  private boolean isImpossible;
+  private boolean hasNoValidAssignment;
 
   /** A value that was read, and the writes that it may come from. */
   private static final class Slot {
@@ -105,13 +105,15 @@ final class ReadToWriteAssignments {
     }
     boolean hasAssignment = assignFrom(0);
     if (!hasAssignment) {
-      isImpossible = true;
+      hasNoValidAssignment = true;
       assignFrom(0);
     }
   }
 
   private Slot addSlot(List<@Nullable Object> candidates) {
-    return addSlot(new Slot(candidates, /* assignedWrites= */ new HashSet<>(), /* isCompatible= */ write -> true));
+    return addSlot(
+        new Slot(
+            candidates, /* assignedWrites= */ new HashSet<>(), /* isCompatible= */ write -> true));
   }
 
   private Slot addSlot(Slot slot) {
@@ -151,12 +153,14 @@ final class ReadToWriteAssignments {
    *     each other
    */
   private void matchLists(boolean allowsDirtyReads) {
-    Map<Integer, List<?>> longest = new HashMap<>();
+    Map<Integer, List<?>> longestByKey = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       for (MicroOp step : transaction.steps()) {
         if (step.isRead()) {
-          longest.merge(
-              step.key(), step.list(), (known, next) -> next.size() > known.size() ? next : known);
+          longestByKey.merge(
+              step.key(),
+              step.listValue(),
+              (known, next) -> next.size() > known.size() ? next : known);
         }
       }
     }
@@ -165,17 +169,20 @@ final class ReadToWriteAssignments {
       for (int at = 0; at < transaction.steps().size(); at++) {
         MicroOp step = transaction.steps().get(at);
         if (!step.isRead()
-            || step.list().stream().noneMatch(it -> transactions.isRepeated(step.key(), it))) {
+            || step.listValue().stream().noneMatch(it -> transactions.isRepeated(step.key(), it))) {
           continue;
         }
-        List<?> longestList = longest.getOrDefault(step.key(), List.of());
+        List<?> longestList = longestByKey.getOrDefault(step.key(), List.of());
         boolean isPrefix =
-            !allowsDirtyReads && step.list().equals(longestList.subList(0, step.list().size()));
+            !allowsDirtyReads
+                && step.listValue().equals(longestList.subList(0, step.listValue().size()));
         // All prefixes share the slots of the longest list, so that they agree on the writes.
-        ListRead read = new ListRead(step.key(), isPrefix ? longestList : step.list(), isPrefix);
+        ListRead read =
+            new ListRead(step.key(), isPrefix ? longestList : step.listValue(), isPrefix);
         Map<Integer, Slot> readSlots =
-            new HashMap<>(slotsByRead.computeIfAbsent(read, it -> addListSlots(it, allowsDirtyReads)));
-        readSlots.keySet().removeIf(position -> position >= step.list().size());
+            new HashMap<>(
+                slotsByRead.computeIfAbsent(read, it -> addListSlots(it, allowsDirtyReads)));
+        readSlots.keySet().removeIf(position -> position >= step.listValue().size());
         repeatedReads.add(new RepeatedRead(transaction.number(), at, readSlots));
       }
     }
@@ -203,10 +210,11 @@ final class ReadToWriteAssignments {
       int slotPosition = position;
       Predicate<@Nullable Object> isCompatible =
           write -> {
-            if (!read.isPrefix() || isImpossible) {
+            if (!read.isPrefix() || hasNoValidAssignment) {
               return true;
             }
-            Object previous = slotPosition == 0 ? null : chosenWrite(read, slotByPosition, slotPosition - 1);
+            Object previous =
+                slotPosition == 0 ? null : chosenWrite(read, slotByPosition, slotPosition - 1);
             return numbering.mayFollow(read.key(), previous, write);
           };
       Set<@Nullable Object> assigned =
@@ -240,7 +248,7 @@ final class ReadToWriteAssignments {
 
   /** Advances to the next assignment of all slots; returns false if there is none. */
   boolean advance() {
-    return !isImpossible && assignFrom(slots.size() - 1);
+    return !hasNoValidAssignment && assignFrom(slots.size() - 1);
   }
 
   /** Whether there is only one possible assignment. */
@@ -249,7 +257,7 @@ final class ReadToWriteAssignments {
   }
 
   /** The transactions, with each read returning the numbered value of its assigned write. */
-  Transactions current() {
+  Transactions withCurrentAssignment() {
     List<List<MicroOp>> steps = numbering.copySteps();
     for (RepeatedRead repeatedRead : repeatedReads) {
       MicroOp step = transactions.get(repeatedRead.transaction()).steps().get(repeatedRead.step());
@@ -264,7 +272,7 @@ final class ReadToWriteAssignments {
     if (!transactions.hasListValues()) {
       return repeatedRead.slots().values().iterator().next().chosenWrite();
     }
-    List<@Nullable Object> list = new ArrayList<>(step.list());
+    List<@Nullable Object> list = new ArrayList<>(step.listValue());
     repeatedRead.slots().forEach((position, slot) -> list.set(position, slot.chosenWrite()));
     return list;
   }
@@ -272,7 +280,7 @@ final class ReadToWriteAssignments {
   /** The transactions without the reads that have several candidate writes. */
   Transactions withoutAmbiguousReads() {
     return withoutReads(
-        current(), repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList());
+        withCurrentAssignment(), repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList());
   }
 
   /** One variant of the history per ambiguous read, with all other ambiguous reads removed. */
@@ -306,7 +314,7 @@ final class ReadToWriteAssignments {
     MicroOp step = transactions.get(repeatedRead.transaction()).steps().get(repeatedRead.step());
     Object value =
         transactions.hasListValues()
-            ? step.list().stream()
+            ? step.listValue().stream()
                 .filter(it -> transactions.isRepeated(step.key(), it))
                 .findFirst()
                 .orElseThrow()

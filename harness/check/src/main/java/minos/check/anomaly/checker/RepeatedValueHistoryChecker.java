@@ -38,10 +38,11 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
   private IsolationResult check(Transactions transactions) {
     ReadToWriteAssignments assignments = new ReadToWriteAssignments(transactions, isolation);
     if (assignments.isUnique()) {
-      return UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
+      return UniqueValueHistoryChecker.check(
+          assignments.withCurrentAssignment(), isolation, isTimedOut);
     }
     IsolationResult unambiguousResult =
-        UniqueValueHistoryChecker.of(assignments.withoutAmbiguousReads(), isolation, isTimedOut);
+        UniqueValueHistoryChecker.check(assignments.withoutAmbiguousReads(), isolation, isTimedOut);
     if (unambiguousResult instanceof IsolationResult.Violated) {
       return unambiguousResult;
     }
@@ -67,19 +68,21 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
   }
 
   /** Tries each assignment of reads to writes in turn. */
-  private IsolationResult tryAssignments(ReadToWriteAssignments assignments, int size) {
+  private IsolationResult tryAssignments(ReadToWriteAssignments assignments, int transactionCount) {
     IsolationResult first =
-        UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
+        UniqueValueHistoryChecker.check(assignments.withCurrentAssignment(), isolation, isTimedOut);
     IsolationResult latest = first;
     // The history is invalid only if every assignment shows a violation.
     for (int tries = 1; latest instanceof IsolationResult.Violated; tries++) {
       if (!assignments.advance()) {
         return withAmbiguityNote(first);
       }
-      if (tries >= Math.max(TRIES_MIN, WORK_MAX / size) || isTimedOut.getAsBoolean()) {
+      if (tries >= Math.max(TRIES_MIN, WORK_MAX / transactionCount) || isTimedOut.getAsBoolean()) {
         return new IsolationResult.Undecided(assignments.ambiguityReason());
       }
-      latest = UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
+      latest =
+          UniqueValueHistoryChecker.check(
+              assignments.withCurrentAssignment(), isolation, isTimedOut);
     }
     return latest;
   }

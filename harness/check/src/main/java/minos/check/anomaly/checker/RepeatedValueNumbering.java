@@ -27,7 +27,7 @@ final class RepeatedValueNumbering {
   /** Writes by key and value. */
   private final List<Map<@Nullable Object, List<NumberedWrite>>> writesByKey = new ArrayList<>();
 
-  private final List<List<MicroOp>> steps = new ArrayList<>();
+  private final List<List<MicroOp>> stepsByTransaction = new ArrayList<>();
   private int nextNumber;
 
   /** The same transactions with numbered writes. */
@@ -48,31 +48,31 @@ final class RepeatedValueNumbering {
       writesByKey.add(new HashMap<>());
     }
     transactions.all().forEach(this::numberWrites);
-    numbered = transactions.withSteps(steps);
+    numbered = transactions.withSteps(stepsByTransaction);
   }
 
   private void numberWrites(RecordedTransaction transaction) {
-    List<MicroOp> numbered = new ArrayList<>(transaction.steps());
-    for (int at = 0; at < numbered.size(); at++) {
-      MicroOp step = numbered.get(at);
+    List<MicroOp> numberedSteps = new ArrayList<>(transaction.steps());
+    for (int at = 0; at < numberedSteps.size(); at++) {
+      MicroOp step = numberedSteps.get(at);
       if (!step.isRead() && transactions.isRepeated(step.key(), step.value())) {
         NumberedValue numberedValue = new NumberedValue(step.value(), nextNumber++);
         boolean isLastWrite =
-            numbered.subList(at + 1, numbered.size()).stream()
-                .noneMatch(one -> one.writes(step.key()));
+            numberedSteps.subList(at + 1, numberedSteps.size()).stream()
+                .noneMatch(laterStep -> laterStep.writes(step.key()));
         writesByKey
             .get(step.key())
             .computeIfAbsent(step.value(), none -> new ArrayList<>())
             .add(new NumberedWrite(numberedValue, transaction, isLastWrite));
-        numbered.set(at, step.withValue(numberedValue));
+        numberedSteps.set(at, step.withValue(numberedValue));
       }
     }
-    steps.add(numbered);
+    stepsByTransaction.add(numberedSteps);
   }
 
   /** Copies the steps of all transactions. Repeated writes are numbered; reads are unchanged. */
   List<List<MicroOp>> copySteps() {
-    return steps.stream().<List<MicroOp>>map(ArrayList::new).toList();
+    return stepsByTransaction.stream().<List<MicroOp>>map(ArrayList::new).toList();
   }
 
   /** The writes that an element of a list may come from, in the order of their commits. */
@@ -88,11 +88,12 @@ final class RepeatedValueNumbering {
    * Whether {@code element} may directly follow {@code before} in a list. A transaction's appends
    * must be adjacent and in order.
    *
-   * @param before null at the start of the list
+   * @param previousElement null at the start of the list
    */
-  boolean mayFollow(int key, @Nullable Object before, @Nullable Object element) {
+  boolean mayFollow(int key, @Nullable Object previousElement, @Nullable Object element) {
     Write write = numbered.findWrite(key, element).orElseThrow();
-    Optional<Write> previous = before == null ? Optional.empty() : numbered.findWrite(key, before);
+    Optional<Write> previous =
+        previousElement == null ? Optional.empty() : numbered.findWrite(key, previousElement);
     if (previous.isEmpty() || previous.get().isLast()) {
       return write.index() == 0;
     }
@@ -101,8 +102,9 @@ final class RepeatedValueNumbering {
   }
 
   /**
-   * The writes that a register read may have seen, most likely first. If none fits, returns an arbitrary
-   * one, so that the checker reports the anomaly. The initial value is returned as it is, without a number.
+   * The writes that a register read may have seen, most likely first. If none fits, returns an
+   * arbitrary one, so that the checker reports the anomaly. The initial value is returned as it is,
+   * without a number.
    */
   List<@Nullable Object> candidateWrites(RecordedTransaction reader, int at) {
     MicroOp read = reader.steps().get(at);
@@ -114,7 +116,7 @@ final class RepeatedValueNumbering {
       return singletonList(fallback);
     }
     List<@Nullable Object> ownWrites =
-        steps.get(reader.number()).subList(0, at).stream()
+        stepsByTransaction.get(reader.number()).subList(0, at).stream()
             .filter(step -> step.writes(read.key()))
             .<@Nullable Object>map(MicroOp::value)
             .toList();
@@ -181,7 +183,7 @@ final class RepeatedValueNumbering {
     return Reason.of(
             "Not everything could be checked: %s of key %s %s, so it is unknown which write a read"
                 + " saw. Write each value only once.")
-        .formatted(value == null ? "nil" : value, transactions.key(key), writersText);
+        .formatted(value == null ? "nil" : value, transactions.keyName(key), writersText);
   }
 
   private Reason describeWriter(NumberedWrite write) {

@@ -51,16 +51,16 @@ final class UniqueValueHistoryChecker {
     this.transactions = transactions;
     this.isolation = isolation;
     this.isTimedOut = isTimedOut;
-    dependencies = DependencyFinder.of(transactions, isolation);
+    dependencies = DependencyFinder.find(transactions, isolation);
   }
 
-  static IsolationResult of(
+  static IsolationResult check(
       Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     if (isStrictlySerializable(transactions, isolation)) {
       return new IsolationResult.Valid();
     }
     if (isolation.level().isOfVisibility()) {
-      Optional<IsolationResult> result = VisibilityCheck.of(transactions, isolation, isTimedOut);
+      Optional<IsolationResult> result = VisibilityCheck.run(transactions, isolation, isTimedOut);
       if (result.isPresent()) {
         return result.get();
       }
@@ -81,7 +81,7 @@ final class UniqueValueHistoryChecker {
     Arrays.stream(order.get()).forEach(placed::set);
     boolean needsSnapshots = isolation.level().hasSnapshots();
     int[] events = needsSnapshots ? CommitOrder.withSnapshots(order.get()) : order.get();
-    return new CommitOrderCheck(transactions, isolation, placed::get).replay(events);
+    return new CommitOrderCheck(transactions, isolation, placed::get).accepts(events);
   }
 
   private IsolationResult check() {
@@ -91,7 +91,7 @@ final class UniqueValueHistoryChecker {
             .cyclicComponents()
             .isEmpty();
     if (isCyclic) {
-      anomalies.addAll(cycles());
+      anomalies.addAll(findCycleAnomalies());
     }
     anomalies.removeIf(it -> !it.type().violates(isolation));
     if (!anomalies.isEmpty()) {
@@ -120,7 +120,7 @@ final class UniqueValueHistoryChecker {
   }
 
   /** Finds dependency cycles, starting with the fewest edge kinds: ww, then wr, then rw. */
-  private List<FoundAnomaly> cycles() {
+  private List<FoundAnomaly> findCycleAnomalies() {
     AnomalyText anomalyText = new AnomalyText(transactions);
     DependencyGraph graph = cyclicSubgraph();
     List<FoundAnomaly> anomalies = new ArrayList<>();
@@ -129,16 +129,16 @@ final class UniqueValueHistoryChecker {
       if (order.compareTo(isolation.order()) > 0) {
         break;
       }
-      Function<Level, FilteredDependencyGraph> view =
+      Function<Level, FilteredDependencyGraph> graphAtLevel =
           level -> FilteredDependencyGraph.of(graph, new Isolation(level, order));
       boolean hasOwnRwAnomaly = levelSpecificKind().isPresent();
       Level rwLevel = hasOwnRwAnomaly ? isolation.level() : Level.SNAPSHOT_ISOLATION;
       List<CycleSearch> searches =
           List.of(
-              new CycleSearch(view.apply(Level.READ_UNCOMMITTED), DependencyGraph.WW),
-              new CycleSearch(view.apply(Level.READ_COMMITTED), DependencyGraph.WR),
-              new CycleSearch(view.apply(rwLevel), DependencyGraph.RW),
-              new CycleSearch(view.apply(Level.SERIALIZABLE), DependencyGraph.RW));
+              new CycleSearch(graphAtLevel.apply(Level.READ_UNCOMMITTED), DependencyGraph.WW),
+              new CycleSearch(graphAtLevel.apply(Level.READ_COMMITTED), DependencyGraph.WR),
+              new CycleSearch(graphAtLevel.apply(rwLevel), DependencyGraph.RW),
+              new CycleSearch(graphAtLevel.apply(Level.SERIALIZABLE), DependencyGraph.RW));
       List<CycleSearch> withoutSerializable = searches.subList(0, searches.size() - 1);
       for (CycleSearch search : hasOwnRwAnomaly ? withoutSerializable : searches) {
         if (isTimedOut.getAsBoolean()) {
@@ -193,7 +193,8 @@ final class UniqueValueHistoryChecker {
     DependencyGraph graph = dependencies.graph();
     int kinds = DependencyGraph.DATA | FilteredDependencyGraph.kindsOfOrder(isolation.order());
     BitSet nodes = new BitSet(graph.nodeCount());
-    StronglyConnectedComponents.of(new FilteredDependencyGraph(graph, kinds, false))
+    StronglyConnectedComponents.of(
+            new FilteredDependencyGraph(graph, kinds, /* hasSnapshots= */ false))
         .cyclicComponents()
         .forEach(component -> Arrays.stream(component).forEach(nodes::set));
     return graph.subgraph(nodes);
@@ -213,18 +214,18 @@ final class UniqueValueHistoryChecker {
         : transactions.lastToEnd(List.of(conflict.writer(), conflict.otherWriter()));
   }
 
-  private CommitOrder search(Isolation level) {
+  private CommitOrder search(Isolation model) {
     DependencyFinder.Result levelDependencies =
-        level.order() == isolation.order()
+        model.order() == isolation.order()
             ? dependencies
-            : DependencyFinder.of(transactions, level);
+            : DependencyFinder.find(transactions, model);
     return CommitOrder.search(
-        transactions, level, levelDependencies, /* maxBacktracks= */ Integer.MAX_VALUE, isTimedOut);
+        transactions, model, levelDependencies, /* maxBacktracks= */ Integer.MAX_VALUE, isTimedOut);
   }
 
   private boolean passesCommitTest(int[] events) {
     return new CommitOrderCheck(transactions, isolation, dependencies.observedWriters()::contains)
-        .replay(events);
+        .accepts(events);
   }
 
   /** Finds the weakest models that have no valid commit order, and returns an anomaly for each. */
@@ -245,9 +246,9 @@ final class UniqueValueHistoryChecker {
   }
 
   private void addUnlessSubsumed(
-      List<FoundAnomaly> anomalies, Isolation level, OrderSearch.Contradiction contradiction) {
+      List<FoundAnomaly> anomalies, Isolation model, OrderSearch.Contradiction contradiction) {
     AnomalyType.Kind kind =
-        switch (level.level()) {
+        switch (model.level()) {
           case CURSOR_STABILITY -> AnomalyType.Kind.NO_CURSOR_ORDER;
           case PREFIX -> AnomalyType.Kind.NO_PREFIX_ORDER;
           case SNAPSHOT_ISOLATION -> AnomalyType.Kind.NO_SNAPSHOT_ORDER;
@@ -259,7 +260,7 @@ final class UniqueValueHistoryChecker {
               SERIALIZABLE ->
               AnomalyType.Kind.NO_SERIAL_ORDER;
         };
-    AnomalyType anomaly = new AnomalyType(kind, level.order());
+    AnomalyType anomaly = new AnomalyType(kind, model.order());
     if (anomalies.stream().noneMatch(reported -> reported.type().subsumes(anomaly))) {
       anomalies.add(
           new FoundAnomaly(

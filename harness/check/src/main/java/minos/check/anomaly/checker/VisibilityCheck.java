@@ -69,7 +69,7 @@ final class VisibilityCheck {
    * Returns the result; empty if the history violates read committed or a transaction contradicts
    * itself, since the dependency check explains those cases.
    */
-  static Optional<IsolationResult> of(
+  static Optional<IsolationResult> run(
       Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     if (!Isolation.all().contains(isolation)) {
       return Optional.of(
@@ -91,7 +91,7 @@ final class VisibilityCheck {
         addDependencies(transaction);
       }
     }
-    FilteredDependencyGraph view = view();
+    FilteredDependencyGraph view = buildGraph();
     if (!StronglyConnectedComponents.of(view).cyclicComponents().isEmpty()) {
       return Optional.empty();
     }
@@ -101,25 +101,25 @@ final class VisibilityCheck {
         Arrays.stream(new InitialTopologicalOrder(view, priorities).sortStates())
             .filter(readSources::tookEffect)
             .toArray();
-    Isolation committed = new Isolation(Isolation.Level.READ_COMMITTED, isolation.order());
-    return new CommitOrderCheck(transactions, committed, readSources::tookEffect).replay(order)
+    Isolation readCommitted = new Isolation(Isolation.Level.READ_COMMITTED, isolation.order());
+    return new CommitOrderCheck(transactions, readCommitted, readSources::tookEffect).accepts(order)
         ? Optional.of(order)
         : Optional.empty();
   }
 
-  private FilteredDependencyGraph view() {
+  private FilteredDependencyGraph buildGraph() {
     return new FilteredDependencyGraph(
-        graph.build(), DependencyGraph.DATA | DependencyGraph.PROCESS, false);
+        graph.build(), DependencyGraph.DATA | DependencyGraph.PROCESS, /* hasSnapshots= */ false);
   }
 
   private void addDependencies(int transaction) {
-    Integer before =
+    Integer previous =
         isolation.order() == Isolation.Order.NONE
             ? null
             : lastOfProcess.put(transactions.process(transaction), transaction);
-    if (before != null) {
-      previousInProcess[transaction] = before;
-      graph.addEdge(before, transaction, DependencyGraph.PROCESS, /* key= */ 0);
+    if (previous != null) {
+      previousInProcess[transaction] = previous;
+      graph.addEdge(previous, transaction, DependencyGraph.PROCESS, /* key= */ 0);
     }
     for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       int key = steps.key(step);
@@ -140,44 +140,44 @@ final class VisibilityCheck {
    */
   private IsolationResult applyRules(int[] order, BooleanSupplier isTimedOut) {
     markSourcesVisible(order);
-    Optional<FoundAnomaly> found =
+    Optional<FoundAnomaly> violation =
         findViolation(
             AnomalyType.Kind.FRACTURED_READ,
             Isolation.Order.NONE,
             "although it read another write of that transaction");
-    if (found.isEmpty() && isolation.order() == Isolation.Order.SESSION) {
+    if (violation.isEmpty() && isolation.order() == Isolation.Order.SESSION) {
       markSessionVisible(order);
-      found =
+      violation =
           findViolation(
               AnomalyType.Kind.FRACTURED_READ,
               Isolation.Order.SESSION,
               "which ran earlier in the same process");
     }
-    if (found.isEmpty() && isolation.level() == Isolation.Level.CAUSAL) {
+    if (violation.isEmpty() && isolation.level() == Isolation.Level.CAUSAL) {
       CausalPast past = new CausalPast(transactions, readSources, order, previousInProcess);
-      for (int last : lastOfProcess.values()) {
+      for (int lastTxn : lastOfProcess.values()) {
         if (isTimedOut.getAsBoolean() && staleRead == NONE) {
           return new IsolationResult.Undecided(UniqueValueHistoryChecker.TIMEOUT_REASON);
         }
-        past.visitProcess(last, this::markVisible);
+        past.visitProcess(lastTxn, this::markVisible);
       }
-      found =
+      violation =
           findViolation(
               AnomalyType.Kind.CAUSALITY_VIOLATION,
               Isolation.Order.SESSION,
               "which it had seen through others");
     }
-    return found.isPresent()
-        ? new IsolationResult.Violated(List.of(found.get()))
+    return violation.isPresent()
+        ? new IsolationResult.Violated(List.of(violation.get()))
         : new IsolationResult.Valid();
   }
 
   /** Applies the rule that a transaction sees every transaction that it read from. */
   private void markSourcesVisible(int[] order) {
     int[] readByKey = new int[transactions.keyCount()];
-    int[] seenBy = new int[transactions.size()];
+    int[] lastReaderByWriter = new int[transactions.size()];
     Arrays.fill(readByKey, NONE);
-    Arrays.fill(seenBy, NONE);
+    Arrays.fill(lastReaderByWriter, NONE);
     for (int reader : order) {
       int first = steps.firstStep(reader);
       int end = steps.endOfSteps(reader);
@@ -194,12 +194,12 @@ final class VisibilityCheck {
           continue;
         }
         if (!transactions.hasListValues()) {
-          markWritesVisible(readSources.source(step), reader, readByKey, seenBy);
+          markWritesVisible(readSources.source(step), reader, readByKey, lastReaderByWriter);
         } else {
           for (int version = readSources.firstVersion(steps.key(step));
               version < readSources.version(step);
               version++) {
-            markWritesVisible(readSources.appender(version), reader, readByKey, seenBy);
+            markWritesVisible(readSources.appender(version), reader, readByKey, lastReaderByWriter);
           }
         }
       }
@@ -210,13 +210,14 @@ final class VisibilityCheck {
    * Marks the writer's writes as visible to the reader's reads of the same keys.
    *
    * @param readByKey the latest read of each key, which may belong to an earlier reader
-   * @param seenBy for each writer, the last reader for which this was done
+   * @param lastReaderByWriter for each writer, the last reader for which this was done
    */
-  private void markWritesVisible(int writer, int reader, int[] readByKey, int[] seenBy) {
-    if (seenBy[writer] == reader) {
+  private void markWritesVisible(
+      int writer, int reader, int[] readByKey, int[] lastReaderByWriter) {
+    if (lastReaderByWriter[writer] == reader) {
       return;
     }
-    seenBy[writer] = reader;
+    lastReaderByWriter[writer] = reader;
     for (int step = steps.firstStep(writer); step < steps.endOfSteps(writer); step++) {
       int read = steps.isRead(step) ? NONE : readByKey[steps.key(step)];
       if (read != NONE && steps.transaction(read) == reader) {
@@ -228,22 +229,22 @@ final class VisibilityCheck {
   /** Applies the rule that a transaction sees the earlier transactions of its process. */
   private void markSessionVisible(int[] order) {
     DenseNumbering processKeyIds = new DenseNumbering();
-    int[] lastWrite = new int[steps.size()];
+    int[] lastWriteByPair = new int[steps.size()];
     for (int transaction : order) {
-      long process = (long) transactions.process(transaction) << 32;
+      long processBits = (long) transactions.process(transaction) << 32;
       int end = steps.endOfSteps(transaction);
       for (int step = steps.firstStep(transaction); step < end; step++) {
         int pairId =
             readSources.source(step) == ReadSources.NONE
                 ? NONE
-                : processKeyIds.find(process | steps.key(step));
+                : processKeyIds.find(processBits | steps.key(step));
         if (pairId >= 0) {
-          markVisible(step, lastWrite[pairId]);
+          markVisible(step, lastWriteByPair[pairId]);
         }
       }
       for (int step = steps.firstStep(transaction); step < end; step++) {
         if (!steps.isRead(step)) {
-          lastWrite[processKeyIds.intern(process | steps.key(step))] = step;
+          lastWriteByPair[processKeyIds.intern(processBits | steps.key(step))] = step;
         }
       }
     }
@@ -287,7 +288,9 @@ final class VisibilityCheck {
               text.explainMissedWrite(staleRead, writer, howSeen)));
     }
     List<Cycle> cycles =
-        hasNewEdges ? new CycleSearch(view(), DependencyGraph.RW).findCycles(/* maxCycles= */ 1) : List.of();
+        hasNewEdges
+            ? new CycleSearch(buildGraph(), DependencyGraph.RW).findCycles(/* maxCycles= */ 1)
+            : List.of();
     hasNewEdges = false;
     return cycles.stream()
         .findFirst()
@@ -319,7 +322,7 @@ final class VisibilityCheck {
       IntStream.concat(
               IntStream.of(previousInProcess[next]),
               IntStream.range(steps.firstStep(next), steps.endOfSteps(next))
-                  .flatMap(this::sources))
+                  .flatMap(this::writersSeenBy))
           .forEach(source -> {
             if (source >= 0 && !seenBy.containsKey(source)) {
               seenBy.put(source, next);
@@ -343,7 +346,7 @@ final class VisibilityCheck {
         .toList();
   }
 
-  private IntStream sources(int step) {
+  private IntStream writersSeenBy(int step) {
     return transactions.hasListValues() && readSources.source(step) >= 0
         ? IntStream.range(readSources.firstVersion(steps.key(step)), readSources.version(step))
             .map(readSources::appender)

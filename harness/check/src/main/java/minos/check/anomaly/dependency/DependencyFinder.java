@@ -54,7 +54,8 @@ public abstract class DependencyFinder {
     graph = new DependencyGraph.Builder(transactions.size());
     accesses =
         transactions.all().stream()
-            .map(transaction -> TransactionKeyEffect.of(transaction, transactions.hasListValues()))
+            .map(transaction ->
+                TransactionKeyEffect.allOf(transaction, transactions.hasListValues()))
             .toList();
   }
 
@@ -73,28 +74,25 @@ public abstract class DependencyFinder {
       List<UnorderedWrites> unorderedWrites,
       Set<Integer> observedWriters) {}
 
-  public static Result of(Transactions transactions, Isolation isolation) {
+  public static Result find(Transactions transactions, Isolation isolation) {
     Order order = isolation.order();
-    DependencyFinder dependencies =
+    DependencyFinder finder =
         transactions.hasListValues()
             ? new ListDependencyFinder(transactions)
             : new RegisterDependencyFinder(transactions, order);
-    dependencies.isCursorStability = isolation.level() == Isolation.Level.CURSOR_STABILITY;
-    dependencies.allowsWriteConflicts = isolation.level() == Isolation.Level.PREFIX;
-    dependencies.findInternalAnomalies();
-    dependencies.findLostUpdates();
-    dependencies.addDataEdges();
+    finder.isCursorStability = isolation.level() == Isolation.Level.CURSOR_STABILITY;
+    finder.allowsWriteConflicts = isolation.level() == Isolation.Level.PREFIX;
+    finder.findInternalAnomalies();
+    finder.findLostUpdates();
+    finder.addDataEdges();
     if (order != Order.NONE) {
-      dependencies.addProcessEdges();
+      finder.addProcessEdges();
     }
     if (order == Order.REALTIME) {
-      dependencies.addRealTimeEdges();
+      finder.addRealTimeEdges();
     }
     return new Result(
-        dependencies.graph.build(),
-        dependencies.anomalies,
-        dependencies.unorderedWrites,
-        dependencies.observedWriters);
+        finder.graph.build(), finder.anomalies, finder.unorderedWrites, finder.observedWriters);
   }
 
   abstract void addDataEdges();
@@ -129,7 +127,7 @@ public abstract class DependencyFinder {
   }
 
   String keyName(int key) {
-    return String.valueOf(transactions.key(key));
+    return String.valueOf(transactions.keyName(key));
   }
 
   Reason describe(int transaction) {
@@ -159,14 +157,14 @@ public abstract class DependencyFinder {
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.contradictsItself()) {
-          boolean violatesCursor = isCursorStability && access.updatesTwoVersions();
+          boolean violatesCursor = isCursorStability && access.writesAfterReadingTwoValues();
           anomalies.add(
               FoundAnomaly.of(
                   violatesCursor ? AnomalyType.Kind.G_CURSOR : AnomalyType.Kind.INTERNAL,
                   Reason.of(
                       describe(transaction.number()),
                       " ",
-                      access.contradiction(keyName(access.key()))),
+                      access.describeContradiction(keyName(access.key()))),
                   transaction.number()));
         }
       }
@@ -217,9 +215,9 @@ public abstract class DependencyFinder {
     Map<Integer, Integer> lastByProcess = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       if (!transaction.isAborted()) {
-        Integer before = lastByProcess.put(transaction.process(), transaction.number());
-        if (before != null) {
-          graph.addEdge(before, transaction.number(), DependencyGraph.PROCESS, /* key= */ 0);
+        Integer previous = lastByProcess.put(transaction.process(), transaction.number());
+        if (previous != null) {
+          graph.addEdge(previous, transaction.number(), DependencyGraph.PROCESS, /* key= */ 0);
         }
       }
     }

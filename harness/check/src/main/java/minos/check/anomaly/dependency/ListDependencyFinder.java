@@ -27,7 +27,8 @@ import minos.check.proof.Reason;
 final class ListDependencyFinder extends DependencyFinder {
 
   /**
-   * A ww edge that holds only if there are no dirty reads. The WR flag hides it from read uncommitted.
+   * A ww edge that holds only if there are no dirty reads. The WR flag hides it from read
+   * uncommitted.
    */
   private static final int WW_IN_DOUBT = DependencyGraph.WW | DependencyGraph.WR;
 
@@ -55,7 +56,8 @@ final class ListDependencyFinder extends DependencyFinder {
     transactions.all().stream()
         .filter(RecordedTransaction::isCommitted)
         .forEach(transaction -> collectReads(transaction, accessesByKey));
-    accessesByKey.forEach((keyId, keyAccesses) -> markWritersObserved(keyId, ListRead.longest(keyAccesses.reads)));
+    accessesByKey.forEach(
+        (keyId, keyAccesses) -> markWritersObserved(keyId, ListRead.longest(keyAccesses.reads)));
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.writes() && tookEffect(transaction)) {
@@ -77,7 +79,7 @@ final class ListDependencyFinder extends DependencyFinder {
         (step, ownAppends) ->
             accessesOf(accessesByKey, step.key())
                 .reads
-                .add(new ListRead(transaction.number(), step.list(), ownAppends)));
+                .add(new ListRead(transaction.number(), step.listValue(), ownAppends)));
     for (TransactionKeyEffect access : accesses.get(transaction.number())) {
       if (hasAntiDependencies(access)) {
         ExternalRead externalRead =
@@ -109,29 +111,30 @@ final class ListDependencyFinder extends DependencyFinder {
       }
     }
     // First pass: only the appends of acknowledged transactions.
-    List<ListRead> committed =
+    List<ListRead> committedReads =
         decisiveReads.stream().map(read -> onlyCommitted(keyId, read)).toList();
-    Set<Integer> appenders = new HashSet<>(keyAccesses.appenders);
-    appenders.removeIf(appender -> !transactions.isCommitted(appender));
-    boolean allCommitted = appenders.size() == keyAccesses.appenders.size();
+    Set<Integer> committedAppenders = new HashSet<>(keyAccesses.appenders);
+    committedAppenders.removeIf(appender -> !transactions.isCommitted(appender));
+    boolean allCommitted = committedAppenders.size() == keyAccesses.appenders.size();
     for (int at = 0; at < decisiveReads.size(); at++) {
-      allCommitted &= decisiveReads.get(at).list().size() == committed.get(at).list().size();
+      allCommitted &= decisiveReads.get(at).list().size() == committedReads.get(at).list().size();
     }
-    if (!readCheck.checkPrefixes(keyId, committed, Kind.INCOMPATIBLE_ORDER)) {
+    if (!readCheck.checkPrefixes(keyId, committedReads, Kind.INCOMPATIBLE_ORDER)) {
       return;
     }
-    Optional<AppendOrder> appends =
-        AppendOrder.of(this, keyId, ListRead.longest(committed), appenders, DependencyGraph.WW);
-    if (!allCommitted && appends.isPresent()) {
+    Optional<AppendOrder> appendOrder =
+        AppendOrder.derive(
+            this, keyId, ListRead.longest(committedReads), committedAppenders, DependencyGraph.WW);
+    if (!allCommitted && appendOrder.isPresent()) {
       // Second pass: all appends.
       boolean hasAbortedRead = readCheck.reportAbortedRead(keyId, decisiveReads);
       if (hasAbortedRead
           || !readCheck.checkPrefixes(keyId, decisiveReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
         return;
       }
-      appends = AppendOrder.of(this, keyId, longest, keyAccesses.appenders, WW_IN_DOUBT);
+      appendOrder = AppendOrder.derive(this, keyId, longest, keyAccesses.appenders, WW_IN_DOUBT);
     }
-    appends.ifPresent(order -> addReadEdges(keyAccesses, order));
+    appendOrder.ifPresent(order -> addReadEdges(keyAccesses, order));
   }
 
   /** Returns a read without the elements whose transactions may have aborted. */
@@ -165,7 +168,8 @@ final class ListDependencyFinder extends DependencyFinder {
             DependencyGraph.RW,
             order.key);
       } else {
-        order.edgesToUnread.addEdges(externalRead.transaction(), /* from= */ 0, DependencyGraph.RW, order.key);
+        order.edgesToUnread.addEdges(
+            externalRead.transaction(), /* fromIndex= */ 0, DependencyGraph.RW, order.key);
       }
     }
     if (order.unreadAppenders.length > 1) {
@@ -203,10 +207,10 @@ final class ListDependencyFinder extends DependencyFinder {
   private record AppendOrder(
       int key, Write[] writes, int[] unreadAppenders, RangeEdgeBuilder edgesToUnread) {
     /**
-     * Derives a key's append order from its longest read, and adds ww edges of the given kinds. Returns empty on a torn write: a
-     * transaction's appends are skipped or reordered.
+     * Derives a key's append order from its longest read, and adds ww edges of the given kinds.
+     * Returns empty on a torn write: a transaction's appends are skipped or reordered.
      */
-    static Optional<AppendOrder> of(
+    static Optional<AppendOrder> derive(
         ListDependencyFinder finder, int key, ListRead longest, Set<Integer> appenders, int kinds) {
       Write[] writes =
           longest.list().stream()
@@ -231,25 +235,25 @@ final class ListDependencyFinder extends DependencyFinder {
           finder.graph.addEdge(writes[at - 1].transaction(), writer, kinds, key);
         }
       }
-      int[] later = sortedDistinct(unread);
-      RangeEdgeBuilder rangeEdges = new RangeEdgeBuilder(finder.graph, later);
+      int[] sortedUnread = sortedDistinct(unread);
+      RangeEdgeBuilder rangeEdges = new RangeEdgeBuilder(finder.graph, sortedUnread);
       if (writes.length > 0) {
-        int last = writes[writes.length - 1].transaction();
+        int lastWriter = writes[writes.length - 1].transaction();
         // The remaining appends of partly observed transactions follow the last observed one.
         nextAppendByWriter
             .keySet()
-            .forEach(writer -> finder.graph.addEdge(last, writer, kinds, key));
-        rangeEdges.addEdges(last, /* from= */ 0, kinds, key);
+            .forEach(writer -> finder.graph.addEdge(lastWriter, writer, kinds, key));
+        rangeEdges.addEdges(lastWriter, /* fromIndex= */ 0, kinds, key);
       }
-      return Optional.of(new AppendOrder(key, writes, later, rangeEdges));
+      return Optional.of(new AppendOrder(key, writes, sortedUnread, rangeEdges));
     }
 
     int size() {
       return writes.length;
     }
 
-    Write writeAt(int place) {
-      return writes[place];
+    Write writeAt(int position) {
+      return writes[position];
     }
   }
 }

@@ -83,8 +83,9 @@ final class ListReadCheck {
   }
 
   /** Reports a committed append that follows an aborted one. */
-  private void reportDirtyUpdate(int key, List<?> later, Object element, int abortedWriter) {
-    for (Object laterElement : later) {
+  private void reportDirtyUpdate(
+      int key, List<?> laterElements, Object abortedElement, int abortedWriter) {
+    for (Object laterElement : laterElements) {
       int writer = writer(key, laterElement);
       if (transactions.isCommitted(writer)) {
         Reason description =
@@ -93,7 +94,7 @@ final class ListReadCheck {
                     finder.describe(writer),
                     laterElement,
                     finder.keyName(key),
-                    element,
+                    abortedElement,
                     finder.describe(abortedWriter));
         finder.anomalies.add(
             FoundAnomaly.of(Kind.DIRTY_UPDATE, description, writer, abortedWriter));

@@ -35,20 +35,20 @@ final class RangeEdgeBuilder {
   }
 
   /** Adds edges from the source to {@code targets[from..]}, skipping the source itself. */
-  void addEdges(int source, int from, int kinds, int key) {
-    int self = Arrays.binarySearch(targets, from, targets.length, source);
-    if (self < 0) {
-      addEdgesToRange(source, from, targets.length, kinds, key);
+  void addEdges(int source, int fromIndex, int kinds, int key) {
+    int sourceIndex = Arrays.binarySearch(targets, fromIndex, targets.length, source);
+    if (sourceIndex < 0) {
+      addEdgesToRange(source, fromIndex, targets.length, kinds, key);
     } else {
-      addEdgesToRange(source, from, self, kinds, key);
-      addEdgesToRange(source, self + 1, targets.length, kinds, key);
+      addEdgesToRange(source, fromIndex, sourceIndex, kinds, key);
+      addEdgesToRange(source, sourceIndex + 1, targets.length, kinds, key);
     }
   }
 
   /** Climbs from the leaves, and links each node at the range's ends whose sibling is outside. */
-  private void addEdgesToRange(int source, int from, int to, int kinds, int key) {
-    int low = from + targets.length;
-    int high = to + targets.length;
+  private void addEdgesToRange(int source, int fromIndex, int toIndex, int kinds, int key) {
+    int low = fromIndex + targets.length;
+    int high = toIndex + targets.length;
     while (low < high) {
       if ((low & 1) == 1) {
         graph.addEdge(source, tree[low++], kinds, key);

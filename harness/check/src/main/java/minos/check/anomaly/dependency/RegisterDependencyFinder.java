@@ -133,12 +133,12 @@ final class RegisterDependencyFinder extends DependencyFinder {
     int[] writers = sortedDistinct(versions.byWriter.keySet());
     RangeEdgeBuilder edgesToWriters = new RangeEdgeBuilder(graph, writers);
     versions.initial.readers.forEach(
-        reader -> edgesToWriters.addEdges(reader, /* from= */ 0, DependencyGraph.RW, keyId));
+        reader -> edgesToWriters.addEdges(reader, /* fromIndex= */ 0, DependencyGraph.RW, keyId));
     for (Version version : versions.byWriter.values()) {
       RangeEdgeBuilder edgesToUpdaters =
           new RangeEdgeBuilder(graph, sortedDistinct(version.updaters));
-      version.readers.forEach(
-          reader -> edgesToUpdaters.addEdges(reader, /* from= */ 0, DependencyGraph.RW, keyId));
+      version.readers.forEach(reader ->
+          edgesToUpdaters.addEdges(reader, /* fromIndex= */ 0, DependencyGraph.RW, keyId));
     }
     if (order == Order.REALTIME) {
       orderByRealTime(keyId, versions, writers, edgesToWriters);
@@ -159,13 +159,13 @@ final class RegisterDependencyFinder extends DependencyFinder {
       int keyId, KeyVersions versions, int[] writers, RangeEdgeBuilder edgesToWriters) {
     int[] invocations = Arrays.stream(writers).map(transactions::invokedAt).toArray();
     versions.byWriter.forEach((writer, version) -> {
-      int completed = transactions.get(writer).completedAt();
+      int completedAt = transactions.get(writer).completedAt();
       edgesToWriters.addEdges(
           writer,
-          firstInvokedAfter(invocations, completed),
+          firstInvokedAfter(invocations, completedAt),
           DependencyGraph.WW | DependencyGraph.REALTIME,
           keyId);
-      int visibleSince = completed;
+      int visibleSince = completedAt;
       for (int reader : version.readers) {
         visibleSince = Math.min(visibleSince, transactions.get(reader).completedAt());
       }
@@ -178,9 +178,9 @@ final class RegisterDependencyFinder extends DependencyFinder {
   }
 
   /** Index of the first writer that began after a completion. */
-  private static int firstInvokedAfter(int[] invocations, int completed) {
+  private static int firstInvokedAfter(int[] invocations, int completedAt) {
     // A completion is never among the invocations, so the search returns -insertionPoint - 1.
-    return -Arrays.binarySearch(invocations, completed) - 1;
+    return -Arrays.binarySearch(invocations, completedAt) - 1;
   }
 
   /**
@@ -196,18 +196,20 @@ final class RegisterDependencyFinder extends DependencyFinder {
           .filter(reader -> !versions.byWriter.containsKey(reader))
           .forEach(reader -> versionByTransaction.put(reader, writer));
     });
-    Map<Integer, Integer> lastByProcess = new HashMap<>();
+    Map<Integer, Integer> lastVersionByProcess = new HashMap<>();
     Map<Integer, Integer> auxiliaryNodes = new HashMap<>();
     versionByTransaction.forEach((transaction, writer) -> {
-      Integer before = lastByProcess.put(transactions.get(transaction).process(), writer);
+      Integer previousVersionWriter =
+          lastVersionByProcess.put(transactions.get(transaction).process(), writer);
       boolean onlyReads = !transaction.equals(writer);
-      if (before == null || onlyReads || before.equals(writer)) {
+      if (previousVersionWriter == null || onlyReads || previousVersionWriter.equals(writer)) {
         return;
       }
-      Version version = Objects.requireNonNull(versions.byWriter.get(before));
+      Version version = Objects.requireNonNull(versions.byWriter.get(previousVersionWriter));
       if (!version.readers.isEmpty() && !version.readers.contains(writer)) {
         int auxiliaryNode =
-            auxiliaryNodes.computeIfAbsent(before, none -> addNodeAfterReaders(keyId, version));
+            auxiliaryNodes.computeIfAbsent(
+                previousVersionWriter, none -> addNodeAfterReaders(keyId, version));
         graph.addEdgeFromAuxiliary(auxiliaryNode, writer);
       }
     });

@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * Finds a shortest cycle in each strongly connected component. The cycle must contain an edge of a
  * given kind, so a BFS starts from each such edge. At the step limit, the best cycle so far is
- * returned. Each component's first BFS always completes. A <em>state</em> is a vertex of the {@link FilteredDependencyGraph}.
+ * returned. Each component's first BFS always completes. A <em>state</em> is a vertex of the {@link
+ * FilteredDependencyGraph}.
  */
 public final class CycleSearch {
   /** The step limit across all components; about 0.1 s of work. */
@@ -75,13 +76,13 @@ public final class CycleSearch {
             || !components.inSameComponent(state, next)) {
           continue;
         }
-        int limit = best.map(cycle -> cycle.links().size()).orElse(Integer.MAX_VALUE);
-        if (limit <= MIN_CYCLE_LENGTH || (best.isPresent() && steps > STEPS_MAX)) {
+        int bestLength = best.map(cycle -> cycle.links().size()).orElse(Integer.MAX_VALUE);
+        if (bestLength <= MIN_CYCLE_LENGTH || (best.isPresent() && steps > STEPS_MAX)) {
           return best;
         }
-        Optional<Cycle> found = shortestThrough(state, edge, next, limit);
-        if (found.isPresent()) {
-          best = found;
+        Optional<Cycle> shorter = shortestThrough(state, edge, next, bestLength);
+        if (shorter.isPresent()) {
+          best = shorter;
         }
       }
     }
@@ -95,10 +96,10 @@ public final class CycleSearch {
     visitedInSearch[target] = searchId;
     queue[0] = target;
     queueSize = 1;
-    int from = 0;
-    for (int length = 1; length < limit && from < queueSize; length++) {
+    int levelStart = 0;
+    for (int length = 1; length < limit && levelStart < queueSize; length++) {
       // Auxiliary nodes add nothing to the length of a path.
-      for (int at = from; at < queueSize; at++) {
+      for (int at = levelStart; at < queueSize; at++) {
         if (!isTransaction(queue[at])) {
           expand(queue[at]);
         }
@@ -106,13 +107,13 @@ public final class CycleSearch {
       if (visitedInSearch[source] == searchId) {
         return Optional.of(traceCycle(source, edge));
       }
-      int end = queueSize;
-      for (int at = from; at < end; at++) {
+      int levelEnd = queueSize;
+      for (int at = levelStart; at < levelEnd; at++) {
         if (isTransaction(queue[at])) {
           expand(queue[at]);
         }
       }
-      from = end;
+      levelStart = levelEnd;
     }
     return Optional.empty();
   }
@@ -140,9 +141,9 @@ public final class CycleSearch {
   private Cycle traceCycle(int source, int firstEdge) {
     List<Cycle.Link> links = new ArrayList<>();
     for (int state = source; parent[state] != NO_PARENT; state = parent[state]) {
-      int before = view.node(parent[state]);
-      if (graph.isTransaction(before)) {
-        links.add(link(before, parentEdge[state]));
+      int parentNode = view.node(parent[state]);
+      if (graph.isTransaction(parentNode)) {
+        links.add(link(parentNode, parentEdge[state]));
       }
     }
     links.add(link(view.node(source), firstEdge));

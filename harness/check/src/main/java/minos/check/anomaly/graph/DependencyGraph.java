@@ -59,9 +59,9 @@ public final class DependencyGraph {
       edgeStarts[builder.sources[edge] + 1]++;
     }
     Arrays.parallelPrefix(edgeStarts, Integer::sum);
-    int[] next = edgeStarts.clone();
+    int[] nextSlotBySource = edgeStarts.clone();
     for (int edge = 0; edge < builder.edgeCount; edge++) {
-      int at = next[builder.sources[edge]]++;
+      int at = nextSlotBySource[builder.sources[edge]]++;
       targets[at] = builder.targets[edge];
       labels[at] = builder.labels[edge];
     }
@@ -70,16 +70,16 @@ public final class DependencyGraph {
   /** The subgraph induced by the given nodes, which are renumbered. */
   public DependencyGraph subgraph(BitSet keptNodes) {
     int[] originalNodes = keptNodes.stream().toArray();
-    int[] numbers = new int[nodeCount];
+    int[] newNumbers = new int[nodeCount];
     for (int number = 0; number < originalNodes.length; number++) {
-      numbers[originalNodes[number]] = number;
+      newNumbers[originalNodes[number]] = number;
     }
     Builder subgraph = new Builder(keptNodes.get(0, transactionCount).cardinality());
     subgraph.nodeCount = originalNodes.length;
     for (int node : originalNodes) {
       for (int edge = edgeStarts[node]; edge < edgeStarts[node + 1]; edge++) {
         if (keptNodes.get(targets[edge])) {
-          subgraph.addEdge(numbers[node], numbers[targets[edge]], kinds(edge), key(edge));
+          subgraph.addEdge(newNumbers[node], newNumbers[targets[edge]], kinds(edge), key(edge));
         }
       }
     }

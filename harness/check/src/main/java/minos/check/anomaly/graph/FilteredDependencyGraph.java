@@ -4,7 +4,8 @@ import minos.check.anomaly.Isolation;
 
 /**
  * A view of a dependency graph with only some edge kinds. Its vertices are called states. With
- * snapshots, node n splits into the start state 2n and the commit state 2n + 1. An rw edge leads from a start to a commit, so no path has two rw edges in a row.
+ * snapshots, node n splits into the start state 2n and the commit state 2n + 1. An rw edge leads
+ * from a start to a commit, so no path has two rw edges in a row.
  *
  * @param kinds the visible kinds; an edge of several kinds is visible only if all of them are
  * @param hasSnapshots whether cycles with adjacent {@link DependencyGraph#RW} edges are excluded
@@ -29,17 +30,24 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     int orderKinds = kindsOfOrder(isolation.order());
     return switch (isolation.level()) {
       case READ_UNCOMMITTED ->
-          new FilteredDependencyGraph(graph, DependencyGraph.WW | orderKinds, false);
+          new FilteredDependencyGraph(
+              graph, DependencyGraph.WW | orderKinds, /* hasSnapshots= */ false);
       case READ_COMMITTED, READ_ATOMIC, CAUSAL ->
           new FilteredDependencyGraph(
-              graph, DependencyGraph.WW | DependencyGraph.WR | orderKinds, false);
+              graph,
+              DependencyGraph.WW | DependencyGraph.WR | orderKinds,
+              /* hasSnapshots= */ false);
       case PREFIX ->
           new FilteredDependencyGraph(
-              graph, DependencyGraph.DATA | orderKinds | WRITE_CONFLICTS_ALLOWED, true);
+              graph,
+              DependencyGraph.DATA | orderKinds | WRITE_CONFLICTS_ALLOWED,
+              /* hasSnapshots= */ true);
       case SNAPSHOT_ISOLATION ->
-          new FilteredDependencyGraph(graph, DependencyGraph.DATA | orderKinds, true);
+          new FilteredDependencyGraph(
+              graph, DependencyGraph.DATA | orderKinds, /* hasSnapshots= */ true);
       case CURSOR_STABILITY, REPEATABLE_READ, SERIALIZABLE ->
-          new FilteredDependencyGraph(graph, DependencyGraph.DATA | orderKinds, false);
+          new FilteredDependencyGraph(
+              graph, DependencyGraph.DATA | orderKinds, /* hasSnapshots= */ false);
     };
   }
 
@@ -76,9 +84,10 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   /** The state that an edge leads to; {@link #NONE} if it is not visible. */
   public int targetState(int state, int edge) {
     int edgeKinds = graph.kinds(edge);
-    boolean isHidden = edgeKinds == DependencyGraph.REALTIME && (kinds & REALTIME_WRITES_ONLY) != 0;
+    boolean isHiddenRealTimeEdge =
+        edgeKinds == DependencyGraph.REALTIME && (kinds & REALTIME_WRITES_ONLY) != 0;
     boolean hasHiddenKind = (edgeKinds & ~kinds) != 0;
-    if (isHidden || hasHiddenKind) {
+    if (isHiddenRealTimeEdge || hasHiddenKind) {
       return NONE;
     }
     int target = graph.target(edge);
@@ -114,12 +123,16 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
 
   /** Maps a transaction's start state to its commit state; {@link #NONE} for other states. */
   public int commitOfSnapshot(int state) {
-    return hasSnapshots && !isCommitState(state) && graph.isTransaction(node(state)) ? state + 1 : NONE;
+    return hasSnapshots && !isCommitState(state) && graph.isTransaction(node(state))
+        ? state + 1
+        : NONE;
   }
 
   /** Maps a transaction's commit state to its start state; {@link #NONE} for other states. */
   int snapshotOfCommit(int state) {
-    return hasSnapshots && isCommitState(state) && graph.isTransaction(node(state)) ? state - 1 : NONE;
+    return hasSnapshots && isCommitState(state) && graph.isTransaction(node(state))
+        ? state - 1
+        : NONE;
   }
 
   /**

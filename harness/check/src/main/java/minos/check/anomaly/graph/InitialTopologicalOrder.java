@@ -4,8 +4,8 @@ import java.util.Arrays;
 import minos.history.Indices;
 
 /**
- * Sorts the vertices (states) of a {@link FilteredDependencyGraph} topologically. Transactions are taken in
- * priority order, each placed right after its predecessors.
+ * Sorts the vertices (states) of a {@link FilteredDependencyGraph} topologically. Transactions are
+ * taken in priority order, each placed right after its predecessors.
  */
 public final class InitialTopologicalOrder {
   private final FilteredDependencyGraph view;
@@ -18,7 +18,7 @@ public final class InitialTopologicalOrder {
   /** The node at which each edge begins. */
   private final int[] sources;
 
-  private final int[] states;
+  private final int[] sortedStates;
   private final boolean[] seen;
   private int placedCount;
 
@@ -38,13 +38,13 @@ public final class InitialTopologicalOrder {
     this.view = view;
     this.priorities = priorities;
     graph = view.graph();
-    int size = graph.edgeCount();
-    incomingEdges = Indices.grouped(size, graph.nodeCount(), graph::target);
-    sources = new int[size];
+    int edgeCount = graph.edgeCount();
+    incomingEdges = Indices.grouped(edgeCount, graph.nodeCount(), graph::target);
+    sources = new int[edgeCount];
     for (int node = 0; node < graph.nodeCount(); node++) {
       Arrays.fill(sources, graph.firstEdge(node), graph.endOfEdges(node), node);
     }
-    states = new int[view.stateCount()];
+    sortedStates = new int[view.stateCount()];
     seen = new boolean[view.stateCount()];
     path = new int[view.stateCount()];
     nextEdge = new int[view.stateCount()];
@@ -57,7 +57,7 @@ public final class InitialTopologicalOrder {
     for (int state = 0; state < seen.length; state++) {
       placeAfterPredecessors(state);
     }
-    return states;
+    return sortedStates;
   }
 
   private void placeAfterPredecessors(int root) {
@@ -75,7 +75,7 @@ public final class InitialTopologicalOrder {
         enter(view.snapshotOfCommit(state));
       } else {
         depth--;
-        states[placedCount++] = state;
+        sortedStates[placedCount++] = state;
       }
     }
   }

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Finds the strongly connected components of a graph in linear time (Tarjan 1972). The graph has a
- * cycle if and only if some component has several states. A <em>state</em> is a vertex of the {@link FilteredDependencyGraph}.
+ * cycle if and only if some component has several states. A <em>state</em> is a vertex of the
+ * {@link FilteredDependencyGraph}.
  */
 public final class StronglyConnectedComponents {
   private static final int UNSEEN = -1;
@@ -16,7 +17,7 @@ public final class StronglyConnectedComponents {
   private final int[] lowLink;
   private final int[] index;
   private final int[] nextEdge;
-  private final int[] path;
+  private final int[] dfsPath;
   private final int[] stack;
   private int pathSize;
   private int stackSize;
@@ -30,13 +31,13 @@ public final class StronglyConnectedComponents {
   private StronglyConnectedComponents(FilteredDependencyGraph view) {
     this.view = view;
     graph = view.graph();
-    int states = view.stateCount();
-    lowLink = new int[states];
-    index = new int[states];
-    nextEdge = new int[states];
-    path = new int[states];
-    stack = new int[states];
-    component = new int[states];
+    int stateCount = view.stateCount();
+    lowLink = new int[stateCount];
+    index = new int[stateCount];
+    nextEdge = new int[stateCount];
+    dfsPath = new int[stateCount];
+    stack = new int[stateCount];
+    component = new int[stateCount];
     Arrays.fill(index, UNSEEN);
     Arrays.fill(component, UNSEEN);
   }
@@ -64,7 +65,7 @@ public final class StronglyConnectedComponents {
   private void visit(int root) {
     enter(root);
     while (pathSize > 0) {
-      int state = path[pathSize - 1];
+      int state = dfsPath[pathSize - 1];
       if (nextEdge[state] == graph.endOfEdges(view.node(state))) {
         pathSize--;
         leave(state);
@@ -86,30 +87,31 @@ public final class StronglyConnectedComponents {
     index[state] = nextIndex;
     lowLink[state] = nextIndex++;
     nextEdge[state] = graph.firstEdge(view.node(state));
-    path[pathSize++] = state;
+    dfsPath[pathSize++] = state;
     stack[stackSize++] = state;
   }
 
   private void leave(int state) {
     if (pathSize > 0) {
-      int parent = path[pathSize - 1];
+      int parent = dfsPath[pathSize - 1];
       lowLink[parent] = Math.min(lowLink[parent], lowLink[state]);
     }
     if (lowLink[state] != index[state]) {
       return;
     }
-    int from = stackSize;
+    int componentStart = stackSize;
     do {
-      from--;
-      lowLink[stack[from]] = Integer.MAX_VALUE; // Replaces Tarjan's "is on the stack" test.
-    } while (stack[from] != state);
-    if (stackSize - from > 1) {
-      int[] members = Arrays.copyOfRange(stack, from, stackSize);
+      componentStart--;
+      lowLink[stack[componentStart]] =
+          Integer.MAX_VALUE; // Replaces Tarjan's "is on the stack" test.
+    } while (stack[componentStart] != state);
+    if (stackSize - componentStart > 1) {
+      int[] members = Arrays.copyOfRange(stack, componentStart, stackSize);
       for (int member : members) {
         component[member] = cyclicComponents.size();
       }
       cyclicComponents.add(members);
     }
-    stackSize = from;
+    stackSize = componentStart;
   }
 }

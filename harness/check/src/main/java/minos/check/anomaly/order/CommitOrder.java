@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * the dependencies alone show no anomaly.
  *
  * @param events the order in the format of {@link CommitOrderCheck}; null if no order was found
- * @param contradiction the proof that no order exists; null if an order was found or the search gave up
+ * @param contradiction the proof that no order exists; null if an order was found or the search
+ *     gave up
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record CommitOrder(
     int @Nullable [] events, OrderSearch.@Nullable Contradiction contradiction) {
-  static final CommitOrder NOT_FOUND = new CommitOrder(/* events= */ null, /* contradiction= */ null);
+  static final CommitOrder NOT_FOUND =
+      new CommitOrder(/* events= */ null, /* contradiction= */ null);
 
   /**
    * Searches for an order of commits.
@@ -58,11 +60,11 @@ public record CommitOrder(
     int[] priorities =
         transactions.all().stream().mapToInt(RecordedTransaction::completedAt).toArray();
     return writesByKey.isEmpty()
-        ? of(view, new InitialTopologicalOrder(view, priorities).sortStates())
+        ? fromStates(view, new InitialTopologicalOrder(view, priorities).sortStates())
         : new OrderSearch(view, priorities, writesByKey, maxBacktracks, isTimedOut).search();
   }
 
-  static CommitOrder of(FilteredDependencyGraph view, int[] states) {
+  static CommitOrder fromStates(FilteredDependencyGraph view, int[] states) {
     int[] events =
         Arrays.stream(states)
             .filter(state -> view.graph().isTransaction(view.node(state)))
@@ -78,7 +80,8 @@ public record CommitOrder(
       case SNAPSHOT_ISOLATION -> dependencies.unorderedWrites();
       case CURSOR_STABILITY, PREFIX, REPEATABLE_READ, SERIALIZABLE ->
           dependencies.unorderedWrites().stream()
-              .filter(writes -> Arrays.stream(writes.readers()).anyMatch(readers -> readers.length > 0))
+              .filter(
+                  writes -> Arrays.stream(writes.readers()).anyMatch(readers -> readers.length > 0))
               .toList();
     };
   }
@@ -100,7 +103,7 @@ public record CommitOrder(
     DependencyFinder.Result realTimeDependencies =
         isolation.equals(realTimeModel)
             ? dependencies
-            : DependencyFinder.of(transactions, realTimeModel);
+            : DependencyFinder.find(transactions, realTimeModel);
     Set<FilteredDependencyGraph> strongerViews = new LinkedHashSet<>();
     strongerViews.add(
         FilteredDependencyGraph.of(realTimeDependencies.graph(), Isolation.STRICT_SERIALIZABLE));
@@ -115,7 +118,12 @@ public record CommitOrder(
             relevantWrites(
                 view.hasSnapshots() ? isolation.level() : Level.SERIALIZABLE, realTimeDependencies);
         CommitOrder order =
-            search(transactions, view, writesByKey, /* maxBacktracks= */ transactions.size(), isTimedOut);
+            search(
+                transactions,
+                view,
+                writesByKey,
+                /* maxBacktracks= */ transactions.size(),
+                isTimedOut);
         if (order.events != null) {
           boolean needsSnapshots = isolation.level().hasSnapshots() && !view.hasSnapshots();
           return Optional.of(needsSnapshots ? withSnapshots(order.events) : order.events);

@@ -48,11 +48,13 @@ public final class CommitOrderCheck {
   private final int[] byCompletion;
 
   private final boolean[] isReplayed;
+
   /** For each transaction, the number of the first commit after its snapshot; 0 until it begins. */
   private final int[] snapshotAt;
 
   /** How many transactions at the start of {@link #byCompletion} have been replayed. */
   private int replayedPrefix;
+
   private int commitCount;
 
   /** The last committed transaction of each process. */
@@ -107,10 +109,10 @@ public final class CommitOrderCheck {
   }
 
   private void indexProcesses() {
-    Map<Integer, Integer> before = new HashMap<>();
+    Map<Integer, Integer> latestByProcess = new HashMap<>();
     for (int transaction = 0; transaction < previousInProcess.length; transaction++) {
       if (committed[transaction]) {
-        Integer last = before.put(transactions.process(transaction), transaction);
+        Integer last = latestByProcess.put(transactions.process(transaction), transaction);
         previousInProcess[transaction] = last == null ? NO_TRANSACTION : last;
       }
     }
@@ -122,7 +124,7 @@ public final class CommitOrderCheck {
    * @param events the transactions in commit order. At levels with snapshots, 2n is transaction n's
    *     snapshot and 2n + 1 its commit. Aborted transactions are ignored
    */
-  public boolean replay(int[] events) {
+  public boolean accepts(int[] events) {
     boolean hasSnapshots = isolation.level().hasSnapshots();
     for (int event : events) {
       int transaction = hasSnapshots ? event >> 1 : event;
@@ -142,8 +144,7 @@ public final class CommitOrderCheck {
       }
     }
     boolean areAllReplayed = Arrays.equals(committed, isReplayed);
-    return areAllReplayed
-        && (isolation.level() != Level.READ_UNCOMMITTED || areReadsInOrder());
+    return areAllReplayed && (isolation.level() != Level.READ_UNCOMMITTED || areReadsInOrder());
   }
 
   private boolean tryBegin(int transaction) {
@@ -162,10 +163,10 @@ public final class CommitOrderCheck {
   }
 
   private boolean areReadsValid(int transaction, boolean allowsStale) {
-    int first = steps.firstStep(transaction);
-    for (int step = first; step < steps.endOfSteps(transaction); step++) {
+    int firstStep = steps.firstStep(transaction);
+    for (int step = firstStep; step < steps.endOfSteps(transaction); step++) {
       if (steps.isRead(step)) {
-        int[] ownWrites = ownWrites(first, step);
+        int[] ownWrites = ownWrites(firstStep, step);
         boolean anyVersion = allowsStale && !isCursorRead(step);
         boolean isValid =
             transactions.hasListValues()
@@ -182,8 +183,8 @@ public final class CommitOrderCheck {
   /** Whether cursor stability locks the key from this read until the transaction's write. */
   private boolean isCursorRead(int read) {
     return isolation.level() == Level.CURSOR_STABILITY
-        && steps.hasLaterWrite(read)
-        && steps.writesBefore(read) == 0;
+        && steps.hasLaterOwnWrite(read)
+        && steps.ownWritesBefore(read) == 0;
   }
 
   /**
@@ -191,29 +192,29 @@ public final class CommitOrderCheck {
    *
    * @param anyVersion whether to also accept an older version, or only some of these appends
    */
-  private boolean isListReadValid(int read, int key, int[] ownWrites, boolean anyVersion) {
-    int size = lists.size(key);
+  private boolean isListReadValid(int valueRead, int key, int[] ownWrites, boolean anyVersion) {
+    int size = lists.currentSize(key);
     if (!anyVersion) {
-      return lists.equalsPrefixAndSuffix(read, key, size, ownWrites);
+      return lists.equalsPrefixAndSuffix(valueRead, key, size, ownWrites);
     }
-    int extraElements = lists.length(read) - size;
+    int extraElements = lists.lengthOfList(valueRead) - size;
     if (extraElements <= 0) {
-      return lists.wasCommitted(read, key);
+      return lists.wasCommitted(valueRead, key);
     }
     return extraElements <= ownWrites.length
-            && lists.equalsPrefixAndSuffix(
-                read, key, size, Arrays.copyOf(ownWrites, extraElements));
+        && lists.equalsPrefixAndSuffix(
+            valueRead, key, size, Arrays.copyOf(ownWrites, extraElements));
   }
 
   /** Like {@link #isListReadValid}, for a register. */
-  private boolean isValueReadValid(int read, int key, int[] ownWrites, boolean anyVersion) {
+  private boolean isValueReadValid(int valueRead, int key, int[] ownWrites, boolean anyVersion) {
     if (!anyVersion) {
       int current = ownWrites.length == 0 ? registers[key] : ownWrites[ownWrites.length - 1];
-      return read == current;
+      return valueRead == current;
     }
-    return read == initialValues[key]
-        || Arrays.stream(ownWrites).anyMatch(value -> value == read)
-        || committedValues.contains(pair(key, read));
+    return valueRead == initialValues[key]
+        || Arrays.stream(ownWrites).anyMatch(value -> value == valueRead)
+        || committedValues.contains(pair(key, valueRead));
   }
 
   private static long pair(int key, int value) {
@@ -221,15 +222,15 @@ public final class CommitOrderCheck {
   }
 
   /** The transaction's earlier writes to this step's key, as value ids. */
-  private int[] ownWrites(int first, int step) {
-    int size = steps.writesBefore(step);
+  private int[] ownWrites(int firstStep, int step) {
+    int size = steps.ownWritesBefore(step);
     if (size == 0) {
       return NO_VALUES;
     }
     int[] ownWrites = new int[size];
     int key = steps.key(step);
     int next = 0;
-    for (int at = first; at < step; at++) {
+    for (int at = firstStep; at < step; at++) {
       if (steps.writes(at, key)) {
         ownWrites[next++] = steps.value(at);
       }
@@ -238,12 +239,12 @@ public final class CommitOrderCheck {
   }
 
   private boolean tryCommit(int transaction) {
-    boolean mayOverlap = isolation.level() == Level.PREFIX;
+    boolean allowsWriteConflicts = isolation.level() == Level.PREFIX;
     boolean hasBegun = snapshotAt[transaction] != 0;
     // A read that includes the transaction's own appends fixes their final position in the list.
     // Another commit may have taken that position since the snapshot, so check the reads again.
-    boolean needsRecheck = mayOverlap && transactions.hasListValues();
-    if (!hasBegun || (needsRecheck && !areReadsValid(transaction, true))) {
+    boolean needsRecheck = allowsWriteConflicts && transactions.hasListValues();
+    if (!hasBegun || (needsRecheck && !areReadsValid(transaction, /* allowsStale= */ true))) {
       return false;
     }
     commitCount++;
@@ -255,7 +256,7 @@ public final class CommitOrderCheck {
       }
       boolean otherWroteSinceSnapshot =
           lastCommitByKey[key] >= snapshotAt[transaction] && lastCommitByKey[key] < commitCount;
-      if (otherWroteSinceSnapshot && !mayOverlap) {
+      if (otherWroteSinceSnapshot && !allowsWriteConflicts) {
         return false;
       }
       lastCommitByKey[key] = commitCount;
@@ -299,9 +300,7 @@ public final class CommitOrderCheck {
     // Counts the writes of each (key, value), except committed appends: those are in the lists.
     Map<Long, Integer> writeCounts = new HashMap<>();
     for (int transaction = 0; transaction < committed.length; transaction++) {
-      for (int step = steps.firstStep(transaction);
-          step < steps.endOfSteps(transaction);
-          step++) {
+      for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
         boolean isInLists = transactions.hasListValues() && committed[transaction];
         if (!steps.isRead(step) && !isInLists) {
           writeCounts.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
@@ -316,20 +315,20 @@ public final class CommitOrderCheck {
     return true;
   }
 
-  private boolean isInOrder(int key, int read, Map<Long, Integer> writeCounts) {
+  private boolean isInOrder(int key, int valueRead, Map<Long, Integer> writeCounts) {
     if (!transactions.hasListValues()) {
-      return read == initialValues[key] || writeCounts.containsKey(pair(key, read));
+      return valueRead == initialValues[key] || writeCounts.containsKey(pair(key, valueRead));
     }
-    if (lists.length(read) == 0) {
+    if (lists.lengthOfList(valueRead) == 0) {
       return true;
     }
     Map<Long, Integer> readCounts = new HashMap<>();
-    int at = 0;
-    for (int element : transactions.values().elements(read)) {
+    int nextCommitted = 0;
+    for (int element : transactions.values().elements(valueRead)) {
       long keyAndElement = pair(key, element);
-      if (at < lists.size(key) && lists.element(key, at) == element) {
-        at++;
-      continue;
+      if (nextCommitted < lists.currentSize(key) && lists.element(key, nextCommitted) == element) {
+        nextCommitted++;
+        continue;
       }
       int timesRead = readCounts.merge(keyAndElement, 1, Integer::sum);
       if (timesRead > writeCounts.getOrDefault(keyAndElement, 0)) {

@@ -5,11 +5,13 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The list of each key during a replay of committed transactions. Equal lists have equal ids in {@link Values}. This class caches the id of each prefix that has matched a read, so
- * a later comparison looks only at the newer elements.
+ * The list of each key during a replay of committed transactions. Equal lists have equal ids in
+ * {@link Values}. This class caches the id of each prefix that has matched a read, so a later
+ * comparison looks only at the newer elements.
  */
 final class CommittedLists {
   private final Values values;
+
   /** The length of each list in {@link #values}, by id. */
   private final int[] lengths;
 
@@ -57,7 +59,7 @@ final class CommittedLists {
     }
   }
 
-  int size(int key) {
+  int currentSize(int key) {
     return sizes[key];
   }
 
@@ -65,7 +67,7 @@ final class CommittedLists {
     return elements[starts[key] + position];
   }
 
-  int length(int listId) {
+  int lengthOfList(int listId) {
     return lengths[listId];
   }
 
@@ -104,12 +106,12 @@ final class CommittedLists {
       rest = values.withoutLast(rest);
     }
     return switch (remaining) {
-          case 0 -> true;
-          case 1 -> values.last(rest) == expectedElement(start, 1, prefixLength, suffix);
-          default ->
-              values.first(rest) == expectedElement(start, 1, prefixLength, suffix)
-                  && values.second(rest) == expectedElement(start, 2, prefixLength, suffix);
-        };
+      case 0 -> true;
+      case 1 -> values.last(rest) == expectedElement(start, 1, prefixLength, suffix);
+      default ->
+          values.first(rest) == expectedElement(start, 1, prefixLength, suffix)
+              && values.second(rest) == expectedElement(start, 2, prefixLength, suffix);
+    };
   }
 
   /** The expected element at a 1-based position. */
@@ -118,6 +120,4 @@ final class CommittedLists {
         ? elements[start + position - 1]
         : suffix[position - prefixLength - 1];
   }
-
-  
 }

@@ -26,7 +26,7 @@ record DependencyReason(
 
   static DependencyReason of(List<Integer> transactions, List<DependencyReason> premises) {
     BitSet guesses = new BitSet();
-    premises.forEach(other -> guesses.or(other.guesses));
+    premises.forEach(premise -> guesses.or(premise.guesses));
     return new DependencyReason(guesses, transactions, premises);
   }
 

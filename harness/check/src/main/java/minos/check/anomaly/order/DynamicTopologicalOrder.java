@@ -113,26 +113,26 @@ final class DynamicTopologicalOrder {
   void addEdge(int source, int target, DependencyReason reason, IntConsumer onMoved) {
     if (positions[target] < positions[source]) {
       searchPath(target, source); // Finds no path, but marks the states that must move.
-      move(positions[target], positions[source], onMoved);
+      moveVisitedToEnd(positions[target], positions[source], onMoved);
     }
     addedEdges.add(new Edge(source, target, reason, newestEdge[source]));
     newestEdge[source] = addedEdges.getLast();
   }
 
   /** Moves the states visited by the last search to the end of the range {@code [from, to]}. */
-  private void move(int from, int to, IntConsumer onMoved) {
-    int size = 0;
-    int next = from;
+  private void moveVisitedToEnd(int from, int to, IntConsumer onMoved) {
+    int movedCount = 0;
+    int nextPosition = from;
     for (int position = from; position <= to; position++) {
       int state = states[position];
       if (visitedInSearch[state] == searchId) {
-        stack[size++] = state;
+        stack[movedCount++] = state;
       } else {
-        put(state, next++);
+        put(state, nextPosition++);
       }
     }
-    for (int at = 0; at < size; at++) {
-      put(stack[at], next++);
+    for (int at = 0; at < movedCount; at++) {
+      put(stack[at], nextPosition++);
       onMoved.accept(stack[at]);
     }
   }
@@ -142,44 +142,56 @@ final class DynamicTopologicalOrder {
     positions[state] = position;
   }
 
-  /** Whether a path leads to the goal. Marks each state that it visits, and skips those after the goal. */
+  /**
+   * Whether a path leads to the goal. Marks each state that it visits, and skips those after the
+   * goal.
+   */
   private boolean searchPath(int from, int goal) {
     searchId++;
-    int limit = positions[goal];
-    int size = 0;
+    int maxPosition = positions[goal];
+    int stackSize = 0;
     visitedInSearch[from] = searchId;
     parent[from] = NO_PARENT;
     parentEdge[from] = null;
-    stack[size++] = from;
-    while (size > 0) {
-      int state = stack[--size];
+    stack[stackSize++] = from;
+    while (stackSize > 0) {
+      int state = stack[--stackSize];
 
       if (state == goal) {
         return true;
       }
       int end = graph.endOfEdges(view.node(state));
       for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
-        size = pushIfUnvisited(view.targetState(state, edge), state, /* edge= */ null, limit, size);
+        stackSize =
+            pushIfUnvisited(
+                view.targetState(state, edge),
+                state,
+                /* addedEdge= */ null,
+                maxPosition,
+                stackSize);
       }
-      size = pushIfUnvisited(view.commitOfSnapshot(state), state, /* edge= */ null, limit, size);
+      stackSize =
+          pushIfUnvisited(
+              view.commitOfSnapshot(state), state, /* addedEdge= */ null, maxPosition, stackSize);
       for (Edge edge = newestEdge[state]; edge != null; edge = edge.older) {
-        size = pushIfUnvisited(edge.target, state, edge, limit, size);
+        stackSize = pushIfUnvisited(edge.target, state, edge, maxPosition, stackSize);
       }
     }
     return false;
   }
 
   /** Returns the new size of the stack. */
-  private int pushIfUnvisited(int next, int state, @Nullable Edge edge, int limit, int size) {
+  private int pushIfUnvisited(
+      int next, int state, @Nullable Edge addedEdge, int maxPosition, int stackSize) {
     if (next == FilteredDependencyGraph.NONE
         || visitedInSearch[next] == searchId
-        || positions[next] > limit) {
-      return size;
+        || positions[next] > maxPosition) {
+      return stackSize;
     }
     visitedInSearch[next] = searchId;
     parent[next] = state;
-    parentEdge[next] = edge;
-    stack[size] = next;
-    return size + 1;
+    parentEdge[next] = addedEdge;
+    stack[stackSize] = next;
+    return stackSize + 1;
   }
 }

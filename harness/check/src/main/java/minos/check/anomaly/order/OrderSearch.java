@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Searches for a transaction order consistent with all reads when the version order is unknown.
  * Starts from a topological order of the known dependencies and fixes conflicts.
  *
- * <p>Example: R read from W1, but W2 lies between them. An edge from R to W2 fixes that, and so does one from W2 to W1. If one edge would close a cycle, the other is forced. Otherwise the search guesses. On a
- * contradiction, it backjumps to the latest guess involved.
+ * <p>Example: R read from W1, but W2 lies between them. An edge from R to W2 fixes that, and so
+ * does one from W2 to W1. If one edge would close a cycle, the other is forced. Otherwise the
+ * search guesses. On a contradiction, it backjumps to the latest guess involved.
  */
 public final class OrderSearch {
   private static final int NO_READER = -1;
@@ -27,6 +28,7 @@ public final class OrderSearch {
 
   /** The search identifies a key by its index in this list. */
   private final List<UnorderedWrites> writesByKey;
+
   private final int maxBacktracks;
   private final BooleanSupplier isTimedOut;
   private final DynamicTopologicalOrder order;
@@ -107,10 +109,10 @@ public final class OrderSearch {
   }
 
   private void addKey(int transaction, int key) {
-    int[] before =
+    int[] oldKeys =
         keysByTransaction[transaction] == null ? new int[0] : keysByTransaction[transaction];
-    keysByTransaction[transaction] = Arrays.copyOf(before, before.length + 1);
-    keysByTransaction[transaction][before.length] = key;
+    keysByTransaction[transaction] = Arrays.copyOf(oldKeys, oldKeys.length + 1);
+    keysByTransaction[transaction][oldKeys.length] = key;
   }
 
   CommitOrder search() {
@@ -122,7 +124,7 @@ public final class OrderSearch {
       mayGuess = pendingKeys.isEmpty(); // Add all forced edges before guessing.
       Integer key = mayGuess ? undecidedKeys.poll() : pendingKeys.poll();
       if (key == null) {
-        return CommitOrder.of(view, order.states());
+        return CommitOrder.fromStates(view, order.states());
       }
       if (!mayGuess) {
         isPending.clear(key);
@@ -130,7 +132,7 @@ public final class OrderSearch {
       Optional<DependencyReason> failure = resolveConflicts(key, undecidedKeys);
       if (failure.isPresent()) {
         enqueue(key);
-        if (!backtrack(failure.get())) {
+        if (!tryBacktrack(failure.get())) {
           return new CommitOrder(/* events= */ null, contradiction);
         }
         backtracks++;
@@ -166,8 +168,10 @@ public final class OrderSearch {
     for (Choice conflict : conflicts(writesByKey.get(key))) {
       // Prefer the edge that reorders fewer states.
       Choice choice =
-          distance(conflict) > distance(conflict.flipped()) ? conflict.flipped() : conflict;
-      if (distance(choice) < 0) {
+          backwardDistance(conflict) > backwardDistance(conflict.flipped())
+              ? conflict.flipped()
+              : conflict;
+      if (backwardDistance(choice) < 0) {
         continue; // resolved by an earlier move
       }
       if (order.wouldCloseCycle(choice.source, choice.target)) {
@@ -198,19 +202,19 @@ public final class OrderSearch {
   }
 
   /** How far the first edge points backwards; negative if it points forwards. */
-  private int distance(Choice choice) {
+  private int backwardDistance(Choice choice) {
     return order.position(choice.source) - order.position(choice.target);
   }
 
   /** Reverses the last guess that contributed to a contradiction; false if there was none. */
-  private boolean backtrack(DependencyReason failure) {
+  private boolean tryBacktrack(DependencyReason failure) {
     DependencyReason reason = failure;
     while (!reason.guesses().isEmpty()) {
-      int last = reason.guesses().length() - 1;
-      Guess guess = guesses.get(last);
+      int lastGuess = reason.guesses().length() - 1;
+      Guess guess = guesses.get(lastGuess);
       order.truncateEdges(guess.edgesBefore);
-      guesses.subList(last, guesses.size()).clear();
-      reason = reason.withoutGuess(last);
+      guesses.subList(lastGuess, guesses.size()).clear();
+      reason = reason.withoutGuess(lastGuess);
       Choice flipped = guess.choice.flipped();
       if (!order.wouldCloseCycle(flipped.source, flipped.target)) {
         order.addEdge(flipped.source, flipped.target, reason, this::onMoved);
@@ -240,16 +244,17 @@ public final class OrderSearch {
       // Two writers of a key must not overlap.
       for (int at = 1; at < size; at++) {
         int earlierWriter = writes.writers()[(int) byCommit[at - 1]];
-        int other = writes.writers()[(int) byCommit[at]];
-        if (order.position(view.startState(other))
+        int otherWriter = writes.writers()[(int) byCommit[at]];
+        if (order.position(view.startState(otherWriter))
             < order.position(view.commitState(earlierWriter))) {
-          OrderConflict conflict = new OrderConflict(writes.key(), earlierWriter, other, NO_READER);
+          OrderConflict conflict =
+              new OrderConflict(writes.key(), earlierWriter, otherWriter, NO_READER);
           choices.add(
               new Choice(
                   conflict,
                   view.commitState(earlierWriter),
-                  view.startState(other),
-                  view.commitState(other),
+                  view.startState(otherWriter),
+                  view.commitState(otherWriter),
                   view.startState(earlierWriter)));
         }
       }
@@ -259,14 +264,14 @@ public final class OrderSearch {
       int writer = writes.writers()[(int) byCommit[at]];
       for (int reader : writes.readers()[(int) byCommit[at]]) {
         int lastWriterIndex = lastBefore(byCommit, order.position(view.startState(reader)));
-        int other = writes.writers()[(int) byCommit[lastWriterIndex]];
+        int otherWriter = writes.writers()[(int) byCommit[lastWriterIndex]];
         if (lastWriterIndex != at) {
           choices.add(
               new Choice(
-                  new OrderConflict(writes.key(), writer, other, reader),
+                  new OrderConflict(writes.key(), writer, otherWriter, reader),
                   view.startState(reader),
-                  view.commitState(other),
-                  view.commitState(other),
+                  view.commitState(otherWriter),
+                  view.commitState(otherWriter),
                   view.allowsWriteConflicts()
                       ? view.commitState(writer)
                       : view.startState(writer)));

@@ -31,30 +31,30 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   private final int[] currentVersions;
 
   /** For each version, the steps that read it. */
-  private final OpenSteps readers;
+  private final OpenSteps pendingReads;
 
   private int versionCount;
 
   /** Whether some read is impossible in every order. */
-  private boolean isImpossible;
+  private boolean hasImpossibleRead;
 
   ListStoreState(Transactions transactions) {
     this.transactions = transactions;
     steps = transactions.steps();
-    int keys = transactions.keyCount();
+    int keyCount = transactions.keyCount();
     versions = new int[steps.size()];
-    writers = new int[steps.size() + EXTRA_VERSIONS_PER_KEY * keys];
-    currentVersions = new int[keys];
+    writers = new int[steps.size() + EXTRA_VERSIONS_PER_KEY * keyCount];
+    currentVersions = new int[keyCount];
     Arrays.fill(writers, Values.NONE);
     int[] lengths = transactions.values().lengths();
     int[] appendByValue = new int[lengths.length];
-    for (int key = 0; key < keys && !isImpossible; key++) {
+    for (int key = 0; key < keyCount && !hasImpossibleRead; key++) {
       numberVersions(key, lengths, appendByValue);
     }
-    readers = new OpenSteps(steps.size(), versionCount);
-    for (int step = 0; step < versions.length && !isImpossible; step++) {
+    pendingReads = new OpenSteps(steps.size(), versionCount);
+    for (int step = 0; step < versions.length && !hasImpossibleRead; step++) {
       if (steps.isRead(step)) {
-        readers.add(versions[step], step);
+        pendingReads.add(versions[step], step);
       }
     }
   }
@@ -68,43 +68,43 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   private void numberVersions(int key, int[] lengths, int[] appendByValue) {
     Indices.Groups byKey = transactions.stepsByKey();
     int end = byKey.start(key + 1);
-    int longest = Values.NIL;
+    int longestRead = Values.NIL;
     for (int at = byKey.start(key); at < end; at++) {
       int value = steps.value(byKey.member(at));
       if (!steps.isRead(byKey.member(at))) {
         appendByValue[value] = byKey.member(at);
-      } else if (lengths[value] > lengths[longest]) {
-        longest = value;
+      } else if (lengths[value] > lengths[longestRead]) {
+        longestRead = value;
       }
     }
-    if (lengths[longest] > end - byKey.start(key)) {
-      isImpossible = true; // more elements than appends; would overflow the version arrays
+    if (lengths[longestRead] > end - byKey.start(key)) {
+      hasImpossibleRead = true; // more elements than appends; would overflow the version arrays
       return;
     }
     int emptyVersion = versionCount;
-    versionCount += lengths[longest] + EXTRA_VERSIONS_PER_KEY;
+    versionCount += lengths[longestRead] + EXTRA_VERSIONS_PER_KEY;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
-      int length = lengths[longest];
+      int length = lengths[longestRead];
       if (steps.isRead(step)) {
-        length = lengths[steps.value(step)] - steps.writesBefore(step);
+        length = lengths[steps.value(step)] - steps.ownWritesBefore(step);
       }
-      isImpossible |= length < 0;
+      hasImpossibleRead |= length < 0;
       versions[step] = emptyVersion + Math.max(0, length);
     }
     currentVersions[key] = emptyVersion;
-    if (lengths[longest] > 0) {
-      orderAppends(key, transactions.values().elements(longest), appendByValue);
+    if (lengths[longestRead] > 0) {
+      orderAppends(key, transactions.values().elements(longestRead), appendByValue);
     }
   }
 
   /** Assigns versions to a key's appends, in the order of the longest read. */
-  private void orderAppends(int key, int[] longest, int[] appendByValue) {
+  private void orderAppends(int key, int[] longestRead, int[] appendByValue) {
     int version = currentVersions[key];
-    for (int element : longest) {
+    for (int element : longestRead) {
       int append = appendByValue[element];
       if (steps.value(append) != element || !steps.writes(append, key)) {
-        isImpossible = true;
+        hasImpossibleRead = true;
         return;
       }
       versions[append] = version++;
@@ -114,7 +114,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public int blocker(int transaction, int now) {
-    if (isImpossible) {
+    if (hasImpossibleRead) {
       return IMPOSSIBLE;
     }
     int end = steps.endOfSteps(transaction);
@@ -148,18 +148,18 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
       return isUnread ? READY : IMPOSSIBLE;
     }
     // The append must wait for the other transactions that read the current version.
-    int reader = readers.first(version);
-    while (readers.isStep(reader) && steps.transaction(reader) == transaction) {
-      reader = readers.after(reader);
+    int readStep = pendingReads.first(version);
+    while (pendingReads.isStep(readStep) && steps.transaction(readStep) == transaction) {
+      readStep = pendingReads.after(readStep);
     }
-    return readers.isStep(reader) ? steps.transaction(reader) : READY;
+    return pendingReads.isStep(readStep) ? steps.transaction(readStep) : READY;
   }
 
   @Override
   public void apply(int transaction) {
     for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       if (steps.isRead(step)) {
-        readers.remove(step);
+        pendingReads.remove(step);
       } else {
         currentVersions[steps.key(step)] = versions[step] + 1;
       }

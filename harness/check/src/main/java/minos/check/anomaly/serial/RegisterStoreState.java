@@ -35,10 +35,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private final int[] previousVersions;
 
   /**
-   * The steps not applied yet: a list of reads for each version, followed by a list of writes for each
-   * key.
+   * The steps not applied yet: a list of reads for each version, followed by a list of writes for
+   * each key.
    */
-  private final OpenSteps unplaced;
+  private final OpenSteps pendingSteps;
 
   /** The earliest and latest event at which each transaction can take effect. */
   private final int[] earliestEvent;
@@ -51,18 +51,18 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private int versionCount;
 
   /** Whether some read is impossible in every order. */
-  private boolean isImpossible;
+  private boolean hasImpossibleRead;
 
   RegisterStoreState(Transactions transactions) {
     this.transactions = transactions;
     steps = transactions.steps();
-    int keys = transactions.keyCount();
+    int keyCount = transactions.keyCount();
     versions = new int[steps.size()];
     Arrays.fill(versions, Values.NONE);
-    writers = new int[steps.size() + keys];
-    currentVersions = new int[keys];
+    writers = new int[steps.size() + keyCount];
+    currentVersions = new int[keyCount];
     int[] writeByValue = new int[transactions.values().size()];
-    for (int key = 0; key < keys; key++) {
+    for (int key = 0; key < keyCount; key++) {
       numberVersions(key, writeByValue);
     }
     previousVersions = new int[versionCount];
@@ -70,15 +70,15 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     earliestEvent = new int[transactions.size()];
     latestEvent = new int[transactions.size()];
     narrowIntervals();
-    unplaced = new OpenSteps(steps.size(), versionCount + keys);
+    pendingSteps = new OpenSteps(steps.size(), versionCount + keyCount);
     for (int step = 0; step < versions.length; step++) {
       if (isRelevant(step)) {
-        unplaced.add(steps.isRead(step) ? versions[step] : writeListOf(steps.key(step)), step);
+        pendingSteps.add(steps.isRead(step) ? versions[step] : writeListOf(steps.key(step)), step);
       }
     }
   }
 
-  /** The number of the key's list of writes in {@link #unplaced}. */
+  /** The number of the key's list of writes in {@link #pendingSteps}. */
   private int writeListOf(int key) {
     return versionCount + key;
   }
@@ -97,7 +97,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     writers[initialVersion] = Values.NONE;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
-      if (!steps.isRead(step) && !steps.hasLaterWrite(step)) {
+      if (!steps.isRead(step) && !steps.hasLaterOwnWrite(step)) {
         writeByValue[steps.value(step)] = step;
         writers[versionCount] = steps.transaction(step);
         versions[step] = versionCount++;
@@ -105,7 +105,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     }
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
-      if (steps.isRead(step) && steps.writesBefore(step) == 0) {
+      if (steps.isRead(step) && steps.ownWritesBefore(step) == 0) {
         int value = steps.value(step);
         int write = writeByValue[value];
         if (value == initialValue) {
@@ -113,7 +113,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
         } else if (steps.value(write) == value && steps.writes(write, key)) {
           versions[step] = versions[write];
         } else {
-          isImpossible = true;
+          hasImpossibleRead = true;
         }
       }
     }
@@ -124,9 +124,9 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    * from.
    */
   private void narrowIntervals() {
-    for (int number = 0; number < earliestEvent.length; number++) {
-      earliestEvent[number] = transactions.invokedAt(number);
-      latestEvent[number] = transactions.completedAt(number);
+    for (int transaction = 0; transaction < earliestEvent.length; transaction++) {
+      earliestEvent[transaction] = transactions.invokedAt(transaction);
+      latestEvent[transaction] = transactions.completedAt(transaction);
     }
     for (int step = 0; step < versions.length; step++) {
       int writer = writerOfRead(step);
@@ -163,7 +163,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public int blocker(int transaction, int now) {
-    if (isImpossible) {
+    if (hasImpossibleRead) {
       return IMPOSSIBLE;
     }
     int end = steps.endOfSteps(transaction);
@@ -194,24 +194,24 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private int blockerOfWrite(int step, int transaction, int now) {
     int key = steps.key(step);
     // Wait for the other readers of the version that this write overwrites.
-    for (int at = unplaced.first(currentVersions[key]);
-        unplaced.isStep(at);
-        at = unplaced.after(at)) {
+    for (int at = pendingSteps.first(currentVersions[key]);
+        pendingSteps.isStep(at);
+        at = pendingSteps.after(at)) {
       if (steps.transaction(at) != transaction) {
         return steps.transaction(at);
       }
     }
     // Wait for writers that would otherwise come between this write and its last read.
-    int end = lastReadEvent[versions[step]];
-    for (int at = unplaced.first(writeListOf(key));
-        unplaced.isStep(at);
-        at = unplaced.after(at)) {
-      int other = steps.transaction(at);
-      if (transactions.invokedAt(other) > now) {
+    int lastReadAt = lastReadEvent[versions[step]];
+    for (int at = pendingSteps.first(writeListOf(key));
+        pendingSteps.isStep(at);
+        at = pendingSteps.after(at)) {
+      int otherWriter = steps.transaction(at);
+      if (transactions.invokedAt(otherWriter) > now) {
         break;
       }
-      if (other != transaction && latestEvent[other] < end) {
-        return other;
+      if (otherWriter != transaction && latestEvent[otherWriter] < lastReadAt) {
+        return otherWriter;
       }
     }
     return READY;
@@ -221,7 +221,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   public void apply(int transaction) {
     for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       if (isRelevant(step)) {
-        unplaced.remove(step);
+        pendingSteps.remove(step);
         if (!steps.isRead(step)) {
           previousVersions[versions[step]] = currentVersions[steps.key(step)];
           currentVersions[steps.key(step)] = versions[step];
@@ -236,7 +236,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
         step >= steps.firstStep(transaction);
         step--) {
       if (isRelevant(step)) {
-        unplaced.restore(step);
+        pendingSteps.restore(step);
         if (!steps.isRead(step)) {
           currentVersions[steps.key(step)] = previousVersions[versions[step]];
         }
@@ -245,8 +245,8 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   }
 
   /**
-   * If transaction T waits to overwrite the value of writer W, which the blocker must read first, returns W: T could
-   * precede W instead.
+   * If transaction T waits to overwrite the value of writer W, which the blocker must read first,
+   * returns W: T could precede W instead.
    */
   @Override
   public int alternative(int transaction, int blocker) {
@@ -263,12 +263,15 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
         continue;
       }
       int currentVersion = currentVersions[steps.key(step)];
-      for (int at = unplaced.first(currentVersion); unplaced.isStep(at); at = unplaced.after(at)) {
+      for (int at = pendingSteps.first(currentVersion);
+          pendingSteps.isStep(at);
+          at = pendingSteps.after(at)) {
         if (steps.transaction(at) == blocker && alternative == IMPOSSIBLE) {
           int writer = writers[currentVersion];
           // If T preceded W, then T and all readers of T's value would have to precede W.
           int earliestAfterReaders = Math.max(earliestEvent[transaction], lastReadEvent[version]);
-          boolean mustStayFirst = writer == Values.NONE || latestEvent[writer] < earliestAfterReaders;
+          boolean mustStayFirst =
+              writer == Values.NONE || latestEvent[writer] < earliestAfterReaders;
           alternative = mustStayFirst ? IMPOSSIBLE : writer;
         }
       }

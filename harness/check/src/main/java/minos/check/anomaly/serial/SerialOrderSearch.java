@@ -40,15 +40,16 @@ public final class SerialOrderSearch {
   private final int[] positions;
 
   /**
-   * For each position in the order, how far the search had come in {@link #byCompletion} when it filled that position.
+   * For each position in the order, how far the search had come in {@link #byCompletion} when it
+   * filled that position.
    */
   private final int[] completionIndices;
 
   /** A stack of transactions to be placed; each blocks the one below it. */
-  private int[] path = new int[64];
+  private int[] blockerStack = new int[64];
 
   private int depth;
-  private final boolean[] isOnPath;
+  private final boolean[] isOnStack;
   private long undoCount;
 
   /** The state of all keys after the transactions that are already placed. */
@@ -82,7 +83,7 @@ public final class SerialOrderSearch {
     byCompletion = transactions.byCompletion();
     positions = new int[transactions.size()];
     Arrays.fill(positions, UNPLACED);
-    isOnPath = new boolean[transactions.size()];
+    isOnStack = new boolean[transactions.size()];
     order = new int[transactions.size()];
     completionIndices = new int[transactions.size()];
     store =
@@ -106,22 +107,22 @@ public final class SerialOrderSearch {
     long maxUndos = BASE_UNDOS + (long) UNDOS_PER_TRANSACTION * byCompletion.length;
     int next = 0;
     int farthest = 0;
-    int changes = 0;
+    int changesWithoutProgress = 0;
     while (next < byCompletion.length) {
       int transaction = byCompletion[next];
       if (positions[transaction] != UNPLACED || tryPlace(transaction, next)) {
         next++;
         if (next > farthest) {
           farthest = next;
-          changes = 0;
+          changesWithoutProgress = 0;
         }
-      continue;
+        continue;
       }
-      boolean hasBudget = changes < CHANGES_MAX && undoCount < maxUndos;
-      if (!hasBudget || !backtrack()) {
+      boolean hasBudget = changesWithoutProgress < CHANGES_MAX && undoCount < maxUndos;
+      if (!hasBudget || !tryBacktrack()) {
         return false;
       }
-      changes++;
+      changesWithoutProgress++;
       // Resume where the last remaining placement was made.
       next = placedCount == 0 ? 0 : Math.min(next, completionIndices[placedCount - 1]);
     }
@@ -129,21 +130,22 @@ public final class SerialOrderSearch {
   }
 
   /**
-   * Places a transaction after its blockers. On failure, {@link #path} holds the chain of blockers.
+   * Places a transaction after its blockers. On failure, {@link #blockerStack} holds the chain of
+   * blockers.
    */
-  private boolean tryPlace(int last, int completionIndex) {
-    int now = transactions.completedAt(last);
+  private boolean tryPlace(int completedTxn, int completionIndex) {
+    int now = transactions.completedAt(completedTxn);
     depth = 0;
-    push(last);
+    push(completedTxn);
     while (depth > 0) {
-      int transaction = path[depth - 1];
+      int transaction = blockerStack[depth - 1];
       int blocker = constraints.blocker(transaction, positions);
       if (blocker < 0) {
         blocker = store.blocker(transaction, now);
       }
       if (blocker == StoreState.READY) {
         depth--;
-        isOnPath[transaction] = false;
+        isOnStack[transaction] = false;
         store.apply(transaction);
         positions[transaction] = placedCount;
         completionIndices[placedCount] = completionIndex;
@@ -151,12 +153,12 @@ public final class SerialOrderSearch {
       } else if (blocker == StoreState.IMPOSSIBLE) {
         return false;
       } else {
-        boolean isPossible =
-            !isOnPath[blocker]
+        boolean canPlaceBlocker =
+            !isOnStack[blocker]
                 && transactions.invokedAt(blocker) < now
                 && !transactions.isAborted(blocker);
         push(blocker);
-        if (!isPossible) {
+        if (!canPlaceBlocker) {
           return false;
         }
       }
@@ -165,39 +167,43 @@ public final class SerialOrderSearch {
   }
 
   private void push(int transaction) {
-    if (depth == path.length) {
-      path = Arrays.copyOf(path, 2 * depth);
+    if (depth == blockerStack.length) {
+      blockerStack = Arrays.copyOf(blockerStack, 2 * depth);
     }
-    path[depth++] = transaction;
-    isOnPath[transaction] = true;
+    blockerStack[depth++] = transaction;
+    isOnStack[transaction] = true;
   }
 
   /**
    * Changes one choice that led to a failure, and undoes all later placements; returns false if
    * there was no choice.
    */
-  private boolean backtrack() {
+  private boolean tryBacktrack() {
     for (int at = startOfCycle(); at < depth - 1; at++) {
-      int other = store.alternative(path[at], path[at + 1]);
-      constraints.propose(path[at], path[at + 1], other, other < 0 ? UNPLACED : positions[other]);
+      int alternative = store.alternative(blockerStack[at], blockerStack[at + 1]);
+      constraints.propose(
+          blockerStack[at],
+          blockerStack[at + 1],
+          alternative,
+          alternative < 0 ? UNPLACED : positions[alternative]);
     }
     while (depth > 0) {
-      isOnPath[path[--depth]] = false;
+      isOnStack[blockerStack[--depth]] = false;
     }
-    int position = constraints.applyProposal();
-    while (position >= 0 && placedCount > position) {
+    int rebuildFrom = constraints.applyProposal();
+    while (rebuildFrom >= 0 && placedCount > rebuildFrom) {
       int last = order[--placedCount];
       positions[last] = UNPLACED;
       undoCount++;
       store.undo(last);
     }
-    return position != LearnedOrder.NO_CHOICE;
+    return rebuildFrom != LearnedOrder.NO_PROPOSAL;
   }
 
   /** The index in the stack where a cycle of blockers begins; 0 if there is none. */
   private int startOfCycle() {
     int from = Math.max(0, depth - 2);
-    while (from > 0 && path[from] != path[depth - 1]) {
+    while (from > 0 && blockerStack[from] != blockerStack[depth - 1]) {
       from--;
     }
     return from;

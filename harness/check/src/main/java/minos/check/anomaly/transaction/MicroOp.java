@@ -18,11 +18,11 @@ public record MicroOp(boolean isRead, int key, int valueId, @Nullable Object val
   }
 
   /** The list that a read returned; nil counts as an empty list. */
-  public List<?> list() {
-    return value instanceof List<?> found ? found : List.of();
+  public List<?> listValue() {
+    return value instanceof List<?> elements ? elements : List.of();
   }
 
-  public MicroOp withValue(@Nullable Object other) {
-    return new MicroOp(isRead, key, Values.NONE, other);
+  public MicroOp withValue(@Nullable Object newValue) {
+    return new MicroOp(isRead, key, Values.NONE, newValue);
   }
 }

@@ -16,7 +16,7 @@ public final class StepColumns {
   private int[] starts;
 
   /** For each step: {@code 2 * key + (isRead ? 1 : 0)}. */
-  private int[] accesses;
+  private int[] keyAndIsRead;
 
   private int[] values;
 
@@ -31,20 +31,20 @@ public final class StepColumns {
   StepColumns(int transactionCount) {
     int capacity = Math.max(CAPACITY_MIN, transactionCount);
     starts = new int[capacity + 1];
-    accesses = new int[2 * capacity];
+    keyAndIsRead = new int[2 * capacity];
     values = new int[2 * capacity];
     transactionByStep = new int[2 * capacity];
   }
 
   /** Adds a step to the current transaction. */
   void add(boolean isRead, int key, int value) {
-    if (size == accesses.length) {
+    if (size == keyAndIsRead.length) {
       int capacity = size + size / 2;
-      accesses = Arrays.copyOf(accesses, capacity);
+      keyAndIsRead = Arrays.copyOf(keyAndIsRead, capacity);
       values = Arrays.copyOf(values, capacity);
       transactionByStep = Arrays.copyOf(transactionByStep, capacity);
     }
-    accesses[size] = 2 * key + (isRead ? 1 : 0);
+    keyAndIsRead[size] = 2 * key + (isRead ? 1 : 0);
     transactionByStep[size] = transactionCount;
     values[size++] = value;
   }
@@ -73,11 +73,11 @@ public final class StepColumns {
   }
 
   public boolean isRead(int step) {
-    return (accesses[step] & 1) == 1;
+    return (keyAndIsRead[step] & 1) == 1;
   }
 
   public int key(int step) {
-    return accesses[step] >> 1;
+    return keyAndIsRead[step] >> 1;
   }
 
   /** The id of the value read or written. */
@@ -86,21 +86,21 @@ public final class StepColumns {
   }
 
   public boolean writes(int step, int key) {
-    return accesses[step] == 2 * key;
+    return keyAndIsRead[step] == 2 * key;
   }
 
   /** The number of earlier writes of the same transaction to the step's key. */
-  public int writesBefore(int step) {
+  public int ownWritesBefore(int step) {
     int key = key(step);
-    int before = 0;
+    int count = 0;
     for (int at = starts[transactionByStep[step]]; at < step; at++) {
-      before += writes(at, key) ? 1 : 0;
+      count += writes(at, key) ? 1 : 0;
     }
-    return before;
+    return count;
   }
 
   /** Whether a later step of the same transaction writes this step's key. */
-  public boolean hasLaterWrite(int step) {
+  public boolean hasLaterOwnWrite(int step) {
     int key = key(step);
     int end = endOfSteps(transactionByStep[step]);
     for (int at = step + 1; at < end; at++) {

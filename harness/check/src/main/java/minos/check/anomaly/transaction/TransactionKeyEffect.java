@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effect of a transaction on one key: the <em>external</em> value, which it read from other transactions, and the values that it
- * wrote.
+ * The effect of a transaction on one key: the <em>external</em> value, which it read from other
+ * transactions, and the values that it wrote.
  */
 public final class TransactionKeyEffect {
   private final int key;
@@ -21,14 +21,14 @@ public final class TransactionKeyEffect {
   private @Nullable Object lastRead;
   private int writesSinceRead;
   private @Nullable String contradiction;
-  private boolean changedBeforeWrite;
+  private boolean readTwoValuesBeforeWriting;
 
   private TransactionKeyEffect(int key) {
     this.key = key;
   }
 
   /** Returns the effects of a transaction, one for each key. */
-  public static Collection<TransactionKeyEffect> of(
+  public static Collection<TransactionKeyEffect> allOf(
       RecordedTransaction transaction, boolean hasListValues) {
     Map<Integer, TransactionKeyEffect> effects = new LinkedHashMap<>();
     for (MicroOp step : transaction.steps()) {
@@ -36,7 +36,7 @@ public final class TransactionKeyEffect {
       if (!step.isRead()) {
         effect.write(step.value());
       } else if (transaction.isCommitted()) {
-        effect.read(hasListValues ? step.list() : step.value(), hasListValues);
+        effect.read(hasListValues ? step.listValue() : step.value(), hasListValues);
       }
     }
     return List.copyOf(effects.values()); // the map would need much more memory
@@ -78,10 +78,13 @@ public final class TransactionKeyEffect {
     boolean endsWithOwn =
         prefixLength >= 0 && list.subList(prefixLength, list.size()).equals(ownAppends);
     if (hasRead) {
-      List<?> base = (List<?>) Objects.requireNonNull(lastRead);
-      if (!endsWithOwn || !list.subList(0, prefixLength).equals(base)) {
+      List<?> previousRead = (List<?>) Objects.requireNonNull(lastRead);
+      if (!endsWithOwn || !list.subList(0, prefixLength).equals(previousRead)) {
         recordContradiction(
-            list, ownAppends.isEmpty() ? base.toString() : base + " followed by " + ownAppends);
+            list,
+            ownAppends.isEmpty()
+                ? previousRead.toString()
+                : previousRead + " followed by " + ownAppends);
       }
     } else if (endsWithOwn) {
       externalValue = list.subList(0, prefixLength);
@@ -92,7 +95,7 @@ public final class TransactionKeyEffect {
   }
 
   private void recordContradiction(@Nullable Object read, String expected) {
-    changedBeforeWrite |= writtenValues.isEmpty();
+    readTwoValuesBeforeWriting |= writtenValues.isEmpty();
     if (contradiction == null) {
       contradiction =
           "%s, but its own earlier reads and writes imply %s"
@@ -129,12 +132,12 @@ public final class TransactionKeyEffect {
   }
 
   /** Whether the transaction read two values of the key and then wrote it. */
-  public boolean updatesTwoVersions() {
-    return changedBeforeWrite && writes();
+  public boolean writesAfterReadingTwoValues() {
+    return readTwoValuesBeforeWriting && writes();
   }
 
   /** Describes how a read contradicts earlier steps; only if {@link #contradictsItself}. */
-  public String contradiction(String keyName) {
+  public String describeContradiction(String keyName) {
     return "read " + keyName + " as " + contradiction;
   }
 

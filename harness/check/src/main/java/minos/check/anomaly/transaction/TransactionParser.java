@@ -28,14 +28,14 @@ public final class TransactionParser {
   private final int appendName;
   private boolean hasAppends;
   private boolean hasWrites;
-  private boolean hasLists;
+  private boolean sawListValue;
   private boolean hasCommittedReads;
 
-  private TransactionParser(Columns columns, int size, NilReads nilReads) {
+  private TransactionParser(Columns columns, int transactionCount, NilReads nilReads) {
     this.columns = columns;
     values = columns.values();
     nilMeansAbsent = nilReads == NilReads.ABSENT;
-    steps = new StepColumns(size);
+    steps = new StepColumns(transactionCount);
     readNames = new int[] {values.find("r"), values.find("read")};
     writeNames = new int[] {values.find("w"), values.find("write")};
     appendName = values.find("append");
@@ -51,12 +51,13 @@ public final class TransactionParser {
    */
   public static Transactions parse(
       Columns columns, IntStream operations, InitialValues initialValues, String noun) {
-    int[] all = operations.toArray();
-    TransactionParser parser = new TransactionParser(columns, all.length, initialValues.nilReads());
-    for (int operation : all) {
-      parser.add(operation);
+    int[] operationIds = operations.toArray();
+    TransactionParser parser =
+        new TransactionParser(columns, operationIds.length, initialValues.nilReads());
+    for (int operation : operationIds) {
+      parser.addTransaction(operation);
     }
-    return parser.build(all, initialValues, noun);
+    return parser.build(operationIds, initialValues, noun);
   }
 
   private Transactions build(int[] operations, InitialValues initialValues, String noun) {
@@ -64,19 +65,19 @@ public final class TransactionParser {
       throw new IllegalArgumentException(
           "some transactions append and some write; a history must have only one of the two");
     }
-    boolean areLists = hasAppends || (!hasWrites && hasLists);
-    if (areLists && initialValues.initial() != null) {
+    boolean hasListValues = hasAppends || (!hasWrites && sawListValue);
+    if (hasListValues && initialValues.initial() != null) {
       throw new IllegalArgumentException(
           "lists begin empty, not with %s; remove --initial".formatted(initialValues.initial()));
     }
     return new Transactions(
-        new Transactions.Source(
-            columns, initialValues, operations, keys, areLists, hasCommittedReads, noun),
+        new Transactions.Metadata(
+            columns, initialValues, operations, keys, hasListValues, hasCommittedReads, noun),
         values,
         steps);
   }
 
-  private void add(int operation) {
+  private void addTransaction(int operation) {
     boolean committed = columns.isOk(operation);
     int value = committed ? columns.result(operation) : columns.argument(operation);
     if (!values.isList(value)) {
@@ -112,7 +113,7 @@ public final class TransactionParser {
     } else {
       throw badInput(operation, FORMAT_HINT + "; a step is " + values.get(step));
     }
-    hasLists |= values.isList(value);
+    sawListValue |= values.isList(value);
     int keyId = keys.intern(key);
     boolean isResultKnown = committed && (value != Values.NIL || nilMeansAbsent);
     if (!isRead || isResultKnown) {

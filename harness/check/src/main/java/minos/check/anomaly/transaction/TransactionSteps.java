@@ -8,7 +8,10 @@ import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Values;
 
-/** Scans all transaction steps of a history, such as {@code ["r", "x", 3]}. Steps and their parts are ids in {@link Values}. */
+/**
+ * Scans all transaction steps of a history, such as {@code ["r", "x", 3]}. Steps and their parts
+ * are ids in {@link Values}.
+ */
 public final class TransactionSteps {
   private final Columns columns;
   private final Values values;
@@ -28,7 +31,7 @@ public final class TransactionSteps {
   public int countKeys() {
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
-      for (int step : steps(columns.argument(operation))) {
+      for (int step : parseSteps(columns.argument(operation))) {
         long databaseAndKey = (long) columns.key(operation) << 32 | keyOf(step);
         keys.intern(databaseAndKey);
       }
@@ -39,8 +42,9 @@ public final class TransactionSteps {
   /** Describes the first committed transaction whose completion lacks a step of its invocation. */
   public Optional<Reason> firstIncomplete() {
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
-      int[] invoked = columns.isOk(operation) ? steps(columns.argument(operation)) : new int[0];
-      int[] completed = invoked.length == 0 ? invoked : steps(columns.result(operation));
+      int[] invoked =
+          columns.isOk(operation) ? parseSteps(columns.argument(operation)) : new int[0];
+      int[] completed = invoked.length == 0 ? invoked : parseSteps(columns.result(operation));
       for (int at = 0; at < invoked.length; at++) {
         if (!consumeMatch(invoked[at], completed, at)) {
           long index = columns.operation(operation).completion().orElseThrow().index();
@@ -75,7 +79,7 @@ public final class TransactionSteps {
   }
 
   /** Parses a value into steps; empty if the value is not a transaction. */
-  private int[] steps(int value) {
+  private int[] parseSteps(int value) {
     int[] steps = values.isList(value) ? values.elements(value) : new int[0];
     for (int step : steps) {
       boolean isStep = nameAndKey(step) != Values.NONE && (isRead(step) || isWrite(step));

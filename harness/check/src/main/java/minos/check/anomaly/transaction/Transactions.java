@@ -37,7 +37,7 @@ public final class Transactions {
    * @param noun the word for a transaction in messages
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Source(
+  record Metadata(
       Columns columns,
       InitialValues initialValues,
       int[] operations,
@@ -46,7 +46,7 @@ public final class Transactions {
       boolean hasReads,
       String noun) {}
 
-  private final Source source;
+  private final Metadata metadata;
   private final Columns columns;
   private final int[] operations;
   private final Values values;
@@ -60,42 +60,42 @@ public final class Transactions {
    *
    * @param values the table of the steps' value ids
    */
-  Transactions(Source source, Values values, StepColumns steps) {
-    this.source = source;
-    columns = source.columns();
-    operations = source.operations();
+  Transactions(Metadata metadata, Values values, StepColumns steps) {
+    this.metadata = metadata;
+    columns = metadata.columns();
+    operations = metadata.operations();
     this.values = values;
     this.steps = steps;
-    stepsByKey = Indices.grouped(steps.size(), source.keyIds().size(), steps::key);
+    stepsByKey = Indices.grouped(steps.size(), metadata.keyIds().size(), steps::key);
     writes = new WriteIndex(this);
   }
 
   /**
    * A copy with the steps replaced.
    *
-   * @param changed the new steps of each transaction
+   * @param stepsByTransaction the new steps of each transaction
    */
-  public Transactions withSteps(List<List<MicroOp>> changed) {
+  public Transactions withSteps(List<List<MicroOp>> stepsByTransaction) {
     Values newValues = values.copy();
     StepColumns newSteps = new StepColumns(size());
-    for (List<MicroOp> transaction : changed) {
+    for (List<MicroOp> transaction : stepsByTransaction) {
       for (MicroOp step : transaction) {
         int value = step.valueId() == Values.NONE ? newValues.of(step.value()) : step.valueId();
         newSteps.add(step.isRead(), step.key(), value);
       }
       newSteps.endTransaction();
     }
-    return new Transactions(source, newValues, newSteps);
+    return new Transactions(metadata, newValues, newSteps);
   }
 
   /** Whether the keys have lists; otherwise they are registers. */
   public boolean hasListValues() {
-    return source.hasListValues();
+    return metadata.hasListValues();
   }
 
   /** Whether any committed transaction has a read. */
   public boolean hasReads() {
-    return source.hasReads();
+    return metadata.hasReads();
   }
 
   public int size() {
@@ -183,28 +183,28 @@ public final class Transactions {
 
   /** What a transaction did to one of its keys. */
   public TransactionKeyEffect effect(int transaction, int key) {
-    return TransactionKeyEffect.of(get(transaction), hasListValues()).stream()
+    return TransactionKeyEffect.allOf(get(transaction), hasListValues()).stream()
         .filter(effect -> effect.key() == key)
         .findFirst()
         .orElseThrow();
   }
 
   public int keyCount() {
-    return source.keyIds().size();
+    return metadata.keyIds().size();
   }
 
-  public Object key(int number) {
-    return Objects.requireNonNull(columns.values().get((int) source.keyIds().key(number)));
+  public Object keyName(int number) {
+    return Objects.requireNonNull(columns.values().get((int) metadata.keyIds().key(number)));
   }
 
   /** The id of a register's initial value; {@link Values#NONE} if the history lacks that value. */
   public int initialValueId(int key) {
-    return values.find(source.initialValues().forKey(key(key)));
+    return values.find(metadata.initialValues().forKey(keyName(key)));
   }
 
   /** Whether the value is the initial value of a register. */
   public boolean isInitial(int key, @Nullable Object value) {
-    return !hasListValues() && Objects.equals(value, source.initialValues().forKey(key(key)));
+    return !hasListValues() && Objects.equals(value, metadata.initialValues().forKey(keyName(key)));
   }
 
   /** The last write of a value to a key; empty if there is none. */
@@ -241,7 +241,7 @@ public final class Transactions {
     if (!isCommitted(number)) {
       outcome = isAborted(number) ? "aborted" : "outcome unknown";
     }
-    return Reason.ofOperation(operation(number), source.noun(), outcome);
+    return Reason.ofOperation(operation(number), metadata.noun(), outcome);
   }
 
   /**

@@ -75,6 +75,7 @@ final class WriteIndex {
     }
     int step = latestWrite[pairId];
     return Optional.of(
-        new Write(steps.transaction(step), steps.writesBefore(step), !steps.hasLaterWrite(step)));
+        new Write(
+            steps.transaction(step), steps.ownWritesBefore(step), !steps.hasLaterOwnWrite(step)));
   }
 }

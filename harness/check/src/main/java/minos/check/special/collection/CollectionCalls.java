@@ -1,6 +1,5 @@
 package minos.check.special.collection;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -17,20 +16,21 @@ import minos.history.DenseNumbering;
 import minos.history.Indices;
 import minos.history.Operation;
 import minos.history.Values;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The adds and reads of a grow-only set or list. Elements are identified by numbers from 0. A rank is
- * the position of an event.
+ * The adds and reads of a grow-only set or list. Elements are identified by numbers from 0. A rank
+ * is the position of an event.
  *
- * @param element the element that each call added; {@link #NONE} for a read
+ * @param elementByCall the element that each call added; {@link #NONE} for a read
  * @param readResults the elements that each completed read returned, in order; empty for other
  *     calls
  * @param reads the completed reads
- * @param adders for each element, the calls that added it, in invocation order
+ * @param addsByElement for each element, the calls that added it, in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record CollectionCalls(
-    Calls calls, int[] element, int[][] readResults, int[] reads, int[][] adders) {
+    Calls calls, int[] elementByCall, int[][] readResults, int[] reads, int[][] addsByElement) {
   static final int NONE = -1;
   private static final int[] NOTHING = {};
 
@@ -38,17 +38,17 @@ record CollectionCalls(
   static Optional<CollectionCalls> of(Calls calls, String addName) {
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
-    int[] element = new int[calls.size()];
-    int[][] read = new int[calls.size()][];
+    int[] elementByCall = new int[calls.size()];
+    int[][] readResults = new int[calls.size()][];
     int[] reads = new int[calls.size()];
-    int count = 0;
-    for (int call = 0; call < element.length; call++) {
+    int readCount = 0;
+    for (int call = 0; call < elementByCall.length; call++) {
       int op = calls.op()[call];
       String f = calls.f(call);
-      element[call] = NONE;
-      read[call] = NOTHING;
+      elementByCall[call] = NONE;
+      readResults[call] = NOTHING;
       if (f.equals(addName) && columns.argument(op) != Values.NIL) {
-        element[call] = numbers.intern(columns.argument(op));
+        elementByCall[call] = numbers.intern(columns.argument(op));
       } else if (!f.equals("read")) {
         return Optional.empty();
       } else if (!calls.isCrashed(call) && columns.result(op) != Values.NIL) {
@@ -56,24 +56,26 @@ record CollectionCalls(
             || new HashSet<>(list).size() < list.size()) {
           return Optional.empty();
         }
-        read[call] = numbers(columns.values(), list, numbers);
-        reads[count++] = call;
+        readResults[call] = toElementNumbers(columns.values(), list, numbers);
+        reads[readCount++] = call;
       }
     }
-    int[][] adders =
-        Indices.grouped(element.length, numbers.size(), call -> element[call]).toArrays();
+    int[][] addsByElement =
+        Indices.grouped(elementByCall.length, numbers.size(), call -> elementByCall[call])
+            .toArrays();
     return Optional.of(
-        new CollectionCalls(calls, element, read, Arrays.copyOf(reads, count), adders));
+        new CollectionCalls(
+            calls, elementByCall, readResults, Arrays.copyOf(reads, readCount), addsByElement));
   }
 
-  private static int[] numbers(Values values, List<?> list, DenseNumbering numbers) {
-    int[] found = new int[list.size()];
-    for (int i = 0; i < found.length; i++) {
+  private static int[] toElementNumbers(Values values, List<?> list, DenseNumbering numbers) {
+    int[] elementNumbers = new int[list.size()];
+    for (int i = 0; i < elementNumbers.length; i++) {
       int value = values.find(list.get(i));
       // A value that is unknown to the columns gets a negative key, so that it matches no add.
-      found[i] = numbers.intern(value == Values.NONE ? -1L - i : value);
+      elementNumbers[i] = numbers.intern(value == Values.NONE ? -1L - i : value);
     }
-    return found;
+    return elementNumbers;
   }
 
   /** The reads that returned before an event, the shortest result first. */
@@ -89,8 +91,8 @@ record CollectionCalls(
    */
   int indexOfUnadded(int call, int lastRank) {
     for (int index = 0; index < readResults[call].length; index++) {
-      int[] added = adders[readResults[call][index]];
-      if (added.length == 0 || calls.invoked()[added[0]] > lastRank) {
+      int[] addCalls = addsByElement[readResults[call][index]];
+      if (addCalls.length == 0 || calls.invoked()[addCalls[0]] > lastRank) {
         return index;
       }
     }
@@ -113,12 +115,12 @@ record CollectionCalls(
   }
 
   /** The reads that returned before an event, but without a result. */
-  int[] readsWithoutResult(int last) {
+  int[] readsWithoutResult(int lastRank) {
     return Indices.where(
-        element.length,
+        elementByCall.length,
         call ->
-            element[call] == NONE
-                && calls.returned()[call] <= last
+            elementByCall[call] == NONE
+                && calls.returned()[call] <= lastRank
                 && Arrays.binarySearch(reads, call) < 0);
   }
 
@@ -141,14 +143,14 @@ record CollectionCalls(
     if (longest == NONE) {
       return Discardable.NONE;
     }
-    BitSet found = elements(longest);
+    BitSet elementsOfLongest = elements(longest);
     BitSet discarded = new BitSet();
-    for (int call = 0; call < element.length; call++) {
-      boolean isAdd = element[call] != NONE;
+    for (int call = 0; call < elementByCall.length; call++) {
+      boolean isAdd = elementByCall[call] != NONE;
       discarded.set(
           call,
           isAdd
-              ? found.get(element[call])
+              ? elementsOfLongest.get(elementByCall[call])
               : readResults[call].length <= readResults[longest].length);
     }
     return new Discardable(discarded, Optional.ofNullable(resultOf(longest)));
@@ -162,61 +164,65 @@ record CollectionCalls(
   /** The contradiction for a read of an element whose add had not begun. */
   Contradiction unaddedContradiction(int call, int lastRank) {
     int index = indexOfUnadded(call, lastRank);
-    int[] addCalls = adders[readResults[call][index]];
-    int late = addCalls.length == 0 ? SpecializedAlgorithm.NO_CALL : addCalls[0];
+    int[] addCalls = addsByElement[readResults[call][index]];
+    int lateAdd = addCalls.length == 0 ? SpecializedAlgorithm.NO_CALL : addCalls[0];
 
-    Object value = resultOf(call) instanceof List<?> found ? found.get(index) : null;
+    Object value = resultOf(call) instanceof List<?> readElements ? readElements.get(index) : null;
     return Contradiction.of(
-        new Certificate.Unfounded(
+        new Certificate.UnwrittenValue(
             calls.operation(call),
             value,
-            late == SpecializedAlgorithm.NO_CALL ? List.of() : List.of(calls.operation(late))),
+            lateAdd == SpecializedAlgorithm.NO_CALL
+                ? List.of()
+                : List.of(calls.operation(lateAdd))),
         call,
-        late);
+        lateAdd);
   }
 
   /** The contradiction for two reads, neither of which contains the other. */
   Contradiction incompatibleReads(int one, int other) {
-    int[] puts =
+    int[] addCalls =
         IntStream.of(missingElement(one, other), missingElement(other, one))
             .filter(id -> id != NONE)
-            .map(id -> adders[id][0])
+            .map(id -> addsByElement[id][0])
             .toArray();
-    List<Operation> added = IntStream.of(puts).mapToObj(calls::operation).toList();
+    List<Operation> added = IntStream.of(addCalls).mapToObj(calls::operation).toList();
     return Contradiction.of(
-        new Certificate.Apart(calls.operation(one), calls.operation(other), added),
-        IntStream.concat(IntStream.of(one, other), IntStream.of(puts)).toArray());
+        new Certificate.IncompatibleReads(calls.operation(one), calls.operation(other), added),
+        IntStream.concat(IntStream.of(one, other), IntStream.of(addCalls)).toArray());
   }
 
   /**
    * The contradiction for two calls whose observed order violates real time.
    *
-   * @param witness the read that shows the order, if both calls are adds
+   * @param provingRead the read that shows the order, if both calls are adds
    */
-  Contradiction inversionContradiction(RealTimeOrderCheck.Inversion inversion, int witness) {
+  Contradiction inversionContradiction(RealTimeOrderCheck.Inversion inversion, int provingRead) {
     // In real time, first precedes second. The reads show them the other way round.
-    int early = inversion.earlierCall();
-    int late = inversion.laterCall();
-    Operation first = calls.operation(late);
-    Operation second = calls.operation(early);
-    boolean firstIsRead = element[late] == NONE;
-    boolean secondIsRead = element[early] == NONE;
+    int secondCall = inversion.callAtEarlierPosition();
+    int firstCall = inversion.callAtLaterPosition();
+    Operation first = calls.operation(firstCall);
+    Operation second = calls.operation(secondCall);
+    boolean firstIsRead = elementByCall[firstCall] == NONE;
+    boolean secondIsRead = elementByCall[secondCall] == NONE;
     if (secondIsRead) {
       return Contradiction.of(
-          firstIsRead
-              ? new Certificate.Shrunk(first, second)
-              : new Certificate.Lost(first, second),
-          early,
-          late);
+          firstIsRead ? new Certificate.Shrunk(first, second) : new Certificate.Lost(first, second),
+          secondCall,
+          firstCall);
     }
     if (firstIsRead) {
       BitSet core = new BitSet();
-      core.set(late);
-      IntStream.of(adders[element[early]]).forEach(core::set);
+      core.set(firstCall);
+      IntStream.of(addsByElement[elementByCall[secondCall]]).forEach(core::set);
       return new Contradiction(
-          core, new Certificate.Unfounded(first, second.invocation().value(), List.of(second)));
+          core,
+          new Certificate.UnwrittenValue(first, second.invocation().value(), List.of(second)));
     }
     return Contradiction.of(
-        new Certificate.Misordered(first, second, calls.operation(witness)), early, late, witness);
+        new Certificate.Misordered(first, second, calls.operation(provingRead)),
+        secondCall,
+        firstCall,
+        provingRead);
   }
 }

@@ -38,20 +38,21 @@ public final class ElementwiseSetSearch {
   private final int[] kind;
 
   /** For each element, its calls and the positions of their events. */
-  private final int[][] callsOf;
+  private final int[][] callsByElement;
 
-  private final int[][] ranks;
+  private final int[][] eventRanksByElement;
 
   private final int[] indexInElement;
 
-  private ElementwiseSetSearch(Calls calls, int[] element, int[] kind, int elements) {
+  private ElementwiseSetSearch(Calls calls, int[] element, int[] kind, int elementCount) {
     this.calls = calls;
     this.kind = kind;
     indexInElement = new int[calls.size()];
-    callsOf = Indices.grouped(element.length, elements, call -> element[call]).toArrays();
+    callsByElement =
+        Indices.grouped(element.length, elementCount, call -> element[call]).toArrays();
     int[] events = calls.events();
-    ranks =
-        Indices.grouped(events.length, elements, rank -> element[Calls.callOf(events[rank])])
+    eventRanksByElement =
+        Indices.grouped(events.length, elementCount, rank -> element[Calls.callOf(events[rank])])
             .toArrays();
   }
 
@@ -68,11 +69,11 @@ public final class ElementwiseSetSearch {
       }
       element[call] = numbers.intern(columns.argument(op));
       try {
-        Optional<Integer> known = kindOfCall(calls, call);
-        if (known.isEmpty()) {
+        Optional<Integer> callKind = kindOfCall(calls, call);
+        if (callKind.isEmpty()) {
           return Optional.empty();
         }
-        kind[call] = known.get();
+        kind[call] = callKind.get();
       } catch (IllegalArgumentException e) {
         return Optional.empty();
       }
@@ -90,15 +91,18 @@ public final class ElementwiseSetSearch {
       case "add" ->
           Optional.of(updateKind(booleanResult.map(added -> added ? ABSENT : PRESENT), PRESENT));
       case "remove" ->
-          Optional.of(updateKind(booleanResult.map(gone -> gone ? PRESENT : ABSENT), ABSENT));
+          Optional.of(updateKind(booleanResult.map(removed -> removed ? PRESENT : ABSENT), ABSENT));
       case "contains" ->
           Optional.of(
-              kind(booleanResult.orElse(false) ? PRESENT : ABSENT, RegisterTransitions.ANY));
+              encodeKind(booleanResult.orElse(false) ? PRESENT : ABSENT, RegisterTransitions.ANY));
       default -> Optional.empty();
     };
   }
 
-  /** Like {@link Elements#truth}, but without creating an object for the most common result, {@code [element, boolean]}. */
+  /**
+   * Like {@link Elements#truth}, but without creating an object for the most common result, {@code
+   * [element, boolean]}.
+   */
   private static Optional<Boolean> booleanResult(Columns columns, String f, int op) {
     Values values = columns.values();
     int result = columns.result(op);
@@ -118,10 +122,10 @@ public final class ElementwiseSetSearch {
    */
   private static int updateKind(Optional<Integer> expected, int written) {
     int expectedState = expected.orElse(RegisterTransitions.ANY);
-    return kind(expectedState, expectedState == written ? RegisterTransitions.ANY : written);
+    return encodeKind(expectedState, expectedState == written ? RegisterTransitions.ANY : written);
   }
 
-  private static int kind(int expected, int written) {
+  private static int encodeKind(int expected, int written) {
     return OPTIONS * (expected + 1) + (written + 1);
   }
 
@@ -148,25 +152,26 @@ public final class ElementwiseSetSearch {
   public record Result(Optional<Counterexample> counterexample, Optional<String> unknownReason) {}
 
   public Result check(SearchBudget budget) {
-    Optional<Counterexample> first = Optional.empty();
+    Optional<Counterexample> earliest = Optional.empty();
     Optional<String> unknownReason = Optional.empty();
-    for (int element = 0; element < ranks.length; element++) {
+    for (int element = 0; element < eventRanksByElement.length; element++) {
       CallsByObject.SearchInput input = searchInput(element);
       switch (LinearizationSearch.search(input.calls(), input.transitions(), budget)) {
         case SearchResult.Linearizable() -> {}
-        case SearchResult.Exhausted exhausted ->
-            unknownReason = Optional.of(exhausted.reason(input.calls(), budget));
-        case SearchResult.Refused refused -> {
+        case SearchResult.OutOfBudget outOfBudget ->
+            unknownReason = Optional.of(outOfBudget.reason(input.calls(), budget));
+        case SearchResult.NotLinearizable violation -> {
           Counterexample counterexample =
-              new RefutationFinder(new Elements(), input.calls(), input.transitions(), refused)
+              new RefutationFinder(new Elements(), input.calls(), input.transitions(), violation)
                   .explain(budget);
-          if (first.isEmpty() || completionIndex(counterexample) < completionIndex(first.get())) {
-            first = Optional.of(counterexample);
+          if (earliest.isEmpty()
+              || completionIndex(counterexample) < completionIndex(earliest.get())) {
+            earliest = Optional.of(counterexample);
           }
         }
       }
     }
-    return new Result(first, unknownReason);
+    return new Result(earliest, unknownReason);
   }
 
   /** Returns a linearization; empty if time or memory ran out. The calls must be linearizable. */
@@ -174,9 +179,9 @@ public final class ElementwiseSetSearch {
     List<Integer> linearized = new ArrayList<>();
     // To merge the orders, each key has a call's earliest effect in its high half,
     // and the call's index in linearized in its low half.
-    List<Long> moments = new ArrayList<>();
-    for (int element = 0; element < ranks.length; element++) {
-      int[] members = callsOf[element];
+    List<Long> sortKeys = new ArrayList<>();
+    for (int element = 0; element < eventRanksByElement.length; element++) {
+      int[] members = callsByElement[element];
       CallsByObject.SearchInput input = searchInput(element);
       Optional<int[]> order =
           LinearizationSearch.findOrder(input.calls(), input.transitions(), budget);
@@ -186,14 +191,14 @@ public final class ElementwiseSetSearch {
       long latest = 0;
       for (int member : order.get()) {
         latest = Math.max(latest, calls.invoked()[members[member]]);
-        moments.add(latest << 32 | linearized.size());
+        sortKeys.add(latest << 32 | linearized.size());
         linearized.add(members[member]);
       }
     }
     return Optional.of(
-        moments.stream()
+        sortKeys.stream()
             .sorted()
-            .mapToInt(moment -> linearized.get(moment.intValue()))
+            .mapToInt(sortKey -> linearized.get(sortKey.intValue()))
             .toArray());
   }
 
@@ -202,7 +207,7 @@ public final class ElementwiseSetSearch {
   }
 
   private CallsByObject.SearchInput searchInput(int element) {
-    int[] members = callsOf[element];
+    int[] members = callsByElement[element];
     int[] op = new int[members.length];
     int[] kinds = new int[members.length];
     for (int at = 0; at < members.length; at++) {
@@ -210,9 +215,9 @@ public final class ElementwiseSetSearch {
       op[at] = calls.op()[members[at]];
       kinds[at] = kind[members[at]];
     }
-    int[] events = new int[ranks[element].length];
+    int[] events = new int[eventRanksByElement[element].length];
     for (int at = 0; at < events.length; at++) {
-      int event = calls.events()[ranks[element][at]];
+      int event = calls.events()[eventRanksByElement[element][at]];
       // Encode the event as Calls does, with the call's new number.
       events[at] = 2 * indexInElement[Calls.callOf(event)] + (Calls.isReturn(event) ? 1 : 0);
     }

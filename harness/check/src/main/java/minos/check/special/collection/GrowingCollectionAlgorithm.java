@@ -30,15 +30,17 @@ public record GrowingCollectionAlgorithm(
    */
   public static Optional<SpecializedAlgorithm> ofSet(Calls calls) {
     return CollectionCalls.of(calls, "add")
-        .map(collectionCalls -> new GrowingCollectionAlgorithm(calls, collectionCalls, false));
+        .map(collectionCalls ->
+            new GrowingCollectionAlgorithm(calls, collectionCalls, /* isList= */ false));
   }
 
   /** Creates the algorithm; empty if a value is duplicated, or a call is not an append or read. */
   public static Optional<SpecializedAlgorithm> ofList(Calls calls) {
     return CollectionCalls.of(calls, "append")
         .filter(collectionCalls ->
-            Arrays.stream(collectionCalls.adders()).allMatch(adders -> adders.length <= 1))
-        .map(collectionCalls -> new GrowingCollectionAlgorithm(calls, collectionCalls, true));
+            Arrays.stream(collectionCalls.addsByElement()).allMatch(adders -> adders.length <= 1))
+        .map(collectionCalls ->
+            new GrowingCollectionAlgorithm(calls, collectionCalls, /* isList= */ true));
   }
 
   @Override
@@ -74,10 +76,10 @@ public record GrowingCollectionAlgorithm(
       }
     }
     return realTimeCheck
-        .inversion()
+        .findInversion()
         .map(inversion ->
             collectionCalls.inversionContradiction(
-                inversion, witness(reads, position, inversion.earlierCall())));
+                inversion, provingRead(reads, position, inversion.callAtEarlierPosition())));
   }
 
   @Override
@@ -98,17 +100,24 @@ public record GrowingCollectionAlgorithm(
         repeatedAdds.add(call);
       }
     }
-    int[] others = repeatedAdds.build().toArray();
-    int[] after = IntStream.of(others).map(this::firstAdder).toArray();
+    int[] repeats = repeatedAdds.build().toArray();
+    int[] firstAdds = IntStream.of(repeats).map(this::firstAdder).toArray();
     int[] order = Indices.sorted(placed.build().toArray(), call -> position[call]);
-    int[] withRepeatedAdds = CallSorting.insert(calls, order, others, after);
-    return CallSorting.insert(calls, withRepeatedAdds, collectionCalls.readsWithoutResult(lastRank));
+    int[] withRepeatedAdds = CallSorting.insertByRealTime(calls, order, repeats, firstAdds);
+    return CallSorting.insertByRealTime(
+        calls, withRepeatedAdds, collectionCalls.readsWithoutResult(lastRank));
   }
 
   private boolean isContainedIn(int shorter, int longer) {
-    int[] part = collectionCalls.readResults()[shorter];
+    int[] shorterResult = collectionCalls.readResults()[shorter];
     return isList
-        ? Arrays.equals(part, 0, part.length, collectionCalls.readResults()[longer], 0, part.length)
+        ? Arrays.equals(
+            shorterResult,
+            0,
+            shorterResult.length,
+            collectionCalls.readResults()[longer],
+            0,
+            shorterResult.length)
         : collectionCalls.missingElement(shorter, longer) == CollectionCalls.NONE;
   }
 
@@ -122,17 +131,17 @@ public record GrowingCollectionAlgorithm(
     Arrays.setAll(
         position,
         call ->
-            collectionCalls.element()[call] == CollectionCalls.NONE
+            collectionCalls.elementByCall()[call] == CollectionCalls.NONE
                 ? NO_CALL
                 : unreadPosition(reads));
-    BitSet placed = new BitSet();
+    BitSet placedElements = new BitSet();
     for (int read : reads) {
       int[] elements = collectionCalls.readResults()[read];
       position[read] = 2 * elements.length;
       for (int at = 0; at < elements.length; at++) {
-        if (!placed.get(elements[at])) {
-          placed.set(elements[at]);
-          for (int adder : collectionCalls.adders()[elements[at]]) {
+        if (!placedElements.get(elements[at])) {
+          placedElements.set(elements[at]);
+          for (int adder : collectionCalls.addsByElement()[elements[at]]) {
             position[adder] = isList ? 2 * at + 1 : position[read] - 1;
           }
         }
@@ -152,7 +161,7 @@ public record GrowingCollectionAlgorithm(
    * A read that proves a call's position: the longest read of a list, or the first read of a set
    * from that position on.
    */
-  private int witness(int[] reads, int[] position, int call) {
+  private int provingRead(int[] reads, int[] position, int call) {
     return isList
         ? reads[reads.length - 1]
         : IntStream.of(reads)
@@ -162,10 +171,11 @@ public record GrowingCollectionAlgorithm(
   }
 
   private boolean isRepeatedAdd(int call) {
-    return collectionCalls.element()[call] != CollectionCalls.NONE && firstAdder(call) != call;
+    return collectionCalls.elementByCall()[call] != CollectionCalls.NONE
+        && firstAdder(call) != call;
   }
 
   private int firstAdder(int call) {
-    return collectionCalls.adders()[collectionCalls.element()[call]][0];
+    return collectionCalls.addsByElement()[collectionCalls.elementByCall()[call]][0];
   }
 }

@@ -44,8 +44,8 @@ final class RealTimeOrderCheck {
 
   /** Adds the constraint that no call at an earlier position began after this call returned. */
   void recordReturn(int call, int position) {
-    boolean returned = calls.returned()[call] <= lastRank;
-    if (returned
+    boolean hasReturned = calls.returned()[call] <= lastRank;
+    if (hasReturned
         && (returnedFirst[position] == NONE
             || calls.returned()[call] < calls.returned()[returnedFirst[position]])) {
       returnedFirst[position] = call;
@@ -55,22 +55,26 @@ final class RealTimeOrderCheck {
   /**
    * Two calls whose order contradicts real time.
    *
-   * @param earlierCall the call at the earlier position, which began after the other call returned
+   * @param callAtEarlierPosition the call at the earlier position, which began after the other call
+   *     returned
    */
-  record Inversion(int earlierCall, int laterCall) {}
+  record Inversion(int callAtEarlierPosition, int callAtLaterPosition) {}
 
-  Optional<Inversion> inversion() {
-    int earlierCall = NONE;
+  Optional<Inversion> findInversion() {
+    int callAtEarlierPosition = NONE;
 
     for (int position = 0; position < invokedLast.length; position++) {
-      int laterCall = returnedFirst[position];
-      if (laterCall != NONE && earlierCall != NONE && calls.precedes(laterCall, earlierCall)) {
-        return Optional.of(new Inversion(earlierCall, laterCall));
+      int callAtLaterPosition = returnedFirst[position];
+      if (callAtLaterPosition != NONE
+          && callAtEarlierPosition != NONE
+          && calls.precedes(callAtLaterPosition, callAtEarlierPosition)) {
+        return Optional.of(new Inversion(callAtEarlierPosition, callAtLaterPosition));
       }
-      int last = invokedLast[position];
-      if (last != NONE
-          && (earlierCall == NONE || calls.invoked()[last] > calls.invoked()[earlierCall])) {
-        earlierCall = last;
+      int invokedLastHere = invokedLast[position];
+      if (invokedLastHere != NONE
+          && (callAtEarlierPosition == NONE
+              || calls.invoked()[invokedLastHere] > calls.invoked()[callAtEarlierPosition])) {
+        callAtEarlierPosition = invokedLastHere;
       }
     }
     return Optional.empty();

@@ -24,7 +24,8 @@ import minos.model.Counter;
  * Additions are interchangeable, so the pass picks the earliest to return, and crashed additions
  * last. A read that fails in this order fails in every order.
  *
- * @param observedAdds for each read, the number of additions that its result implies, or {@link #NO_RESULT} or {@link #IMPOSSIBLE}; {@link #ADDITION} for an addition
+ * @param observedAdds for each read, the number of additions that its result implies, or {@link
+ *     #NO_RESULT} or {@link #IMPOSSIBLE}; {@link #ADDITION} for an addition
  * @param increment the amount of each addition
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
@@ -48,7 +49,7 @@ public record FixedIncrementCounterAlgorithm(
     long increment = 0;
     for (int call = 0; call < observedAdds.length; call++) {
       int op = calls.op()[call];
-      Optional<Long> added = added(columns, op);
+      Optional<Long> added = addedAmount(columns, op);
       if (added.isPresent()) {
         boolean differsFromEarlier = increment != 0 && increment != added.get();
         if (added.get() == 0 || differsFromEarlier) {
@@ -69,14 +70,14 @@ public record FixedIncrementCounterAlgorithm(
           if (!(columns.values().get(columns.result(op)) instanceof Long count)) {
             return Optional.empty();
           }
-          observedAdds[call] = additions(count, initial, increment);
+          observedAdds[call] = impliedAdditions(count, initial, increment);
         }
       }
     }
     return Optional.of(new FixedIncrementCounterAlgorithm(calls, observedAdds, initial, increment));
   }
 
-  private static Optional<Long> added(Columns columns, int op) {
+  private static Optional<Long> addedAmount(Columns columns, int op) {
     try {
       return Counter.added(columns.fAt(columns.f(op)), columns.values().get(columns.argument(op)));
     } catch (IllegalArgumentException | ArithmeticException e) {
@@ -84,7 +85,7 @@ public record FixedIncrementCounterAlgorithm(
     }
   }
 
-  private static long additions(long count, long initial, long increment) {
+  private static long impliedAdditions(long count, long initial, long increment) {
     long difference = count - initial;
     if (difference == 0) {
       return 0;
@@ -157,7 +158,7 @@ public record FixedIncrementCounterAlgorithm(
         readsWithoutResult.set(call, !hasResult);
       }
     }
-    return CallSorting.insert(
+    return CallSorting.insertByRealTime(
         calls,
         Indices.sorted(placed.stream().toArray(), call -> position[call]),
         readsWithoutResult.stream().toArray());
@@ -167,6 +168,7 @@ public record FixedIncrementCounterAlgorithm(
   private final class GreedyPass {
     private final int lastRank;
     private final BitSet appliedAdds = new BitSet();
+
     /** The earliest to return comes first: the high half is the return, the low half the call. */
     private final PriorityQueue<Long> openAdds = new PriorityQueue<>();
 
@@ -213,7 +215,7 @@ public record FixedIncrementCounterAlgorithm(
           applyAddition(next, rank);
         }
       }
-      }
+    }
 
     /** Whether the counter held the read's result at some point during the read. */
     private boolean heldCountDuring(int read) {
@@ -223,30 +225,30 @@ public record FixedIncrementCounterAlgorithm(
     }
 
     private Contradiction readTooHigh(int read) {
-      int begun = appliedAdds.cardinality();
-      BitSet named = begun <= LISTED_MAX ? (BitSet) appliedAdds.clone() : new BitSet();
-      long bound = observedAdds[read] == IMPOSSIBLE ? NO_BOUND : begun;
-      return miscounted(read, bound, true, named);
+      int begunCount = appliedAdds.cardinality();
+      BitSet listed = begunCount <= LISTED_MAX ? (BitSet) appliedAdds.clone() : new BitSet();
+      long bound = observedAdds[read] == IMPOSSIBLE ? NO_BOUND : begunCount;
+      return miscounted(read, bound, /* isTooHigh= */ true, listed);
     }
 
     private Contradiction readTooLow(int read) {
-      BitSet before = new BitSet();
-      for (int call = 0; call < read && before.cardinality() <= observedAdds[read]; call++) {
-        before.set(call, observedAdds[call] == ADDITION && calls.precedes(call, read));
+      BitSet precedingAdds = new BitSet();
+      for (int call = 0; call < read && precedingAdds.cardinality() <= observedAdds[read]; call++) {
+        precedingAdds.set(call, observedAdds[call] == ADDITION && calls.precedes(call, read));
       }
-      return before.cardinality() > observedAdds[read]
-          ? miscounted(read, observedAdds[read] + 1, false, before)
+      return precedingAdds.cardinality() > observedAdds[read]
+          ? miscounted(read, observedAdds[read] + 1, /* isTooHigh= */ false, precedingAdds)
           : earlierHigherRead(read).orElseGet(() -> noOrder(read));
     }
 
-    private Contradiction miscounted(int read, long count, boolean isTooMany, BitSet additions) {
+    private Contradiction miscounted(int read, long bound, boolean isTooHigh, BitSet additions) {
       BitSet core = (BitSet) additions.clone();
       core.set(read);
-      List<Operation> named = calls.operations(additions);
+      List<Operation> listed = calls.operations(additions);
       return new Contradiction(
           core,
           new Certificate.Miscounted(
-              calls.operation(read), /* since= */ Optional.empty(), count, isTooMany, named));
+              calls.operation(read), /* baseline= */ Optional.empty(), bound, isTooHigh, listed));
     }
 
     private Optional<Contradiction> earlierHigherRead(int read) {
@@ -257,8 +259,8 @@ public record FixedIncrementCounterAlgorithm(
                   new Certificate.Miscounted(
                       calls.operation(read),
                       Optional.of(calls.operation(other)),
-                      /* count= */ 0,
-                      false,
+                      /* bound= */ 0,
+                      /* isTooHigh= */ false,
                       /* additions= */ List.of()),
                   other,
                   read));

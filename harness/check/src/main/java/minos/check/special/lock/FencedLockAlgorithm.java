@@ -27,13 +27,13 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
   }
 
   /**
-   * The strict schedule may miss a valid order, and the relaxed one may find an invalid order. So the
-   * result is certain if the strict one succeeds or the relaxed one fails.
+   * The strict schedule may miss a valid order, and the relaxed one may find an invalid order. So
+   * the result is certain if the strict one succeeds or the relaxed one fails.
    */
   private boolean isConclusive() {
-    int last = calls().events().length - 1;
-    return FencedLockSchedule.order(lockCalls, last, false).isPresent()
-        || FencedLockSchedule.order(lockCalls, last, true).isEmpty();
+    int lastRank = calls().events().length - 1;
+    return FencedLockSchedule.order(lockCalls, lastRank, /* isRelaxed= */ false).isPresent()
+        || FencedLockSchedule.order(lockCalls, lastRank, /* isRelaxed= */ true).isEmpty();
   }
 
   @Override
@@ -42,9 +42,9 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
   }
 
   @Override
-  public Optional<int[]> order(int last) {
-    return FencedLockSchedule.order(lockCalls, last, false)
-        .or(() -> FencedLockSchedule.order(lockCalls, last, true));
+  public Optional<int[]> order(int lastRank) {
+    return FencedLockSchedule.order(lockCalls, lastRank, /* isRelaxed= */ false)
+        .or(() -> FencedLockSchedule.order(lockCalls, lastRank, /* isRelaxed= */ true));
   }
 
   /**
@@ -90,10 +90,10 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
           }
         }
       }
-      long[] sorted =
+      long[] sortedTokens =
           Arrays.stream(rawTokens)
               .flatMapToLong(
-                  value -> value instanceof Long one ? LongStream.of(one) : LongStream.of())
+                  value -> value instanceof Long number ? LongStream.of(number) : LongStream.of())
               .sorted()
               .distinct()
               .toArray();
@@ -101,8 +101,10 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
       Arrays.setAll(
           token,
           call ->
-              rawTokens[call] instanceof Long value ? Arrays.binarySearch(sorted, value) : NONE);
-      return Optional.of(new FencedLockCalls(calls, role, token, sorted.length));
+              rawTokens[call] instanceof Long value
+                  ? Arrays.binarySearch(sortedTokens, value)
+                  : NONE);
+      return Optional.of(new FencedLockCalls(calls, role, token, sortedTokens.length));
     }
   }
 }

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Each observed token identifies one hold (an acquire-release period), and holds occur in token
  * order. The algorithm scans the events and changes the lock only when a call must return.
  *
- * <p>A release that passes no token can end any hold. These releases are used in return order, crashed
- * releases last. A call counts as crashed if it has not returned by the last event. If a returning release fits no known hold, it is paired with a crashed acquire.
- * This is a last resort, since that acquire may be needed later.
+ * <p>A release that passes no token can end any hold. These releases are used in return order,
+ * crashed releases last. A call counts as crashed if it has not returned by the last event. If a
+ * returning release fits no known hold, it is paired with a crashed acquire. This is a last resort,
+ * since that acquire may be needed later.
  *
  * <p>Reads may prove that a token is held throughout an interval. Other calls that return in the
  * interval must take effect before it. Calls that begin in it take effect after it.
@@ -49,17 +50,17 @@ final class FencedLockSchedule {
   private final List<Integer> unlockedReads = new ArrayList<>();
 
   /** Open tokenless releases, in return order. */
-  private final PriorityQueue<Integer> releases;
+  private final PriorityQueue<Integer> tokenlessReleases;
 
-  private final ArrayDeque<Integer> unknownReleases = new ArrayDeque<>();
-  private final ArrayDeque<Integer> unknownAcquires = new ArrayDeque<>();
+  private final ArrayDeque<Integer> crashedReleases = new ArrayDeque<>();
+  private final ArrayDeque<Integer> crashedAcquires = new ArrayDeque<>();
 
   /** How many acquires of unknown outcome have begun. */
-  private int unknownAcquireCount;
+  private int crashedAcquireCount;
 
   /**
-   * The crashed releases with a token that were used to end a hold; a tokenless release can take the
-   * place of one later. Maps its position in {@link #order} to the event at which it was used.
+   * The crashed releases with a token that were used to end a hold; a tokenless release can take
+   * the place of one later. Maps its position in {@link #order} to the event at which it was used.
    */
   private final TreeMap<Integer, Integer> replaceable = new TreeMap<>();
 
@@ -75,7 +76,7 @@ final class FencedLockSchedule {
     this.lastRank = lastRank;
     this.isRelaxed = isRelaxed;
     calls = lockCalls.calls();
-    releases = new PriorityQueue<>(Comparator.comparingInt(this::returned));
+    tokenlessReleases = new PriorityQueue<>(Comparator.comparingInt(this::returned));
   }
 
   /**
@@ -116,26 +117,26 @@ final class FencedLockSchedule {
     return calls.returned()[call] <= lastRank ? calls.returned()[call] : Calls.NEVER;
   }
 
-  private boolean isUnknown(int call) {
+  private boolean isCrashed(int call) {
     return returned(call) == Calls.NEVER;
   }
 
   private void onInvoke(int call) {
-    boolean isUnknown = isUnknown(call);
+    boolean isCrashed = isCrashed(call);
     switch (lockCalls.role()[call]) {
       case ACQUIRE -> {
-        if (isUnknown) {
-          unknownAcquires.add(call);
-          unknownAcquireCount++;
+        if (isCrashed) {
+          crashedAcquires.add(call);
+          crashedAcquireCount++;
         }
       }
       case RELEASE -> {
         if (lockCalls.token()[call] == NONE) {
-          (isUnknown ? unknownReleases : releases).add(call);
+          (isCrashed ? crashedReleases : tokenlessReleases).add(call);
         }
       }
       case READ -> {
-        if (!isUnknown && lockCalls.token()[call] == NONE) {
+        if (!isCrashed && lockCalls.token()[call] == NONE) {
           unlockedReads.add(call);
           applyUnlockedReads();
         }
@@ -167,29 +168,31 @@ final class FencedLockSchedule {
     }
     if (token == NONE) { // A read that found the lock free, or a tokenless release.
       boolean isDone =
-          lockCalls.role()[call] == Role.READ ? tryRelease(at) : useTokenlessRelease(call, at);
+          lockCalls.role()[call] == Role.READ ? tryRelease(at) : tryTokenlessRelease(call, at);
       return isDone ? at : NONE;
     }
     boolean isRelease = lockCalls.role()[call] == Role.RELEASE;
-    int to = at;
+    int heldUntil = at;
     if (tokens.heldIndex[token] > currentHold) {
       // The token's hold must begin now, and last until the last call with that token has begun.
-      to = Math.max(at, tokens.lastInvocation[token]);
-      boolean endsHoldTooEarly = isRelease && to > at;
+      heldUntil = Math.max(at, tokens.lastInvocation[token]);
+      boolean endsHoldTooEarly = isRelease && heldUntil > at;
       if (endsHoldTooEarly
-          || !useReleasesEarly(at, to)
-          || !advance(tokens.heldIndex[token], at)
-          || !tryProcessWhileHeld(at + 1, to)) {
+          || !tryReleasesEarly(at, heldUntil)
+          || !tryAdvanceToHold(tokens.heldIndex[token], at)
+          || !tryProcessWhileHeld(at + 1, heldUntil)) {
         return NONE;
       }
     }
     if (!isRelease || linearized.get(call)) {
-      return to;
+      return heldUntil;
     }
-    return tokens.heldIndex[token] == currentHold && tryRelease(to) ? to : NONE;
+    return tokens.heldIndex[token] == currentHold && tryRelease(heldUntil) ? heldUntil : NONE;
   }
 
-  /** Processes the events in {@code [from, to]}; false if a return there needs the lock to change. */
+  /**
+   * Processes the events in {@code [from, to]}; false if a return there needs the lock to change.
+   */
   private boolean tryProcessWhileHeld(int from, int to) {
     for (int at = from; at <= to; at++) {
       int call = calls.callAt(at);
@@ -214,15 +217,15 @@ final class FencedLockSchedule {
    * The lock will be held throughout {@code (at, to]}, so tokenless releases that return there must
    * take effect now; false if one cannot.
    */
-  private boolean useReleasesEarly(int at, int to) {
-    for (int skipped = at + 1; skipped <= to; skipped++) {
-      int call = calls.callAt(skipped);
+  private boolean tryReleasesEarly(int at, int to) {
+    for (int later = at + 1; later <= to; later++) {
+      int call = calls.callAt(later);
       boolean mustBeUsed =
-          calls.isReturnAt(skipped)
+          calls.isReturnAt(later)
               && lockCalls.role()[call] == Role.RELEASE
               && lockCalls.token()[call] == NONE
               && !linearized.get(call);
-      if (mustBeUsed && (calls.invoked()[call] > at || !useTokenlessRelease(call, at))) {
+      if (mustBeUsed && (calls.invoked()[call] > at || !tryTokenlessRelease(call, at))) {
         return false;
       }
     }
@@ -230,19 +233,19 @@ final class FencedLockSchedule {
   }
 
   /** Completes all earlier holds and starts the target hold; false if that is impossible. */
-  private boolean advance(int to, int now) {
-    if (tokens.unacquiredCounts[to] > unknownAcquireCount) {
+  private boolean tryAdvanceToHold(int targetHold, int now) {
+    if (tokens.unacquiredCounts[targetHold] > crashedAcquireCount) {
       return false;
     }
-    while (currentHold < to) {
+    while (currentHold < targetHold) {
       if (!tryRelease(now)) {
         return false;
       }
-      boolean nextHoldMustEnd = currentHold + 1 < to;
+      boolean nextHoldMustEnd = currentHold + 1 < targetHold;
       if (nextHoldMustEnd && !mayHoldEnd(currentHold + 1, now)) {
         return false;
       }
-      if (!acquireNext(now)) {
+      if (!tryAcquireNext(now)) {
         return false;
       }
     }
@@ -254,18 +257,18 @@ final class FencedLockSchedule {
     return tokens.lastInvocation[tokens.heldTokens[index]] <= now;
   }
 
-  private boolean acquireNext(int now) {
+  private boolean tryAcquireNext(int now) {
     int call = tokens.acquire[tokens.heldTokens[currentHold + 1]];
     // A token that no completed acquire returned must have gone to a crashed acquire.
     boolean canAcquire =
-        call == NONE ? (isRelaxed || !unknownAcquires.isEmpty()) : calls.invoked()[call] <= now;
+        call == NONE ? (isRelaxed || !crashedAcquires.isEmpty()) : calls.invoked()[call] <= now;
     if (!canAcquire) {
       return false;
     }
     if (call != NONE) {
       linearize(call);
     } else if (!isRelaxed) {
-      linearize(unknownAcquires.remove());
+      linearize(crashedAcquires.remove());
     }
     currentHold++;
     isHeld = true;
@@ -280,14 +283,15 @@ final class FencedLockSchedule {
     if (tryReleaseByToken(now)) {
       return true;
     }
-    while (!releases.isEmpty() && linearized.get(releases.peek())) {
-      releases.remove();
+    while (!tokenlessReleases.isEmpty() && linearized.get(tokenlessReleases.peek())) {
+      tokenlessReleases.remove();
     }
-    Integer other = releases.isEmpty() ? unknownReleases.poll() : releases.remove();
-    if (other != null) {
-      releaseWith(other);
+    Integer release =
+        tokenlessReleases.isEmpty() ? crashedReleases.poll() : tokenlessReleases.remove();
+    if (release != null) {
+      releaseWith(release);
     }
-    return other != null;
+    return release != null;
   }
 
   /** Frees the lock with a release that carries the current token; false if there is none. */
@@ -295,7 +299,7 @@ final class FencedLockSchedule {
     int tokenRelease = tokens.release[currentToken()];
     boolean hasBegun = tokenRelease != NONE && calls.invoked()[tokenRelease] <= now;
     if (hasBegun) {
-      if (isUnknown(tokenRelease)) {
+      if (isCrashed(tokenRelease)) {
         int positionAfterReads = order.size() + tokens.reads.get(currentToken()).size();
         replaceable.put(positionAfterReads, now);
       }
@@ -312,12 +316,12 @@ final class FencedLockSchedule {
   }
 
   /** Linearizes a returning tokenless release; false if that is impossible. */
-  private boolean useTokenlessRelease(int call, int now) {
+  private boolean tryTokenlessRelease(int call, int now) {
     // Go through the holds that can end now, until one has no release of its own.
-    boolean mayUseUnknownAcquire = true;
-    while (isHeld || (canCompleteNextHold(now, mayUseUnknownAcquire) && acquireNext(now))) {
+    boolean mayUseCrashedAcquire = true;
+    while (isHeld || (canCompleteNextHold(now, mayUseCrashedAcquire) && tryAcquireNext(now))) {
       if (tokens.acquire[currentToken()] == NONE) {
-        mayUseUnknownAcquire = false;
+        mayUseCrashedAcquire = false;
       }
       if (!tryReleaseByToken(now)) {
         releaseWith(call);
@@ -325,14 +329,14 @@ final class FencedLockSchedule {
       }
     }
     // No known hold is left. Replace a crashed release, or else end a crashed acquire's hold.
-    Map.@Nullable Entry<Integer, Integer> other = firstReplaceable(call);
-    if (other != null) {
-      order.set(other.getKey(), call);
-      replaceable.remove(other.getKey());
-    } else if (unknownAcquires.isEmpty()) {
+    Map.@Nullable Entry<Integer, Integer> replaced = firstReplaceable(call);
+    if (replaced != null) {
+      order.set(replaced.getKey(), call);
+      replaceable.remove(replaced.getKey());
+    } else if (crashedAcquires.isEmpty()) {
       return false;
     } else {
-      linearize(unknownAcquires.remove());
+      linearize(crashedAcquires.remove());
       linearize(call);
     }
     linearized.set(call);
@@ -343,13 +347,13 @@ final class FencedLockSchedule {
    * Whether the next known hold can start and end now. Also false if it is cheaper, in crashed
    * acquires, to pair the release with a hold that nobody observed.
    */
-  private boolean canCompleteNextHold(int now, boolean mayUseUnknownAcquire) {
+  private boolean canCompleteNextHold(int now, boolean mayUseCrashedAcquire) {
     if (currentHold + 1 == tokens.heldCount || !mayHoldEnd(currentHold + 1, now)) {
       return false;
     }
     int token = tokens.heldTokens[currentHold + 1];
-    boolean hasOwnRelease = tokens.release[token] != NONE && !isUnknown(tokens.release[token]);
-    return isRelaxed || tokens.acquire[token] != NONE || (mayUseUnknownAcquire && !hasOwnRelease);
+    boolean hasOwnRelease = tokens.release[token] != NONE && !isCrashed(tokens.release[token]);
+    return isRelaxed || tokens.acquire[token] != NONE || (mayUseCrashedAcquire && !hasOwnRelease);
   }
 
   /** The first crashed release that the given release can replace; null if none. */

@@ -10,7 +10,10 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls;
 import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
 
-/** Indexes a lock's calls by fencing token, up to an event. Tokens are numbered from 0 in ascending order. */
+/**
+ * Indexes a lock's calls by fencing token, up to an event. Tokens are numbered from 0 in ascending
+ * order.
+ */
 final class LockTokens {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
@@ -37,14 +40,14 @@ final class LockTokens {
   /** For each token, its index in {@link #heldTokens}. */
   final int[] heldIndex;
 
-  private LockTokens(int tokens) {
-    acquire = new int[tokens];
-    release = new int[tokens];
-    lastInvocation = new int[tokens];
-    reads = Stream.<List<Integer>>generate(ArrayList::new).limit(tokens).toList();
-    heldTokens = new int[tokens];
-    unacquiredCounts = new int[tokens];
-    heldIndex = new int[tokens];
+  private LockTokens(int tokenCount) {
+    acquire = new int[tokenCount];
+    release = new int[tokenCount];
+    lastInvocation = new int[tokenCount];
+    reads = Stream.<List<Integer>>generate(ArrayList::new).limit(tokenCount).toList();
+    heldTokens = new int[tokenCount];
+    unacquiredCounts = new int[tokenCount];
+    heldIndex = new int[tokenCount];
     Arrays.fill(acquire, NONE);
     Arrays.fill(release, NONE);
     Arrays.fill(lastInvocation, NONE);
@@ -56,12 +59,12 @@ final class LockTokens {
    * @param lastRank the position of the last event to consider
    */
   static Optional<LockTokens> of(FencedLockCalls lockCalls, int lastRank) {
-    LockTokens tokens = new LockTokens(lockCalls.tokenCount());
-    if (!tokens.collect(lockCalls, lastRank)) {
+    LockTokens tokenCount = new LockTokens(lockCalls.tokenCount());
+    if (!tokenCount.collect(lockCalls, lastRank)) {
       return Optional.empty();
     }
-    tokens.listHeld();
-    return Optional.of(tokens);
+    tokenCount.indexHeldTokens();
+    return Optional.of(tokenCount);
   }
 
   /** Groups the calls by token; false if a token was acquired or released twice. */
@@ -90,20 +93,19 @@ final class LockTokens {
             release[token] = call;
           }
         }
-      } else if (lockCalls.role()[call] == Role.RELEASE
-          && release[token] == NONE) {
+      } else if (lockCalls.role()[call] == Role.RELEASE && release[token] == NONE) {
         release[token] = call;
       }
     }
     return true;
   }
 
-  private void listHeld() {
+  private void indexHeldTokens() {
     for (int token = 0; token < heldTokens.length; token++) {
       heldIndex[token] = heldCount;
       if (lastInvocation[token] != NONE) {
-        int before = heldCount == 0 ? 0 : unacquiredCounts[heldCount - 1];
-        unacquiredCounts[heldCount] = before + (acquire[token] == NONE ? 1 : 0);
+        int unacquiredBefore = heldCount == 0 ? 0 : unacquiredCounts[heldCount - 1];
+        unacquiredCounts[heldCount] = unacquiredBefore + (acquire[token] == NONE ? 1 : 0);
         heldTokens[heldCount++] = token;
       }
     }

@@ -9,18 +9,18 @@ import minos.check.special.ValueLifetimes;
  * Finds the calls on a FIFO queue that an online check can discard. {@link FifoQueueAlgorithm} must
  * have found no contradiction.
  *
- * <p>A value enqueued and dequeued before a cutoff cannot affect later calls. A value that no dequeue returned, although a
- * later value has left the queue, was overtaken: it must have gone to a crashed dequeue. It is discarded together with
- * the earliest such dequeue.
+ * <p>A value enqueued and dequeued before a cutoff cannot affect later calls. A value that no
+ * dequeue returned, although a later value has left the queue, was overtaken: it must have gone to
+ * a crashed dequeue. It is discarded together with the earliest such dequeue.
  *
  * <p>If crashed dequeues remain, the cutoff moves back to the enqueue of the first value they could
  * have taken. The cutoff also moves before any empty dequeue that spans it.
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record DiscardableFifoCalls(
-    Calls calls, ValueLifetimes lifetimes, int[] unreturnedValues, int[] unknownDequeues) {
+    Calls calls, ValueLifetimes lifetimes, int[] unreturnedValues, int[] crashedDequeues) {
   DiscardableFifoCalls(FifoMatch match) {
-    this(match.calls(), match.lifetimes(), match.unreturnedValues(), match.unknownDequeues());
+    this(match.calls(), match.lifetimes(), match.unreturnedValues(), match.crashedDequeues());
   }
 
   /**
@@ -28,18 +28,18 @@ record DiscardableFifoCalls(
    *
    * @param rank the first event position at which future calls may begin or return
    */
-  BitSet before(int rank) {
+  BitSet findBefore(int rank) {
     int overtakenCount = overtakenCount(rank);
     int cutoff = rank;
-    int earlierCutoff = earlierCutoff(cutoff, overtakenCount);
+    int earlierCutoff = moveCutoffBack(cutoff, overtakenCount);
     while (earlierCutoff < cutoff) {
       cutoff = earlierCutoff;
-      earlierCutoff = earlierCutoff(cutoff, overtakenCount);
+      earlierCutoff = moveCutoffBack(cutoff, overtakenCount);
     }
     BitSet discardable = new BitSet();
-    for (int i = 0; i < overtakenCount && calls.invoked()[unknownDequeues[i]] < cutoff; i++) {
+    for (int i = 0; i < overtakenCount && calls.invoked()[crashedDequeues[i]] < cutoff; i++) {
       discardable.set(lifetimes.putCall(unreturnedValues[i]));
-      discardable.set(unknownDequeues[i]);
+      discardable.set(crashedDequeues[i]);
     }
     for (int value : takenBefore(cutoff)) {
       discardable.set(lifetimes.putCall(value));
@@ -60,21 +60,22 @@ record DiscardableFifoCalls(
 
   /** Returns how many values can no longer be dequeued, since later values have overtaken them. */
   private int overtakenCount(int cutoff) {
-    int latest = IntStream.of(takenBefore(cutoff)).map(lifetimes::putBegan).max().orElse(-1);
+    int latestEnqueueOfTaken =
+        IntStream.of(takenBefore(cutoff)).map(lifetimes::putBegan).max().orElse(-1);
     int overtakenCount = 0;
     while (overtakenCount < unreturnedValues.length
-        && lifetimes.putEnded(unreturnedValues[overtakenCount]) < latest) {
+        && lifetimes.putEnded(unreturnedValues[overtakenCount]) < latestEnqueueOfTaken) {
       overtakenCount++;
     }
     return overtakenCount;
   }
 
   /** Moves the cutoff back once, by the rules in the class comment; unchanged if none applies. */
-  private int earlierCutoff(int cutoff, int overtakenCount) {
+  private int moveCutoffBack(int cutoff, int overtakenCount) {
     int earlierCutoff = cutoff;
     boolean hasSpareDequeue =
-        overtakenCount < unknownDequeues.length
-            && calls.invoked()[unknownDequeues[overtakenCount]] < cutoff;
+        overtakenCount < crashedDequeues.length
+            && calls.invoked()[crashedDequeues[overtakenCount]] < cutoff;
     if (hasSpareDequeue && overtakenCount < unreturnedValues.length) {
       earlierCutoff = Math.min(earlierCutoff, lifetimes.putEnded(unreturnedValues[overtakenCount]));
     }

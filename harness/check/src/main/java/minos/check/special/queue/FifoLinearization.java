@@ -47,14 +47,14 @@ final class FifoLinearization {
     int[] values =
         sorted(lifetimes.valuesWhere(lifetimes::hasCompletedCall), lifetimes::earliestTake);
     int next = 0;
-    for (int empty : sorted(lifetimes.emptyTakes(), emptyAt)) {
-      int moment = emptyAt.applyAsInt(empty);
+    for (int emptyTake : sorted(lifetimes.emptyTakes(), emptyAt)) {
+      int moment = emptyAt.applyAsInt(emptyTake);
       int from = next;
       while (next < values.length && lifetimes.earliestTake(values[next]) <= moment) {
         next++;
       }
       addValues(Arrays.copyOfRange(values, from, next));
-      order[size++] = empty;
+      order[size++] = emptyTake;
       lastPutAt = moment;
       lastTakeAt = moment;
     }
@@ -85,28 +85,30 @@ final class FifoLinearization {
       }
     }
     // Merge the puts and the takes by time.
-    int in = 0;
-    int out = 0;
-    while (in < queueOrder.length || out < dequeued.length) {
+    int putIndex = 0;
+    int takeIndex = 0;
+    while (putIndex < queueOrder.length || takeIndex < dequeued.length) {
       boolean isPutNext =
-          in < queueOrder.length && (out == dequeued.length || putAt[in] <= takenAt[out]);
+          putIndex < queueOrder.length
+              && (takeIndex == dequeued.length || putAt[putIndex] <= takenAt[takeIndex]);
       if (isPutNext) {
-        order[size++] = lifetimes.putCall(queueOrder[in++]);
+        order[size++] = lifetimes.putCall(queueOrder[putIndex++]);
       } else {
-        order[size++] = lifetimes.takeCall(queueOrder[out++]);
+        order[size++] = lifetimes.takeCall(queueOrder[takeIndex++]);
       }
     }
   }
 
   /**
-   * Sorts values into dequeue order. A value may come next if its put and its take both began before any remaining value's put and take ended, respectively.
-   * A crashed put must end before its take does, but the order of the takes already implies that.
+   * Sorts values into dequeue order. A value may come next if its put and its take both began
+   * before any remaining value's put and take ended, respectively. A crashed put must end before
+   * its take does, but the order of the takes already implies that.
    */
   private int[] dequeueOrder(int[] values) {
-    int[] puts = sorted(values, lifetimes::putBegan);
-    int[] takes = sorted(values, lifetimes::earliestTake);
-    int[] putEnds = sorted(values, lifetimes::putEnded);
-    int[] takeEnds = sorted(values, lifetimes::takeEnded);
+    int[] byPutStart = sorted(values, lifetimes::putBegan);
+    int[] byTakeStart = sorted(values, lifetimes::earliestTake);
+    int[] byPutEnd = sorted(values, lifetimes::putEnded);
+    int[] byTakeEnd = sorted(values, lifetimes::takeEnded);
     boolean[] done = new boolean[match.valueCalls().putByValue().length];
     boolean[] isHalfReady = new boolean[match.valueCalls().putByValue().length];
     Deque<Integer> ready = new ArrayDeque<>();
@@ -116,13 +118,15 @@ final class FifoLinearization {
     int nextPut = 0;
     int nextTake = 0;
     for (int i = 0; i < ordered.length; i++) {
-      nextPutEnd = skipDone(putEnds, nextPutEnd, done);
-      nextTakeEnd = skipDone(takeEnds, nextTakeEnd, done);
-      int firstPutEnd = lifetimes.putEnded(putEnds[nextPutEnd]);
-      int firstTakeEnd = lifetimes.takeEnded(takeEnds[nextTakeEnd]);
-      nextPut = markReady(puts, nextPut, lifetimes::putBegan, firstPutEnd, isHalfReady, ready);
+      nextPutEnd = skipDone(byPutEnd, nextPutEnd, done);
+      nextTakeEnd = skipDone(byTakeEnd, nextTakeEnd, done);
+      int firstPutEnd = lifetimes.putEnded(byPutEnd[nextPutEnd]);
+      int firstTakeEnd = lifetimes.takeEnded(byTakeEnd[nextTakeEnd]);
+      nextPut =
+          markReady(byPutStart, nextPut, lifetimes::putBegan, firstPutEnd, isHalfReady, ready);
       nextTake =
-          markReady(takes, nextTake, lifetimes::earliestTake, firstTakeEnd, isHalfReady, ready);
+          markReady(
+              byTakeStart, nextTake, lifetimes::earliestTake, firstTakeEnd, isHalfReady, ready);
       ordered[i] = ready.removeFirst();
       done[ordered[i]] = true;
     }

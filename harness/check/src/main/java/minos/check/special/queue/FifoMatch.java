@@ -18,7 +18,7 @@ import minos.history.Operation;
  * See {@link FifoQueueAlgorithm} for the rules. A put is an enqueue, and a take is a dequeue.
  *
  * @param unreturnedValues values that no dequeue returned, sorted by enqueue return
- * @param unknownDequeues the crashed dequeues, in invocation order
+ * @param crashedDequeues the crashed dequeues, in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record FifoMatch(
@@ -26,7 +26,7 @@ record FifoMatch(
     DistinctValueCalls valueCalls,
     ValueLifetimes lifetimes,
     int[] unreturnedValues,
-    int[] unknownDequeues) {
+    int[] crashedDequeues) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
@@ -38,21 +38,21 @@ record FifoMatch(
     Calls calls = valueCalls.calls();
     ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, lastRank);
     int[] unreturnedValues = Indices.sorted(lifetimes.neverTaken(), lifetimes::putEnded);
-    int[] unknownDequeues =
+    int[] crashedDequeues =
         Indices.where(
             calls.size(),
             call ->
                 lifetimes.returnedAt(call) == Calls.NEVER
                     && calls.invoked()[call] <= lastRank
                     && !valueCalls.putCalls().get(call));
-    for (int i = 0; i < Math.min(unreturnedValues.length, unknownDequeues.length); i++) {
-      lifetimes.assumeTaken(unreturnedValues[i], unknownDequeues[i]);
+    for (int i = 0; i < Math.min(unreturnedValues.length, crashedDequeues.length); i++) {
+      lifetimes.assumeTaken(unreturnedValues[i], crashedDequeues[i]);
     }
-    return new FifoMatch(calls, valueCalls, lifetimes, unreturnedValues, unknownDequeues);
+    return new FifoMatch(calls, valueCalls, lifetimes, unreturnedValues, crashedDequeues);
   }
 
   FifoMatch upTo(int lastRank) {
-    boolean coversSameEvents = lastRank + 1 == lifetimes.end();
+    boolean coversSameEvents = lastRank + 1 == lifetimes.endMoment();
     return coversSameEvents ? this : of(valueCalls, lastRank);
   }
 
@@ -62,12 +62,12 @@ record FifoMatch(
 
   /** For each moment t, the latest moment up to t when the queue may have been empty. */
   int[] lastEmptyMoments() {
-    int[] inside =
+    int[] presentCounts =
         lifetimes.presentCountsByMoment(lifetimes.valuesWhere(lifetimes::isCertainlyPresent));
-    int[] lastEmpty = new int[inside.length];
+    int[] lastEmpty = new int[presentCounts.length];
     int emptyMoment = NONE;
-    for (int moment = 0; moment < inside.length; moment++) {
-      if (inside[moment] == 0) {
+    for (int moment = 0; moment < presentCounts.length; moment++) {
+      if (presentCounts[moment] == 0) {
         emptyMoment = moment;
       }
       lastEmpty[moment] = emptyMoment;
@@ -80,16 +80,16 @@ record FifoMatch(
    * leaves last.
    */
   private Optional<Contradiction> overtaken() {
-    int lastDequeued = NONE;
-    for (int rank = 0; rank < lifetimes.end(); rank++) {
+    int leavesLast = NONE;
+    for (int rank = 0; rank < lifetimes.endMoment(); rank++) {
       int call = calls.callAt(rank);
       if (valueCalls.putCalls().get(call)) {
-        int value = valueCalls.value()[call];
+        int value = valueCalls.valueByCall()[call];
         if (calls.isReturnAt(rank)) {
-          lastDequeued = dequeuedLater(lastDequeued, value);
-        } else if (lastDequeued != NONE
-            && lifetimes.takeEnded(value) < lifetimes.takeBegan(lastDequeued)) {
-          return Optional.of(overtaken(lastDequeued, value));
+          leavesLast = dequeuedLater(leavesLast, value);
+        } else if (leavesLast != NONE
+            && lifetimes.takeEnded(value) < lifetimes.takeBegan(leavesLast)) {
+          return Optional.of(overtaken(leavesLast, value));
         }
       }
     }
@@ -97,8 +97,10 @@ record FifoMatch(
   }
 
   /** The value whose dequeue began later; the first one may be {@link #NONE}. */
-  private int dequeuedLater(int known, int value) {
-    return known == NONE || lifetimes.takeBegan(value) > lifetimes.takeBegan(known) ? value : known;
+  private int dequeuedLater(int latestSoFar, int value) {
+    return latestSoFar == NONE || lifetimes.takeBegan(value) > lifetimes.takeBegan(latestSoFar)
+        ? value
+        : latestSoFar;
   }
 
   /**
@@ -112,8 +114,8 @@ record FifoMatch(
         new Certificate.Overtaken(
             calls.operation(lifetimes.putCall(second)),
             calls.operation(lifetimes.takeCall(second)),
-            selectOperations(core, true),
-            wasDequeued ? List.of() : selectOperations(core, false),
+            selectOperations(core, /* selectsEnqueues= */ true),
+            wasDequeued ? List.of() : selectOperations(core, /* selectsEnqueues= */ false),
             wasDequeued
                 ? Optional.of(calls.operation(lifetimes.takeCall(first)))
                 : Optional.empty());
@@ -139,11 +141,11 @@ record FifoMatch(
     // No dequeue returned the value. Add the crashed dequeues that may have taken it,
     // and the older values that would have used them up first.
     for (int i = 0;
-        i < unknownDequeues.length && calls.invoked()[unknownDequeues[i]] < until;
+        i < crashedDequeues.length && calls.invoked()[crashedDequeues[i]] < until;
         i++) {
-      core.set(unknownDequeues[i]);
+      core.set(crashedDequeues[i]);
     }
-    for (int i = 0; unknownDequeues.length > 0 && unreturnedValues[i] != value; i++) {
+    for (int i = 0; crashedDequeues.length > 0 && unreturnedValues[i] != value; i++) {
       core.set(lifetimes.putCall(unreturnedValues[i]));
     }
   }
@@ -158,20 +160,21 @@ record FifoMatch(
         .map(this::neverEmptyContradiction);
   }
 
-  private Contradiction neverEmptyContradiction(int call) {
+  private Contradiction neverEmptyContradiction(int emptyTake) {
     BitSet core = new BitSet();
-    for (int moment = calls.invoked()[call]; moment < lifetimes.returnedAt(call); ) {
-      int longest = longestInside(moment);
-      addPresenceEvidence(core, longest, lifetimes.returnedAt(call));
-      moment = lifetimes.takeBegan(longest);
+    for (int moment = calls.invoked()[emptyTake]; moment < lifetimes.returnedAt(emptyTake); ) {
+      int value = longestStayingValue(moment);
+      addPresenceEvidence(core, value, lifetimes.returnedAt(emptyTake));
+      moment = lifetimes.takeBegan(value);
     }
-    List<Operation> inside = calls.operations(core);
-    core.set(call);
+    List<Operation> evidence = calls.operations(core);
+    core.set(emptyTake);
     boolean involvesCrashedDequeue =
-        unknownDequeues.length > 0
-            && calls.invoked()[unknownDequeues[0]] <= lifetimes.returnedAt(call);
+        crashedDequeues.length > 0
+            && calls.invoked()[crashedDequeues[0]] <= lifetimes.returnedAt(emptyTake);
     if (!involvesCrashedDequeue) {
-      return new Contradiction(core, new Certificate.NeverEmpty(calls.operation(call), inside));
+      return new Contradiction(
+          core, new Certificate.NeverEmpty(calls.operation(emptyTake), evidence));
     }
     int lastReturn =
         core.stream()
@@ -183,10 +186,10 @@ record FifoMatch(
   }
 
   /** The value that is in the queue at a moment and stays longest. */
-  private int longestInside(int moment) {
-    int[] inside =
+  private int longestStayingValue(int moment) {
+    int[] presentValues =
         lifetimes.valuesWhere(
             value -> lifetimes.putEnded(value) <= moment && lifetimes.isCertainlyPresent(value));
-    return IntStream.of(inside).reduce(NONE, this::dequeuedLater);
+    return IntStream.of(presentValues).reduce(NONE, this::dequeuedLater);
   }
 }

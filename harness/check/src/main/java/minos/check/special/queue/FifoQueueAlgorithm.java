@@ -26,7 +26,8 @@ import minos.check.special.SpecializedAlgorithm;
  * as an ordinary dequeue that never returns. This matching is optimal:
  *
  * <ul>
- *   <li>A value that is not taken blocks all later values forever, so the oldest should be taken first.
+ *   <li>A value that is not taken blocks all later values forever, so the oldest should be taken
+ *       first.
  *   <li>A value taken earlier blocks for less time, so the earliest dequeues should be used.
  *   <li>Matching in order never keeps the queue non-empty for longer. It also meets deadlines best:
  *       a value must leave before it is overtaken, and older values are overtaken first.
@@ -40,7 +41,8 @@ public record FifoQueueAlgorithm(FifoMatch fullMatch) implements SpecializedAlgo
    */
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "enqueue", "dequeue")
-        .map(all -> new FifoQueueAlgorithm(FifoMatch.of(all, calls.events().length - 1)));
+        .map(valueCalls ->
+            new FifoQueueAlgorithm(FifoMatch.of(valueCalls, calls.events().length - 1)));
   }
 
   @Override
@@ -54,18 +56,20 @@ public record FifoQueueAlgorithm(FifoMatch fullMatch) implements SpecializedAlgo
   }
 
   @Override
-  public Optional<Contradiction> contradiction(int last) {
-    return fullMatch.upTo(last).contradiction();
+  public Optional<Contradiction> contradiction(int lastRank) {
+    return fullMatch.upTo(lastRank).contradiction();
   }
 
   @Override
   public Discardable discardable(int rank) {
-    return new Discardable(new DiscardableFifoCalls(fullMatch).before(rank), /* resultingState= */ Optional.empty());
+    return new Discardable(
+        new DiscardableFifoCalls(fullMatch).findBefore(rank),
+        /* resultingState= */ Optional.empty());
   }
 
   @Override
-  public int[] order(int last) {
-    FifoMatch match = fullMatch.upTo(last);
+  public int[] order(int lastRank) {
+    FifoMatch match = fullMatch.upTo(lastRank);
     if (match.contradiction().isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }

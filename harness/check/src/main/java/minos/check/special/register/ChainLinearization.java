@@ -49,14 +49,15 @@ final class ChainLinearization {
    */
   ChainLinearization(Calls calls, int[] expected, int[] written, int valueCount, int lastRank) {
     this.calls = calls;
-    IntPredicate reads =
+    IntPredicate isCompletedRead =
         call -> written[call] == RegisterTransitions.ANY && calls.returned()[call] <= lastRank;
     readers =
         Indices.grouped(
-            expected.length, valueCount, call -> reads.test(call) ? expected[call] : -1);
+            expected.length, valueCount, call -> isCompletedRead.test(call) ? expected[call] : -1);
     noOpCalls =
         Indices.where(
-            expected.length, call -> reads.test(call) && expected[call] == RegisterTransitions.ANY);
+            expected.length,
+            call -> isCompletedRead.test(call) && expected[call] == RegisterTransitions.ANY);
   }
 
   void startChain(int firstReturn, int lastInvocation) {
@@ -80,13 +81,13 @@ final class ChainLinearization {
   }
 
   int[] order() {
-    int[] byPlace = Indices.sorted(chains.size(), chain -> chains.get(chain).sortKey());
+    int[] sortedChains = Indices.sorted(chains.size(), chain -> chains.get(chain).sortKey());
     int[] order =
-        Arrays.stream(byPlace)
+        Arrays.stream(sortedChains)
             .mapToObj(chains::get)
             .flatMap(chain -> chain.calls().stream())
             .mapToInt(Integer::intValue)
             .toArray();
-    return CallSorting.insert(calls, order, noOpCalls);
+    return CallSorting.insertByRealTime(calls, order, noOpCalls);
   }
 }

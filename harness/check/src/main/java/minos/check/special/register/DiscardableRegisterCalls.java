@@ -21,14 +21,14 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
    *
    * @param rank the first event position at which future calls may begin or return
    */
-  BitSet before(int rank) {
+  BitSet findBefore(int rank) {
     Calls calls = readsFrom.calls;
     int[] chainOf = chainOfEachCall();
-    boolean[] endedChains = endedChains(rank);
+    boolean[] isChainEnded = overwrittenChains(rank);
     for (int call = 0; call < calls.size(); call++) {
       boolean returnsLater = !calls.isCrashed(call) && calls.returned()[call] >= rank;
       if (chainOf[call] != NONE && returnsLater) {
-        endedChains[chainOf[call]] = false;
+        isChainEnded[chainOf[call]] = false;
       }
     }
     BitSet discardable = new BitSet();
@@ -38,41 +38,42 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
           call,
           chainOf[call] == NONE
               ? isNoOp && calls.returned()[call] < rank
-              : endedChains[chainOf[call]]);
+              : isChainEnded[chainOf[call]]);
     }
     return discardable;
   }
 
   /**
-   * For each chain, whether it was overwritten before the given rank. Discarding an overwritten chain loses
-   * no violation: a later call that reads from it would contradict the latest chain, which is kept.
-   * Nor can the two chains conflict, since the latest chain's last invocation follows the overwritten chain's first return.
+   * For each chain, whether it was overwritten before the given rank. Discarding an overwritten
+   * chain loses no violation: a later call that reads from it would contradict the latest chain,
+   * which is kept. Nor can the two chains conflict, since the latest chain's last invocation
+   * follows the overwritten chain's first return.
    */
-  private boolean[] endedChains(int rank) {
+  private boolean[] overwrittenChains(int rank) {
     List<ValueChain> all = chains.all();
-    int latest =
+    int latestInvocation =
         all.stream()
             .filter(chain -> chain.firstReturn() < rank)
             .mapToInt(ValueChain::lastInvocation)
             .reduce(ValueChain.BEFORE_ALL, Math::max);
-    boolean[] endedChains = new boolean[all.size()];
-    for (int i = 0; i < endedChains.length; i++) {
-      boolean isLatestChain = all.get(i).lastInvocation() == latest;
-      endedChains[i] = !isLatestChain && all.get(i).firstReturn() < latest;
+    boolean[] isChainEnded = new boolean[all.size()];
+    for (int i = 0; i < isChainEnded.length; i++) {
+      boolean isLatestChain = all.get(i).lastInvocation() == latestInvocation;
+      isChainEnded[i] = !isLatestChain && all.get(i).firstReturn() < latestInvocation;
     }
-    return endedChains;
+    return isChainEnded;
   }
 
   /** The chain of each call. An unapplied CAS maps to the chain of its expected value. */
   private int[] chainOfEachCall() {
-    int[] chainByValue = new int[readsFrom.writer.length];
+    int[] chainByValue = new int[readsFrom.writerByValue.length];
     Arrays.fill(chainByValue, NONE);
     for (int i = 0; i < chains.all().size(); i++) {
-      int number = i;
-      chainByValue[chains.all().get(i).head()] = number;
+      int chainIndex = i;
+      chainByValue[chains.all().get(i).head()] = chainIndex;
       chains
           .casCalls(chains.all().get(i))
-          .forEach(swap -> chainByValue[readsFrom.written[swap]] = number);
+          .forEach(cas -> chainByValue[readsFrom.written[cas]] = chainIndex);
     }
     int[] chainByCall = new int[readsFrom.calls.size()];
     for (int call = 0; call < chainByCall.length; call++) {

@@ -30,7 +30,7 @@ final class ReadsFromRelation {
   final int initial;
 
   /** The call that wrote each value. */
-  final int[] writer;
+  final int[] writerByValue;
 
   /** For each value, a call that read it, which proves the write. */
   final int[] provingRead;
@@ -44,15 +44,15 @@ final class ReadsFromRelation {
   /** The position of the last event to consider; a call that returns later counts as crashed. */
   int lastRank;
 
-  private ReadsFromRelation(RegisterCalls registerCalls, int[] writer) {
+  private ReadsFromRelation(RegisterCalls registerCalls, int[] writerByValue) {
     this.calls = registerCalls.calls();
-    this.writer = writer;
+    this.writerByValue = writerByValue;
     expected = registerCalls.expected();
     written = registerCalls.written();
     initial = registerCalls.initial();
-    provingRead = new int[writer.length];
-    firstReader = new int[writer.length];
-    lastReader = new int[writer.length];
+    provingRead = new int[writerByValue.length];
+    firstReader = new int[writerByValue.length];
+    lastReader = new int[writerByValue.length];
   }
 
   /**
@@ -61,18 +61,18 @@ final class ReadsFromRelation {
    */
   static Optional<ReadsFromRelation> of(RegisterCalls registerCalls) {
     int[] written = registerCalls.written();
-    int[] writer = new int[registerCalls.valueCount()];
-    Arrays.fill(writer, NONE);
+    int[] writerByValue = new int[registerCalls.valueCount()];
+    Arrays.fill(writerByValue, NONE);
     for (int call = 0; call < written.length; call++) {
       int value = written[call];
       if (value != RegisterTransitions.ANY) {
-        if (value == registerCalls.initial() || writer[value] != NONE) {
+        if (value == registerCalls.initial() || writerByValue[value] != NONE) {
           return Optional.empty();
         }
-        writer[value] = call;
+        writerByValue[value] = call;
       }
     }
-    return Optional.of(new ReadsFromRelation(registerCalls, writer));
+    return Optional.of(new ReadsFromRelation(registerCalls, writerByValue));
   }
 
   int returned(int call) {
@@ -97,11 +97,11 @@ final class ReadsFromRelation {
   /**
    * Indexes the readers of each value, and looks for a read of a not yet written value.
    *
-   * @param last the new {@link #lastRank}
+   * @param newLastRank the new {@link #lastRank}
    * @return such a read with its dependencies, if any
    */
-  Optional<BitSet> resolveReads(int last) {
-    lastRank = last;
+  Optional<BitSet> indexReadsAndFindInvalid(int newLastRank) {
+    lastRank = newLastRank;
     Arrays.fill(provingRead, NONE);
     Arrays.fill(firstReader, NONE);
     Arrays.fill(lastReader, NONE);
@@ -118,8 +118,9 @@ final class ReadsFromRelation {
   }
 
   /**
-   * Records a read. If a crashed compare-and-set wrote the value, the read proves that it took effect, so
-   * its own read is recorded too, and so on. Returns the reader if that leads to an unwritten value.
+   * Records a read. If a crashed compare-and-set wrote the value, the read proves that it took
+   * effect, so its own read is recorded too, and so on. Returns the reader if that leads to an
+   * unwritten value.
    */
   private OptionalInt recordRead(int reader, int invokedCount) {
     int call = reader;
@@ -136,17 +137,17 @@ final class ReadsFromRelation {
       if (!wasProven) {
         provingRead[value] = call;
       }
-      int source = writer[value];
+      int source = writerByValue[value];
       boolean hasWriteBegun = source != NONE && source < invokedCount;
       if (value != initial && !hasWriteBegun) {
         return OptionalInt.of(reader);
       }
-      boolean provesUnknownCas =
+      boolean provesCrashedCas =
           !wasProven
               && value != initial
               && returned(source) == Calls.NEVER
               && expected[source] != RegisterTransitions.ANY;
-      if (!provesUnknownCas) {
+      if (!provesCrashedCas) {
         return OptionalInt.empty();
       }
       call = source;
@@ -173,7 +174,7 @@ final class ReadsFromRelation {
     for (int call = root; call != NONE && !closure.get(call); ) {
       closure.set(call);
       int value = expected[call];
-      int source = value == RegisterTransitions.ANY ? NONE : writer[value];
+      int source = value == RegisterTransitions.ANY ? NONE : writerByValue[value];
       boolean hasWriteBegun = source != NONE && calls.invoked()[source] <= lastRank;
       call = hasWriteBegun ? source : NONE;
     }

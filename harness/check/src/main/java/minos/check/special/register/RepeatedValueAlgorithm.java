@@ -1,7 +1,7 @@
 package minos.check.special.register;
 
-import java.util.BitSet;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterCalls;
@@ -49,15 +49,15 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
   public static Optional<OrderFinder> of(RegisterCalls registerCalls) {
     int[] expected = registerCalls.expected();
     int[] written = registerCalls.written();
-    int[] writes = new int[registerCalls.valueCount()];
-    writes[registerCalls.initial()]++;
+    int[] writeCounts = new int[registerCalls.valueCount()];
+    writeCounts[registerCalls.initial()]++;
     int repeated = ANY;
     for (int value : written) {
       if (value == ANY) {
         continue;
       }
-      writes[value]++;
-      if (writes[value] > 1) {
+      writeCounts[value]++;
+      if (writeCounts[value] > 1) {
         if (repeated != ANY && repeated != value) {
           return Optional.empty();
         }
@@ -68,14 +68,16 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       return Optional.empty();
     }
     for (int call = 0; call < written.length; call++) {
-      boolean isCas = expected[call] != ANY && expected[call] != repeated;
-      if (isCas && written[call] == repeated && registerCalls.calls().isCrashed(call)) {
+      boolean isCasFromOtherValue = expected[call] != ANY && expected[call] != repeated;
+      if (isCasFromOtherValue
+          && written[call] == repeated
+          && registerCalls.calls().isCrashed(call)) {
         return Optional.empty();
       }
     }
     int repeatedValue = repeated;
     return ReadsFromRelation.of(withoutRepeated(registerCalls, repeated))
-        .map(values -> new RepeatedValueAlgorithm(registerCalls, repeatedValue, values));
+        .map(relation -> new RepeatedValueAlgorithm(registerCalls, repeatedValue, relation));
   }
 
   /** See {@link #readsFrom}. Fresh values get the numbers from the original value count on. */
@@ -91,9 +93,14 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       }
     }
     int initial = registerCalls.initial() == repeated ? valueCount++ : registerCalls.initial();
-    int[] valueOf = Arrays.copyOf(registerCalls.columnValueIds(), valueCount);
+    int[] columnValueIds = Arrays.copyOf(registerCalls.columnValueIds(), valueCount);
     return new RegisterCalls(
-        registerCalls.calls(), expected, written, valueOf, initial, registerCalls.initialName());
+        registerCalls.calls(),
+        expected,
+        written,
+        columnValueIds,
+        initial,
+        registerCalls.initialName());
   }
 
   @Override
@@ -102,13 +109,14 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
   }
 
   @Override
-  public Optional<int[]> order(int last) {
-    Optional<BitSet> contradiction = readsFrom.resolveReads(last).or(chains::buildAndCheck);
+  public Optional<int[]> order(int lastRank) {
+    Optional<BitSet> contradiction =
+        readsFrom.indexReadsAndFindInvalid(lastRank).or(chains::buildAndFindContradiction);
     if (contradiction.isPresent()) {
       return Optional.empty();
     }
     RepeatedValueTimeline timeline =
-        new RepeatedValueTimeline(Math.min(last, calls.events().length - 1));
+        new RepeatedValueTimeline(Math.min(lastRank, calls.events().length - 1));
     for (int i = 0; i < chains.all().size(); i++) {
       addChain(timeline, i);
     }
@@ -121,33 +129,36 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
         : Optional.empty();
   }
 
-  private void addChain(RepeatedValueTimeline timeline, int number) {
-    ValueChain chain = chains.all().get(number);
+  private void addChain(RepeatedValueTimeline timeline, int chainIndex) {
+    ValueChain chain = chains.all().get(chainIndex);
     if (chain.head() == readsFrom.initial && registerCalls.initial() == repeated) {
       return; // This chain holds only the fresh stand-in for the initial value.
     }
-    int writer = readsFrom.writer[chain.head()];
-    boolean needsValue = writer != NONE && registerCalls.expected()[writer] == repeated;
+    int writer = readsFrom.writerByValue[chain.head()];
+    boolean needsRepeated = writer != NONE && registerCalls.expected()[writer] == repeated;
     // A fresh value at the tail stands for the repeated value.
-    boolean endsWithValue = chain.tail() >= registerCalls.valueCount();
-    int end = chain.firstReturn();
+    boolean endsWithRepeated = chain.tail() >= registerCalls.valueCount();
+    int deadline = chain.firstReturn();
     timeline.add(
-        new Task(calls.size() + number, needsValue, endsWithValue, end),
+        new Task(calls.size() + chainIndex, needsRepeated, endsWithRepeated, deadline),
         chain.lastInvocation(),
-        end);
+        deadline);
   }
 
   /** Adds a call that reads or writes the repeated value, unless it belongs to a chain. */
   private void addCall(RepeatedValueTimeline timeline, int call) {
-    boolean needsValue = registerCalls.expected()[call] == repeated;
-    boolean endsWithValue =
+    boolean needsRepeated = registerCalls.expected()[call] == repeated;
+    boolean endsWithRepeated =
         registerCalls.written()[call] == repeated
-            || (needsValue && registerCalls.written()[call] == ANY);
+            || (needsRepeated && registerCalls.written()[call] == ANY);
     boolean isInChain = readsFrom.written[call] != ANY && readsFrom.tookEffect(call);
-    int end = readsFrom.returned(call);
-    boolean isCrashedRead = needsValue && end == Calls.NEVER;
-    if (endsWithValue && !isInChain && !isCrashedRead) {
-      timeline.add(new Task(call, needsValue, true, end), calls.invoked()[call], end);
+    int deadline = readsFrom.returned(call);
+    boolean isCrashedRead = needsRepeated && deadline == Calls.NEVER;
+    if (endsWithRepeated && !isInChain && !isCrashedRead) {
+      timeline.add(
+          new Task(call, needsRepeated, /* endsWithRepeated= */ true, deadline),
+          calls.invoked()[call],
+          deadline);
     }
   }
 
@@ -155,26 +166,26 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
    * @param tasks each is a call number, or {@code calls.size() + chainIndex}
    */
   private int[] order(int[] tasks) {
-    ChainLinearization order =
+    ChainLinearization linearization =
         new ChainLinearization(
             calls,
             registerCalls.expected(),
             registerCalls.written(),
-            readsFrom.writer.length,
+            readsFrom.writerByValue.length,
             readsFrom.lastRank);
     for (int position = 0; position < tasks.length; position++) {
       // The tasks are in order already, so the position serves as both ends of the chain's zone.
-      order.startChain(position, position);
+      linearization.startChain(position, position);
       if (tasks[position] < calls.size()) {
-        order.add(tasks[position]);
+        linearization.add(tasks[position]);
       } else {
         ValueChain chain = chains.all().get(tasks[position] - calls.size());
-        order.addWriteAndReads(readsFrom.writer[chain.head()], chain.head());
+        linearization.addWriteAndReads(readsFrom.writerByValue[chain.head()], chain.head());
         chains
             .casCalls(chain)
-            .forEach(call -> order.addWriteAndReads(call, readsFrom.written[call]));
+            .forEach(call -> linearization.addWriteAndReads(call, readsFrom.written[call]));
       }
     }
-    return order.order();
+    return linearization.order();
   }
 }

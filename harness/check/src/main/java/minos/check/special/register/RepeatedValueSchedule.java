@@ -9,8 +9,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Greedily schedules tasks (calls, or {@linkplain ValueChain chains} of them) on a register on which only one value is written repeatedly. Each task has
- * an earliest moment and a deadline.
+ * Greedily schedules tasks (calls, or {@linkplain ValueChain chains} of them) on a register on
+ * which only one value is written repeatedly. Each task has an earliest moment and a deadline.
  *
  * <p>Each write can restore the repeated value only once. The value is therefore restored only when
  * a due task needs it, using the write with the earliest deadline. Overwriting it is also delayed
@@ -23,11 +23,11 @@ final class RepeatedValueSchedule {
   /**
    * A call, or a chain of calls that take effect together.
    *
-   * @param needsValue whether it reads the repeated value
-   * @param endsWithValue whether the register holds that value afterward
+   * @param needsRepeated whether it reads the repeated value
+   * @param endsWithRepeated whether the register holds that value afterward
    * @param deadline the event position by which it must run; {@code Integer.MAX_VALUE} if optional
    */
-  record Task(int number, boolean needsValue, boolean endsWithValue, int deadline) {
+  record Task(int number, boolean needsRepeated, boolean endsWithRepeated, int deadline) {
     static final Comparator<Task> BY_DEADLINE = Comparator.comparingInt(Task::deadline);
   }
 
@@ -35,7 +35,7 @@ final class RepeatedValueSchedule {
   private final BitSet done = new BitSet();
   private int[] order = new int[64];
   private int size;
-  private boolean isPresent;
+  private boolean isValuePresent;
 
   /** Open tasks that need the value and keep it. */
   private final List<Task> reads = new ArrayList<>();
@@ -52,23 +52,23 @@ final class RepeatedValueSchedule {
   /**
    * Creates an empty schedule.
    *
-   * @param isPresent whether the repeated value is also the initial one
+   * @param isValuePresent whether the repeated value is also the initial one
    */
-  RepeatedValueSchedule(boolean isPresent) {
-    this.isPresent = isPresent;
+  RepeatedValueSchedule(boolean isValuePresent) {
+    this.isValuePresent = isValuePresent;
   }
 
   /** Allows a task to be done from now on. */
   void enable(Task task) {
     enabled.set(task.number());
-    if (task.needsValue() && !task.endsWithValue()) {
+    if (task.needsRepeated() && !task.endsWithRepeated()) {
       consumers.add(task);
-    } else if (task.endsWithValue() && !task.needsValue()) {
+    } else if (task.endsWithRepeated() && !task.needsRepeated()) {
       restorers.add(task);
-    } else if (task.needsValue() == isPresent) {
+    } else if (task.needsRepeated() == isValuePresent) {
       perform(task); // Harmless: a read of the present value, or an overwrite while it is absent.
     } else {
-      (task.needsValue() ? reads : writes).add(task);
+      (task.needsRepeated() ? reads : writes).add(task);
     }
   }
 
@@ -79,21 +79,21 @@ final class RepeatedValueSchedule {
 
   /** Performs a task now; returns false if the needed value cannot be restored. */
   boolean tryPerformNow(Task task) {
-    if (task.needsValue()) {
-      if (!isPresent && !restoreValue()) {
+    if (task.needsRepeated()) {
+      if (!isValuePresent && !tryRestoreValue()) {
         return false;
       }
-    } else if (isPresent) {
+    } else if (isValuePresent) {
       consumeValue();
     }
     if (!done.get(task.number())) {
       perform(task);
     }
-    setPresent(task.endsWithValue());
+    setPresent(task.endsWithRepeated());
     return true;
   }
 
-  private boolean restoreValue() {
+  private boolean tryRestoreValue() {
     Task task = pollEarliest(restorers);
     if (task == null) {
       return false;
@@ -113,7 +113,7 @@ final class RepeatedValueSchedule {
   }
 
   private void setPresent(boolean present) {
-    isPresent = present;
+    isValuePresent = present;
     List<Task> harmless = present ? reads : writes;
     harmless.stream().filter(task -> !done.get(task.number())).forEach(this::perform);
     harmless.clear();

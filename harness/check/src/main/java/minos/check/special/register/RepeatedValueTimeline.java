@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The events at which the tasks of a {@link RepeatedValueSchedule} become enabled and due.
  *
- * <p>Each task is one call or a whole {@link ValueChain}. Let L be its first return (the latest that it can start), and E its last invocation (the earliest that it can end).
- * If L &lt; E, the register holds the chain's values throughout [L, E], and nothing else can take
- * effect there. So tasks due in [L, E] must precede L, tasks enabled there must follow E, and the
- * chain counts as one event. Otherwise all calls of the task are open in [E, L] and can take effect
- * at one moment.
+ * <p>Each task is one call or a whole {@link ValueChain}. Let L be its first return (the latest
+ * that it can start), and E its last invocation (the earliest that it can end). If L &lt; E, the
+ * register holds the chain's values throughout [L, E], and nothing else can take effect there. So
+ * tasks due in [L, E] must precede L, tasks enabled there must follow E, and the chain counts as
+ * one event. Otherwise all calls of the task are open in [E, L] and can take effect at one moment.
  */
 final class RepeatedValueTimeline {
   /** The task that becomes enabled at each event. */
@@ -26,11 +26,11 @@ final class RepeatedValueTimeline {
   /**
    * Creates an empty timeline.
    *
-   * @param last the position of the last event
+   * @param lastRank the position of the last event
    */
-  RepeatedValueTimeline(int last) {
+  RepeatedValueTimeline(int lastRank) {
     // Event n has slot n + 1; slot 0 is the time before all events.
-    int slotCount = last + 2;
+    int slotCount = lastRank + 2;
     enabledTasks = new Task[slotCount];
     dueTasks = new Task[slotCount];
     heldUntil = new int[slotCount];
@@ -43,13 +43,13 @@ final class RepeatedValueTimeline {
    * @param firstReturn rank of the first return; -1 for a chain that begins with the initial value
    */
   void add(Task task, int lastInvocation, int firstReturn) {
-    int begin = lastInvocation + 1;
-    int end = firstReturn == Calls.NEVER ? firstReturn : firstReturn + 1;
-    enabledTasks[Math.min(begin, end)] = task;
-    if (end < begin) {
-      heldUntil[end] = begin;
-    } else if (end != Calls.NEVER) {
-      dueTasks[end] = task;
+    int invocationSlot = lastInvocation + 1;
+    int returnSlot = firstReturn == Calls.NEVER ? firstReturn : firstReturn + 1;
+    enabledTasks[Math.min(invocationSlot, returnSlot)] = task;
+    if (returnSlot < invocationSlot) {
+      heldUntil[returnSlot] = invocationSlot;
+    } else if (returnSlot != Calls.NEVER) {
+      dueTasks[returnSlot] = task;
     }
   }
 
@@ -60,14 +60,14 @@ final class RepeatedValueTimeline {
       Task task = enabledTasks[at];
       boolean startsHeldInterval = end > at;
       if (startsHeldInterval && task != null) {
-        if (!finishDueTasks(schedule, at + 1, end) || !schedule.tryPerformNow(task)) {
+        if (!tryFinishDueTasks(schedule, at + 1, end) || !schedule.tryPerformNow(task)) {
           return false;
         }
         enableTasks(schedule, at + 1, end);
         at = end;
       } else {
         enableTasks(schedule, at, at);
-        if (!finishDueTasks(schedule, at, at)) {
+        if (!tryFinishDueTasks(schedule, at, at)) {
           return false;
         }
       }
@@ -88,7 +88,7 @@ final class RepeatedValueTimeline {
    * Runs the tasks due in {@code [from, to]}. Returns false if a task fails, or if another [L, E]
    * interval starts in the range.
    */
-  private boolean finishDueTasks(RepeatedValueSchedule schedule, int from, int to) {
+  private boolean tryFinishDueTasks(RepeatedValueSchedule schedule, int from, int to) {
     for (int at = from; at <= to; at++) {
       Task task = dueTasks[at];
       if (heldUntil[at] > 0 || (task != null && !schedule.ensureDone(task))) {

@@ -27,7 +27,7 @@ final class ValueChainBuilder {
   private final int[] written;
 
   /** For each value, the CAS that replaced it. */
-  private final int[] casByValue;
+  private final int[] casByExpectedValue;
 
   private final List<ValueChain> chains = new ArrayList<>();
   private int chainedCasCount;
@@ -36,7 +36,7 @@ final class ValueChainBuilder {
     this.readsFrom = readsFrom;
     expected = readsFrom.expected;
     written = readsFrom.written;
-    casByValue = new int[readsFrom.writer.length];
+    casByExpectedValue = new int[readsFrom.writerByValue.length];
   }
 
   /** The chains, beginning with the one that contains the initial value. */
@@ -45,7 +45,7 @@ final class ValueChainBuilder {
   }
 
   /** Builds the chains; returns any contradiction within a single chain. */
-  Optional<BitSet> buildAndCheck() {
+  Optional<BitSet> buildAndFindContradiction() {
     chains.clear();
     return linkCasCalls().or(this::buildChains);
   }
@@ -53,8 +53,10 @@ final class ValueChainBuilder {
   /** The compare-and-set calls of a chain, in order. */
   IntStream casCalls(ValueChain chain) {
     return IntStream.iterate(
-            chain.head(), value -> value != chain.tail(), value -> written[casByValue[value]])
-        .map(value -> casByValue[value]);
+            chain.head(),
+            value -> value != chain.tail(),
+            value -> written[casByExpectedValue[value]])
+        .map(value -> casByExpectedValue[value]);
   }
 
   /**
@@ -84,17 +86,20 @@ final class ValueChainBuilder {
         && readsFrom.tookEffect(call);
   }
 
-  /** Fills {@link #casByValue}; returns a contradiction if two calls replaced the same value. */
+  /**
+   * Fills {@link #casByExpectedValue}; returns a contradiction if two calls replaced the same
+   * value.
+   */
   private Optional<BitSet> linkCasCalls() {
-    Arrays.fill(casByValue, NONE);
+    Arrays.fill(casByExpectedValue, NONE);
     int invokedCount = readsFrom.invokedCount();
     for (int call = 0; call < invokedCount; call++) {
       if (isAppliedCas(call)) {
-        int other = casByValue[expected[call]];
-        if (other != NONE) {
-          return Optional.of(readsFrom.withDependencies(other, call));
+        int earlierCas = casByExpectedValue[expected[call]];
+        if (earlierCas != NONE) {
+          return Optional.of(readsFrom.withDependencies(earlierCas, call));
         }
-        casByValue[expected[call]] = call;
+        casByExpectedValue[expected[call]] = call;
       }
     }
     return Optional.empty();
@@ -116,46 +121,46 @@ final class ValueChainBuilder {
       }
     }
     boolean hasUnchainedCas = casCount > chainedCasCount;
-    return contradiction.isEmpty() && hasUnchainedCas
-        ? Optional.of(findCycle())
-        : contradiction;
+    return contradiction.isEmpty() && hasUnchainedCas ? Optional.of(findCycle()) : contradiction;
   }
 
   private Optional<BitSet> buildChain(int head, int headWriter) {
-    int first = headWriter;
-    int last = headWriter;
+    int firstToReturn = headWriter;
+    int lastToBegin = headWriter;
     int value = head;
     int writer = headWriter;
     while (true) {
-      if (writer != NONE && readsFrom.returned(writer) < invoked(last)) {
-        return Optional.of(readsFrom.withDependencies(last, writer));
+      if (writer != NONE && readsFrom.returned(writer) < invoked(lastToBegin)) {
+        return Optional.of(readsFrom.withDependencies(lastToBegin, writer));
       }
       int reader = readsFrom.firstReader[value];
-      if (reader != NONE && last != NONE && readsFrom.returned(reader) < invoked(last)) {
-        return Optional.of(readsFrom.withDependencies(last, reader));
+      if (reader != NONE
+          && lastToBegin != NONE
+          && readsFrom.returned(reader) < invoked(lastToBegin)) {
+        return Optional.of(readsFrom.withDependencies(lastToBegin, reader));
       }
       if (headWriter != NONE) { // The initial value's chain precedes all returns.
-        first = firstReturned(first, writer);
-        first = firstReturned(first, reader);
+        firstToReturn = firstReturned(firstToReturn, writer);
+        firstToReturn = firstReturned(firstToReturn, reader);
       }
-      last = lastInvoked(last, readsFrom.lastReader[value]);
-      if (casByValue[value] == NONE) {
+      lastToBegin = lastInvoked(lastToBegin, readsFrom.lastReader[value]);
+      if (casByExpectedValue[value] == NONE) {
         break;
       }
       chainedCasCount++;
-      writer = casByValue[value];
-      last = lastInvoked(last, writer);
+      writer = casByExpectedValue[value];
+      lastToBegin = lastInvoked(lastToBegin, writer);
       value = written[writer];
     }
-    int firstReturn = first == NONE ? ValueChain.BEFORE_ALL : readsFrom.returned(first);
-    chains.add(new ValueChain(head, value, first, last, firstReturn, invoked(last)));
+    int firstReturn =
+        firstToReturn == NONE ? ValueChain.BEFORE_ALL : readsFrom.returned(firstToReturn);
+    chains.add(
+        new ValueChain(head, value, firstToReturn, lastToBegin, firstReturn, invoked(lastToBegin)));
     return Optional.empty();
   }
 
   private int firstReturned(int first, int call) {
-    return call != NONE && readsFrom.returned(call) < readsFrom.returned(first)
-        ? call
-        : first;
+    return call != NONE && readsFrom.returned(call) < readsFrom.returned(first) ? call : first;
   }
 
   private int lastInvoked(int last, int call) {

@@ -46,8 +46,8 @@ public final class ZoneCheck {
    * Creates the check; empty if some value is written more than once, or if the initial value is
    * written.
    */
-  public static Optional<ZoneCheck> of(RegisterCalls values) {
-    return ReadsFromRelation.of(values).map(ZoneCheck::new);
+  public static Optional<ZoneCheck> of(RegisterCalls registerCalls) {
+    return ReadsFromRelation.of(registerCalls).map(ZoneCheck::new);
   }
 
   /** Returns calls that contradict each other; empty if the calls are linearizable. */
@@ -62,7 +62,10 @@ public final class ZoneCheck {
    * @param lastRank the event's position (rank) among the object's events
    */
   Optional<BitSet> contradiction(int lastRank) {
-    return readsFrom.resolveReads(lastRank).or(chains::buildAndCheck).or(this::findZoneConflict);
+    return readsFrom
+        .indexReadsAndFindInvalid(lastRank)
+        .or(chains::buildAndFindContradiction)
+        .or(this::findZoneConflict);
   }
 
   private Optional<BitSet> findZoneConflict() {
@@ -72,24 +75,24 @@ public final class ZoneCheck {
       zoneAt[Math.min(all.get(i).firstReturn(), all.get(i).lastInvocation())] = i;
     }
     // Sweep through time. The initial value's chain is the first forward zone.
-    ValueChain forward = all.getFirst();
+    ValueChain lastForward = all.getFirst();
     for (int rank = 0; rank < zoneAt.length; rank++) {
       if (zoneAt[rank] != NONE) {
         ValueChain chain = all.get(zoneAt[rank]);
-        int forwardEnd = forward.lastInvocation();
+        int forwardEnd = lastForward.lastInvocation();
         boolean isForward = chain.firstReturn() < chain.lastInvocation();
         boolean beginsInside = rank < forwardEnd;
         boolean isBackwardEndingInside = !isForward && chain.firstReturn() < forwardEnd;
         if (beginsInside && (isForward || isBackwardEndingInside)) {
           return Optional.of(
               readsFrom.withDependencies(
-                  forward.firstReturnedCall(),
-                  forward.lastInvokedCall(),
+                  lastForward.firstReturnedCall(),
+                  lastForward.lastInvokedCall(),
                   chain.firstReturnedCall(),
                   chain.lastInvokedCall()));
         }
         if (isForward) {
-          forward = chain;
+          lastForward = chain;
         }
       }
     }
@@ -106,21 +109,22 @@ public final class ZoneCheck {
       throw new IllegalStateException("contradictory calls have no order");
     }
     int[] written = readsFrom.written;
-    ChainLinearization order =
+    ChainLinearization linearization =
         new ChainLinearization(
             readsFrom.calls,
             readsFrom.expected,
             written,
-            readsFrom.writer.length,
+            readsFrom.writerByValue.length,
             readsFrom.lastRank);
     for (ValueChain chain : chains.all()) {
       int head = chain.head();
-      order.startChain(chain.firstReturn(), chain.lastInvocation());
-      order.addWriteAndReads(
-          head == readsFrom.initial ? SpecializedAlgorithm.NO_CALL : readsFrom.writer[head], head);
-      chains.casCalls(chain).forEach(call -> order.addWriteAndReads(call, written[call]));
+      linearization.startChain(chain.firstReturn(), chain.lastInvocation());
+      linearization.addWriteAndReads(
+          head == readsFrom.initial ? SpecializedAlgorithm.NO_CALL : readsFrom.writerByValue[head],
+          head);
+      chains.casCalls(chain).forEach(call -> linearization.addWriteAndReads(call, written[call]));
     }
-    return order.order();
+    return linearization.order();
   }
 
   /**
@@ -161,18 +165,18 @@ public final class ZoneCheck {
    * @param rank the first rank at which future calls may begin or return
    */
   public BitSet discardable(int rank) {
-    return new DiscardableRegisterCalls(readsFrom, chains).before(rank);
+    return new DiscardableRegisterCalls(readsFrom, chains).findBefore(rank);
   }
 
   /** Adds the values that open calls, other than the returning one, could write next. */
-  private void addOpenWrites(BitSet possible, int refused) {
+  private void addOpenWrites(BitSet possible, int returningCall) {
     int[] expected = readsFrom.expected;
     int[] written = readsFrom.written;
     int invokedCount = readsFrom.invokedCount();
     for (boolean changed = true; changed; ) {
       changed = false;
       for (int call = 0; call < invokedCount; call++) {
-        if (call == refused || !isOpenUnreadWrite(call)) {
+        if (call == returningCall || !isOpenUnreadWrite(call)) {
           continue;
         }
         boolean canApply =

@@ -24,14 +24,14 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
    *
    * @param core calls that contradict each other, including the first non-linearizable call
    */
-  public record Refuted(SearchResult.Refused refused, BitSet core) {}
+  public record EarliestViolation(SearchResult.NotLinearizable violation, BitSet core) {}
 
   /**
    * Searches backward from a known contradiction to the earliest failing event.
    *
    * @param input the zone check's calls, as search input
    */
-  public static Refuted findEarliest(
+  public static EarliestViolation findEarliest(
       CallsByObject.SearchInput input, ZoneCheck zones, BitSet contradiction, SearchBudget budget) {
     if (!(input.transitions() instanceof RegisterTransitions register)) {
       throw new IllegalArgumentException("a zone check needs the calls of a register");
@@ -39,40 +39,41 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
     return new ZoneRefutation(input.calls(), register, zones).findEarliest(contradiction, budget);
   }
 
-  private Refuted findEarliest(BitSet contradiction, SearchBudget budget) {
+  private EarliestViolation findEarliest(BitSet contradiction, SearchBudget budget) {
     int knownFailingEvent = lastReturn(contradiction, calls.events().length - 1).getAsInt();
-    int event =
-        FirstContradictionFinder.of(
+    int firstFailingEvent =
+        FirstContradictionFinder.find(
             knownFailingEvent,
             probe ->
                 zones
                     .contradiction(probe)
                     .map(core -> lastReturn(core, probe))
                     .orElse(OptionalInt.empty()));
-    BitSet core = zones.contradiction(event).orElseThrow();
-    int call = calls.callAt(event);
+    BitSet core = zones.contradiction(firstFailingEvent).orElseThrow();
+    int call = calls.callAt(firstFailingEvent);
     List<String> possible =
         zones.possibleValuesAt(call).stream()
             .limit(REPORTED_STATES_MAX)
             .mapToObj(register::describe)
             .toList();
-    return new Refuted(new SearchResult.Refused(call, possible), shrinkCore(core, call, budget));
+    return new EarliestViolation(
+        new SearchResult.NotLinearizable(call, possible), shrinkCore(core, call, budget));
   }
 
   /** The event by which all calls of a contradiction have returned, but no later than the limit. */
-  private OptionalInt lastReturn(BitSet core, int event) {
-    return OptionalInt.of(FirstContradictionFinder.lastReturn(calls, core, event));
+  private OptionalInt lastReturn(BitSet core, int limit) {
+    return OptionalInt.of(FirstContradictionFinder.lastReturn(calls, core, limit));
   }
 
-  private BitSet shrinkCore(BitSet core, int refused, SearchBudget budget) {
+  private BitSet shrinkCore(BitSet core, int violatingCall, SearchBudget budget) {
     if (core.cardinality() > SHRINKABLE_CALLS_MAX) {
       return core;
     }
     int[] members = core.stream().toArray();
-    int refusedInSubset = core.get(0, refused).cardinality();
+    int violatingCallInSubset = core.get(0, violatingCall).cardinality();
     BitSet kept =
         ContradictionShrinker.findCore(
-            calls.subset(core).reranked(), register, refusedInSubset, budget);
+            calls.subset(core).reranked(), register, violatingCallInSubset, budget);
     BitSet smaller = new BitSet();
     kept.stream().forEach(member -> smaller.set(members[member]));
     return smaller;

@@ -15,6 +15,7 @@ final class CallOrderBuilder {
 
   /** For each call, from the high bits down: its moment, phase (2 bits) and index (32 bits). */
   private final long[] sortKeys;
+
   private int size;
 
   /**

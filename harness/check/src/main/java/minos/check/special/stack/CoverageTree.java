@@ -7,7 +7,7 @@ package minos.check.special.stack;
 final class CoverageTree {
   private static final int ROOT = 1;
 
-  private final int leaves;
+  private final int leafCount;
 
   /** For each node, its subtree's minimum count, without its ancestors' deltas. */
   private final int[] minCount;
@@ -21,18 +21,18 @@ final class CoverageTree {
    * @param counts for each moment, how many intervals cover it
    */
   CoverageTree(int[] counts) {
-    leaves = Math.max(1, Integer.highestOneBit(Math.max(1, counts.length - 1)) * 2);
-    minCount = new int[2 * leaves];
-    lazyDelta = new int[2 * leaves];
-    System.arraycopy(counts, 0, minCount, leaves, counts.length);
-    for (int node = leaves - 1; node > 0; node--) {
+    leafCount = Math.max(1, Integer.highestOneBit(Math.max(1, counts.length - 1)) * 2);
+    minCount = new int[2 * leafCount];
+    lazyDelta = new int[2 * leafCount];
+    System.arraycopy(counts, 0, minCount, leafCount, counts.length);
+    for (int node = leafCount - 1; node > 0; node--) {
       minCount[node] = Math.min(minCount[2 * node], minCount[2 * node + 1]);
     }
   }
 
   /** Removes the interval {@code [from, to)}. */
   void remove(int from, int to) {
-    remove(ROOT, /* begin= */ 0, /* end= */ leaves, from, to);
+    remove(ROOT, /* begin= */ 0, /* end= */ leafCount, from, to);
   }
 
   private void remove(int node, int begin, int end, int from, int to) {
@@ -52,7 +52,7 @@ final class CoverageTree {
 
   /** The first uncovered moment at or after {@code from}; the last moment is never covered. */
   int firstUncovered(int from) {
-    return firstUncovered(ROOT, /* begin= */ 0, /* end= */ leaves, from, /* ancestorDelta= */ 0);
+    return firstUncovered(ROOT, /* begin= */ 0, /* end= */ leafCount, from, /* ancestorDelta= */ 0);
   }
 
   private int firstUncovered(int node, int begin, int end, int from, int ancestorDelta) {

@@ -3,7 +3,8 @@ package minos.check.special.stack;
 import java.util.Optional;
 
 /**
- * The result of trying to linearize the calls on a stack or priority queue, after {@link UnknownTakeMatcher} has guessed which value each crashed pop or dequeue removed.
+ * The result of trying to linearize the calls on a stack or priority queue, after {@link
+ * UnknownTakeMatcher} has guessed which value each crashed pop or dequeue removed.
  *
  * @param order the linearization; empty if there is none with these guesses
  * @param blockingValues the values that prevent a linearization

@@ -21,10 +21,12 @@ import minos.history.Operation;
  * as possible. By induction, no linearization keeps any value in the queue for less time. So the
  * history is linearizable if and only if every dequeue, empty or not, fits into this schedule.
  *
- * <p>Shared code calls an enqueue a put, and a dequeue a take. A crashed call has an unknown outcome. A crashed enqueue counts only if its value was dequeued. A crashed dequeue may have taken a
- * value that no dequeue returned. That value must be gone before a greater value is dequeued.
- * {@link UnknownTakeMatcher} matches crashed dequeues with values, which reduces the problem to the
- * case above. The matching is a heuristic; inconclusive cases go to the general search.
+ * <p>Shared code calls an enqueue a put, and a dequeue a take. A crashed call has an unknown
+ * outcome. A crashed enqueue counts only if its value was dequeued. A crashed dequeue may have
+ * taken a value that no dequeue returned. That value must be gone before a greater value is
+ * dequeued. {@link UnknownTakeMatcher} matches crashed dequeues with values, which reduces the
+ * problem to the case above. The matching is a heuristic; inconclusive cases go to the general
+ * search.
  */
 public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
 
@@ -77,67 +79,74 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   @Override
-  public Optional<Contradiction> contradiction(int last) {
-    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
+  public Optional<Contradiction> contradiction(int lastRank) {
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, lastRank).addLaterTakes();
     if (lifetimes.contradiction().isPresent()) {
       return lifetimes.contradiction();
     }
-    PriorityQueueSchedule schedule = schedule(lifetimes, false);
-    int blocked = schedule.scheduleUntilBlocked();
-    if (blocked != NO_CALL) {
-      int dequeue = lifetimes.takeCall(blocked);
+    PriorityQueueSchedule schedule = schedule(lifetimes, /* includeUnknownTakes= */ false);
+    int blockedValue = schedule.scheduleUntilBlocked();
+    if (blockedValue != NO_CALL) {
+      int dequeue = lifetimes.takeCall(blockedValue);
       return Optional.of(
-          blockedDequeue(lifetimes, schedule, dequeue, schedule.earliestDequeue(blocked)));
+          blockedDequeueContradiction(
+              lifetimes, schedule, dequeue, schedule.earliestDequeue(blockedValue)));
     }
     for (int dequeue : lifetimes.emptyTakes()) {
-      if (schedule.firstEmpty(calls().invoked()[dequeue]) >= calls().returned()[dequeue]) {
+      if (schedule.firstEmptyMoment(calls().invoked()[dequeue]) >= calls().returned()[dequeue]) {
         return Optional.of(
-            blockedDequeue(lifetimes, schedule, dequeue, calls().invoked()[dequeue]));
+            blockedDequeueContradiction(lifetimes, schedule, dequeue, calls().invoked()[dequeue]));
       }
     }
-    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).takeShortage();
+    return unknownTakes.length == 0
+        ? Optional.empty()
+        : matcher(lifetimes).tooFewTakesContradiction();
   }
 
   /**
-   * @param withUnknown whether to include values that only a crashed dequeue could have taken
+   * @param includeUnknownTakes whether to include values that only a crashed dequeue could have
+   *     taken
    */
-  private PriorityQueueSchedule schedule(ValueLifetimes lifetimes, boolean withUnknown) {
-    boolean includesAll = withUnknown || unknownTakes.length == 0;
+  private PriorityQueueSchedule schedule(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
+    boolean includesAll = includeUnknownTakes || unknownTakes.length == 0;
     int[] values =
         IntStream.of(valuesByPriority)
             .filter(value ->
-                lifetimes.putBegan(value) < lifetimes.end() && lifetimes.hasCompletedCall(value))
+                lifetimes.putBegan(value) < lifetimes.endMoment()
+                    && lifetimes.hasCompletedCall(value))
             .filter(value -> includesAll || lifetimes.takeCall(value) != NO_CALL)
             .toArray();
     return new PriorityQueueSchedule(lifetimes, values, priority.length);
   }
 
   /**
-   * The contradiction for a dequeue that could never take effect, because a smaller value was in the queue at all times until it returned.
+   * The contradiction for a dequeue that could never take effect, because a smaller value was in
+   * the queue at all times until it returned.
    *
    * @param from the dequeue's earliest moment, ignoring the smaller values
    */
-  private Contradiction blockedDequeue(
+  private Contradiction blockedDequeueContradiction(
       ValueLifetimes lifetimes, PriorityQueueSchedule schedule, int dequeue, int from) {
     int returned = calls().returned()[dequeue];
     int[] cover = schedule.minimalCover(from, returned);
-    boolean isCertain = cover.length > 0;
-    BitSet core = lifetimes.calls(isCertain ? cover : schedule.blockingValues(from, returned));
-    List<Operation> others = calls().operations(core);
-    int value = valueCalls.value()[dequeue];
-    core.set(dequeue);
+    boolean isProvenByCover = cover.length > 0;
+    BitSet involvedCalls =
+        lifetimes.callsOfValues(isProvenByCover ? cover : schedule.blockingValues(from, returned));
+    List<Operation> blockingOperations = calls().operations(involvedCalls);
+    int value = valueCalls.valueByCall()[dequeue];
+    involvedCalls.set(dequeue);
     if (value != NO_CALL) {
-      core.set(valueCalls.putByValue()[value]);
+      involvedCalls.set(valueCalls.putByValue()[value]);
     }
-    Operation refused = calls().operation(dequeue);
-    if (isCertain) {
+    Operation illegalDequeue = calls().operation(dequeue);
+    if (isProvenByCover) {
       return new Contradiction(
-          core,
+          involvedCalls,
           value == NO_CALL
-              ? new Certificate.NeverEmpty(refused, others)
-              : new Certificate.NotSmallest(refused, others));
+              ? new Certificate.NeverEmpty(illegalDequeue, blockingOperations)
+              : new Certificate.NotSmallest(illegalDequeue, blockingOperations));
     }
-    return Contradiction.noOrder(calls(), core, dequeue);
+    return Contradiction.noOrder(calls(), involvedCalls, dequeue);
   }
 
   /**
@@ -148,17 +157,17 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[priority.length];
     // By earliest moment: the returns of the dequeues that found a greater value or nothing.
-    SuffixMinimum returned = new SuffixMinimum(lifetimes.end());
+    SuffixMinimum dequeueReturns = new SuffixMinimum(lifetimes.endMoment());
     for (int dequeue : lifetimes.emptyTakes()) {
-      returned.add(calls().invoked()[dequeue], calls().returned()[dequeue]);
+      dequeueReturns.add(calls().invoked()[dequeue], calls().returned()[dequeue]);
     }
     for (int i = valuesByPriority.length - 1; i >= 0; i--) {
       int value = valuesByPriority[i];
-      boolean isVisible = lifetimes.putBegan(value) < lifetimes.end();
-      if (isVisible && lifetimes.takeEnded(value) != Calls.NEVER) {
-        returned.add(lifetimes.earliestTake(value), lifetimes.takeEnded(value));
-      } else if (isVisible && lifetimes.putEnded(value) != Calls.NEVER) {
-        deadlines[value] = returned.minimumFrom(lifetimes.putEnded(value));
+      boolean hasPutBegun = lifetimes.putBegan(value) < lifetimes.endMoment();
+      if (hasPutBegun && lifetimes.takeEnded(value) != Calls.NEVER) {
+        dequeueReturns.add(lifetimes.earliestTake(value), lifetimes.takeEnded(value));
+      } else if (hasPutBegun && lifetimes.putEnded(value) != Calls.NEVER) {
+        deadlines[value] = dequeueReturns.minimumFrom(lifetimes.putEnded(value));
       }
     }
     return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
@@ -167,25 +176,25 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   /**
    * Tries to schedule all values.
    *
-   * @param withUnknown as in {@link #schedule}
+   * @param includeUnknownTakes as in {@link #schedule}
    */
   @Override
-  OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean withUnknown) {
-    PriorityQueueSchedule schedule = schedule(lifetimes, withUnknown);
-    int blocked = schedule.scheduleUntilBlocked();
-    if (blocked != NO_CALL) {
-      int returned = lifetimes.takeEnded(blocked);
+  OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
+    PriorityQueueSchedule schedule = schedule(lifetimes, includeUnknownTakes);
+    int blockedValue = schedule.scheduleUntilBlocked();
+    if (blockedValue != NO_CALL) {
+      int returned = lifetimes.takeEnded(blockedValue);
       return OrderAttempt.failed(
-          schedule.blockingValues(schedule.earliestDequeue(blocked), returned), returned);
+          schedule.blockingValues(schedule.earliestDequeue(blockedValue), returned), returned);
     }
     CallOrderBuilder order = new CallOrderBuilder(2 * calls().size());
     for (int dequeue : lifetimes.emptyTakes()) {
       int invoked = calls().invoked()[dequeue];
       int returned = calls().returned()[dequeue];
-      if (schedule.firstEmpty(invoked) >= returned) {
+      if (schedule.firstEmptyMoment(invoked) >= returned) {
         return OrderAttempt.failed(schedule.blockingValues(invoked, returned), returned);
       }
-      order.addEmptyTake(dequeue, schedule.firstEmpty(invoked));
+      order.addEmptyTake(dequeue, schedule.firstEmptyMoment(invoked));
     }
     schedule.addTo(order);
     return OrderAttempt.succeeded(order.order());

@@ -11,7 +11,8 @@ import minos.history.Indices;
 
 /**
  * Decides when each value of a priority queue was enqueued and dequeued. {@link
- * PriorityQueueAlgorithm} explains why the earliest possible dequeue is the best one. Moment n lies between events n and n + 1.
+ * PriorityQueueAlgorithm} explains why the earliest possible dequeue is the best one. Moment n lies
+ * between events n and n + 1.
  */
 final class PriorityQueueSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -29,7 +30,9 @@ final class PriorityQueueSchedule {
    */
   private final int[] nextEmpty;
 
-  /** For each value, the moment at which it was dequeued; {@link ValueLifetimes#end} if never. */
+  /**
+   * For each value, the moment at which it was dequeued; {@link ValueLifetimes#endMoment} if never.
+   */
   private final int[] dequeuedAt;
 
   private int scheduledCount;
@@ -46,7 +49,7 @@ final class PriorityQueueSchedule {
   PriorityQueueSchedule(ValueLifetimes lifetimes, int[] valuesByPriority, int valueCount) {
     this.lifetimes = lifetimes;
     this.valuesByPriority = valuesByPriority;
-    end = lifetimes.end();
+    end = lifetimes.endMoment();
     nextEmpty = IntStream.rangeClosed(0, end).toArray();
     dequeuedAt = new int[valueCount];
   }
@@ -55,7 +58,7 @@ final class PriorityQueueSchedule {
   int scheduleUntilBlocked() {
     for (; scheduledCount < valuesByPriority.length; scheduledCount++) {
       int value = valuesByPriority[scheduledCount];
-      int emptyMoment = firstEmpty(earliestDequeue(value));
+      int emptyMoment = firstEmptyMoment(earliestDequeue(value));
       if (emptyMoment >= lifetimes.takeEnded(value)) {
         return value;
       }
@@ -67,7 +70,7 @@ final class PriorityQueueSchedule {
 
   private void markNonEmpty(int from, int to) {
     for (int moment = from; moment < to; moment++) {
-      moment = firstEmpty(moment);
+      moment = firstEmptyMoment(moment);
       if (moment < to) {
         nextEmpty[moment] = moment + 1;
       }
@@ -80,7 +83,7 @@ final class PriorityQueueSchedule {
   }
 
   /** The first moment at or after {@code from} with no scheduled value in the queue. */
-  int firstEmpty(int from) {
+  int firstEmptyMoment(int from) {
     int moment = from;
     while (nextEmpty[moment] != moment) {
       nextEmpty[moment] = nextEmpty[nextEmpty[moment]];
@@ -108,11 +111,12 @@ final class PriorityQueueSchedule {
     spans.add(new BlockedSpan(from, to, scheduledCount));
     for (BlockedSpan span = spans.poll(); span != null; span = spans.poll()) {
       for (int moment = span.from(); moment < span.to(); ) {
-        int longest = longestInside(moment, span.rankLimit());
-        moment = dequeuedAt[valuesByPriority[longest]];
-        if (!blockers.get(longest)) {
-          blockers.set(longest);
-          spans.add(new BlockedSpan(earliestDequeue(valuesByPriority[longest]), moment, longest));
+        int blockerRank = lastToLeave(moment, span.rankLimit());
+        moment = dequeuedAt[valuesByPriority[blockerRank]];
+        if (!blockers.get(blockerRank)) {
+          blockers.set(blockerRank);
+          spans.add(
+              new BlockedSpan(earliestDequeue(valuesByPriority[blockerRank]), moment, blockerRank));
         }
       }
     }
@@ -120,32 +124,34 @@ final class PriorityQueueSchedule {
   }
 
   /**
-   * The index of the value that is in the queue at the moment and is dequeued last. Considers only the {@code rankLimit} smallest values.
+   * The index of the value that is in the queue at the moment and is dequeued last. Considers only
+   * the {@code rankLimit} smallest values.
    */
-  private int longestInside(int moment, int rankLimit) {
-    int longest = NONE;
+  private int lastToLeave(int moment, int rankLimit) {
+    int blockerRank = NONE;
     for (int rank = 0; rank < rankLimit; rank++) {
       int value = valuesByPriority[rank];
       boolean isPresent = lifetimes.putEnded(value) <= moment && dequeuedAt[value] > moment;
       if (isPresent
-          && (longest == NONE || dequeuedAt[value] > dequeuedAt[valuesByPriority[longest]])) {
-        longest = rank;
+          && (blockerRank == NONE
+              || dequeuedAt[value] > dequeuedAt[valuesByPriority[blockerRank]])) {
+        blockerRank = rank;
       }
     }
-    return longest;
+    return blockerRank;
   }
 
   /** Adds the enqueues and dequeues to an order. */
-  void addTo(CallOrderBuilder calls) {
+  void addTo(CallOrderBuilder builder) {
     for (int value : valuesByPriority) {
       int dequeued = dequeuedAt[value];
       if (dequeued < lifetimes.putEnded(value)) {
-        calls.addPutAndTake(lifetimes.putCall(value), lifetimes.takeCall(value), dequeued);
+        builder.addPutAndTake(lifetimes.putCall(value), lifetimes.takeCall(value), dequeued);
         continue;
       }
-      calls.addPut(lifetimes.putCall(value), lifetimes.putEnded(value) - 1);
+      builder.addPut(lifetimes.putCall(value), lifetimes.putEnded(value) - 1);
       if (dequeued < end) {
-        calls.addTake(lifetimes.takeCall(value), dequeued);
+        builder.addTake(lifetimes.takeCall(value), dequeued);
       }
     }
   }

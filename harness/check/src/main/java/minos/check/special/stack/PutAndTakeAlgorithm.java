@@ -19,7 +19,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
 
   PutAndTakeAlgorithm(DistinctValueCalls valueCalls) {
     this.valueCalls = valueCalls;
-    unknownTakes = valueCalls.unknownTakes();
+    unknownTakes = valueCalls.crashedTakes();
   }
 
   /** Creates a matcher that knows the deadline by which each value must be taken. */
@@ -28,19 +28,20 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   /**
    * Tries to linearize the calls under the current matching.
    *
-   * @param withUnknown whether to include values that only a crashed take could have removed
+   * @param includeUnknownTakes whether to include values that only a crashed take could have
+   *     removed
    */
-  abstract OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean withUnknown);
+  abstract OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean includeUnknownTakes);
 
   /**
    * Whether the algorithm finds an order or a contradiction; otherwise the calls are left to the
    * search.
    */
   boolean isConclusive() {
-    int last = calls().events().length - 1;
+    int lastRank = calls().events().length - 1;
     return unknownTakes.length == 0
-        || contradiction(last).isPresent()
-        || findOrder(last).isPresent();
+        || contradiction(lastRank).isPresent()
+        || findOrder(lastRank).isPresent();
   }
 
   @Override
@@ -65,25 +66,28 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
    * values with no known take.
    */
   @Override
-  public int[] order(int last) {
-    return findOrder(last)
-        .or(() -> orderWithKnownTakesOnly(last))
+  public int[] order(int lastRank) {
+    return findOrder(lastRank)
+        .or(() -> orderWithKnownTakesOnly(lastRank))
         .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
   }
 
-  private Optional<int[]> orderWithKnownTakesOnly(int last) {
-    return attemptOrder(new ValueLifetimes(valueCalls, last).addLaterTakes(), false).order();
+  private Optional<int[]> orderWithKnownTakesOnly(int lastRank) {
+    return attemptOrder(
+            new ValueLifetimes(valueCalls, lastRank).addLaterTakes(),
+            /* includeUnknownTakes= */ false)
+        .order();
   }
 
   /** A linearization; empty if none was found. */
-  private Optional<int[]> findOrder(int last) {
-    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
+  private Optional<int[]> findOrder(int lastRank) {
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, lastRank).addLaterTakes();
     if (unknownTakes.length == 0) {
-      return attemptOrder(lifetimes, true).order();
+      return attemptOrder(lifetimes, /* includeUnknownTakes= */ true).order();
     }
     UnknownTakeMatcher matcher = matcher(lifetimes);
     for (int attempts = 0; attempts < ATTEMPTS_MAX && matcher.tryAssign(); attempts++) {
-      OrderAttempt attempt = attemptOrder(lifetimes, true);
+      OrderAttempt attempt = attemptOrder(lifetimes, /* includeUnknownTakes= */ true);
       if (attempt.order().isPresent()) {
         return attempt.order();
       }

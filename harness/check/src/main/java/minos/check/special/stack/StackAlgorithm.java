@@ -59,35 +59,37 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   @Override
-  public Optional<Contradiction> contradiction(int last) {
-    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
+  public Optional<Contradiction> contradiction(int lastRank) {
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, lastRank).addLaterTakes();
     if (lifetimes.contradiction().isPresent()) {
       return lifetimes.contradiction();
     }
-    StackNesting nesting = nesting(lifetimes, false);
+    StackNesting nesting = nesting(lifetimes, /* includeUnknownTakes= */ false);
     for (int pop : lifetimes.emptyTakes()) {
-      if (emptyAt(nesting, pop) >= calls().returned()[pop]) {
+      if (firstEmptyMomentSinceInvocation(nesting, pop) >= calls().returned()[pop]) {
         int[] cover = nesting.minimalCover(calls().invoked()[pop], calls().returned()[pop]);
         return Optional.of(neverEmptyContradiction(lifetimes, pop, cover));
       }
     }
-    if (!nesting.nest()) {
+    if (!nesting.tryNest()) {
       return Optional.of(poppedFromBelow(lifetimes, nesting.unnestableValues()));
     }
-    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).takeShortage();
+    return unknownTakes.length == 0
+        ? Optional.empty()
+        : matcher(lifetimes).tooFewTakesContradiction();
   }
 
   /**
-   * @param withUnknown whether to include values that only a crashed pop could have taken
+   * @param includeUnknownTakes whether to include values that only a crashed pop could have taken
    */
-  private StackNesting nesting(ValueLifetimes lifetimes, boolean withUnknown) {
-    boolean includesAll = withUnknown || unknownTakes.length == 0;
-    IntPredicate isNested =
+  private StackNesting nesting(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
+    boolean includesAll = includeUnknownTakes || unknownTakes.length == 0;
+    IntPredicate needsNesting =
         value ->
             lifetimes.isCertainlyPresent(value)
                 && (includesAll || lifetimes.takeCall(value) != NO_CALL);
     return new StackNesting(
-        lifetimes, lifetimes.valuesWhere(isNested), valueCalls.putByValue().length);
+        lifetimes, lifetimes.valuesWhere(needsNesting), valueCalls.putByValue().length);
   }
 
   /**
@@ -97,35 +99,37 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[valueCalls.putByValue().length];
-    SuffixMinimum emptyPopReturns = new SuffixMinimum(lifetimes.end());
+    SuffixMinimum emptyPopReturns = new SuffixMinimum(lifetimes.endMoment());
     for (int pop : lifetimes.emptyTakes()) {
       emptyPopReturns.add(calls().invoked()[pop], calls().returned()[pop]);
     }
-    SuffixMinimum popReturns = new SuffixMinimum(lifetimes.end());
+    SuffixMinimum deeperPopReturns = new SuffixMinimum(lifetimes.endMoment());
     int[] poppedValues = lifetimes.valuesWhere(value -> lifetimes.takeEnded(value) != Calls.NEVER);
-    int[] byPush = Indices.sorted(poppedValues, lifetimes::putEnded);
+    int[] byPushReturn = Indices.sorted(poppedValues, lifetimes::putEnded);
     int next = 0;
     for (int value : Indices.sorted(lifetimes.neverTaken(), lifetimes::putBegan)) {
-      while (next < byPush.length && lifetimes.putEnded(byPush[next]) < lifetimes.putBegan(value)) {
-        int deeperValue = byPush[next++];
-        popReturns.add(lifetimes.takeBegan(deeperValue), lifetimes.takeEnded(deeperValue));
+      while (next < byPushReturn.length
+          && lifetimes.putEnded(byPushReturn[next]) < lifetimes.putBegan(value)) {
+        int deeperValue = byPushReturn[next++];
+        deeperPopReturns.add(lifetimes.takeBegan(deeperValue), lifetimes.takeEnded(deeperValue));
       }
       int pushed = lifetimes.putEnded(value);
       deadlines[value] =
-          Math.min(emptyPopReturns.minimumFrom(pushed), popReturns.minimumFrom(pushed));
+          Math.min(emptyPopReturns.minimumFrom(pushed), deeperPopReturns.minimumFrom(pushed));
     }
     return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
   }
 
-  private int emptyAt(StackNesting nesting, int pop) {
-    return nesting.firstEmpty(calls().invoked()[pop]);
+  private int firstEmptyMomentSinceInvocation(StackNesting nesting, int pop) {
+    return nesting.firstEmptyMoment(calls().invoked()[pop]);
   }
 
   private Contradiction neverEmptyContradiction(ValueLifetimes lifetimes, int pop, int[] cover) {
-    BitSet core = lifetimes.calls(cover);
-    List<Operation> others = calls().operations(core);
-    core.set(pop);
-    return new Contradiction(core, new Certificate.NeverEmpty(calls().operation(pop), others));
+    BitSet involvedCalls = lifetimes.callsOfValues(cover);
+    List<Operation> blockingOperations = calls().operations(involvedCalls);
+    involvedCalls.set(pop);
+    return new Contradiction(
+        involvedCalls, new Certificate.NeverEmpty(calls().operation(pop), blockingOperations));
   }
 
   private Contradiction poppedFromBelow(ValueLifetimes lifetimes, int[] values) {
@@ -138,20 +142,20 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       }
     }
     return new Contradiction(
-        lifetimes.calls(values), new Certificate.PoppedFromBelow(pushes, pops));
+        lifetimes.callsOfValues(values), new Certificate.PoppedFromBelow(pushes, pops));
   }
 
   /**
    * Tries to nest all values.
    *
-   * @param withUnknown as in {@link #nesting}
+   * @param includeUnknownTakes as in {@link #nesting}
    */
   @Override
-  OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean withUnknown) {
-    StackNesting nesting = nesting(lifetimes, withUnknown);
+  OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
+    StackNesting nesting = nesting(lifetimes, includeUnknownTakes);
     CallOrderBuilder order = new CallOrderBuilder(2 * calls().size());
     for (int pop : lifetimes.emptyTakes()) {
-      int moment = emptyAt(nesting, pop);
+      int moment = firstEmptyMomentSinceInvocation(nesting, pop);
       int returned = calls().returned()[pop];
       if (moment >= returned) {
         return OrderAttempt.failed(
@@ -159,7 +163,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       }
       order.addEmptyTake(pop, moment);
     }
-    if (!nesting.nest()) {
+    if (!nesting.tryNest()) {
       int[] values = nesting.unnestableValues();
       return OrderAttempt.failed(values, lifetimes.lastTakeReturn(values));
     }

@@ -10,7 +10,8 @@ import minos.history.Indices;
 
 /**
  * Assigns push and pop moments so that the lifetimes of a stack's values nest like parentheses.
- * {@link StackAlgorithm} explains why this takes near-linear time. Moment n lies between events n and n + 1; a put is a push, and a take is a pop.
+ * {@link StackAlgorithm} explains why this takes near-linear time. Moment n lies between events n
+ * and n + 1; a put is a push, and a take is a pop.
  */
 final class StackNesting {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -36,13 +37,15 @@ final class StackNesting {
   /** For each value, the moment at which it was pushed. */
   private final int[] pushedAt;
 
-  /** For each value, the moment at which it was popped; {@link ValueLifetimes#end} if never. */
+  /**
+   * For each value, the moment at which it was popped; {@link ValueLifetimes#endMoment} if never.
+   */
   private final int[] poppedAt;
 
   /** The nested values; each comes before the values that lie on top of it. */
   private final int[] order;
 
-  private int size;
+  private int nestedCount;
 
   /** The interval for which no bottom value exists. */
   private Optional<Interval> failedInterval = Optional.empty();
@@ -67,19 +70,19 @@ final class StackNesting {
 
   /** The first moment at which the value may no longer be in the stack. */
   private int earliestPop(int value) {
-    return Math.min(lifetimes.end(), lifetimes.takeBegan(value));
+    return Math.min(lifetimes.endMoment(), lifetimes.takeBegan(value));
   }
 
   /**
    * The first moment at or after {@code from} when the stack may be empty. Call before {@link
-   * #nest}.
+   * #tryNest}.
    */
-  int firstEmpty(int from) {
+  int firstEmptyMoment(int from) {
     return coverage.firstUncovered(from);
   }
 
   /** Nests all values; returns false if some cannot be nested. */
-  boolean nest() {
+  boolean tryNest() {
     int[] byInvocation = Indices.sorted(values, lifetimes::putBegan);
     int next = 0;
     for (int first : values) {
@@ -96,7 +99,7 @@ final class StackNesting {
         }
         coverage.remove(lifetimes.putEnded(bottom), earliestPop(bottom));
         nested.set(bottom);
-        order[size++] = bottom;
+        order[nestedCount++] = bottom;
         pushedAt[bottom] = from - 1;
         poppedAt[bottom] = to;
       }
@@ -109,20 +112,21 @@ final class StackNesting {
    * whose pop returns last.
    */
   private int removeBottom(int to) {
-    int best = NONE;
+    int bestIndex = NONE;
     for (int i = 0; i < candidateCount; i++) {
       int value = candidates[i];
-      boolean isPossible = lifetimes.putEnded(value) < to && lifetimes.takeEnded(value) > to;
-      if (isPossible
-          && (best == NONE || lifetimes.takeEnded(value) > lifetimes.takeEnded(candidates[best]))) {
-        best = i;
+      boolean canBeBottom = lifetimes.putEnded(value) < to && lifetimes.takeEnded(value) > to;
+      if (canBeBottom
+          && (bestIndex == NONE
+              || lifetimes.takeEnded(value) > lifetimes.takeEnded(candidates[bestIndex]))) {
+        bestIndex = i;
       }
     }
-    if (best == NONE) {
+    if (bestIndex == NONE) {
       return NONE;
     }
-    int value = candidates[best];
-    candidates[best] = candidates[--candidateCount];
+    int value = candidates[bestIndex];
+    candidates[bestIndex] = candidates[--candidateCount];
     return value;
   }
 
@@ -158,14 +162,14 @@ final class StackNesting {
   }
 
   /** Adds the pushes and pops to an order. */
-  void addTo(CallOrderBuilder calls) {
-    for (int i = size - 1; i >= 0; i--) {
-      if (poppedAt[order[i]] < lifetimes.end()) {
-        calls.addTake(lifetimes.takeCall(order[i]), poppedAt[order[i]]);
+  void addTo(CallOrderBuilder builder) {
+    for (int i = nestedCount - 1; i >= 0; i--) {
+      if (poppedAt[order[i]] < lifetimes.endMoment()) {
+        builder.addTake(lifetimes.takeCall(order[i]), poppedAt[order[i]]);
       }
     }
-    for (int i = 0; i < size; i++) {
-      calls.addPut(lifetimes.putCall(order[i]), pushedAt[order[i]]);
+    for (int i = 0; i < nestedCount; i++) {
+      builder.addPut(lifetimes.putCall(order[i]), pushedAt[order[i]]);
     }
   }
 }

@@ -11,9 +11,10 @@ import minos.history.Indices;
  * Matches crashed takes (pops or dequeues of unknown outcome) with the values that no call
  * returned.
  *
- * <p>A value has a deadline if a completed call proves that the value was gone. The value with the i-th earliest deadline is matched with the i-th invoked take. If this matching misses a deadline, so does every other, and the history is
- * non-linearizable. Otherwise the caller tries to linearize under this matching. On failure, the caller
- * tightens a blocking value's deadline and retries.
+ * <p>A value has a deadline if a completed call proves that the value was gone. The value with the
+ * i-th earliest deadline is matched with the i-th invoked take. If this matching misses a deadline,
+ * so does every other, and the history is non-linearizable. Otherwise the caller tries to linearize
+ * under this matching. On failure, the caller tightens a blocking value's deadline and retries.
  */
 final class UnknownTakeMatcher {
   private final ValueLifetimes lifetimes;
@@ -58,32 +59,35 @@ final class UnknownTakeMatcher {
   }
 
   /**
-   * Moves one deadline earlier: that of the blocking value whose assumed take is invoked last. Returns false if all blocking values have completed takes.
+   * Moves one deadline earlier: that of the blocking value whose assumed take is invoked last.
+   * Returns false if all blocking values have completed takes.
    *
    * @param event the event by which the value had to be gone
    */
   boolean tightenDeadline(int[] blocking, int event) {
-    int last = ValueLifetimes.NONE;
+    int lastTakenValue = ValueLifetimes.NONE;
     for (int value : blocking) {
-      boolean isOpen = lifetimes.takeEnded(value) == Calls.NEVER;
-      if (isOpen
-          && (last == ValueLifetimes.NONE
-              || lifetimes.takeBegan(value) > lifetimes.takeBegan(last))) {
-        last = value;
+      boolean lacksCompletedTake = lifetimes.takeEnded(value) == Calls.NEVER;
+      if (lacksCompletedTake
+          && (lastTakenValue == ValueLifetimes.NONE
+              || lifetimes.takeBegan(value) > lifetimes.takeBegan(lastTakenValue))) {
+        lastTakenValue = value;
       }
     }
-    if (last == ValueLifetimes.NONE) {
+    if (lastTakenValue == ValueLifetimes.NONE) {
       return false;
     }
-    deadlines[last] = Math.min(event, lifetimes.takeBegan(last) - 1);
+    deadlines[lastTakenValue] = Math.min(event, lifetimes.takeBegan(lastTakenValue) - 1);
     unmatchedValues = Indices.sorted(unmatchedValues, value -> deadlines[value]);
     return true;
   }
 
   /** Returns a contradiction if more values must be gone than crashed takes could have removed. */
-  Optional<Contradiction> takeShortage() {
+  Optional<Contradiction> tooFewTakesContradiction() {
     int first = firstUnmatchable();
-    return first < unmatchedValues.length ? Optional.of(takeShortage(first)) : Optional.empty();
+    return first < unmatchedValues.length
+        ? Optional.of(tooFewTakesContradiction(first))
+        : Optional.empty();
   }
 
   /**
@@ -101,16 +105,17 @@ final class UnknownTakeMatcher {
     return unmatchedValues.length;
   }
 
-  private Contradiction takeShortage(int last) {
-    BitSet core = new BitSet();
-    for (int i = 0; i <= last; i++) {
-      core.set(lifetimes.putCall(unmatchedValues[i]));
-      core.or(lifetimes.callAndItsPut(deadlineCall(unmatchedValues[i])));
-      if (i < last) {
-        core.set(takes[i]);
+  private Contradiction tooFewTakesContradiction(int unmatchableIndex) {
+    BitSet involvedCalls = new BitSet();
+    for (int i = 0; i <= unmatchableIndex; i++) {
+      involvedCalls.set(lifetimes.putCall(unmatchedValues[i]));
+      involvedCalls.or(lifetimes.callsWithSameValue(deadlineCall(unmatchedValues[i])));
+      if (i < unmatchableIndex) {
+        involvedCalls.set(takes[i]);
       }
     }
-    return Contradiction.noOrder(calls, core, deadlineCall(unmatchedValues[last]));
+    return Contradiction.noOrder(
+        calls, involvedCalls, deadlineCall(unmatchedValues[unmatchableIndex]));
   }
 
   /** Returns the call whose result proves that the value had been taken out. */

@@ -42,7 +42,7 @@ public final class CsvHistoryReader {
   private static final Set<String> STRING_COLUMNS = Set.of("type", "f");
 
   private final HistoryAssembler assembler = new HistoryAssembler();
-  private final OperationHistoryBuilder builder = new OperationHistoryBuilder();
+  private final OperationHistoryBuilder operationBuilder = new OperationHistoryBuilder();
   private final InvalidInputHandler problems;
   private final CsvRowReader rows;
   private final EventFieldsParser eventParser;
@@ -69,7 +69,7 @@ public final class CsvHistoryReader {
     this.fieldNames = fields;
     this.rows = new CsvRowReader(new TextInput(in, problems.file()), separator);
     this.eventParser = new EventFieldsParser(fields, assembler.numbering());
-    this.recordParser = new OperationRecordParser(fields, builder);
+    this.recordParser = new OperationRecordParser(fields, operationBuilder);
     this.fastParser = FastCsvParser.disabled(assembler); // until the header has been read
   }
 
@@ -86,7 +86,7 @@ public final class CsvHistoryReader {
     }
     if (reader.hasCallTimes) {
       reader.recordParser.finish(problems);
-      return reader.builder.build();
+      return reader.operationBuilder.build();
     }
     reader.eventParser.finish(problems);
     reader.assembler.noteKeyField(reader.columnNames.contains("key"));
@@ -111,7 +111,9 @@ public final class CsvHistoryReader {
     }
     hasCallTimes = fields.hasCallTimes(columnNames);
     fastParser =
-        fields.customNames().isEmpty() ? new FastCsvParser(assembler, columnNames) : FastCsvParser.disabled(assembler);
+        fields.customNames().isEmpty()
+            ? new FastCsvParser(assembler, columnNames)
+            : FastCsvParser.disabled(assembler);
   }
 
   /** Reads one row; returns false if the input has ended. */
@@ -143,13 +145,13 @@ public final class CsvHistoryReader {
           rows.line(),
           /* column= */ 1,
           "%d cells, but the header has %d".formatted(row.size(), columnNames.size()),
-          missingKind(row));
+          guessMissingEventKind(row));
       return true;
     }
     try {
       switch (fastParser.parse(row)) {
         case ADDED -> {}
-        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), /* column= */ 1, assembler);
+        case OUT_OF_PLACE -> problems.reportRejectedEvent(rows.line(), /* column= */ 1, assembler);
         case NOT_PLAIN -> add(row);
       }
       if (mayBeTruncated() && !row.getLast().quoted()) {
@@ -157,15 +159,17 @@ public final class CsvHistoryReader {
       }
       hasRows = true;
     } catch (MalformedFieldException e) {
-      int index = columnNames.indexOf(e.field);
-      if (mayBeTruncated() && index == row.size() - 1) {
+      int cellIndex = columnNames.indexOf(e.field);
+      if (mayBeTruncated() && cellIndex == row.size() - 1) {
         problems.warnTruncated(rows.line());
         return true;
       }
-      long column = index < 0 ? 1 : row.get(index).column();
-      problems.report(rows.line(), column, String.valueOf(e.getMessage()), missingKind(row));
+      long column = cellIndex < 0 ? 1 : row.get(cellIndex).column();
+      problems.report(
+          rows.line(), column, String.valueOf(e.getMessage()), guessMissingEventKind(row));
     } catch (IllegalArgumentException e) {
-      problems.report(rows.line(), /* column= */ 1, String.valueOf(e.getMessage()), missingKind(row));
+      problems.report(
+          rows.line(), /* column= */ 1, String.valueOf(e.getMessage()), guessMissingEventKind(row));
     }
     return true;
   }
@@ -175,7 +179,10 @@ public final class CsvHistoryReader {
     return hasRows && rows.isAtEnd();
   }
 
-  /** Whether a row repeats the header, as in concatenated files. Ignores the first cell, which may have a byte-order mark. */
+  /**
+   * Whether a row repeats the header, as in concatenated files. Ignores the first cell, which may
+   * have a byte-order mark.
+   */
   private boolean isRepeatedHeader(List<Cell> row) {
     return row.size() == header.size()
         && IntStream.range(1, row.size())
@@ -237,7 +244,7 @@ public final class CsvHistoryReader {
   }
 
   /** Guesses which kind of event a skipped row held, from its cells written as EDN keywords. */
-  private static MissingEventKind missingKind(List<Cell> row) {
+  private static MissingEventKind guessMissingEventKind(List<Cell> row) {
     return row.size() == 1
         ? MissingEventKind.of(row.getFirst().text())
         : MissingEventKind.of(
@@ -251,7 +258,9 @@ public final class CsvHistoryReader {
       return cell.quoted() && !allQuoted ? text : null;
     }
     if (CsvSyntax.isInteger(text)) {
-      return text.length() <= FastCsvParser.DIGITS_MAX ? (Object) Long.parseLong(text) : new BigInteger(text);
+      return text.length() <= FastCsvParser.DIGITS_MAX
+          ? (Object) Long.parseLong(text)
+          : new BigInteger(text);
     }
     if (CsvSyntax.isSpreadsheetBoolean(text)) {
       return text.equals("TRUE");

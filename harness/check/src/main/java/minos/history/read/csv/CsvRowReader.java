@@ -57,7 +57,10 @@ final class CsvRowReader {
     return isAtEnd;
   }
 
-  /** Whether the file ends on the line on which the last row began, so that the row may be truncated. */
+  /**
+   * Whether the file ends on the line on which the last row began, so that the row may be
+   * truncated.
+   */
   boolean isTruncated() throws IOException {
     return in.peek() == TextInput.END && in.line() == line;
   }
@@ -99,7 +102,7 @@ final class CsvRowReader {
       for (int c = in.peek(); c != separator && c != '\n' && c != TextInput.END; c = in.peek()) {
         in.appendToToken(in.read(), "a cell");
       }
-      in.stripToken();
+      in.stripTokenEnd();
     }
     return new Cell(in.token(), column, quoted);
   }

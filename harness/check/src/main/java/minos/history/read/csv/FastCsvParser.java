@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class FastCsvParser {
   /** Any number with this many digits fits in a long. */
   static final int DIGITS_MAX = 18;
+
   private static final int NONE = -1;
 
   private final HistoryAssembler assembler;
@@ -55,8 +56,11 @@ final class FastCsvParser {
       return Outcome.NOT_PLAIN;
     }
     long index =
-        indexColumn == NONE ? assembler.numbering().nextIndex() : parseUnsigned(row.get(indexColumn));
-    long time = timeColumn == NONE ? assembler.numbering().nextTime() : parseUnsigned(row.get(timeColumn));
+        indexColumn == NONE
+            ? assembler.numbering().nextIndex()
+            : parseUnsigned(row.get(indexColumn));
+    long time =
+        timeColumn == NONE ? assembler.numbering().nextTime() : parseUnsigned(row.get(timeColumn));
     long process = parseUnsigned(row.get(processColumn));
     Op.Type type = type(row.get(typeColumn).text());
     int f = valueId(row.get(fColumn));

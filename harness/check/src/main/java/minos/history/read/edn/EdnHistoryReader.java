@@ -66,14 +66,14 @@ public final class EdnHistoryReader {
   }
 
   private void readAll() throws IOException, MalformedHistoryException {
-    char close = edn.tryOpenSequence();
-    if (close == EdnReader.NO_BRACKET) {
+    char closingBracket = edn.tryOpenSequence();
+    if (closingBracket == EdnReader.NO_BRACKET) {
       while (skipToNextForm()) {
         readOp();
       }
       return;
     }
-    while (!tryCloseVector(close)) {
+    while (!tryCloseVector(closingBracket)) {
       readOp();
     }
     if (skipToNextForm()) {
@@ -87,13 +87,14 @@ public final class EdnHistoryReader {
    * Consumes the closing bracket if it is next, and returns whether the vector has ended. Reports
    * an error if the file ends first.
    */
-  private boolean tryCloseVector(char close) throws IOException, MalformedHistoryException {
+  private boolean tryCloseVector(char closingBracket)
+      throws IOException, MalformedHistoryException {
     if (!skipToNextForm()) {
       problems.reportUnexpectedEof(
-          in.malformed("the file ends, expected " + close), !assembler.isEmpty());
+          in.malformed("the file ends, expected " + closingBracket), !assembler.isEmpty());
       return true;
     }
-    return edn.tryClose(close);
+    return edn.tryClose(closingBracket);
   }
 
   private void readOp() throws IOException, MalformedHistoryException {
@@ -102,7 +103,7 @@ public final class EdnHistoryReader {
     Outcome outcome = names.customNames().isEmpty() ? fastParser.parse(in) : Outcome.NOT_PLAIN;
     switch (outcome) {
       case ADDED -> assembler.noteKeyField(fastParser.hasKey());
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, assembler);
+      case OUT_OF_PLACE -> problems.reportRejectedEvent(line, column, assembler);
       case NOT_PLAIN -> {
         Object form;
         try {
@@ -121,7 +122,9 @@ public final class EdnHistoryReader {
   }
 
   /**
-   * Whether the last event was cut off, for example because its writer was killed. An unclosed quote or bracket also makes the parser reach the end of the file, but much further from the event's start.
+   * Whether the last event was cut off, for example because its writer was killed. An unclosed
+   * quote or bracket also makes the parser reach the end of the file, but much further from the
+   * event's start.
    */
   private boolean isEventTruncated(long line, long column) throws IOException {
     return in.peek() == TextInput.END
@@ -156,9 +159,9 @@ public final class EdnHistoryReader {
       }
       problems.addOrReport(line, column, toOp(withStandardNames(map)), assembler);
     } catch (EdnValueConverter.UnsupportedValue e) {
-      problems.report(e.form.line(), e.form.column(), e.form.problem(), missingKind(form));
+      problems.report(e.form.line(), e.form.column(), e.form.problem(), missingEventKind(form));
     } catch (IllegalArgumentException e) {
-      problems.report(line, column, String.valueOf(e.getMessage()), missingKind(form));
+      problems.report(line, column, String.valueOf(e.getMessage()), missingEventKind(form));
     }
   }
 
@@ -176,7 +179,7 @@ public final class EdnHistoryReader {
     return renamed;
   }
 
-  private static MissingEventKind missingKind(@Nullable Object form) {
+  private static MissingEventKind missingEventKind(@Nullable Object form) {
     if (!(form instanceof Map<?, ?> map) || !map.containsKey(new Word("process"))) {
       return MissingEventKind.NOTHING;
     }
@@ -190,7 +193,7 @@ public final class EdnHistoryReader {
   private Op toOp(Map<?, ?> map) {
     int process = parseProcess(requireField(map, "process"));
     Op.Type type = type(requireField(map, "type"));
-    boolean strict = process != Op.NEMESIS;
+    boolean isClientOp = process != Op.NEMESIS;
     Map<String, Object> extra = new TreeMap<>();
     map.forEach((key, value) -> {
       String name = key instanceof Word word ? word.name() : String.valueOf(key);
@@ -204,7 +207,7 @@ public final class EdnHistoryReader {
     assembler.noteKeyField(map.containsKey(key));
     Object value = map.get(new Word("value"));
     Object converted =
-        strict && !isErrorObject(type, value)
+        isClientOp && !isErrorObject(type, value)
             ? converter.convertStrictly(value)
             : converter.convertLeniently(value);
     return new Op(
@@ -213,7 +216,9 @@ public final class EdnHistoryReader {
         process,
         type,
         operationName(map, converted),
-        strict ? converter.convertStrictly(map.get(key)) : converter.convertLeniently(map.get(key)),
+        isClientOp
+            ? converter.convertStrictly(map.get(key))
+            : converter.convertLeniently(map.get(key)),
         converted,
         extra);
   }
@@ -291,8 +296,8 @@ public final class EdnHistoryReader {
 
   private static IllegalArgumentException unexpected(
       String name, @Nullable Object value, String expected) {
-    String found = value instanceof Word word ? ":" + word.name() : Objects.toString(value, "nil");
+    String actual = value instanceof Word word ? ":" + word.name() : Objects.toString(value, "nil");
     return new IllegalArgumentException(
-        "key :" + name + " is " + TextExcerpt.of(found) + ", expected " + expected);
+        "key :" + name + " is " + TextExcerpt.of(actual) + ", expected " + expected);
   }
 }

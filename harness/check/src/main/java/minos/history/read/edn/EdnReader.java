@@ -58,8 +58,8 @@ public final class EdnReader {
   }
 
   /**
-   * Consumes {@code [} or {@code (} and returns the matching closing bracket; {@link #NO_BRACKET} if neither comes
-   * next.
+   * Consumes {@code [} or {@code (} and returns the matching closing bracket; {@link #NO_BRACKET}
+   * if neither comes next.
    */
   char tryOpenSequence() throws IOException, MalformedHistoryException {
     int first = skipAndPeek();
@@ -183,7 +183,7 @@ public final class EdnReader {
     long beginColumn = in.column();
     if (in.peek() == '\\') {
       in.read();
-      return character(tokens.readWord());
+      return parseCharacter(tokens.readWord());
     }
     String text = tokens.readWord();
     char first = text.charAt(0);
@@ -196,7 +196,7 @@ public final class EdnReader {
     boolean signed = (first == '-' || first == '+') && text.length() > 1;
     if (isDigit(first) || (signed && isDigit(text.charAt(1)))) {
       try {
-        return number(text);
+        return parseNumber(text);
       } catch (NumberFormatException e) {
         return new UnsupportedForm(
             text, beginLine, beginColumn, TextExcerpt.of(text) + " is not a valid number");
@@ -214,13 +214,13 @@ public final class EdnReader {
     return c >= '0' && c <= '9';
   }
 
-  private static Object number(String text) {
+  private static Object parseNumber(String text) {
     // N marks a BigInteger, and M a BigDecimal.
     if (text.endsWith("N")) {
       return new BigInteger(text.substring(0, text.length() - 1));
     }
     if (text.endsWith("M")) {
-      return decimal(text.substring(0, text.length() - 1));
+      return parseExactDecimal(text.substring(0, text.length() - 1));
     }
     for (int i = 1; i < text.length(); i++) {
       if (!isDigit(text.charAt(i))) {
@@ -230,7 +230,7 @@ public final class EdnReader {
     return text.length() <= LONG_DIGITS_MAX ? (Object) Long.parseLong(text) : new BigInteger(text);
   }
 
-  private static Double decimal(String text) {
+  private static Double parseExactDecimal(String text) {
     Double number = parseFinite(text);
     if (new BigDecimal(text).compareTo(new BigDecimal(number.toString())) != 0) {
       throw new NumberFormatException(text);
@@ -250,7 +250,7 @@ public final class EdnReader {
     return number;
   }
 
-  private String character(String word) throws MalformedHistoryException {
+  private String parseCharacter(String word) throws MalformedHistoryException {
     return switch (word) {
       case "newline" -> "\n";
       case "space" -> " ";
@@ -271,7 +271,10 @@ public final class EdnReader {
     depth--;
   }
 
-  /** Skips blanks, comments, {@code ^metadata} and {@code #_discarded} forms, and returns the next character. */
+  /**
+   * Skips blanks, comments, {@code ^metadata} and {@code #_discarded} forms, and returns the next
+   * character.
+   */
   private int skipAndPeek() throws IOException, MalformedHistoryException {
     while (true) {
       int c = in.peek();

@@ -9,6 +9,7 @@ import minos.history.read.text.TextInput;
 record EdnTokenizer(TextInput in) {
   /** What error messages call a token. */
   private static final String TOKEN_KIND = "a word or text";
+
   private static final int END = TextInput.END;
 
   static boolean isBlank(int c) {

@@ -50,7 +50,7 @@ public final class EdnValueConverter {
    * Records whether a value occurred as a keyword or as a string; returns false if it has now
    * occurred as both.
    */
-  boolean recordOccurrence(int valueId, boolean isKeyword) {
+  boolean recordAndCheckUnambiguous(int valueId, boolean isKeyword) {
     BitSet sameKind = isKeyword ? keywords : strings;
     BitSet otherKind = isKeyword ? strings : keywords;
     sameKind.set(valueId);
@@ -64,18 +64,18 @@ public final class EdnValueConverter {
    *     unsupported
    */
   public @Nullable Object convertStrictly(@Nullable Object form) {
-    return convert(form, true);
+    return convert(form, /* strict= */ true);
   }
 
   /** Converts a value that checkers do not need; an unsupported form becomes its source text. */
   public @Nullable Object convertLeniently(@Nullable Object form) {
-    return convert(form, false);
+    return convert(form, /* strict= */ false);
   }
 
   private @Nullable Object convert(@Nullable Object form, boolean strict) {
     return switch (form) {
-      case Word word -> convertString(word.name(), true, strict);
-      case String text -> convertString(text, false, strict);
+      case Word word -> convertString(word.name(), /* isKeyword= */ true, strict);
+      case String text -> convertString(text, /* isKeyword= */ false, strict);
       case UnsupportedForm unsupported -> {
         if (strict) {
           throw new UnsupportedValue(unsupported);
@@ -106,7 +106,7 @@ public final class EdnValueConverter {
 
   private String convertString(String text, boolean isKeyword, boolean strict) {
     keywordCount += isKeyword ? 1 : 0;
-    if (strict && !recordOccurrence(values.of(text), isKeyword)) {
+    if (strict && !recordAndCheckUnambiguous(values.of(text), isKeyword)) {
       throw new IllegalArgumentException(
           ":%s and \"%s\" would become the same value; use only keywords or only strings"
               .formatted(text, text));

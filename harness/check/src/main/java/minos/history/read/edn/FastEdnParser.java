@@ -11,7 +11,8 @@ import minos.history.read.text.TextInput;
 
 /**
  * The fast path for common EDN ops: no extra fields, and only numbers, strings and lists as values.
- * {@link EdnHistoryReader} handles all other ops: anything unusual clears {@link FastScanner#isPlain}.
+ * {@link EdnHistoryReader} handles all other ops: anything unusual clears {@link
+ * FastScanner#isPlain}.
  */
 final class FastEdnParser {
 
@@ -25,7 +26,8 @@ final class FastEdnParser {
   FastEdnParser(HistoryAssembler assembler, EdnValueConverter converter) {
     this.assembler = assembler;
     this.scanner = new FastScanner(assembler.values());
-    this.valueReader = new FastEdnValueReader(assembler.values(), converter, scanner, false);
+    this.valueReader =
+        new FastEdnValueReader(assembler.values(), converter, scanner, /* isWholeLine= */ false);
   }
 
   /** Whether the last op has a key. */
@@ -56,7 +58,7 @@ final class FastEdnParser {
     scanner.expect('{');
     valueReader.skipBlanks();
     while (scanner.isPlain && !scanner.nextIs('}')) {
-      int field = readKey();
+      int field = readFieldName();
       boolean isDuplicate = (seenFields & field) != 0;
       scanner.isPlain &= !isDuplicate;
       seenFields |= field;
@@ -89,8 +91,10 @@ final class FastEdnParser {
         /* extra= */ Values.NIL);
   }
 
-  /** Reads a field's name and the blanks after it; returns the field's bit, or 0 if it is unknown. */
-  private int readKey() {
+  /**
+   * Reads a field's name and the blanks after it; returns the field's bit, or 0 if it is unknown.
+   */
+  private int readFieldName() {
     scanner.expect(':');
     int field = scanner.readFieldBit();
     scanner.isPlain &=

@@ -7,7 +7,8 @@ import minos.history.read.text.FastScanner.Outcome;
 
 /**
  * Reads common EDN values: numbers, strings and lists. Reads keywords only inside lists or as
- * operation names. Anything else clears {@link FastScanner#isPlain}, so that the slow parser rereads the op.
+ * operation names. Anything else clears {@link FastScanner#isPlain}, so that the slow parser
+ * rereads the op.
  */
 public final class FastEdnValueReader {
   private final Values values;
@@ -110,7 +111,8 @@ public final class FastEdnValueReader {
 
   private int readString() {
     int valueId = in.readString();
-    in.isPlain &= valueId >= 0 && converter.recordOccurrence(valueId, false);
+    in.isPlain &=
+        valueId >= 0 && converter.recordAndCheckUnambiguous(valueId, /* isKeyword= */ false);
     return valueId;
   }
 
@@ -122,7 +124,8 @@ public final class FastEdnValueReader {
     boolean isInList = depthLeft < FastScanner.DEPTH_MAX;
     in.isPlain &= isInList;
     int valueId = readName();
-    in.isPlain &= valueId >= 0 && converter.recordOccurrence(valueId, true);
+    in.isPlain &=
+        valueId >= 0 && converter.recordAndCheckUnambiguous(valueId, /* isKeyword= */ true);
     keywordCount++;
     return valueId;
   }

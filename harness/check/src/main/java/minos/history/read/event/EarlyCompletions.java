@@ -33,16 +33,16 @@ final class EarlyCompletions {
     completions.forEach(event -> usedIds.add(event.process()));
     for (int i = 0; i < processes.length; i++) {
       int recordedProcess = completions.get(i).process();
-      int next = lastAssigned.getOrDefault(recordedProcess, recordedProcess);
+      int process = lastAssigned.getOrDefault(recordedProcess, recordedProcess);
       // The first operation of a process keeps the recorded number.
       if (lastAssigned.containsKey(recordedProcess)) {
-        while (usedIds.contains(next)) {
-          next = HistoryAssembler.nextProcess(next);
+        while (usedIds.contains(process)) {
+          process = HistoryAssembler.nextProcessNumber(process);
         }
-        usedIds.add(next);
+        usedIds.add(process);
       }
-      lastAssigned.put(recordedProcess, next);
-      processes[i] = next;
+      lastAssigned.put(recordedProcess, process);
+      processes[i] = process;
     }
     return processes;
   }

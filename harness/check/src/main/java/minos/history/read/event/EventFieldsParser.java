@@ -28,14 +28,12 @@ public final class EventFieldsParser {
   private final FieldNames names;
   private final EventNumbering numbering;
 
-  /**
-   * Whether any event has a key field or an alias of it.
-   */
+  /** Whether any event has a key field or an alias of it. */
   public boolean hasKeyField;
 
   /** Whether any event has a field named exactly {@code value}; aliases do not count. */
-
   public boolean hasValueField;
+
   private final Map<Set<String>, Map<String, String>> mappingCache = new HashMap<>();
   private final Map<String, Integer> processIds = new HashMap<>();
 
@@ -68,9 +66,13 @@ public final class EventFieldsParser {
 
   /** Warns about fields that were recognized by an alias; fails if the value field is ambiguous. */
   public void finish(InvalidInputHandler problems) throws MalformedHistoryException {
-    String value = usedAliases.get("value");
-    if (value != null && hasValueField) {
-      problems.report(/* line= */ 1, /* column= */ 1, ambiguousValueMessage(value), MissingEventKind.UNREADABLE);
+    String valueAlias = usedAliases.get("value");
+    if (valueAlias != null && hasValueField) {
+      problems.report(
+          /* line= */ 1,
+          /* column= */ 1,
+          ambiguousValueMessage(valueAlias),
+          MissingEventKind.UNREADABLE);
     }
     if (usedResultField) {
       problems.warn(
@@ -97,37 +99,37 @@ public final class EventFieldsParser {
    */
   public Op toOp(Map<String, @Nullable Object> fields) {
     // With standard names, which is the common case, the fields are used without copying.
-    boolean isStandard = names.areStandard(fields.keySet());
-    Map<String, String> mapping = isStandard ? Map.of() : fieldMapping(fields.keySet());
-    Map<String, @Nullable Object> event = isStandard ? fields : new HashMap<>();
-    Map<String, String> recordedNames = isStandard ? Map.of() : new HashMap<>();
+    boolean hasStandardNames = names.areStandard(fields.keySet());
+    Map<String, String> mapping = hasStandardNames ? Map.of() : fieldMapping(fields.keySet());
+    Map<String, @Nullable Object> standardFields = hasStandardNames ? fields : new HashMap<>();
+    Map<String, String> recordedNames = hasStandardNames ? Map.of() : new HashMap<>();
     Map<String, Object> extra = Map.of();
     for (Map.Entry<String, @Nullable Object> field : fields.entrySet()) {
       String name = field.getKey();
-      String standardName = isStandard ? name : mapping.get(name);
-      boolean isKnown =
-          isStandard
+      String standardName = hasStandardNames ? name : mapping.get(name);
+      boolean isStandardField =
+          hasStandardNames
               ? FieldNames.isEventField(name)
-              : standardName != null && !event.containsKey(standardName);
-      if (!isKnown) {
+              : standardName != null && !standardFields.containsKey(standardName);
+      if (!isStandardField) {
         extra = mutable(extra);
         put(extra, name, field.getValue());
-      } else if (!isStandard) {
-        event.put(standardName, field.getValue());
+      } else if (!hasStandardNames) {
+        standardFields.put(standardName, field.getValue());
         recordedNames.put(standardName, name);
       }
     }
-    hasKeyField |= event.containsKey("key");
+    hasKeyField |= standardFields.containsKey("key");
     boolean isValueRenamed = !recordedNames.getOrDefault("value", "value").equals("value");
-    hasValueField |= event.containsKey("value") && !isValueRenamed;
-    Event parsed = new Event(event, recordedNames, fields.keySet());
-    if (names.allowsProcessNames() && event.get("process") instanceof String name) {
+    hasValueField |= standardFields.containsKey("value") && !isValueRenamed;
+    Event parsed = new Event(standardFields, recordedNames, fields.keySet());
+    if (names.allowsProcessNames() && standardFields.get("process") instanceof String name) {
       extra = mutable(extra);
       extra.put(recordedNames.getOrDefault("process", "process"), name);
     }
     int process = parseProcess(parsed);
     Op.Type type = type(parsed);
-    if (process != Op.NEMESIS && !event.containsKey("value")) {
+    if (process != Op.NEMESIS && !standardFields.containsKey("value")) {
       rejectValueAlias(extra);
     }
     return new Op(
@@ -138,8 +140,8 @@ public final class EventFieldsParser {
         process,
         type,
         operationName(parsed),
-        event.get("key"),
-        type == Op.Type.OK ? result(event, extra) : event.get("value"),
+        standardFields.get("key"),
+        type == Op.Type.OK ? result(standardFields, extra) : standardFields.get("value"),
         extra);
   }
 
@@ -162,12 +164,13 @@ public final class EventFieldsParser {
   /** The value of a completion, which some recorders store in a separate result field. */
   private @Nullable Object result(Map<String, @Nullable Object> event, Map<String, Object> extra) {
     Object value = event.get("value");
-    boolean isMapped = names.customNames().containsKey(FieldNames.RESULT);
-    Object result = isMapped ? event.get(FieldNames.RESULT) : extra.get(FieldNames.RESULT);
+    boolean isResultFieldMapped = names.customNames().containsKey(FieldNames.RESULT);
+    Object result =
+        isResultFieldMapped ? event.get(FieldNames.RESULT) : extra.get(FieldNames.RESULT);
     if (result == null) {
       return value;
     }
-    if (isMapped) {
+    if (isResultFieldMapped) {
       return result;
     }
     // A result such as "success" is a status, not a value.
@@ -276,7 +279,8 @@ public final class EventFieldsParser {
     long process = mayBeNumber ? processOrDefault(event, invalid) : invalid;
     if (process > Integer.MAX_VALUE) {
       String field = event.recordedNames().getOrDefault("process", "process");
-      String hint = value instanceof String ? "; if it names clients, add --fields process=" + field : "";
+      String hint =
+          value instanceof String ? "; if it names clients, add --fields process=" + field : "";
       throw event.unexpected("process", "a non-negative integer or \"nemesis\"" + hint);
     }
     return (int) process;

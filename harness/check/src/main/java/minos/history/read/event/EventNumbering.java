@@ -54,7 +54,8 @@ public final class EventNumbering {
   }
 
   /**
-   * Like {@link #clampTime}, but a time that goes back by more than the tolerance is returned unchanged, so that its op is rejected.
+   * Like {@link #clampTime}, but a time that goes back by more than the tolerance is returned
+   * unchanged, so that its op is rejected.
    */
   public long clampWithinTolerance(long recordedTime) {
     return recordedTime < lastTime - BACKWARDS_TOLERANCE_NANOS

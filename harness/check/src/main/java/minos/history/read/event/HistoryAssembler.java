@@ -13,8 +13,9 @@ import minos.history.read.text.FastScanner.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the events that a parser finds in a file. Unlike {@link ColumnsBuilder}, this class can recover
- * from an event that contradicts earlier events, if {@link InvalidInputHandler} allows that.
+ * Collects the events that a parser finds in a file. Unlike {@link ColumnsBuilder}, this class can
+ * recover from an event that contradicts earlier events, if {@link InvalidInputHandler} allows
+ * that.
  */
 public final class HistoryAssembler {
   /**
@@ -40,7 +41,7 @@ public final class HistoryAssembler {
   private boolean hasKeys;
 
   /** The next number to try for a process. */
-  public static int nextProcess(int process) {
+  public static int nextProcessNumber(int process) {
     return (process + PROCESS_STEP) & Integer.MAX_VALUE;
   }
 
@@ -65,7 +66,7 @@ public final class HistoryAssembler {
   }
 
   /** Whether the file has a key field. If so, {@code [key value]} tuples are not split. */
-  public boolean hasKeys() {
+  public boolean hasKeyField() {
     return hasKeys;
   }
 
@@ -161,7 +162,7 @@ public final class HistoryAssembler {
       addInOrder(op);
       return hasOpenOp ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
     }
-    boolean matchesInvocation = builder.mayComplete(withCurrentProcess(op));
+    boolean matchesInvocation = builder.matchesOpenOperation(withCurrentProcess(op));
     if (hasOpenOp) {
       renumber(op.process());
     }
@@ -197,17 +198,17 @@ public final class HistoryAssembler {
   /**
    * Drops the early completions and retries the rejected invocation; returns false if that fails.
    */
-  boolean dropEarlyCompletions() {
+  boolean dropEarlyCompletionsAndRetry() {
     earlyCompletions.clear();
     return add(Objects.requireNonNull(rejectedOp));
   }
 
   /** Adds the operations of a file that has only completions; returns whether there were any. */
   public boolean addEarlyCompletions() {
-    List<Op> all = List.copyOf(earlyCompletions);
+    List<Op> completions = List.copyOf(earlyCompletions);
     earlyCompletions.clear();
-    EarlyCompletions.addTo(this, all);
-    return !all.isEmpty();
+    EarlyCompletions.addTo(this, completions);
+    return !completions.isEmpty();
   }
 
   /** The number under which a recorded process continues, after any renumbering. */
@@ -226,8 +227,8 @@ public final class HistoryAssembler {
   private void renumber(int process) {
     int next = currentProcess(process);
     do {
-      next = nextProcess(next);
-    } while (!builder.reserveProcess(next));
+      next = nextProcessNumber(next);
+    } while (!builder.tryReserveProcess(next));
     renumbered.put(process, next);
   }
 

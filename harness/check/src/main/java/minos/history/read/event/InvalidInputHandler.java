@@ -86,7 +86,7 @@ public final class InvalidInputHandler {
   public void addOrReport(long line, long column, Op op, HistoryAssembler assembler)
       throws MalformedHistoryException {
     if (!assembler.add(op)) {
-      reportOutOfOrder(line, column, assembler);
+      reportRejectedEvent(line, column, assembler);
     }
   }
 
@@ -95,16 +95,16 @@ public final class InvalidInputHandler {
    *
    * @param assembler the assembler that rejected the event
    */
-  public void reportOutOfOrder(long line, long column, HistoryAssembler assembler)
+  public void reportRejectedEvent(long line, long column, HistoryAssembler assembler)
       throws MalformedHistoryException {
     if (skipIfLogEvent(assembler)) {
       return;
     }
     MalformedHistoryException malformed =
         new MalformedHistoryException(file, line, column, assembler.rejectReason());
-    Optional<MissingEventKind> missingKind = assembler.keepEarlyCompletion();
-    if (missingKind.isPresent()) {
-      earlyCompletions.add(new EarlyCompletion(malformed, missingKind.get()));
+    Optional<MissingEventKind> earlyCompletionKind = assembler.keepEarlyCompletion();
+    if (earlyCompletionKind.isPresent()) {
+      earlyCompletions.add(new EarlyCompletion(malformed, earlyCompletionKind.get()));
       return;
     }
     if (assembler.followsEarlyCompletions()) {
@@ -114,9 +114,9 @@ public final class InvalidInputHandler {
       for (EarlyCompletion orphan : orphans) {
         report(orphan.malformed(), orphan.lostKind());
       }
-      boolean wasAdded = assembler.dropEarlyCompletions();
+      boolean wasAdded = assembler.dropEarlyCompletionsAndRetry();
       if (!wasAdded) {
-        reportOutOfOrder(line, column, assembler);
+        reportRejectedEvent(line, column, assembler);
       }
       return;
     }
@@ -142,7 +142,8 @@ public final class InvalidInputHandler {
             .filter(op -> op.type() == Op.Type.INFO && op.value() == null)
             .map(Op::f)
             .filter(name ->
-                !FieldNames.OPERATIONS.contains(name) && !assembler.builder().hasOperation(name));
+                !FieldNames.OPERATIONS.contains(name)
+                    && !assembler.builder().hasOperationNamed(name));
     if (logEventName.isPresent() && logEventNames.add(logEventName.get())) {
       warn(
           "the info events of %s have no invocation and no value, so they were left out"
@@ -152,7 +153,8 @@ public final class InvalidInputHandler {
   }
 
   /**
-   * Reports an unexpected EOF, without counting a skipped line. If the file has events, this is just a warning, since the file's writer was probably killed.
+   * Reports an unexpected EOF, without counting a skipped line. If the file has events, this is
+   * just a warning, since the file's writer was probably killed.
    */
   public void reportUnexpectedEof(MalformedHistoryException malformed, boolean hasEvents)
       throws MalformedHistoryException {

@@ -5,7 +5,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import minos.history.Op;
 
-/** Kinds of events that a history lacks because a malformed line was skipped, the least severe first. */
+/**
+ * Kinds of events that a history lacks because a malformed line was skipped, the least severe
+ * first.
+ */
 public enum MissingEventKind {
   /** No event was lost: the line was a duplicate, an {@code info} event, or not an event. */
   NOTHING("line without information", "lines without information"),

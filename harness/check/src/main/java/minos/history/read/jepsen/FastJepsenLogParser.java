@@ -20,7 +20,8 @@ final class FastJepsenLogParser {
   FastJepsenLogParser(HistoryAssembler assembler, EdnValueConverter converter) {
     this.assembler = assembler;
     this.scanner = new FastScanner(assembler.values());
-    this.valueReader = new FastEdnValueReader(assembler.values(), converter, scanner, true);
+    this.valueReader =
+        new FastEdnValueReader(assembler.values(), converter, scanner, /* isWholeLine= */ true);
   }
 
   /**
@@ -44,6 +45,14 @@ final class FastJepsenLogParser {
     }
     long index = assembler.numbering().nextIndex();
     return valueReader.finishOp(
-        assembler.add(index, time, (int) process, type, f, /* key= */ Values.NIL, value, /* extra= */ Values.NIL));
+        assembler.add(
+            index,
+            time,
+            (int) process,
+            type,
+            f,
+            /* key= */ Values.NIL,
+            value,
+            /* extra= */ Values.NIL));
   }
 }

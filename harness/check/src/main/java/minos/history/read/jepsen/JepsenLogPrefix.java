@@ -28,28 +28,29 @@ record JepsenLogPrefix(int length, long nanos) {
   /** Finds the line's prefix, which ends with the given logger name. */
   static JepsenLogPrefix of(byte[] bytes, int from, int length, byte[] logger) {
     int end = from + length;
-    int at = from;
-    while (at + logger.length < end && !matchesAt(bytes, at, logger)) {
-      at++;
+    int loggerStart = from;
+    while (loggerStart + logger.length < end && !matchesAt(bytes, loggerStart, logger)) {
+      loggerStart++;
     }
-    boolean hasLogger = at + logger.length < end;
-    if (!hasLogger || isEvent(bytes, from, at)) {
+    boolean hasLogger = loggerStart + logger.length < end;
+    if (!hasLogger || startsWithEvent(bytes, from, loggerStart)) {
       return new JepsenLogPrefix(/* length= */ 0, UNDATED);
     }
-    int after = at + logger.length;
-    while (after < end && bytes[after] == ' ') {
-      after++;
+    int prefixEnd = loggerStart + logger.length;
+    while (prefixEnd < end && bytes[prefixEnd] == ' ') {
+      prefixEnd++;
     }
     // Skip the ": " or "- " after the logger name, but keep the colon of :nemesis.
-    if (after + 1 < end
-        && (bytes[after] == '-' || bytes[after] == ':')
-        && isBlank(bytes[after + 1])) {
-      after++;
+    if (prefixEnd + 1 < end
+        && (bytes[prefixEnd] == '-' || bytes[prefixEnd] == ':')
+        && isBlank(bytes[prefixEnd + 1])) {
+      prefixEnd++;
     }
-    while (after < end && isBlank(bytes[after])) {
-      after++;
+    while (prefixEnd < end && isBlank(bytes[prefixEnd])) {
+      prefixEnd++;
     }
-    return new JepsenLogPrefix(skipTimestamp(bytes, after, end) - from, nanos(bytes, from, at));
+    return new JepsenLogPrefix(
+        skipTimestamp(bytes, prefixEnd, end) - from, nanos(bytes, from, loggerStart));
   }
 
   /**
@@ -61,7 +62,8 @@ record JepsenLogPrefix(int length, long nanos) {
       at++;
     }
     int eventStart = at + "] ".length();
-    boolean hasTimestamp = eventStart < end && bytes[at] == ']' && isEvent(bytes, eventStart, end);
+    boolean hasTimestamp =
+        eventStart < end && bytes[at] == ']' && startsWithEvent(bytes, eventStart, end);
     return hasTimestamp ? eventStart : from;
   }
 
@@ -69,7 +71,7 @@ record JepsenLogPrefix(int length, long nanos) {
    * Whether a line starts directly with an event, such as {@code 3 :info}. A logger name later in
    * that line belongs to an error message.
    */
-  private static boolean isEvent(byte[] bytes, int from, int end) {
+  private static boolean startsWithEvent(byte[] bytes, int from, int end) {
     int at = from;
     if (end - from > NEMESIS.length && matchesAt(bytes, from, NEMESIS)) {
       at += NEMESIS.length;
@@ -128,13 +130,13 @@ record JepsenLogPrefix(int length, long nanos) {
     int after = at + DATE_TEMPLATE.length();
     try {
       // The offsets and digit counts follow DATE_TEMPLATE.
-      long day =
+      long epochDay =
           LocalDate.of(
                   parseDigits(bytes, at, 4),
                   parseDigits(bytes, at + 5, 2),
                   parseDigits(bytes, at + 8, 2))
               .toEpochDay();
-      long hours = 24 * day + parseDigits(bytes, at + 11, 2);
+      long hours = 24 * epochDay + parseDigits(bytes, at + 11, 2);
       long minutes = 60 * hours + parseDigits(bytes, at + 14, 2);
       long seconds = 60 * minutes + parseDigits(bytes, at + 17, 2);
       boolean hasMillis =

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final int FIRST_COLUMN = 1;
-  private static final Pattern TYPE = Pattern.compile("^\\S+\\s+:(invoke|ok|fail|info)(\\s|$)");
+  private static final Pattern PROCESS_AND_TYPE =
+      Pattern.compile("^\\S+\\s+:(invoke|ok|fail|info)(\\s|$)");
   private static final Pattern LOG_LEVEL =
       Pattern.compile("(^|\\s)(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\\s");
   private static final String NOT_AN_EVENT =
@@ -103,26 +104,27 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   public static HistoryAssembler load(
       InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
       throws IOException, MalformedHistoryException {
-    JepsenLogReader log = new JepsenLogReader(problems, names);
-    LineReader.forEachLine(in, problems.file(), log);
-    if (log.firstNonEventLine > 0 && log.assembler.isEmpty()) {
-      if (!log.isLog) {
+    JepsenLogReader reader = new JepsenLogReader(problems, names);
+    LineReader.forEachLine(in, problems.file(), reader);
+    if (reader.firstNonEventLine > 0 && reader.assembler.isEmpty()) {
+      if (!reader.isLog) {
         throw new MalformedHistoryException(
-            problems.file(), log.firstNonEventLine, FIRST_COLUMN, UNKNOWN_FORMAT);
+            problems.file(), reader.firstNonEventLine, FIRST_COLUMN, UNKNOWN_FORMAT);
       }
-      if (log.sawJepsenLogger) {
+      if (reader.sawJepsenLogger) {
         problems.warn("Jepsen's test ended before its first operation; this log may say why");
       } else {
-        problems.report(log.firstNonEventLine, FIRST_COLUMN, NOT_AN_EVENT, MissingEventKind.NOTHING);
+        problems.report(
+            reader.firstNonEventLine, FIRST_COLUMN, NOT_AN_EVENT, MissingEventKind.NOTHING);
       }
     }
-    if (log.quotedEventCount > 0) {
+    if (reader.quotedEventCount > 0) {
       problems.warn(
           "%,d events without a log prefix were skipped; they seem to be quoted in a report"
-              .formatted(log.quotedEventCount));
+              .formatted(reader.quotedEventCount));
     }
-    log.converter.addKeywordNote(notes);
-    return log.assembler;
+    reader.converter.addKeywordNote(notes);
+    return reader.assembler;
   }
 
   /**
@@ -199,7 +201,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     switch (fastParser.parse(
         bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
       case ADDED -> hadError = false;
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, FIRST_COLUMN, assembler);
+      case OUT_OF_PLACE -> problems.reportRejectedEvent(line, FIRST_COLUMN, assembler);
       case NOT_PLAIN -> readSlowly(bytes, from, length, prefix);
     }
   }
@@ -208,7 +210,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       throws IOException, MalformedHistoryException {
     String text =
         new String(bytes, from + prefix.length(), length - prefix.length(), StandardCharsets.UTF_8);
-    if (TYPE.matcher(text).find()) {
+    if (PROCESS_AND_TYPE.matcher(text).find()) {
       readEvent(bytes, from, length, prefix, text);
       return;
     }
@@ -221,7 +223,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     boolean looksLikeEvent =
         !isInTestMap && (text.startsWith(":nemesis") || text.matches(NUMBER_THEN_KEYWORD));
     quotedEventCount += isLog && EVENT.matcher(text).find() ? 1 : 0;
-    boolean isIgnorable = isLog || hadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt();
+    boolean isIgnorable =
+        isLog || hadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt();
     if (looksLikeEvent || !isIgnorable) {
       reportMalformed(notAnEvent(), text);
     } else if (firstNonEventLine == 0) {
@@ -242,7 +245,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       throws IOException, MalformedHistoryException {
     int eventStart = from + prefix.length();
     long column = 1L + new String(bytes, from, prefix.length(), StandardCharsets.UTF_8).length();
-    TextInput in = new TextInput(bytes, eventStart, length - prefix.length(), problems.file(), line, column);
+    TextInput in =
+        new TextInput(bytes, eventStart, length - prefix.length(), problems.file(), line, column);
     Op op;
     try {
       op = toOp(in, prefix);
@@ -276,8 +280,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     Object value = readValue(edn, type, column);
     column = in.column();
     String rest = in.readRest();
-    boolean isError = type == Op.Type.OK ? rest.startsWith("\t") : type != Op.Type.INVOKE;
-    if (!rest.isBlank() && !isError) {
+    boolean restIsError = type == Op.Type.OK ? rest.startsWith("\t") : type != Op.Type.INVOKE;
+    if (!rest.isBlank() && !restIsError) {
       throw malformed(
           column + rest.length() - rest.stripLeading().length(),
           "more than one value, expected the end of the line");
@@ -312,8 +316,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private @Nullable Object readValue(EdnReader edn, Op.Type type, long column)
       throws IOException, MalformedHistoryException {
     Object form = readForm(edn, column);
-    boolean hasResult = type == Op.Type.INVOKE || type == Op.Type.OK;
-    if (!hasResult && (form instanceof Word || form instanceof EdnReader.UnsupportedForm)) {
+    boolean isInvokeOrOk = type == Op.Type.INVOKE || type == Op.Type.OK;
+    if (!isInvokeOrOk && (form instanceof Word || form instanceof EdnReader.UnsupportedForm)) {
       return null;
     }
     try {
@@ -326,7 +330,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   /** Parses a nemesis op's value; returns the raw text if it is not EDN. */
   private @Nullable Object nemesisValue(String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, FIRST_COLUMN));
+    EdnReader edn =
+        new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, FIRST_COLUMN));
     try {
       return edn.skipToNextForm() ? converter.convertLeniently(edn.readForm()) : null;
     } catch (MalformedHistoryException e) {

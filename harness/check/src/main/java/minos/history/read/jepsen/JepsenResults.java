@@ -57,7 +57,7 @@ public record JepsenResults(
   /** Larger files hold analysis details and are not worth parsing. */
   private static final long BYTES_MAX = 100_000_000;
 
-  private static final Word VALID = new Word("valid?");
+  private static final Word VALID_KEY = new Word("valid?");
 
   /** Reads the verdict; empty if there is none, or if it cannot be read. */
   public static Optional<JepsenResults> read(Path file) {
@@ -69,7 +69,7 @@ public record JepsenResults(
         EdnReader edn = new EdnReader(new TextInput(in, file.toString()));
         return edn.skipToNextForm()
                 && edn.readForm() instanceof Map<?, ?> map
-                && map.containsKey(VALID)
+                && map.containsKey(VALID_KEY)
             ? Optional.of(of(map))
             : Optional.empty();
       }
@@ -79,7 +79,7 @@ public record JepsenResults(
   }
 
   private static JepsenResults of(Map<?, ?> results) {
-    Object valid = results.get(VALID);
+    Object valid = results.get(VALID_KEY);
     List<String> checkers = new ArrayList<>();
     if (!Boolean.TRUE.equals(valid)) {
       addCheckers(results, String.valueOf(valid), checkers);
@@ -115,20 +115,20 @@ public record JepsenResults(
         .filter(entry ->
             entry.getKey() instanceof Word name && !NON_WORKLOAD_CHECKERS.contains(name.name()))
         .flatMap(entry ->
-            entry.getValue() instanceof Map<?, ?> nested && nested.containsKey(VALID)
-                ? Stream.of(validityName(nested.get(VALID)))
+            entry.getValue() instanceof Map<?, ?> nested && nested.containsKey(VALID_KEY)
+                ? Stream.of(validityName(nested.get(VALID_KEY)))
                 : Stream.empty())
         .max(Comparator.comparingInt(VALIDITIES_BY_SEVERITY::indexOf))
-        .orElse(validityName(results.get(VALID)));
+        .orElse(validityName(results.get(VALID_KEY)));
   }
 
-  private static void addFields(Map<?, ?> results, int depth, Set<String> fields) {
+  private static void addFields(Map<?, ?> results, int depthLeft, Set<String> fields) {
     results.forEach((key, value) -> {
-      if (key instanceof Word name && results.containsKey(VALID)) {
+      if (key instanceof Word name && results.containsKey(VALID_KEY)) {
         fields.add(name.name());
       }
-      if (depth > 0 && value instanceof Map<?, ?> nested) {
-        addFields(nested, depth - 1, fields);
+      if (depthLeft > 0 && value instanceof Map<?, ?> nested) {
+        addFields(nested, depthLeft - 1, fields);
       }
     });
   }
@@ -138,7 +138,7 @@ public record JepsenResults(
     results.forEach((key, value) -> {
       if (key instanceof Word name
           && value instanceof Map<?, ?> nested
-          && valid.equals(String.valueOf(nested.get(VALID)))) {
+          && valid.equals(String.valueOf(nested.get(VALID_KEY)))) {
         int before = checkers.size();
         addCheckers(nested, valid, checkers);
         boolean isInnermost = checkers.size() == before;

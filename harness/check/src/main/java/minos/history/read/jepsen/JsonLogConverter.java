@@ -31,15 +31,15 @@ public final class JsonLogConverter extends InputStream {
 
   @Override
   public int read() throws IOException {
-    return fill().read();
+    return currentLine().read();
   }
 
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
-    return fill().read(bytes, from, length);
+    return currentLine().read(bytes, from, length);
   }
 
-  private InputStream fill() throws IOException {
+  private InputStream currentLine() throws IOException {
     if (line.available() == 0) {
       ByteArrayOutputStream raw = new ByteArrayOutputStream();
       int next = in.read();
@@ -54,7 +54,7 @@ public final class JsonLogConverter extends InputStream {
   }
 
   private static String toPlainLine(String json, boolean isLast) {
-    String end = isLast ? "" : "\n";
+    String lineEnding = isLast ? "" : "\n";
     try {
       if (json.startsWith("{") && JsonOpParser.parseValue(json) instanceof Map<?, ?> entry) {
         String message = String.valueOf(entry.get("message")).replace('\n', ' ');
@@ -62,10 +62,10 @@ public final class JsonLogConverter extends InputStream {
             .formatted(
                 entry.get("@timestamp"), entry.get("level"), entry.get("logger_name"), message);
       }
-      return json + end;
+      return json + lineEnding;
     } catch (IOException e) {
       // The line may have been an event. Emit a malformed event, so that the reader reports it.
-      return DAMAGED_EVENT + end;
+      return DAMAGED_EVENT + lineEnding;
     }
   }
 }

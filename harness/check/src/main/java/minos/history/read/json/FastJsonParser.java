@@ -33,11 +33,11 @@ final class FastJsonParser {
     this.scanner = new FastScanner(assembler.values());
   }
 
-  boolean hasKeys() {
+  boolean hasKeyField() {
     return (seenFields & FastScanner.KEY) != 0;
   }
 
-  boolean hasValues() {
+  boolean hasValueField() {
     return (seenFields & FastScanner.VALUE) != 0;
   }
 
@@ -70,7 +70,7 @@ final class FastJsonParser {
             time = assembler.numbering().clampWithinTolerance(scanner.readUnsigned());
         case FastScanner.PROCESS -> process = scanner.readUnsigned();
         case FastScanner.TYPE -> type = readType();
-        case FastScanner.F -> f = operationName();
+        case FastScanner.F -> f = readOperationName();
         case FastScanner.KEY -> key = readValue(FastScanner.DEPTH_MAX);
         case FastScanner.VALUE -> value = readValue(FastScanner.DEPTH_MAX);
         case EXTRA_FIELD -> extra = readExtraField();
@@ -112,7 +112,8 @@ final class FastJsonParser {
   }
 
   /**
-   * Reads the name of a standard field and returns its bit. For any other name, consumes nothing and returns {@link #EXTRA_FIELD}.
+   * Reads the name of a standard field and returns its bit. For any other name, consumes nothing
+   * and returns {@link #EXTRA_FIELD}.
    */
   private int readFieldName() {
     if (!scanner.isPlain) {
@@ -142,18 +143,20 @@ final class FastJsonParser {
     }
     int extra =
         extraFieldMaps.computeIfAbsent(
-            ((long) name << 32) | value, unused -> extraFieldMap(name, value));
+            ((long) name << 32) | value, unused -> internExtraField(name, value));
     scanner.isPlain &= extra != FastScanner.NOT_PLAIN;
     return extra;
   }
 
-  private int extraFieldMap(int name, int value) {
+  private int internExtraField(int name, int value) {
     String text = String.valueOf(assembler.values().get(name));
     boolean isStandardField = FieldNames.isEventField(text) || FieldNames.isAlias(text);
     if (isStandardField || text.equals(FieldNames.RESULT)) {
       return FastScanner.NOT_PLAIN;
     }
-    return assembler.values().of(Map.of(text, Objects.requireNonNull(assembler.values().get(value))));
+    return assembler
+        .values()
+        .of(Map.of(text, Objects.requireNonNull(assembler.values().get(value))));
   }
 
   private Op.Type readType() {
@@ -195,7 +198,7 @@ final class FastJsonParser {
   }
 
   /** Reads {@code f}. Empty names and keywords such as {@code ":read"} need the slow parser. */
-  private int operationName() {
+  private int readOperationName() {
     int start = scanner.position;
     int valueId = scanner.readString();
     boolean isEmpty = scanner.position <= start + 2; // only the two quotes

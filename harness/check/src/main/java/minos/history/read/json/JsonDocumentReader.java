@@ -1,6 +1,5 @@
 package minos.history.read.json;
 
-import minos.history.Op;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -9,7 +8,7 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.event.EventFieldsParser;
@@ -23,7 +22,6 @@ import minos.history.read.operation.OperationRecordParser;
 import minos.history.read.operation.PorcupinePage;
 import minos.history.read.session.SessionHistoryBuilder;
 import minos.history.read.session.SessionJsonReader;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads JSON files that do not have one event per line: arrays of objects, multi-line objects, or a
@@ -112,7 +110,8 @@ public final class JsonDocumentReader {
           /* column= */ 1,
           "the page's data is not valid JSON: " + JsonOpParser.describeError(e));
     } catch (IllegalArgumentException e) {
-      throw new MalformedHistoryException(problems.file(), line, /* column= */ 1, String.valueOf(e.getMessage()));
+      throw new MalformedHistoryException(
+          problems.file(), line, /* column= */ 1, String.valueOf(e.getMessage()));
     }
     recordParser.finish(problems);
     return builder.build();
@@ -141,7 +140,7 @@ public final class JsonDocumentReader {
       json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
         if (token == JsonToken.START_OBJECT && !containerField.isEmpty()) {
-          readField(json, containerField);
+          readContainerField(json, containerField);
         } else if (token == JsonToken.START_ARRAY) {
           readArray(json);
         } else {
@@ -166,7 +165,7 @@ public final class JsonDocumentReader {
         message);
   }
 
-  private void readField(JsonParser json, String containerField)
+  private void readContainerField(JsonParser json, String containerField)
       throws IOException, MalformedHistoryException {
     for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
       if (json.nextToken() == JsonToken.START_ARRAY && name.equals(containerField)) {

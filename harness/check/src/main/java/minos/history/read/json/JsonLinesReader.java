@@ -34,7 +34,8 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   private long line;
 
   /**
-   * Whether the first line is an event in the standard form. Uses only the fast parser, because Jackson is slow to initialize.
+   * Whether the first line is an event in the standard form. Uses only the fast parser, because
+   * Jackson is slow to initialize.
    */
   public static boolean beginsWithEvent(byte[] firstBytes, FieldNames names) {
     int length = LineReader.findNewline(firstBytes, 0, firstBytes.length);
@@ -64,8 +65,8 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   }
 
   private void finish() throws MalformedHistoryException {
-    eventParser.hasValueField |= fastParser.hasValues();
-    assembler.noteKeyField(eventParser.hasKeyField || fastParser.hasKeys());
+    eventParser.hasValueField |= fastParser.hasValueField();
+    assembler.noteKeyField(eventParser.hasKeyField || fastParser.hasKeyField());
     eventParser.finish(problems);
   }
 
@@ -80,8 +81,8 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
         usesDefaultNames ? fastParser.parse(bytes, from, length) : FastScanner.Outcome.NOT_PLAIN;
     switch (outcome) {
       case ADDED -> {}
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, /* column= */ 1, assembler);
-      case NOT_PLAIN -> parseSlowly(bytes, from, length, false);
+      case OUT_OF_PLACE -> problems.reportRejectedEvent(line, /* column= */ 1, assembler);
+      case NOT_PLAIN -> parseSlowly(bytes, from, length, /* isUnterminated= */ false);
     }
   }
 
@@ -90,12 +91,12 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
       throws IOException, MalformedHistoryException {
     line++;
     if (!LineReader.isBlank(bytes, from, length)) {
-      parseSlowly(bytes, from, length, true);
+      parseSlowly(bytes, from, length, /* isUnterminated= */ true);
     }
   }
 
   /** Whether the error is at the end of the line, which suggests truncation. */
-  private static boolean isTruncated(JsonProcessingException e, int length) {
+  private static boolean isErrorAtEndOfLine(JsonProcessingException e, int length) {
     return e instanceof JsonEOFException
         || (e instanceof JsonParseException
             && e.getLocation() != null
@@ -103,23 +104,23 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   }
 
   /** Whether the error is only trailing text after a whole event, such as a comma or Ctrl-Z. */
-  private static boolean hasTrailingText(JsonProcessingException e, byte first) {
-    return first == '{'
+  private static boolean hasTrailingText(JsonProcessingException e, byte firstByte) {
+    return firstByte == '{'
         && e.getProcessor() instanceof JsonParser json
         && json.getParsingContext().inRoot();
   }
 
-  private void parseSlowly(byte[] bytes, int from, int length, boolean isLast)
+  private void parseSlowly(byte[] bytes, int from, int length, boolean isUnterminated)
       throws IOException, MalformedHistoryException {
     try {
-      eventParser.hasValueField |= fastParser.hasValues();
+      eventParser.hasValueField |= fastParser.hasValueField();
       Op op = parser.parse(bytes, from, length);
       problems.addOrReport(line, /* column= */ 1, op, assembler);
     } catch (JsonProcessingException e) {
-      boolean failsAtEndOfFile = isLast && isTruncated(e, length);
+      boolean failsAtEndOfFile = isUnterminated && isErrorAtEndOfLine(e, length);
       if (failsAtEndOfFile && hasTrailingText(e, bytes[from])) {
         // Retry without the last byte.
-        parseSlowly(bytes, from, length - 1, true);
+        parseSlowly(bytes, from, length - 1, /* isUnterminated= */ true);
       } else if (failsAtEndOfFile) {
         problems.warnTruncated(line);
       } else {
@@ -130,7 +131,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
           line,
           parser.errorColumn(),
           String.valueOf(e.getMessage()),
-          missingKind(text(bytes, from, length)));
+          guessMissingEventKind(text(bytes, from, length)));
     }
   }
 
@@ -138,7 +139,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
    * Guesses which kind of event a skipped line held. Lines without a process, such as log messages,
    * are not events.
    */
-  private static MissingEventKind missingKind(String line) {
+  private static MissingEventKind guessMissingEventKind(String line) {
     return line.contains("\"process\"") ? MissingEventKind.of(line) : MissingEventKind.NOTHING;
   }
 

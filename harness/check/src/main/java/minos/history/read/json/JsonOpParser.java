@@ -65,10 +65,10 @@ public final class JsonOpParser {
 
   /** Describes a JSON error, without Jackson's advice for programmers. */
   public static String describeError(JsonProcessingException e) {
-    String line = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
+    String firstLine = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
     return InputLimits.exceededMessage(e)
         .orElseGet(
-            () -> TextExcerpt.of(line.replaceFirst("(: enable | \\(start marker at ).*", "")));
+            () -> TextExcerpt.of(firstLine.replaceFirst("(: enable | \\(start marker at ).*", "")));
   }
 
   private static long columnOf(String field, byte[] bytes, int from, int length)

@@ -48,9 +48,9 @@ public record JsonShape(Kind kind, String containerField) {
    * @param firstBytes the first bytes of the file
    */
   public static JsonShape of(byte[] firstBytes, FieldNames names) {
-    List<String> containers = isEvent(firstBytes, names) ? List.of() : CONTAINER_FIELDS;
+    List<String> containers = startsWithEvent(firstBytes, names) ? List.of() : CONTAINER_FIELDS;
     Set<String> fields = new HashSet<>();
-    long line = 1;
+    long firstObjectLine = 1;
     boolean isArray = false;
     boolean isSingleLine;
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
@@ -62,7 +62,7 @@ public record JsonShape(Kind kind, String containerField) {
       if (first != JsonToken.START_OBJECT) {
         return NONE;
       }
-      line = json.currentTokenLocation().getLineNr();
+      firstObjectLine = json.currentTokenLocation().getLineNr();
       for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
         fields.add(name);
         int depth = json.getParsingContext().getNestingDepth();
@@ -80,16 +80,20 @@ public record JsonShape(Kind kind, String containerField) {
           json.skipChildren();
         }
       }
-      isSingleLine = json.currentTokenLocation().getLineNr() == line;
+      isSingleLine = json.currentTokenLocation().getLineNr() == firstObjectLine;
     } catch (JsonEOFException e) {
       // The first object is longer than the given bytes, or the file ends within it.
-      isSingleLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
+      isSingleLine = e.getLocation() == null || e.getLocation().getLineNr() <= firstObjectLine;
     } catch (JsonProcessingException e) {
       // Only guess the shape here; the chosen reader reports the syntax error later.
-      JsonLocation at = e.getLocation();
+      JsonLocation errorLocation = e.getLocation();
       // If a one-line object is not closed, the parser fails at the start of the next line.
-      boolean failsAtNextLine = at != null && at.getLineNr() == line + 1 && at.getColumnNr() <= 2;
-      isSingleLine = at == null || at.getLineNr() <= line || failsAtNextLine;
+      boolean failsAtNextLine =
+          errorLocation != null
+              && errorLocation.getLineNr() == firstObjectLine + 1
+              && errorLocation.getColumnNr() <= 2;
+      isSingleLine =
+          errorLocation == null || errorLocation.getLineNr() <= firstObjectLine || failsAtNextLine;
       return isSingleLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, NO_CONTAINER);
     } catch (IOException e) {
       return LINES;
@@ -101,7 +105,7 @@ public record JsonShape(Kind kind, String containerField) {
   /**
    * Whether the first object is an event or operation, rather than a wrapper around the history.
    */
-  private static boolean isEvent(byte[] firstBytes, FieldNames names) {
+  private static boolean startsWithEvent(byte[] firstBytes, FieldNames names) {
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
       Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? readNames(json) : Set.of();
       Map<String, String> fieldByName = names.resolveFields(fields);

@@ -93,10 +93,11 @@ final class EtcdRequestTranslator {
     List<Object> conditions = new ArrayList<>();
     for (Object element : asList(txn.get("Conditions"))) {
       Map<?, ?> condition = asMap(element);
-      Object key = key(condition.get("Key"));
+      Object key = keyOrEmpty(condition.get("Key"));
       long version = asLong(condition.get("ExpectedVersion"));
       long revision = asLong(condition.get("ExpectedRevision"));
-      conditions.add(version > 0 ? List.of(key, "version", version) : List.of(key, "revision", revision));
+      conditions.add(
+          version > 0 ? List.of(key, "version", version) : List.of(key, "revision", revision));
     }
     Map<String, @Nullable Object> transaction = new TreeMap<>();
     putUnlessEmpty(transaction, "if", conditions);
@@ -121,12 +122,12 @@ final class EtcdRequestTranslator {
             case "put-operation" -> {
               Map<?, ?> put = asMap(operation.get("Put"));
               long lease = asLong(put.get("LeaseID"));
-              Object key = key(put.get("Key"));
+              Object key = keyOrEmpty(put.get("Key"));
               Object value = valueOrHash(put.get("Value"));
               yield lease == 0 ? List.of("put", key, value) : List.of("put", key, value, lease);
             }
             case "delete-operation" ->
-                List.of("delete", key(asMap(operation.get("Delete")).get("Key")));
+                List.of("delete", keyOrEmpty(asMap(operation.get("Delete")).get("Key")));
             case "range-operation" -> List.of("range", range(asMap(operation.get("Range"))));
             default ->
                 throw new IllegalArgumentException(
@@ -139,10 +140,10 @@ final class EtcdRequestTranslator {
   private static Map<String, @Nullable Object> range(Map<?, ?> range) {
     Map<String, @Nullable Object> request = new TreeMap<>();
     if (isBlank(range.get("End"))) {
-      request.put("key", key(range.get("Start")));
+      request.put("key", keyOrEmpty(range.get("Start")));
     } else {
-      request.put("from", key(range.get("Start")));
-      request.put("to", key(range.get("End")));
+      request.put("from", keyOrEmpty(range.get("Start")));
+      request.put("to", keyOrEmpty(range.get("End")));
     }
     if (asLong(range.get("Limit")) != 0) {
       request.put("limit", asLong(range.get("Limit")));
@@ -155,8 +156,8 @@ final class EtcdRequestTranslator {
 
   private static Map<String, @Nullable Object> txnResult(
       Map<?, ?> txn, Map<?, ?> response, @Nullable Long revision) {
-    boolean failed = isTrue(response.get("Failure"));
-    List<?> steps = asList(txn.get(failed ? "OperationsOnFailure" : "OperationsOnSuccess"));
+    boolean tookElseBranch = isTrue(response.get("Failure"));
+    List<?> steps = asList(txn.get(tookElseBranch ? "OperationsOnFailure" : "OperationsOnSuccess"));
     List<?> answers = asList(response.get("Results"));
     List<@Nullable Object> results = new ArrayList<>();
     for (int i = 0; i < Math.min(steps.size(), answers.size()); i++) {
@@ -166,15 +167,14 @@ final class EtcdRequestTranslator {
           switch (String.valueOf(step.get("Type"))) {
             case "delete-operation" -> asLong(answer.get("Deleted"));
             case "range-operation" ->
-                rangeResult(
-                    answer, isTrue(asMap(step.get("Range")).get("KeysOnly")));
+                rangeResult(answer, isTrue(asMap(step.get("Range")).get("KeysOnly")));
             default -> null;
           });
     }
     Map<String, @Nullable Object> result = new TreeMap<>();
     result.put("revision", revision);
     if (!response.isEmpty()) {
-      result.put("succeeded", !failed);
+      result.put("succeeded", !tookElseBranch);
       result.put("results", results);
     }
     return result;
@@ -186,7 +186,7 @@ final class EtcdRequestTranslator {
       Map<?, ?> entry = asMap(element);
       entries.add(
           Arrays.asList(
-              key(entry.get("Key")),
+              keyOrEmpty(entry.get("Key")),
               keysOnly ? null : valueOrHash(entry.get("Value")),
               positiveOrNull(entry.get("ModRevision")),
               positiveOrNull(entry.get("Version"))));
@@ -221,7 +221,7 @@ final class EtcdRequestTranslator {
     return Integer.toUnsignedLong(hash);
   }
 
-  private static Object key(@Nullable Object key) {
+  private static Object keyOrEmpty(@Nullable Object key) {
     return key == null ? "" : key;
   }
 

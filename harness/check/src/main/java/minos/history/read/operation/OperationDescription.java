@@ -21,11 +21,12 @@ final class OperationDescription {
           "(?s)\\s*(?<name>\\w[\\w-]*)\\((?<arguments>.*?)\\)(?:\\s*(?:->|→)\\s*(?<result>.*?))?\\s*");
 
   /**
-   * Matches {@code 'a',} or {@code "a",} or {@code 12,}. Quotes inside strings are not escaped, so a string ends only at a quote before a comma or the
-   * end.
+   * Matches {@code 'a',} or {@code "a",} or {@code 12,}. Quotes inside strings are not escaped, so
+   * a string ends only at a quote before a comma or the end.
    */
   private static final Pattern LIST_ELEMENT =
-      Pattern.compile("(?s)\\s*(?:'(?<single>.*?)'|\"(?<double>.*?)\"|(?<unquoted>[^,'\"]*?))\\s*(,|\\z)");
+      Pattern.compile(
+          "(?s)\\s*(?:'(?<single>.*?)'|\"(?<double>.*?)\"|(?<unquoted>[^,'\"]*?))\\s*(,|\\z)");
 
   /** The number of arguments of each operation, not counting the key. */
   private static final Map<String, Integer> ARGUMENT_COUNTS =
@@ -79,14 +80,15 @@ final class OperationDescription {
     return new LinkedHashMap<>(Map.of("Input", input, "Output", output));
   }
 
-  private static List<@Nullable Object> parseList(String list, String text) {
+  private static List<@Nullable Object> parseList(String list, String wholeDescription) {
     List<@Nullable Object> elements = new ArrayList<>();
     Matcher element = LIST_ELEMENT.matcher(list);
     for (int at = 0; at < list.length(); at = element.end()) {
       if (!element.region(at, list.length()).lookingAt()) {
-        throw unexpected(text);
+        throw unexpected(wholeDescription);
       }
-      String quoted = element.group("single") != null ? element.group("single") : element.group("double");
+      String quoted =
+          element.group("single") != null ? element.group("single") : element.group("double");
       elements.add(quoted != null ? quoted : parseUnquoted(element.group("unquoted")));
     }
     return elements;

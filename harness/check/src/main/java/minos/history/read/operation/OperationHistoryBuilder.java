@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationHistoryBuilder {
   /**
-   * This time and later ones mean "never returned"; recorders write about 2^63 for that. In epoch nanoseconds, this time is after the year 2250.
+   * This time and later ones mean "never returned"; recorders write about 2^63 for that. In epoch
+   * nanoseconds, this time is after the year 2250.
    */
   static final long NEVER_NANOS = 9_000_000_000_000_000_000L;
 
@@ -111,7 +112,10 @@ public final class OperationHistoryBuilder {
             original.process(),
             original.key(),
             new RequestOutcome(
-                original.request().f(), original.request().argument(), /* result= */ null, Op.Type.INFO),
+                original.request().f(),
+                original.request().argument(),
+                /* result= */ null,
+                Op.Type.INFO),
             original.start(),
             /* end= */ original.start(),
             original.extraFields()));
@@ -138,9 +142,9 @@ public final class OperationHistoryBuilder {
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
       TimedOperation operation = operations.get(i);
-      events.add(new Event(operation.start(), false, i));
+      events.add(new Event(operation.start(), /* isCompletion= */ false, i));
       if (operation.request().type() != Op.Type.INFO) {
-        events.add(new Event(operation.end(), true, i));
+        events.add(new Event(operation.end(), /* isCompletion= */ true, i));
       }
     }
     events.sort(eventOrder());
@@ -175,7 +179,10 @@ public final class OperationHistoryBuilder {
     return extraFields;
   }
 
-  /** Orders events by time. At equal times, invocations come first and completions last, which makes their operations concurrent. Between them come the events that must keep their client's order. */
+  /**
+   * Orders events by time. At equal times, invocations come first and completions last, which makes
+   * their operations concurrent. Between them come the events that must keep their client's order.
+   */
   private Comparator<Event> eventOrder() {
     TimestampTies ties = TimestampTies.of(operations);
     ToIntFunction<Event> tieRank =
@@ -221,7 +228,7 @@ public final class OperationHistoryBuilder {
               ? lastProcessByClient.getOrDefault(client, client)
               : client;
       while (busyProcesses.contains(process)) {
-        process = HistoryAssembler.nextProcess(process);
+        process = HistoryAssembler.nextProcessNumber(process);
       }
       busyProcesses.add(process);
       lastProcessByClient.put(client, process);

@@ -47,7 +47,7 @@ public final class OperationRecordParser {
   private final FieldNames names;
   private final OperationHistoryBuilder historyBuilder;
   private final Map<String, Integer> processIds = new HashMap<>();
-  private final EtcdRequestTranslator etcd = new EtcdRequestTranslator();
+  private final EtcdRequestTranslator etcdTranslator = new EtcdRequestTranslator();
   private final TimestampParser timeParser = new TimestampParser();
 
   /** The indexes of non-cas operations with {@code ok: false}, keyed by operation name. */
@@ -96,10 +96,10 @@ public final class OperationRecordParser {
           "the outcome of operations with an error counts as unknown (%,d, the first: %s)"
               .formatted(errorCount, TextExcerpt.of(firstError)));
     }
-    if (etcd.historicalReads() > 0) {
+    if (etcdTranslator.historicalReads() > 0) {
       problems.warn(
           "%,d reads of an earlier revision: only the current revision in their results is checked"
-              .formatted(etcd.historicalReads()));
+              .formatted(etcdTranslator.historicalReads()));
     }
   }
 
@@ -113,14 +113,14 @@ public final class OperationRecordParser {
     Map<String, @Nullable Object> extraFields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     Map<String, @Nullable Object> knownFields = splitFields(record, extraFields);
     int process = parseProcess(knownFields.get("process"));
-    Object returnTime = isMissing(knownFields.get("return")) ? null : knownFields.get("return");
+    Object returnTime = isMissingTime(knownFields.get("return")) ? null : knownFields.get("return");
     if (timeParser.switchToSecondsIfFractional(knownFields.get("call"), returnTime)) {
       scaleTimes();
     }
     long start = parseTime("call", knownFields.get("call"));
     long end = returnTime == null ? start : parseTime("return", returnTime);
     if (!EtcdRequestTranslator.isRequest(knownFields.get("input"))) {
-      Op.Type type = type(knownFields.get("type"), /* hasEnd= */ returnTime != null);
+      Op.Type type = outcomeType(knownFields.get("type"), /* hasEnd= */ returnTime != null);
       String f = operationName(knownFields.get("f"), record);
       RequestOutcome request = toRequestOutcome(f, knownFields, extraFields, type);
       Object key = knownFields.get("key");
@@ -128,7 +128,8 @@ public final class OperationRecordParser {
       historyBuilder.add(new TimedOperation(process, key, request, start, end, nonZeroFields));
       return;
     }
-    etcd.translate(knownFields.get("input"), knownFields.get("output"))
+    etcdTranslator
+        .translate(knownFields.get("input"), knownFields.get("output"))
         .map(request ->
             returnTime == null
                 ? new RequestOutcome(
@@ -174,19 +175,19 @@ public final class OperationRecordParser {
     Object result = knownFields.containsKey("result") ? knownFields.get("result") : fallback;
     Op.Type type = recordedType == Op.Type.OK && output.isUnknown() ? Op.Type.INFO : recordedType;
     // The versioned store of MIT 6.5840 has a version in its input and an "Err" in its output.
-    boolean hasVersion =
+    boolean isVersionedStore =
         extraFields.containsKey("version")
             && (f.equals("put") || f.equals("get"))
             && knownFields.get("output") instanceof Map<?, ?> fields
             && fields.keySet().stream()
                 .anyMatch(name -> "err".equalsIgnoreCase(String.valueOf(name)));
-    Object expectedVersion = hasVersion ? extraFields.remove("version") : null;
+    Object expectedVersion = isVersionedStore ? extraFields.remove("version") : null;
     extraFields.putAll(output.extraFields());
-    boolean isDefinite =
-        hasVersion
+    boolean isOutcomeKnown =
+        isVersionedStore
             ? VERSIONED_PUT_ERRORS.contains(output.error())
             : output.error().isEmpty() || isReadOfMissingKey(f, output.error());
-    if (type == Op.Type.OK && !isDefinite) {
+    if (type == Op.Type.OK && !isOutcomeKnown) {
       firstError = errorCount == 0 ? output.error() : firstError;
       errorCount++;
       type = Op.Type.INFO;
@@ -202,12 +203,13 @@ public final class OperationRecordParser {
           rawResult(knownFields, outcomeFields, result),
           type);
     }
-    if (hasVersion) {
+    if (isVersionedStore) {
       Object returnedVersion = Objects.requireNonNullElse(extraFields.remove("version"), 0);
       String status = output.error().isEmpty() ? "OK" : output.error();
       return f.equals("put")
           ? new RequestOutcome(f, Arrays.asList(expectedVersion, argument), status, type)
-          : new RequestOutcome(f, /* argument= */ null, Arrays.asList(returnedVersion, result), type);
+          : new RequestOutcome(
+              f, /* argument= */ null, Arrays.asList(returnedVersion, result), type);
     }
     if (f.equals("cas")) {
       boolean succeeded = output.successFlag().orElse(!Boolean.FALSE.equals(result));
@@ -281,7 +283,7 @@ public final class OperationRecordParser {
     return value;
   }
 
-  private Op.Type type(@Nullable Object typeName, boolean hasEnd) {
+  private Op.Type outcomeType(@Nullable Object typeName, boolean hasEnd) {
     if (typeName == null) {
       return hasEnd ? Op.Type.OK : Op.Type.INFO;
     }
@@ -306,7 +308,7 @@ public final class OperationRecordParser {
   }
 
   /** Whether the time is absent, or a huge sentinel for "never returned". */
-  private static boolean isMissing(@Nullable Object time) {
+  private static boolean isMissingTime(@Nullable Object time) {
     return time == null
         || (time instanceof String text && (text.isBlank() || text.equals("" + Long.MAX_VALUE)))
         || (time instanceof Number number
@@ -327,7 +329,7 @@ public final class OperationRecordParser {
     boolean isInteger =
         value instanceof Integer
             || value instanceof Long
-            || (value instanceof Double fraction && fraction % 1 == 0);
+            || (value instanceof Double decimal && decimal % 1 == 0);
     if (isInteger && value instanceof Number number) {
       long process = number.longValue();
       if (process >= 0 && process <= Integer.MAX_VALUE) {

@@ -34,25 +34,25 @@ public final class PorcupinePage {
   public static List<Map<String, @Nullable Object>> records(
       @Nullable Object data, UnaryOperator<String> toStandardName) {
     // Before porcupine 1.0, the data was just the partition list.
-    List<?> partitions = list(data instanceof Map<?, ?> map ? map.get("Partitions") : data);
+    List<?> partitions = requireList(data instanceof Map<?, ?> map ? map.get("Partitions") : data);
     List<Map<String, @Nullable Object>> records = new ArrayList<>();
-    for (int at = 0; at < partitions.size(); at++) {
-      for (Object operation : list(field(partitions.get(at), "History"))) {
+    for (int partition = 0; partition < partitions.size(); partition++) {
+      for (Object operation : requireList(requireField(partitions.get(partition), "History"))) {
         Map<String, @Nullable Object> record =
             OperationDescription.parse(
-                String.valueOf(field(operation, "Description")),
-                /* defaultKey= */ partitions.size() == 1 ? null : at,
+                String.valueOf(requireField(operation, "Description")),
+                /* defaultKey= */ partitions.size() == 1 ? null : partition,
                 toStandardName);
-        record.put("ClientId", field(operation, "ClientId"));
-        record.put("Call", field(operation, "Start"));
-        record.put("Return", field(operation, "End"));
+        record.put("ClientId", requireField(operation, "ClientId"));
+        record.put("Call", requireField(operation, "Start"));
+        record.put("Return", requireField(operation, "End"));
         records.add(record);
       }
     }
     return records;
   }
 
-  private static Object field(@Nullable Object object, String name) {
+  private static Object requireField(@Nullable Object object, String name) {
     Object value = object instanceof Map<?, ?> map ? map.get(name) : null;
     if (value != null) {
       return value;
@@ -60,7 +60,7 @@ public final class PorcupinePage {
     throw new IllegalArgumentException("the data of the page lack the field " + name);
   }
 
-  private static List<?> list(@Nullable Object value) {
+  private static List<?> requireList(@Nullable Object value) {
     if (value instanceof List<?> list) {
       return list;
     }

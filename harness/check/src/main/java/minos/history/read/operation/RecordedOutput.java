@@ -76,9 +76,10 @@ record RecordedOutput(
    */
   private static @Nullable Object removeResult(
       Map<String, @Nullable Object> fields, Map<?, ?> output) {
-    Optional<String> value = fields.keySet().stream().filter("value"::equalsIgnoreCase).findFirst();
-    if (value.isPresent()) {
-      return fields.remove(value.get());
+    Optional<String> valueFieldName =
+        fields.keySet().stream().filter("value"::equalsIgnoreCase).findFirst();
+    if (valueFieldName.isPresent()) {
+      return fields.remove(valueFieldName.get());
     }
     Map<String, @Nullable Object> outputFields = new LinkedHashMap<>(fields);
     outputFields.keySet().retainAll(output.keySet());

@@ -43,7 +43,8 @@ record TimestampTies(Map<Long, Integer> orderedClientByTime, int unorderedPairs)
         TimedOperation next = clientOperations.get(at);
         boolean isTied = clientOperations.get(at - 1).end() == next.start();
         if (isTied) {
-          int orderedClient = orderedClientByTime.computeIfAbsent(next.start(), time -> next.process());
+          int orderedClient =
+              orderedClientByTime.computeIfAbsent(next.start(), time -> next.process());
           unorderedPairs += orderedClient == next.process() ? 0 : 1;
         }
       }

@@ -15,10 +15,10 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the per-client logs of Cobra, a serializability checker. A record is a letter followed by big-endian 64-bit numbers. {@code
- * S} starts a transaction and {@code C} commits it. {@code W} is a write (write id, key, value).
- * {@code R} is a read (source transaction id, source write id, key, value). This reader uses the
- * unique write id as the written value.
+ * Reads the per-client logs of Cobra, a serializability checker. A record is a letter followed by
+ * big-endian 64-bit numbers. {@code S} starts a transaction and {@code C} commits it. {@code W} is
+ * a write (write id, key, value). {@code R} is a read (source transaction id, source write id, key,
+ * value). This reader uses the unique write id as the written value.
  */
 public final class CobraLogReader {
   /** Sentinel transaction and write ids for a read of an initial or missing value. */
@@ -44,7 +44,8 @@ public final class CobraLogReader {
     }
     CobraLogReader reader =
         new CobraLogReader(
-            new ByteArrayInputStream(firstBytes), new InvalidInputHandler(/* file= */ "", false));
+            new ByteArrayInputStream(firstBytes),
+            new InvalidInputHandler(/* file= */ "", /* lenient= */ false));
     try {
       reader.read();
     } catch (EOFException e) {
@@ -82,7 +83,7 @@ public final class CobraLogReader {
         }
         case 'C' -> {
           long unused = in.readLong();
-          transactions.add(session, currentSteps(), true);
+          transactions.add(session, currentSteps(), /* isCommitted= */ true);
           openTransaction = null;
         }
         case 'W' -> {
@@ -92,12 +93,13 @@ public final class CobraLogReader {
           currentSteps().add(Arrays.asList("w", key, writeId));
         }
         case 'R' -> {
-          long transaction = in.readLong();
+          long sourceTransactionId = in.readLong();
           long writeId = in.readLong();
           long key = in.readLong();
           long unused = in.readLong();
           boolean isInitial =
-              INITIAL_VALUE_IDS.contains(transaction) && INITIAL_VALUE_IDS.contains(writeId);
+              INITIAL_VALUE_IDS.contains(sourceTransactionId)
+                  && INITIAL_VALUE_IDS.contains(writeId);
           currentSteps().add(Arrays.asList("r", key, isInitial ? null : (Object) writeId));
         }
         case LOG_SEPARATOR -> endSession();
@@ -123,6 +125,7 @@ public final class CobraLogReader {
   }
 
   private MalformedHistoryException malformed(String problem) {
-    return new MalformedHistoryException(problems.file(), /* line= */ 1, /* column= */ in.offset() + 1, problem);
+    return new MalformedHistoryException(
+        problems.file(), /* line= */ 1, /* column= */ in.offset() + 1, problem);
   }
 }

@@ -14,9 +14,10 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@code history.bincode} of dbcop, a checker of transaction isolation. The header has five test parameters and three strings (the
- * database and two dates). Sessions of read-write transactions follow. All registers start at 0.
- * Lists and strings are length-prefixed; numbers are 64-bit little-endian.
+ * Reads the {@code history.bincode} of dbcop, a checker of transaction isolation. The header has
+ * five test parameters and three strings (the database and two dates). Sessions of read-write
+ * transactions follow. All registers start at 0. Lists and strings are length-prefixed; numbers are
+ * 64-bit little-endian.
  */
 public final class DbcopBinaryReader {
   private static final int HEADER_NUMBER_COUNT = 5;
@@ -84,8 +85,8 @@ public final class DbcopBinaryReader {
     }
     long sessionCount = readLength();
     for (long session = 0; session < sessionCount; session++) {
-      long count = readLength();
-      for (long i = 0; i < count; i++) {
+      long transactionCount = readLength();
+      for (long i = 0; i < transactionCount; i++) {
         readTransaction(session);
       }
     }
@@ -120,6 +121,9 @@ public final class DbcopBinaryReader {
 
   private MalformedHistoryException malformed(String problem) {
     return new MalformedHistoryException(
-        problems.file(), /* line= */ 1, /* column= */ in.offset() + 1, problem + "; the file is damaged");
+        problems.file(),
+        /* line= */ 1,
+        /* column= */ in.offset() + 1,
+        problem + "; the file is damaged");
   }
 }

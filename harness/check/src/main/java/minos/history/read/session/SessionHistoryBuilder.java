@@ -53,12 +53,12 @@ public final class SessionHistoryBuilder {
             .flatMap(txn -> txn.steps().stream())
             .filter(step -> step.get(VALUE) instanceof Number value && value.longValue() == 0)
             .toList();
-    Set<@Nullable Object> zeroedKeys = new HashSet<>();
+    Set<@Nullable Object> keysWrittenWithZero = new HashSet<>();
     zeroSteps.stream()
         .filter(step -> !"r".equals(step.get(KIND)))
-        .forEach(step -> zeroedKeys.add(step.get(KEY)));
+        .forEach(step -> keysWrittenWithZero.add(step.get(KEY)));
     zeroSteps.stream()
-        .filter(step -> !zeroedKeys.contains(step.get(KEY)))
+        .filter(step -> !keysWrittenWithZero.contains(step.get(KEY)))
         .forEach(step -> step.set(VALUE, null));
   }
 

@@ -20,14 +20,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads two text formats in which recorders write sessions of transactions. PolySI has a line for
  * each access, {@code r(key,value,session,transaction)}. dbcop has transactions such as {@code
- * [x:=1 y==2 z==?]}, followed by {@code !} if aborted, and dashes between sessions. All keys hold 0 at first.
+ * [x:=1 y==2 z==?]}, followed by {@code !} if aborted, and dashes between sessions. All keys hold 0
+ * at first.
  */
 public final class SessionTextReader {
   private static final Pattern ACCESS =
-      Pattern.compile("(?<kind>[rw])\\((?<key>\\d{1,18}),(?<value>\\d{1,18}),"
+      Pattern.compile(
+          "(?<kind>[rw])\\((?<key>\\d{1,18}),(?<value>\\d{1,18}),"
               + "(?<session>\\d{1,18}),(?<transaction>-1|\\d{1,18})\\)");
-  private static final Pattern TRANSACTION = Pattern.compile("\\[(?<steps>[^\\[\\]]+)\\](?<abortMark>!?)");
-  private static final Pattern STEP = Pattern.compile("(?<key>\\w+)(?<operator>:=|==)(?<value>\\d{1,18}|\\?)");
+  private static final Pattern TRANSACTION =
+      Pattern.compile("\\[(?<steps>[^\\[\\]]+)\\](?<abortMark>!?)");
+  private static final Pattern STEP =
+      Pattern.compile("(?<key>\\w+)(?<operator>:=|==)(?<value>\\d{1,18}|\\?)");
 
   /** The id that the Plume checker gives to all aborted transactions. */
   private static final long ABORTED_ID = -1;
@@ -45,15 +49,15 @@ public final class SessionTextReader {
 
   /** Whether the first bytes of a file are in PolySI's or dbcop's format. */
   public static boolean matchesFormat(byte[] firstBytes) {
-    String first =
+    String firstLine =
         new String(firstBytes, StandardCharsets.UTF_8)
             .lines()
             .map(String::strip)
             .filter(SessionTextReader::hasContent)
             .findFirst()
             .orElse("");
-    return ACCESS.matcher(first).matches()
-        || (TRANSACTION.matcher(first).lookingAt() && STEP.matcher(first).find());
+    return ACCESS.matcher(firstLine).matches()
+        || (TRANSACTION.matcher(firstLine).lookingAt() && STEP.matcher(firstLine).find());
   }
 
   public static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
@@ -101,7 +105,9 @@ public final class SessionTextReader {
     for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
       long id = transaction.getKey();
       transactions.add(
-          sessionByTransaction.getOrDefault(id, 0L), transaction.getValue(), /* isCommitted= */ id != ABORTED_ID);
+          sessionByTransaction.getOrDefault(id, 0L),
+          transaction.getValue(),
+          /* isCommitted= */ id != ABORTED_ID);
     }
   }
 

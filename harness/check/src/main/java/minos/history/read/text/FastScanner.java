@@ -133,9 +133,9 @@ public final class FastScanner {
     return Op.Type.FAIL;
   }
 
-  public int readLiteral(String word, int value) {
+  public int readLiteral(String word, int valueId) {
     isPlain &= tryConsume(word);
-    return value;
+    return valueId;
   }
 
   public long readUnsigned() {

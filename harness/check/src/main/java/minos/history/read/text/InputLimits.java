@@ -25,8 +25,8 @@ public final class InputLimits {
   private InputLimits() {}
 
   /** Formats a message such as {@code a line of more than 50 MB, the limit}. */
-  static String exceededMessage(String what) {
-    return what + ", the limit";
+  static String exceededMessage(String limitDescription) {
+    return limitDescription + ", the limit";
   }
 
   /** Names the limit that the JSON exceeds; empty for any other error. */
@@ -35,12 +35,12 @@ public final class InputLimits {
       return Optional.empty();
     }
     String message = String.valueOf(e.getOriginalMessage());
-    String what = "a number or name that is too long";
+    String limitDescription = "a number or name that is too long";
     if (message.contains("nesting")) {
-      what = "more than %,d nested brackets".formatted(JSON_DEPTH_MAX);
+      limitDescription = "more than %,d nested brackets".formatted(JSON_DEPTH_MAX);
     } else if (message.startsWith("String")) {
-      what = "a string of more than 50 MB";
+      limitDescription = "a string of more than 50 MB";
     }
-    return Optional.of(exceededMessage(what));
+    return Optional.of(exceededMessage(limitDescription));
   }
 }

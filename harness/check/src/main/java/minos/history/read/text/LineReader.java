@@ -27,38 +27,38 @@ public final class LineReader {
   /**
    * Passes each line of the stream to the consumer.
    *
-   * @param name the file name to show in messages
+   * @param fileName the file name to show in messages
    */
-  public static void forEachLine(InputStream in, String name, LineConsumer consumer)
+  public static void forEachLine(InputStream in, String fileName, LineConsumer consumer)
       throws IOException, MalformedHistoryException {
     byte[] buffer = new byte[CHUNK_BYTES];
     int bufferedBytes = 0;
-    long lines = 0;
+    long linesRead = 0;
     for (int read = in.read(buffer); read >= 0; ) {
       int end = bufferedBytes + read;
-      int start = 0;
-      for (int i = findNewline(buffer, bufferedBytes, end);
-          i < end;
-          i = findNewline(buffer, start, end)) {
-        checkLength(i - start, name, lines);
-        start += byteOrderMarkLength(buffer, start, i);
-        consumer.acceptLine(buffer, start, i - start);
-        start = i + 1;
-        lines++;
+      int lineStart = 0;
+      for (int newline = findNewline(buffer, bufferedBytes, end);
+          newline < end;
+          newline = findNewline(buffer, lineStart, end)) {
+        checkLength(newline - lineStart, fileName, linesRead);
+        lineStart += byteOrderMarkLength(buffer, lineStart, newline);
+        consumer.acceptLine(buffer, lineStart, newline - lineStart);
+        lineStart = newline + 1;
+        linesRead++;
       }
-      bufferedBytes = end - start;
-      System.arraycopy(buffer, start, buffer, 0, bufferedBytes);
+      bufferedBytes = end - lineStart;
+      System.arraycopy(buffer, lineStart, buffer, 0, bufferedBytes);
       if (bufferedBytes == buffer.length) {
-        checkLength(bufferedBytes, name, lines);
+        checkLength(bufferedBytes, fileName, linesRead);
         buffer = Arrays.copyOf(buffer, 2 * buffer.length);
       }
       read = in.read(buffer, bufferedBytes, buffer.length - bufferedBytes);
     }
     if (bufferedBytes > 0) {
-      checkLength(bufferedBytes, name, lines);
-      int start = byteOrderMarkLength(buffer, 0, bufferedBytes);
-      if (start < bufferedBytes) {
-        consumer.acceptUnterminatedLine(buffer, start, bufferedBytes - start);
+      checkLength(bufferedBytes, fileName, linesRead);
+      int lineStart = byteOrderMarkLength(buffer, 0, bufferedBytes);
+      if (lineStart < bufferedBytes) {
+        consumer.acceptUnterminatedLine(buffer, lineStart, bufferedBytes - lineStart);
       }
     }
   }
@@ -86,11 +86,14 @@ public final class LineReader {
   }
 
   /** Rejects a line that is too long for an event; the file is probably not a history. */
-  private static void checkLength(int bytes, String name, long lines)
+  private static void checkLength(int bytes, String fileName, long linesRead)
       throws MalformedHistoryException {
     if (bytes > InputLimits.BYTES_MAX) {
       throw new MalformedHistoryException.LimitExceeded(
-          name, lines + 1, /* column= */ 1, InputLimits.exceededMessage("a line of more than 50 MB"));
+          fileName,
+          linesRead + 1,
+          /* column= */ 1,
+          InputLimits.exceededMessage("a line of more than 50 MB"));
     }
   }
 

@@ -101,7 +101,7 @@ public final class TextInput {
   }
 
   /** Removes blanks and carriage returns from the end of the token. */
-  public void stripToken() {
+  public void stripTokenEnd() {
     while (tokenLength > 0 && (token[tokenLength - 1] == '\r' || token[tokenLength - 1] == ' ')) {
       tokenLength--;
     }
@@ -170,9 +170,9 @@ public final class TextInput {
    * nesting depth is unknown.
    */
   public void skipToLikelyForm() throws IOException {
-    boolean found = false;
-    while (peek() != END && !found) {
-      found = read() == '\n' && "{#(".indexOf(peekAfterBlanks()) >= 0;
+    boolean isAtForm = false;
+    while (peek() != END && !isAtForm) {
+      isAtForm = read() == '\n' && "{#(".indexOf(peekAfterBlanks()) >= 0;
     }
   }
 

@@ -97,8 +97,6 @@ public final class MarkupWriter {
       return value.toString();
     }
     boolean isWhole = number == Math.rint(number);
-    return isWhole
-        ? Long.toString(Math.round(number))
-        : String.format(Locale.ROOT, "%.1f", number);
+    return isWhole ? Long.toString(Math.round(number)) : String.format(Locale.ROOT, "%.1f", number);
   }
 }

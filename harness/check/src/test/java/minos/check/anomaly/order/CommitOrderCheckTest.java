@@ -44,7 +44,7 @@ class CommitOrderCheckTest {
       CommitOrderCheck check =
           new CommitOrderCheck(transactions, Isolation.STRICT_SERIALIZABLE, number -> false);
 
-      assertEquals(at == APPENDS - 1, check.replay(order), "last and " + at + " exchanged");
+      assertEquals(at == APPENDS - 1, check.accepts(order), "last and " + at + " exchanged");
     }
   }
 }

@@ -96,6 +96,6 @@ class SerialOrderSearchTest {
     BitSet placed = new BitSet();
     Arrays.stream(order).forEach(placed::set);
     return new CommitOrderCheck(transactions, Isolation.STRICT_SERIALIZABLE, placed::get)
-        .replay(order);
+        .accepts(order);
   }
 }

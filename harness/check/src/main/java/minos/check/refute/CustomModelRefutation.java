@@ -8,7 +8,7 @@ import minos.check.Counterexample;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.calls.StateTransitions;
-import minos.check.proof.OpaqueExplanation;
+import minos.check.proof.CustomModelExplanation;
 import minos.check.proof.Reasons;
 import minos.check.proof.Step;
 import minos.check.search.LinearizationSearch;
@@ -23,7 +23,7 @@ import minos.history.Operation;
  * result may depend on it. The explanation therefore lists a window of calls that ends with the
  * refused (non-linearizable) call. Earlier calls are summarized by their possible end states.
  */
-public final class OpaqueRefutation {
+public final class CustomModelRefutation {
   /**
    * An explanation should list about 20 calls at most. The remainder is for earlier crashed calls
    * that take effect in the window.
@@ -33,54 +33,65 @@ public final class OpaqueRefutation {
   private final CallsByObject.SearchInput input;
   private final Calls calls;
   private final StateTransitions transitions;
-  private final SearchResult.Refused refused;
+  private final SearchResult.NotLinearizable violation;
   private final SearchBudget budget;
 
   /** The position of the return of the refused call. */
   private final int refusedReturn;
 
-  public OpaqueRefutation(
-      CallsByObject.SearchInput input, SearchResult.Refused refused, SearchBudget budget) {
+  public CustomModelRefutation(
+      CallsByObject.SearchInput input,
+      SearchResult.NotLinearizable violation,
+      SearchBudget budget) {
     this.input = input;
     this.calls = input.calls();
     this.transitions = input.transitions();
-    this.refused = refused;
+    this.violation = violation;
     this.budget = budget;
-    this.refusedReturn = calls.returned()[refused.call()];
+    this.refusedReturn = calls.returned()[violation.call()];
   }
 
   public Counterexample explain() {
-    int first = windowStart();
+    int earliestStart = earliestWindowStart();
     // Start the window where the object has the fewest possible states.
     Optional<Cut> cut =
         LinearizationSearch.narrowestCut(
-            calls, transitions, budget, first, Math.max(first, calls.invoked()[refused.call()]));
-    int from = cut.map(Cut::position).orElse(first);
+            calls,
+            transitions,
+            budget,
+            earliestStart,
+            Math.max(earliestStart, calls.invoked()[violation.call()]));
+    int windowStart = cut.map(Cut::position).orElse(earliestStart);
     List<ResumeState> starts = cut.map(Cut::starts).orElse(List.of());
     BitSet window =
-        callsWhere(call -> calls.returned()[call] >= from && mayBePending(call, starts));
-    window.set(refused.call());
-    Optional<WindowOrders> orders = cut.isPresent() ? refute(window, window, starts) : Optional.empty();
-    BitSet core = orders.isPresent() ? withoutReads(window, starts) : window;
+        callsWhere(call -> calls.returned()[call] >= windowStart && mayBePending(call, starts));
+    window.set(violation.call());
+    Optional<WindowOrderSearch> orders =
+        cut.isPresent() ? tryToRefute(window, window, starts) : Optional.empty();
+    BitSet core = orders.isPresent() ? withoutUnneededReads(window, starts) : window;
     // List a crashed call from before the window only if the longest order uses it.
     BitSet listed =
-        callsWhere(
-            call -> core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= from));
-    List<WindowOrders.OrderedCall> longest =
-        orders.map(WindowOrders::longestOrder).orElse(List.of());
-    longest.stream().map(WindowOrders.OrderedCall::call).filter(core::get).forEach(listed::set);
+        callsWhere(call ->
+            core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= windowStart));
+    List<WindowOrderSearch.OrderedCall> longest =
+        orders.map(WindowOrderSearch::longestOrder).orElse(List.of());
+    longest.stream()
+        .map(WindowOrderSearch.OrderedCall::call)
+        .filter(core::get)
+        .forEach(listed::set);
     int omittedCount =
-        callsWhere(call -> calls.invoked()[call] < from && !window.get(call)).cardinality();
+        callsWhere(call -> calls.invoked()[call] < windowStart && !window.get(call)).cardinality();
     int unlistedCrashedCount = core.cardinality() - listed.cardinality();
-    OpaqueExplanation.OmittedPrefix omitted =
-        new OpaqueExplanation.OmittedPrefix(omittedCount, describe(starts), unlistedCrashedCount);
-    Operation refusedOperation = calls.operation(refused.call());
-    OpaqueExplanation explanation =
-        new OpaqueExplanation(
+    CustomModelExplanation.OmittedPrefix omitted =
+        new CustomModelExplanation.OmittedPrefix(
+            omittedCount, describe(starts), unlistedCrashedCount);
+    Operation refusedOperation = calls.operation(violation.call());
+    CustomModelExplanation explanation =
+        new CustomModelExplanation(
             omitted,
             calls.operations(listed),
             refusedOperation,
-            refused.possibleStates(),
+            violation.possibleStates(),
             orders.flatMap(this::modelRejection),
             /* isConfirmed= */ orders.isPresent());
     List<Step> order =
@@ -90,7 +101,7 @@ public final class OpaqueRefutation {
             .toList();
     return new Counterexample(
         refusedOperation,
-        refused.possibleStates(),
+        violation.possibleStates(),
         explanation.certificate(),
         () -> Reasons.of(explanation.explainInFull(order)),
         () -> order);
@@ -114,16 +125,16 @@ public final class OpaqueRefutation {
    * The earliest start for a window of {@link #WINDOW_CALLS} calls. Calls open at its end are
    * included even beyond that limit.
    */
-  private int windowStart() {
-    int listed =
+  private int earliestWindowStart() {
+    int callCount =
         callsWhere(call -> !calls.isCrashed(call) && calls.returned()[call] >= refusedReturn)
             .cardinality();
     for (int at = refusedReturn - 1; at >= 0; at--) {
       int event = calls.events()[at];
       boolean isLastEventOfCall = Calls.isReturn(event) || calls.isCrashed(Calls.callOf(event));
       if (isLastEventOfCall) {
-        listed++;
-        if (listed > WINDOW_CALLS) {
+        callCount++;
+        if (callCount > WINDOW_CALLS) {
           return at + 1;
         }
       }
@@ -133,19 +144,19 @@ public final class OpaqueRefutation {
 
   /** The matching calls that began before the refused call returned. */
   private BitSet callsWhere(IntPredicate filter) {
-    BitSet found = new BitSet();
+    BitSet matches = new BitSet();
     for (int call = 0; call < calls.size() && calls.invoked()[call] < refusedReturn; call++) {
-      found.set(call, filter.test(call));
+      matches.set(call, filter.test(call));
     }
-    return found;
+    return matches;
   }
 
   /** Drops each call that changes no state and that the contradiction does not need. */
-  private BitSet withoutReads(BitSet window, List<ResumeState> starts) {
+  private BitSet withoutUnneededReads(BitSet window, List<ResumeState> starts) {
     BitSet core = (BitSet) window.clone();
-    for (int call : window.stream().filter(it -> it != refused.call()).toArray()) {
+    for (int call : window.stream().filter(it -> it != violation.call()).toArray()) {
       core.clear(call);
-      boolean isNeeded = refute(core, window, starts).isEmpty();
+      boolean isNeeded = tryToRefute(core, window, starts).isEmpty();
       core.set(call, isNeeded);
     }
     return core;
@@ -155,21 +166,24 @@ public final class OpaqueRefutation {
    * Returns the orders tried if the subset is non-linearizable. Empty otherwise, or if a window
    * call outside the subset could change a state.
    */
-  private Optional<WindowOrders> refute(BitSet subset, BitSet window, List<ResumeState> starts) {
-    WindowOrders orders = new WindowOrders(input, subset, refused.call(), budget);
-    return orders.refute(starts)
-            && window.stream().noneMatch(call -> !subset.get(call) && orders.isChangedBy(call))
+  private Optional<WindowOrderSearch> tryToRefute(
+      BitSet subset, BitSet window, List<ResumeState> starts) {
+    WindowOrderSearch orders = new WindowOrderSearch(input, subset, violation.call(), budget);
+    return orders.provesViolation(starts)
+            && window.stream()
+                .noneMatch(call -> !subset.get(call) && orders.hasStateChangedBy(call))
         ? Optional.of(orders)
         : Optional.empty();
   }
 
-  private Optional<OpaqueExplanation.ModelRejection> modelRejection(WindowOrders orders) {
-    int kind = calls.kind()[refused.call()];
+  private Optional<CustomModelExplanation.ModelRejection> modelRejection(WindowOrderSearch orders) {
+    int kind = calls.kind()[violation.call()];
     return orders.statesAtRefusal().stream()
         .flatMap(state ->
             transitions
                 .whyImpossible(state, kind)
-                .map(why -> new OpaqueExplanation.ModelRejection(transitions.describe(state), why))
+                .map(why ->
+                    new CustomModelExplanation.ModelRejection(transitions.describe(state), why))
                 .stream())
         .findFirst();
   }

@@ -13,16 +13,16 @@ import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 
 /**
- * Tries all orders of a few calls (the window), from each possible start state. Uses none of the main search's
- * optimizations, so it confirms the result independently.
+ * Tries all orders of a few calls (the window), from each possible start state. Uses none of the
+ * main search's optimizations, so it confirms the result independently.
  */
-final class WindowOrders {
+final class WindowOrderSearch {
   private static final int CONFIGURATIONS_MAX = 50_000;
 
   private final Calls calls;
   private final StateTransitions transitions;
   private final int[] members;
-  private final int refused;
+  private final int refusedCall;
   private final SearchBudget budget;
   private final Set<Configuration> tried = new HashSet<>();
   private final List<OrderedCall> order = new ArrayList<>();
@@ -38,14 +38,15 @@ final class WindowOrders {
   /**
    * Creates a search over the window.
    *
-   * @param refused the non-linearizable call, at whose return the window ends; calls that return later need not be
-   *     placed
+   * @param refusedCall the non-linearizable call, at whose return the window ends; calls that
+   *     return later need not be placed
    */
-  WindowOrders(CallsByObject.SearchInput input, BitSet members, int refused, SearchBudget budget) {
+  WindowOrderSearch(
+      CallsByObject.SearchInput input, BitSet members, int refusedCall, SearchBudget budget) {
     this.calls = input.calls();
     this.transitions = input.transitions();
     this.members = members.stream().toArray();
-    this.refused = refused;
+    this.refusedCall = refusedCall;
     this.budget = budget;
   }
 
@@ -53,7 +54,7 @@ final class WindowOrders {
    * Returns true if the refused call is proven non-linearizable; false if an order exists or a
    * limit was hit.
    */
-  boolean refute(List<ResumeState> starts) {
+  boolean provesViolation(List<ResumeState> starts) {
     for (ResumeState start : starts) {
       BitSet placed = new BitSet();
       for (int i = 0; i < members.length; i++) {
@@ -68,7 +69,7 @@ final class WindowOrders {
   }
 
   /** Whether the given call would change any visited state. */
-  boolean isChangedBy(int call) {
+  boolean hasStateChangedBy(int call) {
     return visitedStates.stream()
         .anyMatch(state -> {
           int next = transitions.step(state, calls.kind()[call]);
@@ -93,15 +94,13 @@ final class WindowOrders {
     if (!tried.add(new Configuration(placed, state))) {
       return false;
     }
-    int deadline = firstReturn(placed);
-    boolean isComplete = deadline > calls.returned()[refused];
-    if (isComplete
-        || tried.size() > CONFIGURATIONS_MAX
-        || budget.timeIsUp()) {
+    int deadline = earliestUnplacedReturn(placed);
+    boolean isComplete = deadline > calls.returned()[refusedCall];
+    if (isComplete || tried.size() > CONFIGURATIONS_MAX || budget.timeIsUp()) {
       return true;
     }
     visitedStates.set(state);
-    if (deadline == calls.returned()[refused]) {
+    if (deadline == calls.returned()[refusedCall]) {
       if (statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longestOrder)) {
         longestOrder = List.copyOf(order);
       }
@@ -120,8 +119,9 @@ final class WindowOrders {
         return true;
       }
       int next = transitions.step(state, calls.kind()[call]);
-      boolean isUseless = next == state && calls.returned()[call] > calls.returned()[refused];
-      if (next != StateTransitions.ILLEGAL && !isUseless) {
+      boolean isOptionalNoOp =
+          next == state && calls.returned()[call] > calls.returned()[refusedCall];
+      if (next != StateTransitions.ILLEGAL && !isOptionalNoOp) {
         order.add(new OrderedCall(call, next));
         if (mayComplete(start, nextPlaced, next)) {
           return true;
@@ -136,7 +136,7 @@ final class WindowOrders {
     return orderedCalls.stream().filter(it -> calls.isCrashed(it.call())).count();
   }
 
-  private int firstReturn(BitSet placed) {
+  private int earliestUnplacedReturn(BitSet placed) {
     int first = Calls.NEVER;
     for (int i = placed.nextClearBit(0); i < members.length; i = placed.nextClearBit(i + 1)) {
       first = Math.min(first, calls.returned()[members[i]]);

@@ -14,7 +14,7 @@ import minos.history.Operation;
  * @param possibleStates the last states in which the non-linearizable operation was tried
  * @param isConfirmed whether a second, exhaustive search confirmed the violation
  */
-public record OpaqueExplanation(
+public record CustomModelExplanation(
     OmittedPrefix omitted,
     List<Operation> operations,
     Operation refused,
@@ -31,20 +31,20 @@ public record OpaqueExplanation(
    * @param unknownCount the number of unlisted operations of unknown outcome, which may take effect
    *     later
    */
-  public record OmittedPrefix(int operations, List<String> states, int unknownCount) {}
+  public record OmittedPrefix(int operationCount, List<String> states, int unknownCount) {}
 
   /** The model's own reason for refusing the operation in a state. */
   public record ModelRejection(String state, String reason) {}
 
   public Certificate certificate() {
-    Reason evidence =
+    Reason explanation =
         Reason.of("%s, which fits no order. When it returned, the state was %s.%s%s")
             .formatted(
                 OperationFormatter.genericPhrase(refused),
                 formatStates(possibleStates),
-                rejection.map(this::quoted).orElse(""),
+                rejection.map(this::quoteRejection).orElse(""),
                 describeOmitted());
-    return new Certificate.Told(RULE, operations, evidence, true);
+    return new Certificate.InProse(RULE, operations, explanation, /* isTitled= */ true);
   }
 
   /**
@@ -69,7 +69,7 @@ public record OpaqueExplanation(
             "This operation cannot be linearized: ",
             OperationFormatter.genericPhrase(refused),
             ".",
-            rejection.map(this::quoted).orElse("")));
+            rejection.map(this::quoteRejection).orElse("")));
     if (omitted.unknownCount() > 0) {
       lines.add(
           Reason.of(
@@ -85,21 +85,22 @@ public record OpaqueExplanation(
     return lines;
   }
 
-  private String quoted(ModelRejection it) {
+  private String quoteRejection(ModelRejection modelRejection) {
     String opening =
         possibleStates.size() == 1
             ? " The"
-            : " In " + OperationFormatter.truncate(it.state()) + ", the";
-    return "%s model says: \"%s\".".formatted(opening, OperationFormatter.truncate(it.reason()));
+            : " In " + OperationFormatter.truncate(modelRejection.state()) + ", the";
+    return "%s model says: \"%s\"."
+        .formatted(opening, OperationFormatter.truncate(modelRejection.reason()));
   }
 
   private String describeOmitted() {
-    if (omitted.operations() == 0) {
+    if (omitted.operationCount() == 0) {
       return "";
     }
     String earlier =
         String.format(
-            Locale.ROOT, " Earlier operations (%,d) are not listed", omitted.operations());
+            Locale.ROOT, " Earlier operations (%,d) are not listed", omitted.operationCount());
     return earlier
         + (omitted.states().isEmpty()
             ? "."

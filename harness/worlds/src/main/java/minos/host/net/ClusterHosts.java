@@ -19,16 +19,18 @@ import minos.host.ParallelTasks;
 import minos.local.CommandResult;
 
 /** A cluster's hosts, with helpers for network faults. */
-record Peers(List<HostNode> nodes) {
+record ClusterHosts(List<HostNode> nodes) {
   /** A measured round trip must take at least this share of the delay, which has jitter. */
   private static final double DELAY_SHARE_MIN = 0.8;
+
   List<Host> hosts() {
     return nodes.stream().map(HostNode::host).toList();
   }
 
   /** The hosts whose servers are running or paused. */
   List<Host> liveHosts() throws FaultNotInjected {
-    List<Optional<Host>> hostsIfLive = ParallelTasks.map(
+    List<Optional<Host>> hostsIfLive =
+        ParallelTasks.map(
             nodes,
             FaultNotInjected.class,
             node -> node.state().isGone() ? Optional.<Host>empty() : Optional.of(node.host()));
@@ -56,7 +58,7 @@ record Peers(List<HostNode> nodes) {
   /**
    * Expands a map keyed by primary address to cover each node's {@link Host#reachableAddresses}.
    */
-  <V> Map<String, V> expandAddresses(Map<String, V> byAddress) {
+  <V> Map<String, V> copyToAllReachableAddresses(Map<String, V> byAddress) {
     Map<String, V> values = new LinkedHashMap<>();
     for (Host host : hosts()) {
       V value = byAddress.get(host.address());
@@ -76,7 +78,7 @@ record Peers(List<HostNode> nodes) {
   }
 
   /** Runs a script that must succeed, and returns its output. */
-  static String run(Host host, String script) throws FaultNotInjected {
+  static String runOrFail(Host host, String script) throws FaultNotInjected {
     CommandResult result = host.run(script);
     if (!result.succeeded()) {
       throw new FaultNotInjected(host.name() + ": iptables or tc " + result.failureMessage());
@@ -91,7 +93,7 @@ record Peers(List<HostNode> nodes) {
    */
   static void removeRules(Host host, String script, Predicate<String> hasLeftovers)
       throws FaultNotInjected {
-    String remaining = run(host, script);
+    String remaining = runOrFail(host, script);
     if (hasLeftovers.test(remaining)) {
       throw new FaultNotInjected(host.name() + " still has rules of Minos: " + remaining.strip());
     }
@@ -106,7 +108,7 @@ record Peers(List<HostNode> nodes) {
   List<String> measureDelays(Host host, String script, ToLongFunction<String> expectedMillis)
       throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
-    for (String line : run(host, script).lines().toList()) {
+    for (String line : runOrFail(host, script).lines().toList()) {
       String[] fields = line.split(" ", 2);
       String peerAddress = fields[0];
       double millis = Long.parseLong(fields[1]) / 1e3;

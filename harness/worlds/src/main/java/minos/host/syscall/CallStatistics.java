@@ -16,9 +16,10 @@ import minos.time.RealTime;
  * call's kind consists of its name, its file name pattern, and the previous call on that pattern.
  * Example: {@code fsync *.wal after write}. Thread-safe.
  *
- * <p>A fault either waits a few seconds for a call, or is <em>armed</em>: it stays set while later faults proceed, which may provoke rare calls.
+ * <p>A fault either waits a few seconds for a call, or is <em>armed</em>: it stays set while later
+ * faults proceed, which may provoke rare calls.
  */
-public final class CallKinds {
+public final class CallStatistics {
   /** The parts of a file name that vary: a UUID, a random suffix, or a number. */
   private static final Pattern VARIABLE_PART =
       Pattern.compile(
@@ -54,10 +55,12 @@ public final class CallKinds {
   private static final int ROUTINE_ONE_IN = 25;
 
   private final RealTime clock = new RealTime();
+
   /** The numbers of hits, both by kind and by {@link #hitKey}. May be shared with other runs. */
   private Map<String, Integer> earlierHits = new HashMap<>();
-  private final Map<String, Long> counts = new HashMap<>();
-  private final Map<String, Long> steadyCounts = new HashMap<>();
+
+  private final Map<String, Long> callsByKind = new HashMap<>();
+  private final Map<String, Long> steadyLeaderCallsByKind = new HashMap<>();
   private final Set<String> patterns = new HashSet<>();
   private final Map<Path, String> patternByFile = new HashMap<>();
   private final Set<SystemCalls.Spared> sparedReasons = new HashSet<>();
@@ -72,10 +75,10 @@ public final class CallKinds {
    *
    * @param file relative to the data folder
    * @param lastCalls the server's last call per pattern; updated here
-   * @param isSteady see {@link SystemCalls#setSteadyLeader}
+   * @param hasSteadyLeader see {@link SystemCalls#setSteadyLeader}
    */
   synchronized String recordCall(
-      String call, Path file, Map<String, String> lastCalls, boolean isSteady) {
+      String call, Path file, Map<String, String> lastCalls, boolean hasSteadyLeader) {
     String pattern = pattern(file);
     String previousCall = lastCalls.put(pattern, call);
     if (call.equals("create") || call.equals("rename") || call.equals("unlink")) {
@@ -84,9 +87,9 @@ public final class CallKinds {
       lastCalls.put(pattern(folder), call);
     }
     String kind = call + " " + pattern + (previousCall == null ? "" : " after " + previousCall);
-    counts.merge(kind, 1L, Long::sum);
-    if (isSteady) {
-      steadyCounts.merge(kind, 1L, Long::sum);
+    callsByKind.merge(kind, 1L, Long::sum);
+    if (hasSteadyLeader) {
+      steadyLeaderCallsByKind.merge(kind, 1L, Long::sum);
     }
     return kind;
   }
@@ -102,7 +105,8 @@ public final class CallKinds {
   }
 
   /**
-   * A file's name pattern. It is cached, because the server is blocked during this method, and most calls are on the same few files.
+   * A file's name pattern. It is cached, because the server is blocked during this method, and most
+   * calls are on the same few files.
    */
   private String pattern(Path file) {
     if (patternByFile.size() > CACHED_FILES_MAX) {
@@ -121,13 +125,17 @@ public final class CallKinds {
   }
 
   /**
-   * The probability that a waiting fault picks this call. In each second, a rare kind is as likely to be picked as a frequent one. Each hit makes a kind less likely. The probability grows the longer the fault waits.
+   * The probability that a waiting fault picks this call. In each second, a rare kind is as likely
+   * to be picked as a frequent one. Each hit makes a kind less likely. The probability grows the
+   * longer the fault waits.
    */
-  synchronized double pickProbability(String kind, CallPoint fault, double waitedSeconds) {
-    double totalWeight = counts.keySet().stream().mapToDouble(each -> weight(each, fault)).sum();
-    double secondsPerCall = clock.nanos() / 1e9 / counts.getOrDefault(kind, 1L);
+  synchronized double waitingPickProbability(String kind, CallPoint fault, double waitedSeconds) {
+    double totalWeight =
+        callsByKind.keySet().stream().mapToDouble(otherKind -> weight(otherKind, fault)).sum();
+    double secondsPerCall = clock.nanos() / 1e9 / callsByKind.getOrDefault(kind, 1L);
     double waitFactor = 1 + Math.pow(2 * waitedSeconds, 4); // 2 after 0.5 s, 17 after 1 s
-    double probability = PICKS_PER_SECOND * secondsPerCall * weight(kind, fault) / totalWeight * waitFactor;
+    double probability =
+        PICKS_PER_SECOND * secondsPerCall * weight(kind, fault) / totalWeight * waitFactor;
     return Math.min(PICK_PROBABILITY_MAX, probability);
   }
 
@@ -139,20 +147,28 @@ public final class CallKinds {
    * @param wasIdle whether the server has been idle since the fault was armed. Its next calls then
    *     usually belong to an election, even if writes use the same kinds
    */
-  synchronized double armedChance(String kind, CallPoint fault, int occurrence, boolean wasIdle) {
+  synchronized double armedPickProbability(
+      String kind, CallPoint fault, int occurrence, boolean wasIdle) {
     boolean occursUnderSteadyLeader =
-        steadyCounts.getOrDefault(kind, 0L) * ROUTINE_ONE_IN > counts.getOrDefault(kind, 0L);
+        steadyLeaderCallsByKind.getOrDefault(kind, 0L) * ROUTINE_ONE_IN
+            > callsByKind.getOrDefault(kind, 0L);
     // With only a log and a term file, a catch-up makes the same calls as normal writes, so no call
     // counts as routine.
     boolean isRoutine = !wasIdle && hasManyFiles() && occursUnderSteadyLeader;
     double meanHits =
-        counts.keySet().stream().mapToInt(each -> hits(each, fault)).average().orElse(0);
+        callsByKind.keySet().stream()
+            .mapToInt(otherKind -> hits(otherKind, fault))
+            .average()
+            .orElse(0);
     // Above 1 if this kind has had fewer hits than the average kind.
     double novelty = Math.min(2, (1 + meanHits) / (1 + hits(kind, fault)));
     return (isRoutine ? ARMED_ROUTINE_CHANCE : ARMED_CHANCE) * novelty / occurrence;
   }
 
-  /** How often faults have hit the kind. A hit with the same action and position (before or after the call) as this fault counts twice. */
+  /**
+   * How often faults have hit the kind. A hit with the same action and position (before or after
+   * the call) as this fault counts twice.
+   */
   private int hits(String kind, CallPoint fault) {
     return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(hitKey(kind, fault), 0);
   }
@@ -177,6 +193,6 @@ public final class CallKinds {
   }
 
   synchronized SystemCalls.Kinds summary() {
-    return new SystemCalls.Kinds(counts.size(), hitKinds.size(), Set.copyOf(sparedReasons));
+    return new SystemCalls.Kinds(callsByKind.size(), hitKinds.size(), Set.copyOf(sparedReasons));
   }
 }

@@ -25,13 +25,13 @@ import minos.docker.network.Subnet;
  * a starting container the lowest free address. Two restarting containers could therefore swap
  * addresses, which would break their peers and the partition rules.
  */
-public final class AddressKeeper {
+public final class IpAddressPreserver {
   private static final int PLACEHOLDERS_MAX = 16;
 
   private final Engine engine;
   private final String network;
   private final Map<String, String> labels;
-  private final Map<String, String> addresses = new HashMap<>();
+  private final Map<String, String> originalAddresses = new HashMap<>();
 
   /** Starts a container. */
   interface Starter {
@@ -43,7 +43,7 @@ public final class AddressKeeper {
    *
    * @param labels the labels for the placeholder containers
    */
-  public AddressKeeper(Engine engine, List<String> containers, Map<String, String> labels)
+  public IpAddressPreserver(Engine engine, List<String> containers, Map<String, String> labels)
       throws ClusterFailed {
     this.engine = engine;
     this.labels = labels;
@@ -58,18 +58,18 @@ public final class AddressKeeper {
                 new ClusterFailed(
                     "the containers have no network in common; call withNetwork with the same"
                         + " Network on each"));
-    containers.forEach(id -> addresses.put(id, addressIn(network, id)));
+    containers.forEach(id -> originalAddresses.put(id, addressIn(network, id)));
   }
 
   public String originalAddress(String container) {
-    return Objects.requireNonNull(addresses.get(container));
+    return Objects.requireNonNull(originalAddresses.get(container));
   }
 
   /**
    * Starts a container while placeholder containers occupy all free addresses below its original
    * address.
    */
-  synchronized void restart(String node, String container, Starter starter)
+  synchronized void restartAtOriginalAddress(String node, String container, Starter starter)
       throws FaultNotInjected {
     List<String> placeholders = new ArrayList<>();
     try {
@@ -105,22 +105,23 @@ public final class AddressKeeper {
   }
 
   private long countFreeBelow(String address) {
-    var state = engine.client().inspectNetworkCmd().withNetworkId(network).exec();
+    var networkDetails = engine.client().inspectNetworkCmd().withNetworkId(network).exec();
     List<Long> usedAddresses =
-        state.getContainers().values().stream()
+        networkDetails.getContainers().values().stream()
             .map(container -> String.valueOf(container.getIpv4Address()))
-            .filter(AddressKeeper::isIpv4)
+            .filter(IpAddressPreserver::isIpv4)
             .map(Subnet::toNumber)
             .toList();
     // The first two addresses belong to the network and its gateway.
-    long first =
-        state.getIpam().getConfig().stream()
-            .map(pool -> pool.getIpRange() == null ? String.valueOf(pool.getSubnet()) : pool.getIpRange())
-            .filter(AddressKeeper::isIpv4)
+    long firstAssignable =
+        networkDetails.getIpam().getConfig().stream()
+            .map(pool ->
+                pool.getIpRange() == null ? String.valueOf(pool.getSubnet()) : pool.getIpRange())
+            .filter(IpAddressPreserver::isIpv4)
             .mapToLong(range -> Subnet.toNumber(range) + 2)
             .findFirst()
             .orElse(Subnet.toNumber(address));
-    return LongStream.range(first, Subnet.toNumber(address))
+    return LongStream.range(firstAssignable, Subnet.toNumber(address))
         .filter(candidate -> !usedAddresses.contains(candidate))
         .limit(PLACEHOLDERS_MAX)
         .count();
@@ -133,8 +134,8 @@ public final class AddressKeeper {
   /**
    * The container's address in a network; empty if the container is down, or not in that network.
    */
-  private String addressIn(String name, String container) {
-    ContainerNetwork endpoint = networks(container).get(name);
+  private String addressIn(String networkName, String container) {
+    ContainerNetwork endpoint = networks(container).get(networkName);
     return endpoint == null ? "" : Objects.requireNonNullElse(endpoint.getIpAddress(), "");
   }
 
