@@ -171,13 +171,16 @@ record Reconfiguration(
       LearnerCatchUp catchUp = catchUpOf(change, id);
       catchUp.onProgress(
           progressOf(leadership, id).matchIndex(), server.log().lastIndex(), server.nowNanos());
-      allCaughtUp &=
-          rules.isCaughtUp(
-              catchUp.completedRounds(),
-              catchUp.lastRoundDurationNanos(),
-              server.minElectionTimeoutNanos());
+      allCaughtUp &= isCaughtUp(catchUp);
     }
     return allCaughtUp;
+  }
+
+  private boolean isCaughtUp(LearnerCatchUp catchUp) {
+    return rules.isCaughtUp(
+        catchUp.completedRounds(),
+        catchUp.lastRoundDurationNanos(),
+        server.minElectionTimeoutNanos());
   }
 
   /** Returns a learner's catch-up tracker, creating it if needed. */
@@ -202,7 +205,9 @@ record Reconfiguration(
         abort(leadership, change, id + " does not answer");
         return;
       }
-      if (catchUpOf(change, id).completedRounds() >= LearnerCatchUp.ROUNDS_MAX) {
+      // A learner that has caught up keeps completing rounds while it waits for the others.
+      LearnerCatchUp catchUp = catchUpOf(change, id);
+      if (catchUp.completedRounds() >= LearnerCatchUp.ROUNDS_MAX && !isCaughtUp(catchUp)) {
         abort(leadership, change, id + " is too slow to catch up");
         return;
       }

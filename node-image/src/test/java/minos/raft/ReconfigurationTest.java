@@ -241,6 +241,22 @@ class ReconfigurationTest {
   }
 
   @Test
+  void waits_for_the_slower_of_two_new_servers_without_blaming_the_faster() {
+    ScriptedCluster cluster = three().start(4).start(5);
+    cluster.change(1, 8, learn(4).and(learn(5))).settle().heartbeat(1);
+    cluster.stallDisk(5).propose(1, 10, "x").settle();
+
+    cluster.change(1, 9, add(4).and(add(5))).settle();
+    for (int round = 0; round < LearnerCatchUp.ROUNDS_MAX; round++) {
+      cluster.heartbeat(1);
+    }
+    cluster.resumeDisk(5).heartbeat(1);
+
+    assertEquals(List.of(), cluster.effects(1, Effect.Decline.class));
+    assertEquals("voters n1 n2 n3 n4 n5", members(cluster, 1));
+  }
+
+  @Test
   void transfers_leadership_on_request() {
     ScriptedCluster cluster = three().transfer(1, 9, 3).settle();
 
