@@ -44,11 +44,8 @@ record LogRecovery(
     TermAndVoteFile voteFile = openOrCreateVoteFile();
     SortedMap<Long, String> segmentNames = segments.namesByNumber();
     segments.setNextNumber(segmentNames.isEmpty() ? 1 : segmentNames.lastKey() + 1);
-    if (segmentNames.isEmpty()) {
-      return startEmpty(voteFile);
-    }
     dropObsoleteSegments(segmentNames, voteFile);
-    return readAndRepair(voteFile, segmentNames);
+    return segmentNames.isEmpty() ? startEmpty(voteFile) : readAndRepair(voteFile, segmentNames);
   }
 
   private TermAndVoteFile openOrCreateVoteFile() throws IOException {

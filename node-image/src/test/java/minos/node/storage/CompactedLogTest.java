@@ -1,6 +1,7 @@
 package minos.node.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -44,6 +45,27 @@ class CompactedLogTest {
     assertEquals(
         List.of(entry(2, 4, LARGE), entry(2, 5, "z")), after(3, open(disk).takeRecovered().log()));
     assertEquals(List.of(), notices);
+  }
+
+  @Test
+  void is_corrupted_if_only_an_obsolete_segment_is_left() throws IOException {
+    Disk disk = new MemoryDisk();
+    DurableLog log = open(disk);
+    for (long index = 1; index <= 4; index++) {
+      commit(log, write(0, entry(1, index, LARGE)));
+    }
+    log.compact(new EntryId(1, 4));
+    log.close();
+    for (String name : List.copyOf(disk.names())) {
+      if (!name.equals(TermAndVoteFile.FILE)) {
+        disk.delete(name);
+      }
+    }
+    disk.open(LogSegments.fileName(1)).close(); // as if a crash had undone its removal
+
+    LogCorruptedException damage = assertThrows(LogCorruptedException.class, () -> open(disk));
+
+    assertTrue(damage.getMessage().contains("missing, like all other"), damage::getMessage);
   }
 
   @Test
