@@ -71,7 +71,8 @@ public final class RunOptions {
           RunOption.of("var", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
               .withGetter(test -> new TreeMap<>(test.deployment().variables()))
-              .help("Value of a variable of the store description (default: its first one)."));
+              .help("Value of a variable of the store description (default: the first value listed for"
+                      + " it)."));
 
   public static final RunOption<Duration> RECOVERY =
       register(
@@ -79,8 +80,9 @@ public final class RunOptions {
               .withOptionalGetter(test -> test.faults().recoveryLimit())
               .help(
                   "Fail (exit code 1) unless clients are served again within this time after the"
-                      + " load has ended and all faults were healed (default: exit code 2 after"
-                      + " 30s, or longer if elections are slow)."));
+                      + " load has ended and all faults were healed. Without this option, Minos"
+                      + " waits 30s (longer if elections are slow), and the verdict is then unknown"
+                      + " (exit code 2)."));
 
   public static final RunOption<Path> FAULT_SCRIPT =
       register(
@@ -97,10 +99,10 @@ public final class RunOptions {
               .byDefault(SchedulePattern.TURNS)
               .withGetter(test -> test.faults().timing().pattern())
               .help(
-                  "Schedule of the faults: turns (one at a time), dense (short and overlapping) or"
-                      + " known-sequences; more: minos list schedules (default: {default}; unless"
-                      + " you choose faults, power-loss-first for raft-kv and dense for a described"
-                      + " store)."));
+                  "Schedule of the faults, such as turns (one at a time), dense (short and"
+                      + " overlapping) or known-sequences (see: minos list schedules). The default"
+                      + " is power-loss-first for raft-kv, dense for a described store, and"
+                      + " {default} for other systems or if you give --faults."));
 
   public static final RunOption<Duration> FAULT_INTERVAL =
       register(
@@ -114,8 +116,9 @@ public final class RunOptions {
               .byDefault("partition,kill,pause")
               .withGetter(test -> test.faults().label())
               .help(
-                  "Faults to inject (default: {default}; also power-loss-all for raft-kv;"
-                      + " available for a described store); available,-kill leaves a group out."));
+                  "Faults to inject (default: {default}). For raft-kv the default adds"
+                      + " power-loss-all; for a described store it is --faults available. A minus"
+                      + " sign excludes a group of faults: --faults available,-kill."));
 
   public static final RunOption<Duration> TIME =
       register(
@@ -146,8 +149,9 @@ public final class RunOptions {
               .withGetter(test -> test.clients().rate())
               .help(
                   "Operations per second, over all clients; 0 for as many as possible (default:"
-                      + " {default}). Under dense faults the rate adapts to the store, up to this"
-                      + " limit (default: 150). Reads that verify a write are not counted."));
+                      + " {default}; 150 under dense faults). Under dense faults this is an upper"
+                      + " limit, and the rate adapts to the store. Reads that verify a write are"
+                      + " not counted."));
 
   public static final RunOption<Integer> KEYS =
       register(
@@ -188,8 +192,8 @@ public final class RunOptions {
               .byDefault(PartSeeds.NONE)
               .withGetter(Test::partSeeds)
               .help(
-                  "Random seed of only one part of the run, to repeat the others: faults,"
-                      + " operations, or network (with --in sim)."));
+                  "Change the random seed of one part of the run, and repeat the rest. PART is"
+                      + " faults, operations, or network (with --in sim)."));
 
   public static final RunOption<List<String>> FLAW =
       register(

@@ -157,7 +157,7 @@ public final class Shrinker {
       trySchedules("clients", List.of(current.withoutIdleClients()));
     }
     reduceRepeatedly("clients", Shrinker::withFewerClients);
-    reduceRepeatedly("pauses", this::withShorterGaps);
+    reduceRepeatedly("idle time", this::withShorterGaps);
   }
 
   /** Removes as many elements of one of the schedule's lists as possible. */

@@ -123,7 +123,8 @@ public record ResolvedRun(
     int definedNodes = system.definedNodes().orElse(NODES_MAX);
     BadArguments.unless(
         nodes <= definedNodes,
-        "--nodes %d: the program defines only %d; drop --nodes".formatted(nodes, definedNodes));
+        "--nodes %d: must be at most %d, the number of nodes in the --program file; drop --nodes"
+            .formatted(nodes, definedNodes));
   }
 
   private void validateOptions() throws BadArguments {
@@ -153,7 +154,7 @@ public record ResolvedRun(
             .formatted(system.name()));
     BadArguments.unless(
         !system.needsProgram() || !options.get(PROGRAM).isBlank(),
-        "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
+        "--program is missing; --system %s tests %s".formatted(system.name(), system.summary()));
     for (String name :
         List.of(WorkloadSettings.BALLAST, WorkloadSettings.READS, PowerLossRule.SETTING)) {
       BadArguments.unless(

@@ -45,7 +45,7 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
     Finding targetFinding = failure.targetFinding();
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
     progress.printHeader(failure.originalRun(), failure.parallelism());
-    progress.printLine("keeping the " + Paint.harmless(targetFinding.title()));
+    progress.printLine("each smaller run must still show the " + Paint.harmless(targetFinding.title()));
     try (TemporaryResultsFolder tempFolder = TemporaryResultsFolder.create()) {
 
       ConsoleTestRun.handleCtrlC(
@@ -118,7 +118,7 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
     boolean followsLeader =
         result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent());
     if (followsLeader) {
-      console.say("Node names denote roles; another run may assign them to different nodes.");
+      console.say("The faults follow the leader, so a replay may hit other nodes than these.");
     }
     if (result.failedRepeats() == 0) {
       console.say(

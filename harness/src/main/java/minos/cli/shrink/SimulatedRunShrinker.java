@@ -135,7 +135,7 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
     console.say(ScheduleSizeText.of(fullSchedule));
     reproducer
         .targetFinding()
-        .ifPresent(it -> console.say("keeping the " + Paint.harmless(it.title())));
+        .ifPresent(it -> console.say("each smaller run must still show the " + Paint.harmless(it.title())));
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
     Shrinker shrinker =
         new Shrinker(

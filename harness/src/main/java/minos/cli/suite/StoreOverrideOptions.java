@@ -73,7 +73,7 @@ final class StoreOverrideOptions {
         parser.system(userOptions.get(RunOptions.SYSTEM), userOptions.get(RunOptions.PROGRAM));
     BadArguments.unless(
         !system.needsProgram() || userOptions.has(RunOptions.PROGRAM),
-        "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
+        "--program is missing; --system %s tests %s".formatted(system.name(), system.summary()));
     Optional<World> unsupportedWorld =
         userOptions.world().filter(world -> !system.worlds().contains(world));
     if (unsupportedWorld.isPresent()) {

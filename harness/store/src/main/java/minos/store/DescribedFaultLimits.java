@@ -89,7 +89,7 @@ record DescribedFaultLimits(StoreDescription store) {
     boolean hasSpares = store.nodesAndSpares(role).size() != role.nodes().size();
     if (!hasSpares) {
       missing.put(
-          Capability.SPARES, subject + " has no spare nodes; a role with 'joins' defines them");
+          Capability.SPARES, subject + " has no spare nodes; to add some, define a role with the key 'joins'");
     }
     if (role.requests().faults().isEmpty()) {
       missing.put(Capability.CUSTOM_FAULTS, subject + " defines no 'faults'");

@@ -123,7 +123,7 @@ public final class YamlParser {
       case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
           parseScalar(line);
       case VALUE_EMBEDDED_OBJECT, END_OBJECT, END_ARRAY, FIELD_NAME, NOT_AVAILABLE ->
-          throw malformed("expected a value; write the value itself");
+          throw malformed("expected a string, a list or a mapping; !!binary is not supported");
     };
   }
 
@@ -140,7 +140,10 @@ public final class YamlParser {
   private YamlNode resolveAlias(String name) {
     AnchoredNode anchored = allowsAliases ? anchors.get(name) : null;
     if (anchored == null) {
-      throw malformed("aliases (*" + name + ") are not supported; repeat the value");
+      throw malformed(
+          allowsAliases
+              ? "alias *" + name + " names no earlier list or mapping; repeat the value"
+              : "aliases (*" + name + ") are not supported; repeat the value");
     }
     expandedSize += anchored.expandedSize();
     if (expandedSize > CHARACTERS_MAX) {

@@ -147,7 +147,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
             .toList();
     if (!missing.isEmpty()) {
       throw new IOException(
-          "%s lacks %s, and %s"
+          "%s lacks the modules %s, and jlink could not add them: %s"
               .formatted(name(), String.join(", ", missing), jlinkError.getMessage()),
           jlinkError);
     }

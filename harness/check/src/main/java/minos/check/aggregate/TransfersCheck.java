@@ -52,7 +52,8 @@ final class TransfersCheck {
             .toList();
     if (finalReads.isEmpty()) {
       check.findings.addDoubt(
-          "Not checked for lost transfers: no read completed well after the last one.");
+          "Not checked for lost transfers: no successful read began long enough after the last"
+              + " transfer.");
     } else {
       for (Map.Entry<Long, List<Integer>> entry : depositsByAccount.entrySet()) {
         boolean isValid = check.checkFinalBalance(entry.getKey(), entry.getValue(), finalReads);

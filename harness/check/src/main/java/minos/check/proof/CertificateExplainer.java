@@ -73,7 +73,7 @@ final class CertificateExplainer {
                 phrase(certificate.intervening()),
                 value(certificate.value()),
                 at(completedAt(certificate.intervening()))),
-        Reason.of("The %s began only at %s. It must find that value or a newer one, but found %s.")
+        Reason.of("The %s began only at %s. It must find a newer value, but still found %s.")
             .formatted(readName, at(invokedAt(certificate.reader())), value(certificate.value())));
   }
 
@@ -111,13 +111,14 @@ final class CertificateExplainer {
   private static List<Reason> removedTooOften(Certificate.RemovedTooOften certificate) {
     boolean isAboutLock = certificate.removals().getLast().f().equals("acquire");
     if (isAboutLock) {
+      List<Operation> releases = certificate.sources();
       return List.of(
           Reason.of("The lock was acquired %d times: %s.")
               .formatted(certificate.removals().size(), list(certificate.removals())),
-          certificate.sources().isEmpty()
+          releases.isEmpty()
               ? Reason.of("Nobody ever released it.")
-              : Reason.of("It was released less often in between: %s.")
-                  .formatted(list(certificate.sources())));
+              : Reason.of("But it was released at most %s in between: %s.")
+                  .formatted(times(releases.size()), list(releases)));
     }
     Reason sources =
         Reason.of(certificate.sources().isEmpty() ? "" : ": ", list(certificate.sources()));
@@ -157,13 +158,15 @@ final class CertificateExplainer {
 
   private static List<Reason> neverEmpty(Certificate.NeverEmpty certificate) {
     Operation removal = certificate.dequeue();
+    // Without a prefix, as the 9 in "between index 6 and 9".
+    Reference end = new Reference.Moment(completedAt(removal), /* prefix= */ "");
     return List.of(
         Reason.of("%s, so the %s must have been empty at some moment between %s and %s.")
             .formatted(
                 capitalize(phrase(removal)),
                 OperationFormatter.containerName(removal),
                 at(invokedAt(removal)),
-                new Reference.Moment(completedAt(removal), /* prefix= */ "")),
+                end),
         Reason.of(
                 "But it always held some value that had been put in before and was taken out later"
                     + " or never: %s.")
@@ -176,8 +179,9 @@ final class CertificateExplainer {
     certificate.pops().forEach(pop -> lines.add(describe(pop)));
     lines.add(
         Reason.of(
-                "From index %d on, at least one of these values was always in the stack, but none"
-                    + " of them can have been at the bottom all that time.")
+                "From index %d on, at least one of these values was always in the stack, so one"
+                    + " of them must have stayed at the bottom throughout. But none of them was in"
+                    + " the stack for that whole time.")
             .formatted(completedAt(certificate.pushes().getFirst())));
     return lines;
   }
@@ -206,12 +210,13 @@ final class CertificateExplainer {
         : List.of(
             describe(certificate.earlier()),
             describe(certificate.later()),
-            Reason.of("No token is given out twice."));
+            Reason.of("Both got the same token, but tokens must be unique."));
   }
 
   private static List<Reason> lost(Certificate.Lost certificate) {
     Reason added = describeAcknowledged(certificate.add());
-    if (!certificate.read().f().equals("read")) {
+    boolean isLookupOfOneElement = !certificate.read().f().equals("read");
+    if (isLookupOfOneElement) {
       return List.of(
           added,
           Reason.of(
@@ -285,9 +290,10 @@ final class CertificateExplainer {
   }
 
   private static List<Reason> noOrder(Certificate.NoOrder certificate) {
+    Operation fitsNoOrder = certificate.refused();
     List<Operation> others =
         certificate.operations().stream()
-            .filter(operation -> !operation.equals(certificate.refused()))
+            .filter(operation -> !operation.equals(fitsNoOrder))
             .toList();
     int omittedCount = Math.max(0, others.size() - LISTED_MAX);
     List<Reason> lines = new ArrayList<>();
@@ -295,7 +301,7 @@ final class CertificateExplainer {
       lines.add(Reason.of("%,d earlier operations are not listed.").formatted(omittedCount));
     }
     others.subList(omittedCount, others.size()).forEach(other -> lines.add(describe(other)));
-    lines.add(describe(certificate.refused()));
+    lines.add(describe(fitsNoOrder));
     return lines;
   }
 

@@ -169,7 +169,7 @@ class CertificateTest {
             "Cause: stale read.",
             "Origin of 1: process 0 wrote 1 (ops 0-1).",
             "Then process 0 wrote 2 (ops 2-3), which replaced 1 at index 3 at the latest.",
-            "The read began only at index 4. It must find that value or a newer one, but found 1.",
+            "The read began only at index 4. It must find a newer value, but still found 1.",
             "No legal order of these 3 operations agrees with real time (3 configurations tried).",
             "A longest legal order: process 0 wrote 1 (ops 0-1) -> 1; process 0 wrote 2 (ops 2-3)"
                 + " -> 2. Then this is not possible: process 1 read 1 (ops 4-5).",
