@@ -43,7 +43,7 @@ final class BankCheck {
    * @param accountCheck compares the accounts of a read with those of the first read
    */
   CheckFindings check(Optional<Long> total, BiConsumer<Integer, Integer> accountCheck) {
-    history.validateEach("bank", List.of("transfer", "read"), operation -> {});
+    history.requireOnly("bank", List.of("transfer", "read"));
     List<Integer> reads = history.okByCompletion("read");
     Optional<Integer> firstNumericRead =
         reads.stream().filter(this::hasNumericBalances).findFirst();

@@ -11,7 +11,7 @@ final class EchoCheck {
   private EchoCheck() {}
 
   static CheckFindings run(ObjectHistory history) {
-    history.validateEach("echo", List.of("echo"), operation -> {});
+    history.requireOnly("echo", List.of("echo"));
     CheckFindings findings = new CheckFindings(history);
     int[] answered = history.operations().filter(history::isOk).toArray();
     for (int echo : answered) {

@@ -158,6 +158,11 @@ public record ObjectHistory(Columns columns, int[] events) {
         });
   }
 
+  /** Like {@link #validateEach}, without an action. */
+  public void requireOnly(String checkName, List<String> supported) {
+    validateEach(checkName, supported, operation -> {});
+  }
+
   public IllegalArgumentException badInput(int operation, String why) {
     return new IllegalArgumentException(
         "at index %d, %s".formatted(columns.operation(operation).invocation().index(), why));

@@ -30,7 +30,7 @@ final class SetCheck {
    * @param strict whether to also check every read against the adds so far
    */
   static CheckFindings run(ObjectHistory history, boolean strict) {
-    history.validateEach("set", OPERATIONS, operation -> {});
+    history.requireOnly("set", OPERATIONS);
     SetCheck set = new SetCheck(history, strict);
     history.operationsNamed("add").forEach(set.additions::recordAdd);
     List<Integer> reads = set.findings.requireReads();

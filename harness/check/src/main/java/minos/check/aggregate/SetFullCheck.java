@@ -88,7 +88,7 @@ final class SetFullCheck {
    * @param strict whether to also check every read against the adds so far
    */
   static CheckFindings run(ObjectHistory history, boolean linearizable, boolean strict) {
-    history.validateEach("set-full", OPERATIONS, operation -> {});
+    history.requireOnly("set-full", OPERATIONS);
     SetFullCheck set = new SetFullCheck(history, strict);
     for (int event : history.events()) {
       set.onEvent(Events.operationOf(event), Events.isCompletion(event));

@@ -27,8 +27,9 @@ final class TransfersCheck {
   private TransfersCheck(ObjectHistory history) {
     this.history = history;
     this.bank = new BankCheck(history, /* allowsNegative= */ true, /* strict= */ false);
+    // Check the total of every read now; the checks of single accounts add to these findings.
     this.findings =
-        bank.check(/* total= */ Optional.of(0L), /* accountCheck= */ (read, first) -> {});
+        bank.check(/* total= */ Optional.of(0L), /* accountCheck= */ (read, firstRead) -> {});
   }
 
   /**
@@ -73,7 +74,8 @@ final class TransfersCheck {
       return true;
     }
     int lastTransfer = transfers.getLast();
-    return read > lastTransfer
+    boolean beganAfterLastTransfer = read > lastTransfer; // ids are in invocation order
+    return beganAfterLastTransfer
         && (inRealTime || invocationNanos(read) - invocationNanos(lastTransfer) >= LAG_NANOS);
   }
 
@@ -128,11 +130,12 @@ final class TransfersCheck {
         Collections.max(
             finalReads,
             Comparator.<Integer>comparingLong(it -> balance(it, account)).thenComparing(it -> it));
+    int lastFinalRead = Collections.max(finalReads);
     List<Integer> acknowledged =
         deposits.stream()
             .filter(it ->
                 history.isOk(it)
-                    && history.completedAt(it) < history.invokedAt(Collections.max(finalReads)))
+                    && history.completedAt(it) < history.invokedAt(lastFinalRead))
             .toList();
     long lowerBound = sum(acknowledged);
     long upperBound = sum(deposits.stream().filter(it -> !history.isFailed(it)).toList());

@@ -13,7 +13,7 @@ final class UniqueIdsCheck {
   private UniqueIdsCheck() {}
 
   static CheckFindings run(ObjectHistory history) {
-    history.validateEach("unique-ids", List.of("generate"), operation -> {});
+    history.requireOnly("unique-ids", List.of("generate"));
     CheckFindings findings = new CheckFindings(history);
     Map<@Nullable Object, Integer> firstById = new HashMap<>();
     int duplicates = 0;

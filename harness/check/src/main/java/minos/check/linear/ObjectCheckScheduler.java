@@ -25,8 +25,8 @@ final class ObjectCheckScheduler {
   private static final int MEMORY_SHARES = 8;
 
   /**
-   * Searches may use only {@code heap / HEAP_DIVISOR}, since a hash table needs extra memory of
-   * twice its size while it grows.
+   * Searches may use only {@code heap / HEAP_DIVISOR}, since a growing hash table briefly needs
+   * three times its size, and the history needs memory too.
    */
   private static final int HEAP_DIVISOR = 4;
 
@@ -51,8 +51,9 @@ final class ObjectCheckScheduler {
     startNanos = budget.nanoClock().getAsLong();
     long heap = Runtime.getRuntime().maxMemory();
     memoryBytes = Math.min(budget.limits().memoryBytes(), heap / HEAP_DIVISOR);
-    verdicts = new AtomicReferenceArray<>(columns.keys());
-    needsRetry = new boolean[columns.keys()];
+    int objectCount = columns.keys();
+    verdicts = new AtomicReferenceArray<>(objectCount);
+    needsRetry = new boolean[objectCount];
   }
 
   /** Returns a verdict for each object. */
@@ -91,11 +92,12 @@ final class ObjectCheckScheduler {
    * left.
    */
   private void checkAll() {
-    if (columns.keys() == 1) {
+    int objectCount = columns.keys();
+    if (objectCount == 1) {
       check(/* object= */ 0, remainingNanos(), memoryBytes);
       return;
     }
-    int[] objectsBySize = Indices.sorted(columns.keys(), callsByObject::eventCount);
+    int[] objectsBySize = Indices.sorted(objectCount, callsByObject::eventCount);
 
     ParallelLoop.forEachIndex(
         objectsBySize.length,

@@ -36,7 +36,11 @@ final class MisplacedValues {
   }
 
   private static boolean isWrite(Columns columns, int operation) {
-    return WRITES.contains(columns.fAt(columns.f(operation)));
+    return WRITES.contains(operationName(columns, operation));
+  }
+
+  private static String operationName(Columns columns, int operation) {
+    return columns.fAt(columns.f(operation));
   }
 
   /** Moves the values; returns a warning that names their source, or empty if none moved. */
@@ -62,10 +66,11 @@ final class MisplacedValues {
   private Optional<String> moveFromField() {
     Set<String> candidateFields = new TreeSet<>(nonNullFields(columns.invoked(writes[0])));
     for (int operation = 0; operation < columns.size() && !candidateFields.isEmpty(); operation++) {
+      int invocationEvent = columns.invoked(operation);
       if (isWrite(columns, operation)) {
-        candidateFields.retainAll(nonNullFields(columns.invoked(operation)));
-      } else if (READS.contains(columns.fAt(columns.f(operation)))) {
-        candidateFields.removeAll(nonNullFields(columns.invoked(operation)));
+        candidateFields.retainAll(nonNullFields(invocationEvent));
+      } else if (READS.contains(operationName(columns, operation))) {
+        candidateFields.removeAll(nonNullFields(invocationEvent));
       }
     }
     if (candidateFields.size() != 1) {

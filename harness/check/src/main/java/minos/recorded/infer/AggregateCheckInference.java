@@ -40,7 +40,8 @@ public final class AggregateCheckInference {
   private AggregateCheckInference(Columns columns, JepsenTest test) {
     this.columns = columns;
     this.test = test;
-    opNames = IntStream.range(0, columns.fs()).mapToObj(columns::fAt).collect(Collectors.toSet());
+    int nameCount = columns.fs();
+    opNames = IntStream.range(0, nameCount).mapToObj(columns::fAt).collect(Collectors.toSet());
   }
 
   /** The aggregate check for these operations, with its options; empty if a model may fit them. */
@@ -64,7 +65,7 @@ public final class AggregateCheckInference {
             .filter(result -> !List.of().equals(result) && !Map.of().equals(result))
             .count();
     return switch (check) {
-      // These operations could also belong to a register whose reads return rows.
+      // If no read has two elements, the history may be of a register that returns one row.
       case "causal-reverse", "causal-reverse:strict" ->
           allResultsMatch("read", result -> result instanceof List<?> rows && rows.size() < 2)
               ? "reads of several elements"
@@ -80,7 +81,11 @@ public final class AggregateCheckInference {
   private boolean hasFailedWrite() {
     return IntStream.range(0, columns.size())
         .anyMatch(operation ->
-            columns.isFailed(operation) && columns.fAt(columns.f(operation)).equals("write"));
+            columns.isFailed(operation) && operationName(operation).equals("write"));
+  }
+
+  private String operationName(int operation) {
+    return columns.fAt(columns.f(operation));
   }
 
   private @Nullable String inferCheck() {
@@ -126,7 +131,7 @@ public final class AggregateCheckInference {
   }
 
   private boolean hasKeys() {
-    return columns.keyAt(0) != null;
+    return columns.keyAt(/* key= */ 0) != null; // without keys, the only key is null
   }
 
   /** Whether the first operation has no argument, and reads return lists. */
@@ -165,7 +170,7 @@ public final class AggregateCheckInference {
         .filter(operation ->
             columns.isOk(operation)
                 && columns.result(operation) != Values.NIL
-                && columns.fAt(columns.f(operation)).equals(f))
+                && operationName(operation).equals(f))
         .limit(SAMPLE_SIZE)
         .<@Nullable Object>mapToObj(operation -> columns.values().get(columns.result(operation)))
         .toList();
@@ -235,7 +240,7 @@ public final class AggregateCheckInference {
     if (!readsWrittenValues) {
       return null;
     }
-    // Reading a failed write is a violation in all of these workloads.
+    // Reading a failed write is always a violation, but only :strict reports it as one.
     return hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
   }
 

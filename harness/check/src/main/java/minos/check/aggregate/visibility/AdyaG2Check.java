@@ -21,7 +21,7 @@ public final class AdyaG2Check {
    *     began
    */
   public static CheckFindings run(ObjectHistory history, boolean inRealTime) {
-    history.validateEach("adya-g2", List.of("insert", "read"), operation -> {});
+    history.requireOnly("adya-g2", List.of("insert", "read"));
     boolean lacksKeys =
         history
             .operations()

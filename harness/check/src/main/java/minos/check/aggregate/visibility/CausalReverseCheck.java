@@ -23,7 +23,7 @@ public final class CausalReverseCheck {
    */
   public static CheckFindings run(ObjectHistory history, boolean strict) {
     CheckFindings findings = new CheckFindings(history, strict);
-    history.validateEach("causal-reverse", List.of("write", "read"), operation -> {});
+    history.requireOnly("causal-reverse", List.of("write", "read"));
     Map<Object, Integer> writes = history.writesByElement();
     List<Integer> acknowledged = history.okByCompletion("write");
     for (int read : history.okByCompletion("read")) {

@@ -29,7 +29,7 @@ public final class DirtyReadCheck {
    * @param strict whether all rows of a read must have the same value
    */
   public static CheckFindings run(ObjectHistory history, boolean strict) {
-    history.validateEach("dirty-read", OPERATIONS, operation -> {});
+    history.requireOnly("dirty-read", OPERATIONS);
     CheckFindings findings = new CheckFindings(history, strict);
     boolean isRowWorkload =
         history

@@ -44,7 +44,7 @@ public final class MonotonicCheck {
   public static CheckFindings run(ObjectHistory history) {
     MonotonicCheck check = new MonotonicCheck(history);
     boolean hasRows = history.hasOperation("add");
-    history.validateEach("monotonic", List.of(hasRows ? "add" : "inc", "read"), operation -> {});
+    history.requireOnly("monotonic", List.of(hasRows ? "add" : "inc", "read"));
     List<Integer> reads = check.findings.requireReads();
     if (!hasRows) {
       check.checkCounters();

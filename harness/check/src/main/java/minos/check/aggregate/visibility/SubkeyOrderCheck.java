@@ -17,7 +17,7 @@ public final class SubkeyOrderCheck {
   private SubkeyOrderCheck() {}
 
   public static CheckFindings run(ObjectHistory history) {
-    history.validateEach("sequential", List.of("write", "read"), operation -> {});
+    history.requireOnly("sequential", List.of("write", "read"));
     CheckFindings findings = new CheckFindings(history);
     for (int read : findings.requireReads()) {
       List<?> subkeys =

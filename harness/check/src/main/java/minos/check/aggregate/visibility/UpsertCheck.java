@@ -20,7 +20,7 @@ public final class UpsertCheck {
    *     returned
    */
   public static CheckFindings run(ObjectHistory history, boolean strict) {
-    history.validateEach("upsert", List.of("upsert", "read"), operation -> {});
+    history.requireOnly("upsert", List.of("upsert", "read"));
     CheckFindings findings = new CheckFindings(history, strict);
     List<Integer> upserts = history.okByCompletion("upsert");
     int firstUpsert = upserts.isEmpty() ? -1 : upserts.getFirst();

@@ -12,7 +12,7 @@ public record Cycle(List<Link> links) {
   /**
    * A transaction of the cycle, and the reason why it must come before the next.
    *
-   * @param kinds the dependency kinds, as in {@link DependencyGraph}
+   * @param kinds a bit mask of dependency kinds, such as {@link DependencyGraph#RW}
    * @param key the key of the dependency, if any
    */
   public record Link(int transaction, int kinds, int key) {

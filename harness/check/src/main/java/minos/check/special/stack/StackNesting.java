@@ -26,6 +26,7 @@ final class StackNesting {
   /** The values to nest, in the order in which their pushes returned. */
   private final int[] values;
 
+  /** For each moment, how many unnested values are certainly in the stack. */
   private final CoverageTree coverage;
   private final BitSet nested = new BitSet();
 
@@ -68,7 +69,7 @@ final class StackNesting {
     poppedAt = new int[valueCount];
   }
 
-  /** The first moment at which the value may no longer be in the stack. */
+  /** The earliest moment at which the value can have been popped. */
   private int earliestPop(int value) {
     return Math.min(lifetimes.endMoment(), lifetimes.takeBegan(value));
   }
@@ -86,6 +87,7 @@ final class StackNesting {
     int[] byInvocation = Indices.sorted(values, lifetimes::putBegan);
     int next = 0;
     for (int first : values) {
+      // Peel bottom values off the interval that begins at this value, until it is nested itself.
       while (!nested.get(first)) {
         int from = lifetimes.putEnded(first);
         int to = coverage.firstUncovered(from);
@@ -161,7 +163,7 @@ final class StackNesting {
     return lifetimes.minimalCover(values, from, to);
   }
 
-  /** Adds the pushes and pops to an order. */
+  /** Adds the calls to a linearization. Within a moment, pops go top first, pushes bottom first. */
   void addTo(CallOrderBuilder builder) {
     for (int i = nestedCount - 1; i >= 0; i--) {
       if (poppedAt[order[i]] < lifetimes.endMoment()) {

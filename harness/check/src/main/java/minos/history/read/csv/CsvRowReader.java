@@ -100,7 +100,7 @@ final class CsvRowReader {
       }
     } else {
       for (int c = in.peek(); c != separator && c != '\n' && c != TextInput.END; c = in.peek()) {
-        in.appendToToken(in.read(), "a cell");
+        in.appendToToken(in.read(), /* tokenKind= */ "a cell");
       }
       in.stripTokenEnd();
     }
@@ -119,7 +119,7 @@ final class CsvRowReader {
         }
         in.read(); // Two quotes stand for one.
       }
-      in.appendToToken(c, "a cell");
+      in.appendToToken(c, /* tokenKind= */ "a cell");
     }
   }
 }
