@@ -22,7 +22,8 @@ import minos.text.MinosCommandName;
  * @param isOptional whether to skip the case if it cannot run here
  * @param location the file and line that define the case: {@code smoke.yaml:12}
  * @param store the store's name in reports; defaults to the system name
- * @param attemptLimit the maximum number of runs to find an expected, possibly flaky violation
+ * @param attemptLimit the number of valid runs after which Minos stops looking for an expected,
+ *     possibly flaky violation
  * @param replay the earlier finding that this case replays; empty for a case from the suite's file
  */
 public record SuiteCase(

@@ -21,8 +21,8 @@ final class PendingCall {
   /**
    * Creates a pending call.
    *
-   * @param ordinal its position among all calls
-   * @param callNumber the user's number for the call
+   * @param ordinal its position in the order in which the client's calls began
+   * @param callNumber the id that the caller chose, which is returned with the outcome
    * @param deadline when the call must end, on the client's clock
    */
   PendingCall(long ordinal, long callNumber, ClientCall clientCall, long deadline) {

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param snapshot the newest complete snapshot; the state machine starts from it
  * @param log contiguous; begins at index 1, or later if the snapshot covers the earlier entries
- * @param damagedInTerm the last term in which disk damage may have lost acknowledged entries,
- *     always below the current term; 0 if never
+ * @param damagedInTerm the term in which the log was last found damaged, so that entries
+ *     acknowledged up to that term may be lost. Always below the current term; 0 if never
  */
 public record RecoveredState(
     TermAndVote termAndVote,

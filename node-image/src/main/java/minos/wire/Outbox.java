@@ -120,7 +120,13 @@ public final class Outbox {
 
   /** Drops all frames. */
   public void clear() throws InterruptedException {
-    List<Frame> ignored = takeAll(/* timeoutNanos= */ 0);
+    lock.lockInterruptibly();
+    try {
+      frames.clear();
+      queuedBytes = 0;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private boolean isFull() {

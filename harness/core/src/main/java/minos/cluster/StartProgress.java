@@ -14,7 +14,7 @@ public interface StartProgress {
    */
   void at(String step, String progress);
 
-  /** Reports a permanent line; progress steps may overwrite each other. */
+  /** Reports a message that should stay visible, unlike a step, which the next may replace. */
   default void notice(String what) {
     at(what, "");
   }

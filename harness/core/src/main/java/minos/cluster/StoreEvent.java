@@ -18,7 +18,7 @@ public record StoreEvent(Kind kind, String node) {
     /** A client's change was acknowledged. */
     WRITE,
     /**
-     * A client's change timed out, or the store refused one that a healthy store always accepts.
+     * A client's write timed out, or the store refused an unconditional write (not a CAS).
      */
     FAILED_WRITE,
     /** Killed nodes are running again. */

@@ -74,6 +74,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().isSurvivable;
   }
 
+  /** The type's role in the rounds of {@code --fault-schedule dense}. */
   default DenseUse denseUse() {
     return definition().denseUse;
   }
@@ -83,17 +84,17 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().denseWeight;
   }
 
-  /** Draws the packet fault's strength, in the unit of {@link #packetFault()}. */
+  /** Draws the packet fault's strength, in the unit that its {@link Trouble} declares. */
   default long drawPacketFaultAmount(Seed seed) {
     return definition().packetFaultAmount.applyAsLong(seed);
   }
 
-  /** The action on a node's process, such as a kill; a no-op if the process keeps running. */
+  /** The action on a node's process, such as a kill; a no-op for types that leave it running. */
   default NodeAction action() {
     return definition().action;
   }
 
-  /** Picks a random change for one node. Only for families that use {@link FaultValue.Changes}. */
+  /** Picks what the fault does to one node, such as a clock jump or a CPU limit. Only for families that use {@link FaultValue.Changes}. */
   default NodeChange drawChange(Seed seed) {
     return definition()
         .changeFactory
@@ -108,7 +109,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
 
   /** Whether this is a partition between nodes, rather than between nodes and clients. */
   default boolean isNodePartition() {
-    return definition().dropMode.isPresent();
+    return definition().dropMode.isPresent(); // only these types declare a drop mode
   }
 
   /** Whether nodes lose data that they have acknowledged; never allowed for a majority. */

@@ -7,8 +7,10 @@ import java.util.Locale;
  * aim for the rarest.
  */
 public enum Situation {
+  /** DIFF is ZooKeeper's word for catching up from the log. */
   LED_AFTER_DIFF("a leader that had caught up from the log"),
   LED_AFTER_SNAPSHOT("a leader that had caught up by a snapshot"),
+  /** A lagging node catches up from a leader that had lagged earlier. */
   SERVED_LAGGING_NODE("a catch-up from a leader that had lagged itself"),
   STRUCK_IN_CATCH_UP("a crash in a catch-up"),
   STRUCK_IN_ELECTION("a crash in an election"),

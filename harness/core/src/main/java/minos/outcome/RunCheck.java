@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * A check that can yield a finding (a problem) or a doubt (an unknown verdict). Stored verdicts
- * list the checks in this order, except HISTORY and RUN.
+ * have two parts, HISTORY and RUN; RUN lists the other checks in this order.
  */
 public enum RunCheck {
   HISTORY(Finding.Kind.CONTRADICTION),
@@ -25,9 +25,12 @@ public enum RunCheck {
   RECOVERY(Finding.Kind.HANG),
   OVERLOAD,
   COVERAGE,
+  /** The server logs contain all required lines, and no forbidden line. */
   LOG_LINES(Finding.Kind.LOG_REPORT),
+  /** The server logs contain no report of a sanitizer or of a failed Antithesis assertion. */
   LOG_REPORTS(Finding.Kind.LOG_REPORT),
   REPEATABILITY,
+  /** The server logs show at most one leader per term, and no decreasing commit index. */
   SERVER_LOGS(Finding.Kind.LOG_REPORT);
 
   private final Optional<Finding.Kind> findingKind;

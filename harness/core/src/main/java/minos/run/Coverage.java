@@ -38,9 +38,9 @@ public record Coverage(
   /**
    * Counts of the objects read after all faults were healed.
    *
-   * @param changed objects that may have been written; a workload without keys has one object
-   * @param anywhere changed objects read from at least one node
-   * @param byNode changed objects read, per node; empty if clients choose their own nodes
+   * @param changed how many objects may have been written; a workload without keys has one object
+   * @param anywhere how many of those were read from at least one node
+   * @param byNode how many of those were read from each node; empty if clients choose their own nodes
    */
   public record ReadBack(long changed, long anywhere, Map<String, Long> byNode) {}
 
@@ -56,7 +56,7 @@ public record Coverage(
   /**
    * Creates the coverage from the counts of successful operations.
    *
-   * @param successes counts by node name; names that are not in {@code names} count only for the
+   * @param successes counts by node name; nodes that are not in the cluster count only for the
    *     total
    */
   public static Coverage of(

@@ -29,10 +29,11 @@ public record OpScript(List<Op> load, List<Op> finalOps) {
   /** A copy that is slower by this factor. */
   OpScript slowedBy(int factor) {
     return new OpScript(
-        load.stream()
-            .map(op -> invocation(op).op(op.index(), factor * op.time(), op.process()))
-            .toList(),
-        finalOps);
+        load.stream().map(op -> withTime(op, factor * op.time())).toList(), finalOps);
+  }
+
+  private static Op withTime(Op original, long nanos) {
+    return invocation(original).op(original.index(), nanos, original.process());
   }
 
   Generator finalReads() {

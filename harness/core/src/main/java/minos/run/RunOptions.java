@@ -76,7 +76,7 @@ public final class RunOptions {
 
   public static final RunOption<Duration> RECOVERY =
       register(
-          duration("recovery", "30s")
+          duration("recovery", /* example= */ "30s")
               .withOptionalGetter(test -> test.faults().recoveryLimit())
               .help(
                   "Fail (exit code 1) unless clients are served again within this time after the"
@@ -106,7 +106,7 @@ public final class RunOptions {
 
   public static final RunOption<Duration> FAULT_INTERVAL =
       register(
-          duration("fault-interval", "10s")
+          duration("fault-interval", /* example= */ "10s")
               .withOptionalGetter(test -> test.faults().timing().interval())
               .help("Average time from one fault to the next (default: 8s, less in short runs)."));
 
@@ -122,7 +122,7 @@ public final class RunOptions {
 
   public static final RunOption<Duration> TIME =
       register(
-          duration("time", "30s")
+          duration("time", /* example= */ "30s")
               .byDefault(Duration.ofSeconds(30))
               .withGetter(Test::time)
               .help(
@@ -166,6 +166,7 @@ public final class RunOptions {
       register(
           RunOption.of("set", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
+              // The value of --checks is stored as a setting too, but has its own option.
               .withGetter(test ->
                   new TreeMap<>(RunChecker.withoutChecks(test.clients().settings()).values()))
               .help(

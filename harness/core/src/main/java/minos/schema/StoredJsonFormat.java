@@ -17,6 +17,7 @@ public enum StoredJsonFormat {
   RUN("run.json", 1),
   VERDICT("verdict.json", 1),
   FAULTS("faults.json", 1),
+  /** The statistics of a run. */
   FIGURES("figures.json", 1),
   SCENARIO("scenario.json", 1),
   COURSE("course.json", 1),

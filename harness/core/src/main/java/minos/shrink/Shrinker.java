@@ -15,7 +15,8 @@ import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Reduces a schedule as long as it still fails. It starts with the likely causes, then cuts faults,
+ * Reduces a schedule as long as it still fails. It first tries schedules with only the likely
+ * causes of the failure, then cuts faults,
  * operations, nodes, clients and time.
  *
  * <p>Any change also alters the run's random choices. So a simulated candidate gets one seed at
@@ -115,6 +116,7 @@ public final class Shrinker {
    */
   public void reduceFaultGroups() {
     // Start with the likely causes: a full real run is too slow to repeat for each change.
+    // The failure may be flaky, so repeat until it reproduces.
     boolean hasFailed = false;
     while (!hasFailed && !trials.isTimeUp()) {
       hasFailed = tryReductions(trials.likelyCauses(), seedCount).isPresent();
@@ -137,7 +139,8 @@ public final class Shrinker {
       reduceToOneKey();
       reduce("final reads", current.finalReads(), RunSchedule::withFinalReads);
     }
-    if (current.generatedLoad().isEmpty()) {
+    boolean hasExplicitOperations = current.generatedLoad().isEmpty();
+    if (hasExplicitOperations) {
       reduce("faults", current.faults(), RunSchedule::withFaults);
     } else {
       reduceScenarioFaults();
@@ -174,8 +177,8 @@ public final class Shrinker {
   }
 
   /**
-   * Removes faults from a schedule with a generated load. Tries small and large removals
-   * concurrently, since a failing run finishes much sooner.
+   * Removes faults from a schedule with a generated load. Tries small and large removals in one
+   * batch, since the first failing run ends the batch long before the passing runs would.
    */
   private void reduceScenarioFaults() {
     boolean madeProgress = true;
@@ -317,7 +320,8 @@ public final class Shrinker {
   private static Stream<RunSchedule> shortenGap(RunSchedule schedule, long start, long end) {
     long gap = end - start;
     return Stream.of(
-        schedule.movedEarlier(start, gap - gap / 10), schedule.movedEarlier(start, gap / 2));
+        schedule.movedEarlier(/* after= */ start, /* shiftNanos= */ gap - gap / 10),
+        schedule.movedEarlier(/* after= */ start, /* shiftNanos= */ gap / 2));
   }
 
   private OptionalInt trySchedules(String description, List<RunSchedule> candidates) {

@@ -19,11 +19,11 @@ import minos.fault.NodeChange;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Replaces faults with weaker ones. The weakest fault that still triggers a bug identifies its
- * kind: if a plain kill also loses a write, the cause is more than a missing fsync.
+ * Replaces faults with weaker ones. The weakest fault that still triggers a bug shows what kind
+ * of bug it is: if a plain kill also loses a write, a missing fsync cannot explain the loss.
  */
 public final class WeakerFaults {
-  /** The weakest replacement first. */
+  /** For each fault type, its weakest replacement comes first. */
   private static final List<Replacement> REPLACEMENTS =
       List.of(
           new Replacement(BuiltInFaultType.POWER_LOSS, BuiltInFaultType.KILL),
@@ -120,9 +120,9 @@ public final class WeakerFaults {
   }
 
   /**
-   * If the schedule has only network faults, only pauses or only kills, returns variants with just
-   * its longest fault, changed to each of the other two groups unless that group is stronger. Each
-   * variant is labeled with its group.
+   * If the schedule has only network faults, only pauses or only kills, returns a variant for each
+   * of the other two groups, labeled with that group. A variant has only the longest fault, changed
+   * to its group. Network faults never become pauses, since a pause is the stronger fault.
    */
   static List<Reduction> lagVariants(RunSchedule schedule) {
     List<String> originalGroups = groupsOf(schedule.faults());

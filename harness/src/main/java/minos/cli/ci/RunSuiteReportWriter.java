@@ -23,7 +23,7 @@ import minos.suite.finding.FindingSummary;
 import minos.time.WallClock;
 
 /**
- * Writes the runs of {@code minos run} as a suite report, so that CI gets the same files as from
+ * Collects the runs of {@code minos run} in a suite report, so that CI gets the same files as from
  * {@code minos suite}.
  */
 public final class RunSuiteReportWriter {
@@ -55,7 +55,8 @@ public final class RunSuiteReportWriter {
   }
 
   /**
-   * Returns the report of the runs added so far.
+   * Returns the report of the runs added so far. It counts as complete even if the runs were
+   * stopped early, since they cannot be resumed.
    *
    * @param requestedRuns the number of runs that were requested
    */

@@ -81,6 +81,7 @@ public record ResolvedRun(
                 .orElse(userOptions));
     requireInRange(options);
     SystemUnderTest system = InstalledExtensions.applyChoices(baseSystem, options.storeChoices());
+    // The user's choice, else the system's default, else the default of the option.
     String workloadName = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));
     Workload workload = extensions.workload(workloadName, system);
     ResolvedRun run =
@@ -142,7 +143,7 @@ public record ResolvedRun(
     if (isRemote && options.get(KEEP)) {
       throw new BadArguments("--keep works only with --in docker; drop it");
     }
-    // Empty unless the system refuses the workload.
+    // If the system refuses the workload, it names those that it supports instead.
     Optional<String> supportedWorkloads = system.refuses(workload.name());
     BadArguments.unless(
         supportedWorkloads.isEmpty(),

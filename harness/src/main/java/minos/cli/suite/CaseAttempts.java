@@ -50,17 +50,18 @@ final class CaseAttempts {
     }
     boolean hasRetryLeft =
         !testCase.isSimulated() && attempts(index).size() <= config.suite().retries();
+    boolean storeFailed = last.finding().isPresent();
     return switch (last.ending()) {
       case INVALID -> false;
       case VALID -> expectsBug && CaseReport.countValid(attempts(index)) < testCase.attemptLimit();
-      case UNKNOWN -> hasRetryLeft && (expectsBug || last.finding().isEmpty());
+      case UNKNOWN -> hasRetryLeft && (expectsBug || !storeFailed);
       case ERROR, FAULT_UNAVAILABLE -> hasRetryLeft;
     };
   }
 
   /**
    * A replay repeats until its finding reproduces, another finding fails the suite, enough runs
-   * have passed, or too many have not.
+   * were valid, or too many were not.
    */
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = config.matcher();
@@ -72,9 +73,9 @@ final class CaseAttempts {
             .anyMatch(it -> matcher.quarantineOf(testCase, it).isEmpty());
     int passed = CaseReport.countValid(runs);
     int notPassed = runs.size() - passed;
-    return !failsSuite
-        && passed < testCase.attemptLimit()
-        && notPassed <= passed + config.suite().retries();
+    // A long replay may need more retries than a short one, so each valid run allows one more.
+    boolean hasRetryLeft = notPassed <= passed + config.suite().retries();
+    return !failsSuite && passed < testCase.attemptLimit() && hasRetryLeft;
   }
 
   /** The case with the seed of its next attempt. */

@@ -88,7 +88,7 @@ public record HistoryReport(
                 markup, timeline, contradiction, /* file= */ Optional.empty()));
     ChartSections.writeZoom(markup, timeline);
     ChartSections.writeOverview(markup, timeline);
-    return markup.script(PageScript.REPORT.text()).close().close().document();
+    return Html.closePage(markup.script(PageScript.REPORT.text()));
   }
 
   /** The first operation to draw, chosen to centre the contradiction in a long history. */

@@ -45,7 +45,7 @@ public final class HtmlReport {
     writeLatencies(markup, run);
     writeReplication(markup, run);
     ConfigurationSection.write(markup, run);
-    return markup.script(PageScript.REPORT.text()).close().close().document();
+    return Html.closePage(markup.script(PageScript.REPORT.text()));
   }
 
   private static void writeClocks(MarkupWriter markup, RunReport run) {

@@ -13,7 +13,7 @@ import minos.store.description.MembershipRequests.Change;
 import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 
-/** The faults that are unavailable because the store description does not configure them. */
+/** Tells which faults a store description configures, and why the others are unavailable. */
 record DescribedFaultLimits(StoreDescription store) {
 
   /**

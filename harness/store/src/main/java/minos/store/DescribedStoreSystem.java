@@ -35,7 +35,8 @@ import minos.time.Time;
 import minos.untested.NotTested;
 
 /**
- * A system under test defined by a {@link StoreDescription}. It can run in any {@link StoreWorld}.
+ * A system under test defined by a {@link StoreDescription}, as {@code --system exec} loads it. It
+ * can run in any {@link StoreWorld}.
  */
 public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, DescribedStore {
 
@@ -68,6 +69,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Optional<String> workload() {
+    // Empty selects the default of --workload, which is the register workload.
     return new StoreWorkloads(store)
         .defaultWorkload()
         .filter(name -> !name.equals(StoreWorkloads.REGISTER));
@@ -263,6 +265,6 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
         new RunKeys(store),
         setup,
         time,
-        /* addressListener= */ placeholders -> {});
+        /* addressListener= */ addresses -> {});
   }
 }

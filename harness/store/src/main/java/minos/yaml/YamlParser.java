@@ -33,6 +33,7 @@ public final class YamlParser {
 
   private final String file;
   private final JsonParser parser;
+  /** A third-party file may have aliases, and its values are not trimmed. */
   private final boolean allowsAliases;
   private final Map<String, AnchoredNode> anchors = new HashMap<>();
 
@@ -132,9 +133,8 @@ public final class YamlParser {
       return resolveAlias(parser.getText());
     }
     expandedSize += parser.getText().length();
-    boolean isThirdPartyFile = allowsAliases;
     return new YamlNode.Scalar(
-        line, isThirdPartyFile ? parser.getText() : parser.getText().strip());
+        line, allowsAliases ? parser.getText() : parser.getText().strip());
   }
 
   private YamlNode resolveAlias(String name) {

@@ -3,9 +3,9 @@ package minos.docker;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Saboteur;
 
-/** Controls a node from inside its process, if the server was built for tests. */
+/** Injects faults and reads clocks inside a node's process, if the server was built for tests. */
 public interface NodeControl extends Saboteur {
-  /** Reads the clocks of the node. */
+  /** Reads the clocks of the node. Throws if it cannot, since a clock fault is then unproven. */
   Clocks clocks() throws FaultNotInjected;
 
   /** Reads the clocks after the node has waited this long by its own clock. */

@@ -56,6 +56,7 @@ final class CoreDumps {
       Files.move(core, target);
       return true;
     } catch (IOException e) {
+      // Usually an earlier dump is at the target; discard this one.
       boolean unused = core.toFile().delete();
       return false;
     }

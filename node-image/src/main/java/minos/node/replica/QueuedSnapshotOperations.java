@@ -10,6 +10,7 @@ import minos.node.storage.SnapshotFile;
 import minos.node.storage.SnapshotStore;
 import minos.node.storage.SnapshotWriteException;
 import minos.raft.Effect;
+import minos.raft.EntryId;
 import minos.raft.Event;
 import minos.raft.Message;
 import minos.raft.NodeId;
@@ -42,7 +43,7 @@ public final class QueuedSnapshotOperations {
   /**
    * Creates the queue for a snapshot store.
    *
-   * @param diskExecutor runs disk operations in order; its queue stays short
+   * @param diskExecutor runs disk operations in order; this class queues only a few at a time
    * @param send sends a message, best effort; called on the disk executor
    * @param replicaExecutor runs a task on the replica's thread, and never drops it; called on the
    *     disk executor
@@ -182,14 +183,15 @@ public final class QueuedSnapshotOperations {
   private Event.SnapshotEvent storeChunk(SnapshotMetadata metadata, SnapshotChunk chunk)
       throws IOException {
     long nextOffset = store.storeChunk(chunk.offset(), chunk.bytes().bytes());
+    EntryId lastIncluded = metadata.last();
     boolean isComplete = nextOffset == chunk.endOffset() && chunk.last();
     if (!isComplete) {
-      return new Event.ChunkStored(metadata.last(), nextOffset);
+      return new Event.ChunkStored(lastIncluded, nextOffset);
     }
     boolean isValid = store.finishReceived(metadata);
     return isValid
         ? new Event.SnapshotReceived(metadata, nextOffset)
-        : new Event.ChunkStored(metadata.last(), 0); // the leader must start over at offset 0
+        : new Event.ChunkStored(lastIncluded, 0); // the leader must start over at offset 0
   }
 
   /** Loads the state machine of a durable snapshot; then calls {@link Replica#onSnapshotLoaded}. */

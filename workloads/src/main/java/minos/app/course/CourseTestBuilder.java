@@ -30,7 +30,8 @@ import minos.run.Test;
 import minos.systems.cs3700.Cs3700;
 
 /**
- * Creates a Minos test, with its operations and faults, from a test configuration of the course.
+ * Creates a Minos test, with its operations and faults, from a test configuration of the course
+ * CS3700.
  *
  * <p>Unlike in the course, clients share a few keys and write unique values, so that
  * counterexamples have few operations.
@@ -85,7 +86,7 @@ final class CourseTestBuilder {
       load.add(invocation.op(request, startNanos, request % CLIENTS));
       requestSeed = requestSeed.next();
     }
-    // This unscored read keeps the test running until its end.
+    // This extra read keeps the test running until its end; the grading ignores it.
     load.add(read(configuredLoad.requests(), endNanos(configuredLoad), /* key= */ 0));
     List<Op> finalReads =
         LongStream.range(0, keys)
@@ -99,7 +100,7 @@ final class CourseTestBuilder {
         index, nanos, /* process= */ 0, Op.Type.INVOKE, "read", key, /* value= */ null, Map.of());
   }
 
-  /** The time at which the test ends, in nanoseconds since its start; later events do not count. */
+  /** The time at which the test ends, in nanoseconds since its start. Later requests are not graded. */
   static long endNanos(Load load) {
     return nanos(load.startWait() + load.lifetime() + load.endWait());
   }
@@ -133,6 +134,7 @@ final class CourseTestBuilder {
   }
 
   private static Fault fault(Kind kind) {
+    // PART is the course's word for a partition.
     return switch (kind) {
       case KILL_LEADER -> faultByLabel("kill-for-good-leader");
       case KILL_NON_LEADER -> faultByLabel("kill-for-good-follower");

@@ -11,7 +11,7 @@ import minos.text.BundledText;
 import minos.text.ClosestMatch;
 import minos.text.TextFiles;
 
-/** Loads the course's 17 tests and users' configuration files. */
+/** Loads the 17 tests of the course CS3700, and users' configuration files. */
 final class CourseTestLoader {
   static final List<String> NAMES =
       List.of(

@@ -22,6 +22,9 @@ import minos.raft.NodeId;
  * history can be checked as well.
  */
 final class InvariantMonitor {
+  /** The property that an unexpected exception violates; fingerprints depend on this name. */
+  private static final String NO_EXCEPTIONS_PROPERTY = "Sanity";
+
   private final Map<NodeId, MonitoredServer> servers = new TreeMap<>();
   private final SafetyChecker safety = new SafetyChecker(servers, new StateMachineModel());
   private final LivenessChecker liveness;
@@ -66,7 +69,7 @@ final class InvariantMonitor {
       firstViolation =
           Optional.of(new Sighting(e.property(), e.details(), clusterClock.getAsLong()));
     } catch (RuntimeException e) {
-      firstViolation = Optional.of(new Sighting("Sanity", e.toString(), clusterClock.getAsLong()));
+      firstViolation = Optional.of(new Sighting(NO_EXCEPTIONS_PROPERTY, e.toString(), clusterClock.getAsLong()));
     }
   }
 }

@@ -21,6 +21,11 @@ public final class Html {
     return markup;
   }
 
+  /** Closes the body and the page that {@link #openPage} opened, and returns the document. */
+  public static String closePage(MarkupWriter markup) {
+    return markup.close().close().document();
+  }
+
   public static void note(MarkupWriter markup, String text) {
     markup.textTag("p", text, "class", "note");
   }

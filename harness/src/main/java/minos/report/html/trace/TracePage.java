@@ -72,7 +72,7 @@ public final class TracePage {
       new TimelineTable(trace, focus, log).write(markup);
       Html.note(markup, timelineCaption(excerpt, log));
     }
-    return markup.script(PageScript.TRACE.text()).close().close().document();
+    return Html.closePage(markup.script(PageScript.TRACE.text()));
   }
 
   private static void writeMessages(

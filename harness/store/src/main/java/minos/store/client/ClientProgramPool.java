@@ -95,7 +95,7 @@ public final class ClientProgramPool {
 
   void release(ClientProgramSession session) {
     session.abandonRequests();
-    if (session.isReusable(START_TIMEOUT.toNanos())) {
+    if (session.isReusable(/* startupMaxNanos= */ START_TIMEOUT.toNanos())) {
       idle.add(session);
     } else {
       session.close();
@@ -113,7 +113,7 @@ public final class ClientProgramPool {
   void recordFailedStart(String exitReason) {
     failedStarts++;
     if (!hasAnyAnswer && failedStarts >= FAILED_STARTS_MAX) {
-      // Search the output of all programs, since the first one may still be running.
+      // Some programs may still be running and have printed nothing, so take any one's output.
       String lastOutput =
           IntStream.range(0, startedCount)
               .mapToObj(client -> programs.lastOutput("client-" + client))
@@ -127,7 +127,7 @@ public final class ClientProgramPool {
     }
   }
 
-  /** Ends the run because the program violated the protocol. */
+  /** Records the first protocol violation; {@link #requireUsable} then ends the run. */
   void recordViolation(String problem) {
     if (protocolViolation.isEmpty()) {
       protocolViolation = "client " + problem;

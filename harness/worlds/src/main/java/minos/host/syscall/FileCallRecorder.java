@@ -53,6 +53,7 @@ public final class FileCallRecorder implements AutoCloseable {
                 /* watchesAllWrites= */ false,
                 /* watchesAllOpens= */ true)
             .program();
+    // The launcher that installs the filter is a Perl script; silence Perl's locale warnings.
     List<String> argv = new ArrayList<>(List.of("env", Supervisor.PERL_BADLANG + "=0", "perl"));
     argv.addAll(CallListener.launcherArguments(socket, filter, command.getFirst(), command));
     return argv;
@@ -64,7 +65,7 @@ public final class FileCallRecorder implements AutoCloseable {
           .map(FileCallRecorder::toFileUse)
           .ifPresent(uses::add);
     } catch (IOException | InvalidPathException e) {
-      // The caller has ended, or names no file.
+      // The traced process has exited, or its call has no valid path.
     } finally {
       call.proceed();
     }
