@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** Parses a YAML document into a tree of nodes with line numbers; does not support tags. */
 public final class YamlParser {
-  private static final YAMLFactory FACTORY = new YAMLFactory();
+  private static final YAMLFactory FACTORY = new ScalarAnchorFactory();
 
   /**
    * The parser's limit on the characters in a file. Nested aliases multiply, so the limit also
@@ -142,7 +142,7 @@ public final class YamlParser {
     if (anchored == null) {
       throw malformed(
           allowsAliases
-              ? "alias *" + name + " names no earlier list or mapping; repeat the value"
+              ? "alias *" + name + " has no anchor &" + name + " before it; add one, or repeat the value"
               : "aliases (*" + name + ") are not supported; repeat the value");
     }
     expandedSize += anchored.expandedSize();

@@ -66,6 +66,19 @@ class ComposeFileTest {
   }
 
   @Test
+  void shares_a_single_value_by_an_anchor() throws Exception {
+    ComposeFile file =
+        read(
+            """
+            x-image: &image redis:7.2
+            services:
+              db1: {image: *image}
+            """);
+
+    assertEquals(Optional.of("redis:7.2"), service(file, "db1").image().name());
+  }
+
+  @Test
   void resolves_variables_and_escapes_in_env_files_as_Compose_does() throws Exception {
     Files.writeString(folder.resolve(".env"), "MINOS_TEST_A=7\nMINOS_TEST_TAG=${MINOS_TEST_A}.2\n");
     Files.writeString(
