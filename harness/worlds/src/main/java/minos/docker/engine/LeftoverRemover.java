@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeftoverRemover {
   private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(3);
-  private static final String MINOS_LABEL_FILTER = DockerLabels.MINOS + "=1";
+  private static final String OWN_LABEL_FILTER = DockerLabels.MINOS + "=1";
 
   private LeftoverRemover() {}
 
@@ -156,7 +156,7 @@ public final class LeftoverRemover {
               .client()
               .listContainersCmd()
               .withShowAll(true)
-              .withLabelFilter(List.of(MINOS_LABEL_FILTER))
+              .withLabelFilter(List.of(OWN_LABEL_FILTER))
               .exec()) {
         String name = container.getNames()[0].replaceFirst("^/", "");
         addIfMatching(leftovers, labelFilter, Kind.CONTAINER, name, container.getLabels());
@@ -165,7 +165,7 @@ public final class LeftoverRemover {
           engine
               .client()
               .listVolumesCmd()
-              .withFilter("label", List.of(MINOS_LABEL_FILTER))
+              .withFilter("label", List.of(OWN_LABEL_FILTER))
               .exec()
               .getVolumes();
       if (volumes != null) {
@@ -176,7 +176,7 @@ public final class LeftoverRemover {
       engine
           .client()
           .listNetworksCmd()
-          .withFilter("label", List.of(MINOS_LABEL_FILTER))
+          .withFilter("label", List.of(OWN_LABEL_FILTER))
           .exec()
           .forEach(network ->
               addIfMatching(
