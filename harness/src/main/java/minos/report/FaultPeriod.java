@@ -145,7 +145,7 @@ public record FaultPeriod(
                 && Set.copyOf(names).equals(Set.copyOf(named));
         yield labelNamesNodes ? "" : String.join(" ", names);
       }
-      case FaultValue.Amounts(Map<String, Long> amounts) ->
+      case FaultValue.PacketFaultAmounts(Map<String, Long> amounts) ->
           formatPerNode(amounts, amount -> amount + " " + unit);
       case FaultValue.Changes(Map<String, NodeChange> changes) ->
           formatPerNode(new TreeMap<>(changes), NodeChange::label);

@@ -79,7 +79,7 @@ public record OccurrenceShrinker(
     boolean isMinimal = shrunk.isMinimal() && scenario.failedRuns() > 0;
     return new Occurrence(
         occurrence.symptom(),
-        occurrence.reason(),
+        occurrence.explanation(),
         scenario.faultGroups(),
         isMinimal,
         isMinimal ? shrunk.otherTriggers() : List.of(),

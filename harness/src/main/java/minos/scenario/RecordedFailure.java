@@ -45,7 +45,7 @@ public record RecordedFailure(
    *
    * @param isComplete whether all smaller candidates were tried
    * @param isMinimal whether minimizing the fault groups finished; see {@link
-   *     Shrinker#hasMinimalGroups}
+   *     Shrinker#hasMinimalFaultGroups}
    * @param otherTriggers other kinds of faults that also trigger the failure
    * @param otherFindingRuns the first run for each unrelated finding, keyed by title
    */
@@ -177,7 +177,7 @@ public record RecordedFailure(
         trials.measureResult(),
         trials.runCount(),
         isComplete,
-        shrinker.hasMinimalGroups(),
+        shrinker.hasMinimalFaultGroups(),
         otherTriggers,
         context.otherFindingRuns());
   }

@@ -78,7 +78,7 @@ final class SuitesPage {
           .open("tr")
           .open("td")
           .textTag("b", finding.status().label())
-          .text(" " + finding.fingerprint() + " " + finding.example().describe());
+          .text(" " + finding.fingerprint() + " " + finding.sampleOccurrence().describe());
       markup.emptyTag("br").text(new FindingText(finding).commitRange()).close();
       for (Night night : nights) {
         markup.open("td");

@@ -10,7 +10,7 @@ import minos.quarantine.Quarantine;
  *
  * @param scenarios individually named cases, which run before the cases of the matrices
  * @param budget the wall time limit in the file, if any
- * @param mustRun the cases that must run regardless of the budget
+ * @param requiredCases the cases that must run regardless of the budget
  * @param retries how often to retry after an error or unknown verdict; store failures are never
  *     retried
  * @param tolerance the allowed regression from a baseline
@@ -22,7 +22,7 @@ public record Suite(
     List<SuiteCase> scenarios,
     List<CaseMatrix> matrices,
     Optional<Duration> budget,
-    RequiredCases mustRun,
+    RequiredCases requiredCases,
     int retries,
     Tolerance tolerance,
     List<Quarantine> quarantine,
@@ -36,7 +36,7 @@ public record Suite(
         scenarios,
         matrices.stream().map(matrix -> matrix.forNight(night)).toList(),
         budget,
-        mustRun,
+        requiredCases,
         retries,
         tolerance,
         quarantine,

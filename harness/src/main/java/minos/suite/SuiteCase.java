@@ -22,7 +22,7 @@ import minos.text.MinosCommandName;
  * @param isOptional whether to skip the case if it cannot run here
  * @param location the file and line that define the case: {@code smoke.yaml:12}
  * @param store the store's name in reports; defaults to the system name
- * @param attemptLimit the number of valid runs after which Minos stops looking for an expected,
+ * @param validRunLimit the number of valid runs after which Minos stops looking for an expected,
  *     possibly flaky violation
  * @param replay the earlier finding that this case replays; empty for a case from the suite's file
  */
@@ -34,7 +34,7 @@ public record SuiteCase(
     boolean isOptional,
     String location,
     String store,
-    int attemptLimit,
+    int validRunLimit,
     Optional<Replay> replay) {
   public static final String SYSTEM = "system";
   public static final String PROGRAM = "program";
@@ -88,19 +88,19 @@ public record SuiteCase(
         isOptional,
         location,
         options.getOrDefault(SYSTEM, ""),
-        /* attemptLimit= */ 1,
+        /* validRunLimit= */ 1,
         /* replay= */ Optional.empty());
   }
 
   /** A copy with another name for the store. */
   public SuiteCase withStoreName(String storeName) {
     return new SuiteCase(
-        suite, name, options, expectation, isOptional, location, storeName, attemptLimit, replay);
+        suite, name, options, expectation, isOptional, location, storeName, validRunLimit, replay);
   }
 
   public SuiteCase withReplay(Optional<Replay> newReplay) {
     return new SuiteCase(
-        suite, name, options, expectation, isOptional, location, store, attemptLimit, newReplay);
+        suite, name, options, expectation, isOptional, location, store, validRunLimit, newReplay);
   }
 
   /**
@@ -120,7 +120,7 @@ public record SuiteCase(
         isOptional,
         location,
         store,
-        attemptLimit,
+        validRunLimit,
         replay);
   }
 
@@ -165,7 +165,15 @@ public record SuiteCase(
     newOptions.put(SEED, Long.toString(seed));
     String renamed = name.replace("[seed " + option(SEED) + "]", "[seed " + seed + "]");
     return new SuiteCase(
-        suite, renamed, newOptions, expectation, isOptional, location, store, attemptLimit, replay);
+        suite,
+        renamed,
+        newOptions,
+        expectation,
+        isOptional,
+        location,
+        store,
+        validRunLimit,
+        replay);
   }
 
   /**

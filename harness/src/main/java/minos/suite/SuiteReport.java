@@ -39,7 +39,7 @@ public record SuiteReport(
    *
    * @param file the suite's file, as named by the user
    * @param digest the hash of the plan, equal for the same cases
-   * @param mustRun the cases that must run, if any are required
+   * @param requiredCases the cases that must run, if any are required
    */
   public record Request(
       String suite,
@@ -47,16 +47,16 @@ public record SuiteReport(
       String digest,
       Optional<SuiteShard> shard,
       Optional<Duration> budget,
-      Optional<RequiredCases> mustRun) {
+      Optional<RequiredCases> requiredCases) {
 
     /** A copy with another budget, if one is given. */
     Request withBudget(Optional<Duration> newBudget) {
-      return new Request(suite, file, digest, shard, newBudget.or(() -> budget), mustRun);
+      return new Request(suite, file, digest, shard, newBudget.or(() -> budget), requiredCases);
     }
 
     /** A copy for all shards together. */
     Request withoutShard() {
-      return new Request(suite, file, digest, /* shard= */ Optional.empty(), budget, mustRun);
+      return new Request(suite, file, digest, /* shard= */ Optional.empty(), budget, requiredCases);
     }
   }
 
@@ -154,7 +154,7 @@ public record SuiteReport(
       return List.of();
     }
     return request
-        .mustRun()
+        .requiredCases()
         .map(required -> required.notRunProblems(cases, request.file()))
         .orElse(List.of());
   }

@@ -76,7 +76,7 @@ public final class ClientCore {
   /** The user's calls, oldest first, and therefore ordered by deadline. */
   private final LinkedHashMap<Long, PendingCall> userCalls = new LinkedHashMap<>();
 
-  private Optional<SessionSequence> session = Optional.empty();
+  private Optional<ActiveSession> session = Optional.empty();
   private Optional<PendingCall> openSessionCall = Optional.empty();
 
   /**
@@ -191,7 +191,7 @@ public final class ClientCore {
    */
   private boolean tryPrepareToSend(PendingCall pending) {
     if (pending.needsSession()) {
-      session.filter(SessionSequence::hasFreeNumber).ifPresent(pending::joinSession);
+      session.filter(ActiveSession::hasFreeNumber).ifPresent(pending::joinSession);
     }
     return !pending.needsSession();
   }
@@ -235,7 +235,7 @@ public final class ClientCore {
     if (reply instanceof Reply.SessionOpened(long id)
         && pending.clientCall() instanceof ClientCall.OpenSession) {
       unfinished.forgetTimedOutAttempts(pending);
-      session = Optional.of(new SessionSequence(id));
+      session = Optional.of(new ActiveSession(id));
       openSessionCall = Optional.empty();
     } else if (reply instanceof Reply.NoSession) {
       onNoSession(pending);

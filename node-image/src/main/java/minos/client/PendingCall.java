@@ -13,7 +13,7 @@ final class PendingCall {
   private final long callNumber;
   private final ClientCall clientCall;
   private final long deadline;
-  private Optional<SessionSequence> session = Optional.empty();
+  private Optional<ActiveSession> session = Optional.empty();
   private long sequence;
   private boolean inDoubt;
   private String lastFailure = "no answer";
@@ -58,13 +58,13 @@ final class PendingCall {
   }
 
   /** Assigns a session and a sequence number, which all attempts use. */
-  void joinSession(SessionSequence current) {
+  void joinSession(ActiveSession current) {
     Assertion.that(needsSession(), "a change must have only one sequence number");
     session = Optional.of(current);
     sequence = current.allocateNumber();
   }
 
-  boolean isInSession(SessionSequence other) {
+  boolean isInSession(ActiveSession other) {
     return session.isPresent() && session.get() == other;
   }
 
@@ -90,7 +90,7 @@ final class PendingCall {
           new ClientRequest.Administer(id, administer.request());
       case ClientCall.OpenSession() -> new ClientRequest.Propose(id, new Command.OpenSession());
       case ClientCall.Change change -> {
-        SessionSequence current = session.orElseThrow();
+        ActiveSession current = session.orElseThrow();
         yield new ClientRequest.Propose(
             id,
             new Command.InSession(

@@ -178,7 +178,7 @@ class PipelineTest {
   void does_not_run_too_far_ahead_of_the_oldest_change_without_an_outcome() {
     openSession();
     change(0);
-    for (int call = 1; call < SessionSequence.WINDOW_SIZE; call++) {
+    for (int call = 1; call < ActiveSession.WINDOW_SIZE; call++) {
       change(call);
       answer(call + 1, new Reply.Done());
     }
@@ -186,10 +186,9 @@ class PipelineTest {
     int before = sent.size();
     answer(1, new Reply.Done());
 
-    assertEquals(1 + SessionSequence.WINDOW_SIZE, before);
+    assertEquals(1 + ActiveSession.WINDOW_SIZE, before);
     assertEquals(
-        put(SessionSequence.WINDOW_SIZE + 2, SessionSequence.WINDOW_SIZE + 1, 5_000),
-        command(before));
+        put(ActiveSession.WINDOW_SIZE + 2, ActiveSession.WINDOW_SIZE + 1, 5_000), command(before));
   }
 
   @Test

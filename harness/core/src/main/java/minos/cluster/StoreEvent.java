@@ -17,9 +17,7 @@ public record StoreEvent(Kind kind, String node) {
     VOTE,
     /** A client's change was acknowledged. */
     WRITE,
-    /**
-     * A client's write timed out, or the store refused an unconditional write (not a CAS).
-     */
+    /** A client's write timed out, or the store refused an unconditional write (not a CAS). */
     FAILED_WRITE,
     /** Killed nodes are running again. */
     RESTART,

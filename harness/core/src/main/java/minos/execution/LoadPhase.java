@@ -104,7 +104,7 @@ final class LoadPhase {
     BallastLimits requested =
         request.system() instanceof DescribedStore store
             ? store.ballastLimits(request.test())
-            : BallastLimits.OFF;
+            : BallastLimits.NOT_REQUESTED;
     Deployment deployment = request.test().deployment();
     var setup = new StoreMemory.ProbedSetup(requested, deployment.world(), deployment.variables());
     boolean isBallastOff = requested.valueBytes().isEmpty();

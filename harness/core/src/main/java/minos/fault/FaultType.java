@@ -94,7 +94,10 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().action;
   }
 
-  /** Picks what the fault does to one node, such as a clock jump or a CPU limit. Only for families that use {@link FaultValue.Changes}. */
+  /**
+   * Picks what the fault does to one node, such as a clock jump or a CPU limit. Only for families
+   * that use {@link FaultValue.Changes}.
+   */
   default NodeChange drawChange(Seed seed) {
     return definition()
         .changeFactory
@@ -140,12 +143,12 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
    * Finds the fault of this type with these targets: {@code leader}, {@code n1+n3}, {@code
    * leader@storage}.
    */
-  default Optional<Fault> findVariant(String variant) {
-    Optional<RolePair> pair = RolePair.parse(variant);
+  default Optional<Fault> findByTarget(String targetLabel) {
+    Optional<RolePair> pair = RolePair.parse(targetLabel);
     if (pair.isPresent() && isNodePartition()) {
       return Optional.of(new Fault.BetweenRoles(this, pair.get()));
     }
-    String[] parts = variant.split("@", 2);
+    String[] parts = targetLabel.split("@", 2);
     if (parts.length == 2) {
       String target = parts[0];
       String role = parts[1];
@@ -155,8 +158,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
           .map(fault -> new Fault.InRole(fault, role));
     }
     return Stream.concat(
-            namedVariants().filter(fault -> fault.variant().equals(variant)),
-            ExplicitTargetNodes.parse(variant).stream().map(this::onListedNodes))
+            namedVariants().filter(fault -> fault.variant().equals(targetLabel)),
+            ExplicitTargetNodes.parse(targetLabel).stream().map(this::onListedNodes))
         .findFirst();
   }
 
@@ -164,7 +167,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   default Optional<Fault> findByLabel(String label) {
     String prefix = label() + "-";
     return label.startsWith(prefix)
-        ? findVariant(label.substring(prefix.length()))
+        ? findByTarget(label.substring(prefix.length()))
         : Optional.empty();
   }
 

@@ -27,7 +27,8 @@ public sealed interface FaultValue {
         names -> names.stream().flatMap(old -> nameMapper.apply(old).stream()).toList();
     return switch (this) {
       case Nodes(List<String> names) -> new Nodes(renameAll.apply(names));
-      case Amounts(Map<String, Long> amounts) -> new Amounts(renameKeys(amounts, nameMapper));
+      case PacketFaultAmounts(Map<String, Long> amounts) ->
+          new PacketFaultAmounts(renameKeys(amounts, nameMapper));
       case Changes(Map<String, NodeChange> changes) -> new Changes(renameKeys(changes, nameMapper));
       case CutLinks(Grudge grudge) ->
           new CutLinks(
@@ -83,7 +84,7 @@ public sealed interface FaultValue {
   }
 
   /** The packet fault's strength per node, in the unit of its {@link minos.cluster.Trouble}. */
-  record Amounts(Map<String, Long> byNode) implements FaultValue {
+  record PacketFaultAmounts(Map<String, Long> byNode) implements FaultValue {
     @Override
     public Set<String> nodes() {
       return new TreeSet<>(byNode.keySet());
@@ -115,7 +116,7 @@ public sealed interface FaultValue {
 
   /** The strength by node; packet faults only. */
   default Map<String, Long> amounts() {
-    return ((Amounts) this).byNode();
+    return ((PacketFaultAmounts) this).byNode();
   }
 
   /** The changes by node; only for {@link Changes}. */
@@ -141,7 +142,7 @@ public sealed interface FaultValue {
         yield new CutLinks(new Grudge(drops));
       }
       case PACKETS ->
-          new Amounts(
+          new PacketFaultAmounts(
               mapValues(
                   parseByNode(stored, Number.class, "each node needs a number"),
                   Number::longValue));

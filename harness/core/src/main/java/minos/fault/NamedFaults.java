@@ -62,7 +62,7 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   private static Map<String, String> variantSummaries(BuiltInFaultType type) {
     Map<String, String> variants = new LinkedHashMap<>();
-    Optional<Fault> exampleWithNodeList = type.findVariant("n1+n3");
+    Optional<Fault> exampleWithNodeList = type.findByTarget("n1+n3");
     Stream.concat(type.faults().stream(), exampleWithNodeList.stream())
         .forEach(fault -> variants.put(fault.label(), fault.target().summary()));
     return variants;

@@ -32,7 +32,7 @@ public enum Situation {
   }
 
   /** Whether reaching it needs a fault at a system call. */
-  public boolean needsCallFault() {
+  public boolean needsSystemCallFault() {
     return this == STRUCK_IN_CATCH_UP || this == STRUCK_IN_ELECTION || this == STRUCK_IN_RECOVERY;
   }
 }

@@ -18,7 +18,7 @@ public record BallastLimits(
   private static final long KB = 1 << 10;
   private static final long MB = 1 << 20;
 
-  public static final BallastLimits OFF =
+  public static final BallastLimits NOT_REQUESTED =
       new BallastLimits(OptionalInt.empty(), /* supportsDeletes= */ false, Optional.empty());
 
   /** The default of the setting {@link WorkloadSettings#BALLAST}. */
@@ -29,7 +29,7 @@ public record BallastLimits(
     this(valueBytes, supportsDeletes, reductionReason, /* suspectsCorruption= */ false);
   }
 
-  public static BallastLimits none(String reason) {
+  public static BallastLimits unsupported(String reason) {
     return new BallastLimits(
         OptionalInt.empty(), /* supportsDeletes= */ false, Optional.of(reason));
   }

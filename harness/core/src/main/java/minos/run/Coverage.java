@@ -40,7 +40,8 @@ public record Coverage(
    *
    * @param changed how many objects may have been written; a workload without keys has one object
    * @param anywhere how many of those were read from at least one node
-   * @param byNode how many of those were read from each node; empty if clients choose their own nodes
+   * @param byNode how many of those were read from each node; empty if clients choose their own
+   *     nodes
    */
   public record ReadBack(long changed, long anywhere, Map<String, Long> byNode) {}
 
@@ -60,14 +61,14 @@ public record Coverage(
    *     total
    */
   public static Coverage of(
-      List<String> names,
+      List<String> nodeNames,
       Map<String, Successes> successes,
       OptionalInt leaderChanges,
       ReadBack readBack,
       BackgroundResults background) {
     Map<String, Successes> nodes = new LinkedHashMap<>();
-    if (names.stream().anyMatch(successes::containsKey)) {
-      names.forEach(name -> nodes.put(name, successes.getOrDefault(name, Successes.NONE)));
+    if (nodeNames.stream().anyMatch(successes::containsKey)) {
+      nodeNames.forEach(name -> nodes.put(name, successes.getOrDefault(name, Successes.NONE)));
     }
     Successes total = successes.values().stream().reduce(Successes.NONE, Successes::plus);
     return new Coverage(

@@ -76,6 +76,6 @@ public record FaultPlan(
 
   /** Whether faults are drawn during the run, in reaction to the store. */
   public boolean isDense() {
-    return script.isEmpty() && schedule.isReactive();
+    return script.isEmpty() && schedule.reactsToStore();
   }
 }

@@ -71,8 +71,9 @@ public final class RunOptions {
           RunOption.of("var", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
               .withGetter(test -> new TreeMap<>(test.deployment().variables()))
-              .help("Value of a variable of the store description (default: the first value listed for"
-                      + " it)."));
+              .help(
+                  "Value of a variable of the store description (default: the first value listed"
+                      + " for it)."));
 
   public static final RunOption<Duration> RECOVERY =
       register(

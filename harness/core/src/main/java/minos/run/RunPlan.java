@@ -49,7 +49,7 @@ public record RunPlan(
       Seed seed) {
     public static final BackgroundPlan NONE =
         new BackgroundPlan(
-            BallastLimits.OFF,
+            BallastLimits.NOT_REQUESTED,
             /* clients= */ 0,
             /* forbidsStaleReads= */ false,
             /* awaitsConvergence= */ false,

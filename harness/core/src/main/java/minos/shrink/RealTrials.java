@@ -92,7 +92,7 @@ public final class RealTrials<R> implements Trials {
   }
 
   @Override
-  public List<Reduction> likelyCauses() {
+  public List<Reduction> reductionsToLikelyCauses() {
     RunSchedule current = smallest.schedule();
     boolean generatesOperations =
         recorded.schedule().generatedLoad().isPresent()

@@ -80,7 +80,8 @@ final class ReductionsToContradiction {
     List<Reduction> reductions = new ArrayList<>();
     RunSchedule minimal = contradictionPlus(/* alsoKeep= */ operation -> false);
     reductions.add(
-        new Reduction("the contradiction, with less idle time", minimal.withGapsUpTo(GAP_MAX_NANOS)));
+        new Reduction(
+            "the contradiction, with less idle time", minimal.withGapsUpTo(GAP_MAX_NANOS)));
     reductions.add(new Reduction("the contradiction", minimal));
     reductions.add(
         new Reduction(

@@ -16,8 +16,7 @@ import minos.fault.schedule.FaultScript;
 
 /**
  * Reduces a schedule as long as it still fails. It first tries schedules with only the likely
- * causes of the failure, then cuts faults,
- * operations, nodes, clients and time.
+ * causes of the failure, then cuts faults, operations, nodes, clients and time.
  *
  * <p>Any change also alters the run's random choices. So a simulated candidate gets one seed at
  * first, and more seeds once shrinking stalls.
@@ -47,7 +46,7 @@ public final class Shrinker {
   private RunSchedule current;
   private int seedCount = 1;
   private boolean mayReplaceKillsWithPauses = true;
-  private boolean hasMinimalGroups;
+  private boolean hasMinimalFaultGroups;
 
   /** Called after each successful reduction. */
   public interface Listener {
@@ -91,7 +90,7 @@ public final class Shrinker {
 
   /** Returns the smallest schedule that was found. */
   public RunSchedule run() {
-    if (!trials.areRunsCheap() && !hasMinimalGroups) {
+    if (!trials.areRunsCheap() && !hasMinimalFaultGroups) {
       reduceFaultGroups();
     }
     int seedsMax = trials.areRunsCheap() ? SEEDS_MAX : 1;
@@ -106,8 +105,8 @@ public final class Shrinker {
   }
 
   /** Whether minimizing the fault groups finished before the deadline. */
-  public boolean hasMinimalGroups() {
-    return hasMinimalGroups || current.faults().isEmpty();
+  public boolean hasMinimalFaultGroups() {
+    return hasMinimalFaultGroups || current.faults().isEmpty();
   }
 
   /**
@@ -117,15 +116,15 @@ public final class Shrinker {
   public void reduceFaultGroups() {
     // Start with the likely causes: a full real run is too slow to repeat for each change.
     // The failure may be flaky, so repeat until it reproduces.
-    boolean hasFailed = false;
-    while (!hasFailed && !trials.isTimeUp()) {
-      hasFailed = tryReductions(trials.likelyCauses(), seedCount).isPresent();
+    boolean hasReproduced = false;
+    while (!hasReproduced && !trials.isTimeUp()) {
+      hasReproduced = tryReductions(trials.reductionsToLikelyCauses(), seedCount).isPresent();
     }
     boolean madeProgress = true;
     while (madeProgress) {
       madeProgress = tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent();
     }
-    hasMinimalGroups = !trials.isTimeUp();
+    hasMinimalFaultGroups = !trials.isTimeUp();
   }
 
   /** The number of runs so far. */
@@ -143,10 +142,10 @@ public final class Shrinker {
     if (hasExplicitOperations) {
       reduce("faults", current.faults(), RunSchedule::withFaults);
     } else {
-      reduceScenarioFaults();
+      reduceFaultsUnderGeneratedLoad();
     }
     tryReductions(WeakerFaults.replacements(current, mayReplaceKillsWithPauses), seedCount);
-    tryReductions(trials.likelyCauses(), seedCount);
+    tryReductions(trials.reductionsToLikelyCauses(), seedCount);
     if (reportsLeader) {
       retargetAtLeader();
     }
@@ -180,7 +179,7 @@ public final class Shrinker {
    * Removes faults from a schedule with a generated load. Tries small and large removals in one
    * batch, since the first failing run ends the batch long before the passing runs would.
    */
-  private void reduceScenarioFaults() {
+  private void reduceFaultsUnderGeneratedLoad() {
     boolean madeProgress = true;
     while (madeProgress && !current.faults().isEmpty()) {
       List<FaultScript.Entry> all = current.faults();
@@ -223,7 +222,7 @@ public final class Shrinker {
   private void retargetAtLeader() {
     for (int index = 0; index < current.faults().size(); index++) {
       FaultScript.Entry entry = current.faults().get(index);
-      Optional<Fault> leaderVariant = entry.fault().type().findVariant("leader");
+      Optional<Fault> leaderVariant = entry.fault().type().findByTarget("leader");
       if (entry.fault() instanceof Fault.Resolved
           && entry.leader().isEmpty()
           && leaderVariant.isPresent()) {

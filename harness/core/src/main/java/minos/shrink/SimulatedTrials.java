@@ -51,7 +51,7 @@ public final class SimulatedTrials implements Trials {
   }
 
   @Override
-  public List<Reduction> likelyCauses() {
+  public List<Reduction> reductionsToLikelyCauses() {
     return List.of();
   }
 

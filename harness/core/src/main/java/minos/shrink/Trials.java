@@ -23,7 +23,7 @@ public interface Trials {
   Optional<Failure> findFailing(List<Reduction> candidates, int seeds);
 
   /** Returns reductions that jump straight to the likely causes of the latest failure. */
-  List<Reduction> likelyCauses();
+  List<Reduction> reductionsToLikelyCauses();
 
   /**
    * Whether a run takes only milliseconds, so that small gains and thousands of candidates are

@@ -19,8 +19,8 @@ import minos.fault.NodeChange;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Replaces faults with weaker ones. The weakest fault that still triggers a bug shows what kind
- * of bug it is: if a plain kill also loses a write, a missing fsync cannot explain the loss.
+ * Replaces faults with weaker ones. The weakest fault that still triggers a bug shows what kind of
+ * bug it is: if a plain kill also loses a write, a missing fsync cannot explain the loss.
  */
 public final class WeakerFaults {
   /** For each fault type, its weakest replacement comes first. */
@@ -141,7 +141,7 @@ public final class WeakerFaults {
       String group = FaultGroups.of(type);
       boolean subsumesOriginal = FaultGroups.selfAndWeaker(group).containsAll(originalGroups);
       if (!subsumesOriginal) {
-        Fault onOneNode = type.findVariant(ONE_NODE_TARGET).orElseThrow();
+        Fault onOneNode = type.findByTarget(ONE_NODE_TARGET).orElseThrow();
         FaultScript.Entry swapped = longest.withFault(onOneNode).withLeader(Optional.empty());
         variants.add(new Reduction(group, schedule.withFaults(List.of(swapped))));
       }

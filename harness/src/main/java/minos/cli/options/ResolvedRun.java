@@ -144,11 +144,11 @@ public record ResolvedRun(
       throw new BadArguments("--keep works only with --in docker; drop it");
     }
     // If the system refuses the workload, it names those that it supports instead.
-    Optional<String> supportedWorkloads = system.refuses(workload.name());
+    Optional<String> refusal = system.refuses(workload.name());
     BadArguments.unless(
-        supportedWorkloads.isEmpty(),
+        refusal.isEmpty(),
         "--workload %s: %s supports only %s"
-            .formatted(workload.name(), system.name(), supportedWorkloads.orElse("")));
+            .formatted(workload.name(), system.name(), refusal.orElse("")));
     BadArguments.unless(
         system.needsProgram() || options.get(PROGRAM).isEmpty(),
         "--program does not apply to %s; use --system exec, maelstrom or cs3700 for a program of your own"

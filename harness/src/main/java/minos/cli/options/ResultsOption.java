@@ -27,7 +27,7 @@ public final class ResultsOption {
    * Prepares the folder for new runs. If the default folder is not writable, warns and uses a
    * temporary folder.
    */
-  public void prepare(Console console) throws FileAccessException {
+  public void prepareFolder(Console console) throws FileAccessException {
     if (explicitFolder().isPresent()) {
       return;
     }

@@ -141,7 +141,7 @@ public final class ReplayCommand implements Callable<Integer> {
     if (recordedFolder.isPresent()) {
       warnIfOtherVersion(RunInfo.read(recordedFolder.get()).versions().minos());
     }
-    results.prepare(console);
+    results.prepareFolder(console);
     boolean checksNodes =
         recordedFolder.isPresent()
             && VerdictJson.readRunOutcome(recordedFolder.get())
@@ -193,7 +193,7 @@ public final class ReplayCommand implements Callable<Integer> {
     ResolvedRun run =
         ResolvedRun.of(worldOptions.values().with(RunOptions.FAULT_SCRIPT, file), extensions);
     World world = requireAvailable(run.system(), run.options().get(RunOptions.WORLD));
-    results.prepare(console);
+    results.prepareFolder(console);
     return new ScenarioReplay(console, scenario)
         .run(
             run.toRequest(world, scenario.test().seed(), results.folder()),

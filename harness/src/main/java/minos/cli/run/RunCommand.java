@@ -17,7 +17,7 @@ import minos.cli.InstalledExtensions;
 import minos.cli.StatusLine;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cli.ci.CiReportOptions;
-import minos.cli.ci.RunSuiteReportWriter;
+import minos.cli.ci.SuiteReportBuilder;
 import minos.cli.options.FaultOptions;
 import minos.cli.options.ResolvedRun;
 import minos.cli.options.ResultsOption;
@@ -158,7 +158,7 @@ public final class RunCommand implements Callable<Integer> {
     WorldChoice choice = chooseWorld(run);
     try (Knossos knossos = secondOpinion.startKnossos()) {
       reports.replaceOldReports();
-      results.prepare(console);
+      results.prepareFolder(console);
       return execute(run, choice, Optional.ofNullable(knossos));
     }
   }
@@ -224,7 +224,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int executeOne(RunRequest request) throws FileAccessException, ClusterFailed {
-    RunSuiteReportWriter reportWriter = new RunSuiteReportWriter(request.system().storeName());
+    SuiteReportBuilder reportBuilder = new SuiteReportBuilder(request.system().storeName());
     long startNanos = clock.nanos();
     FinishedRun finished;
     try {
@@ -233,13 +233,13 @@ public final class RunCommand implements Callable<Integer> {
       // Tell the parent suite process, if any, to skip this case.
       if (reports.isRequested() && FaultUnavailableException.isCauseOf(e)) {
         long wallNanos = clock.nanos() - startNanos;
-        reportWriter.add(
+        reportBuilder.add(
             request.test(),
             request.failFast(),
             request.limits(),
             CaseRunResultFactory.of(e, wallNanos));
         reports.write(
-            reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)),
+            reportBuilder.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)),
             results.folder(),
             console);
       }
@@ -248,7 +248,7 @@ public final class RunCommand implements Callable<Integer> {
     onReport.accept(finished.folder().path());
     if (reports.isRequested()) {
       long wallNanos = clock.nanos() - startNanos;
-      reportWriter.add(
+      reportBuilder.add(
           finished.info(),
           CaseRunResultFactory.of(
               finished,
@@ -257,7 +257,7 @@ public final class RunCommand implements Callable<Integer> {
               results.folder(),
               wallNanos));
       reports.write(
-          reportWriter.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)),
+          reportBuilder.report(/* requestedRuns= */ 1, Duration.ofNanos(wallNanos)),
           results.folder(),
           console);
     }
@@ -317,7 +317,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int executeMany(RunRequest firstRequest) throws FileAccessException, ClusterFailed {
-    RunSuiteReportWriter reportWriter = new RunSuiteReportWriter(firstRequest.system().storeName());
+    SuiteReportBuilder reportBuilder = new SuiteReportBuilder(firstRequest.system().storeName());
     boolean simulated = firstRequest.test().isSimulated();
     int cores = Runtime.getRuntime().availableProcessors();
     int threads = simulated ? Math.min(runCount, cores) : 1;
@@ -335,13 +335,13 @@ public final class RunCommand implements Callable<Integer> {
       hasCompletedRun = true;
       printer.print(result, isRepeatable);
       result.report().ifPresent(report -> onReport.accept(Path.of(report.folder())));
-      reportWriter.add(result.info(), result.caseResult());
+      reportBuilder.add(result.info(), result.caseResult());
     });
     long wallNanos = clock.nanos() - startNanos;
     printer.printSummary(runCount, wallNanos, threads);
     if (reports.isRequested()) {
       reports.write(
-          reportWriter.report(runCount, Duration.ofNanos(wallNanos)), results.folder(), console);
+          reportBuilder.report(runCount, Duration.ofNanos(wallNanos)), results.folder(), console);
     }
     return ExitCode.of(printer.worstValidity(runCount));
   }

@@ -45,7 +45,8 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
     Finding targetFinding = failure.targetFinding();
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
     progress.printHeader(failure.originalRun(), failure.parallelism());
-    progress.printLine("each smaller run must still show the " + Paint.harmless(targetFinding.title()));
+    progress.printLine(
+        "each smaller run must still show the " + Paint.harmless(targetFinding.title()));
     try (TemporaryResultsFolder tempFolder = TemporaryResultsFolder.create()) {
 
       ConsoleTestRun.handleCtrlC(
@@ -64,15 +65,16 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       }
       progress.printLine("");
       reportOtherFindings(shrunk.otherFindingRuns(), tempFolder, recorded.folder().path());
-      Optional<FinishedRun> smallest = result.smallest().recording();
-      if (smallest.isEmpty()) {
+      Optional<FinishedRun> smallerFailedRun = result.smallest().recording();
+      if (smallerFailedRun.isEmpty()) {
         console.complain(
             "%s remains the smallest run that has failed".formatted(recorded.folder().path()));
         return ExitCode.UNKNOWN;
       }
-      results.prepare(console);
+      results.prepareFolder(console);
       String shrinkNote = shrinkNote(recorded.folder().path(), failure.originalRun(), result);
-      FinishedRun savedRun = tempFolder.moveToResults(smallest.get(), shrinkNote, results.folder());
+      FinishedRun savedRun =
+          tempFolder.moveToResults(smallerFailedRun.get(), shrinkNote, results.folder());
       new ConsoleTestRun(console).report(savedRun);
       saveScenario(savedRun, targetFinding, shrunk);
       return ExitCode.INVALID;
@@ -84,7 +86,7 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       Map<String, FinishedRun> runsByFindingTitle, TemporaryResultsFolder tempFolder, Path original)
       throws FileAccessException {
     for (Map.Entry<String, FinishedRun> other : runsByFindingTitle.entrySet()) {
-      results.prepare(console);
+      results.prepareFolder(console);
       FinishedRun savedRun =
           tempFolder.moveToResults(
               other.getValue(), "Found while shrinking " + original + ".", results.folder());

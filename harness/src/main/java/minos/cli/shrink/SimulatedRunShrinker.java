@@ -60,7 +60,7 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
     FailureReproducer reproducer = reproduction.get().reproducer();
     Path original = recorded.folder().path();
     RunnableTest baseTest = new RunnableTest(recorded.info().test(), workload, system);
-    results.prepare(console);
+    results.prepareFolder(console);
     // Save the other findings first, so that "latest" points to the smallest run.
     for (var otherFailure : reproducer.otherFailures().entrySet()) {
       FinishedRun savedRun =
@@ -135,7 +135,8 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
     console.say(ScheduleSizeText.of(fullSchedule));
     reproducer
         .targetFinding()
-        .ifPresent(it -> console.say("each smaller run must still show the " + Paint.harmless(it.title())));
+        .ifPresent(it ->
+            console.say("each smaller run must still show the " + Paint.harmless(it.title())));
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
     Shrinker shrinker =
         new Shrinker(

@@ -53,7 +53,7 @@ final class CaseAttempts {
     boolean storeFailed = last.finding().isPresent();
     return switch (last.ending()) {
       case INVALID -> false;
-      case VALID -> expectsBug && CaseReport.countValid(attempts(index)) < testCase.attemptLimit();
+      case VALID -> expectsBug && CaseReport.countValid(attempts(index)) < testCase.validRunLimit();
       case UNKNOWN -> hasRetryLeft && (expectsBug || !storeFailed);
       case ERROR, FAULT_UNAVAILABLE -> hasRetryLeft;
     };
@@ -75,7 +75,7 @@ final class CaseAttempts {
     int notPassed = runs.size() - passed;
     // A long replay may need more retries than a short one, so each valid run allows one more.
     boolean hasRetryLeft = notPassed <= passed + config.suite().retries();
-    return !failsSuite && passed < testCase.attemptLimit() && hasRetryLeft;
+    return !failsSuite && passed < testCase.validRunLimit() && hasRetryLeft;
   }
 
   /** The case with the seed of its next attempt. */

@@ -128,7 +128,7 @@ final class CaseRunFactory {
     for (PassedRuns night : memory.passedRuns()) {
       for (Situation situation : Situation.values()) {
         memoryOf(night.store())
-            .addSituation(situation, night.situations().getOrDefault(situation.label(), 0));
+            .addSituation(situation, night.countsBySituation().getOrDefault(situation.label(), 0));
       }
     }
   }

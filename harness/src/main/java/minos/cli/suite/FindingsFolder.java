@@ -81,7 +81,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
     }
     Path file = folder.resolve(Scenario.FILE);
     Optional<Scenario> scenario = Files.exists(file) ? Scenario.readFile(file) : Optional.empty();
-    return finding.map(it -> it.with(it.example().withScenario(scenario)));
+    return finding.map(it -> it.with(it.sampleOccurrence().withScenario(scenario)));
   }
 
   /**
@@ -111,8 +111,9 @@ record FindingsFolder(Path path, boolean isExplicit) {
   }
 
   private void write(TrackedFinding original) throws FileAccessException {
-    Occurrence example = original.example();
-    TrackedFinding finding = original.with(example.withReason(stripFolders(example.reason())));
+    Occurrence example = original.sampleOccurrence();
+    TrackedFinding finding =
+        original.with(example.withExplanation(stripFolders(example.explanation())));
     RunFolder folder = new RunFolder(path.resolve(finding.fingerprint()));
     FileAccessException.writeUserFileOrThrow(folder.path(), Files::createDirectories);
     if (example.scenario().isPresent()) {

@@ -89,7 +89,7 @@ public final class MergeCommand implements Callable<Integer> {
     }
     SuiteReport merged =
         ArgumentChecks.parseOrReject(/* prefix= */ "", () -> ShardMerger.merge(shardReports));
-    results.prepare(console);
+    results.prepareFolder(console);
     SuiteReport withFindings =
         findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
     for (int i = 0; i < shardReports.size(); i++) {

@@ -58,7 +58,7 @@ record ReplayCases(
       throws BadArguments, FileAccessException {
     List<TrackedFinding> findings =
         memory.findings().stream()
-            .filter(it -> it.example().scenario().isPresent())
+            .filter(it -> it.sampleOccurrence().scenario().isPresent())
             .sorted(
                 Comparator.comparing((TrackedFinding it) -> !it.isOpen())
                     .thenComparingInt(it -> it.history().nights().getLast().replays().runs()))
@@ -72,7 +72,7 @@ record ReplayCases(
   }
 
   private List<SuiteCase> create(TrackedFinding finding) throws BadArguments, FileAccessException {
-    Scenario scenario = finding.example().scenario().orElseThrow();
+    Scenario scenario = finding.sampleOccurrence().scenario().orElseThrow();
     Deployment recorded = scenario.test().deployment();
     // The replay inherits options from a case in the same world, preferably with the same flaws.
     SuiteCase templateCase =

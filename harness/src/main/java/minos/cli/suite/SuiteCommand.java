@@ -18,7 +18,7 @@ import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cli.InterruptHandlers;
 import minos.cli.ci.CiReportOptions;
-import minos.cli.ci.RunSuiteReportWriter;
+import minos.cli.ci.SuiteReportBuilder;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.ClusterFailed;
@@ -246,7 +246,7 @@ public final class SuiteCommand implements Callable<Integer> {
         loaded.plan().digest(),
         selectedShard,
         budget == null ? loaded.suite().budget() : Optional.of(budget),
-        Optional.of(loaded.suite().mustRun()));
+        Optional.of(loaded.suite().requiredCases()));
   }
 
   private int execute(
@@ -257,7 +257,7 @@ public final class SuiteCommand implements Callable<Integer> {
       @Nullable Knossos knossos)
       throws BadArguments, FileAccessException {
     reports.replaceOldReports();
-    results.prepare(console);
+    results.prepareFolder(console);
     Optional<SuiteReport> baselineReport =
         baseline == null ? Optional.empty() : Optional.of(readBaseline(baseline));
     Optional<String> commit = CurrentCommit.hashFor(loaded.plan());
@@ -329,7 +329,7 @@ public final class SuiteCommand implements Callable<Integer> {
         started,
         Duration.ZERO,
         /* complete= */ false,
-        RunSuiteReportWriter.versions(),
+        SuiteReportBuilder.versions(),
         /* problems= */ List.of(),
         /* cases= */ List.of(),
         FindingSummary.NONE);

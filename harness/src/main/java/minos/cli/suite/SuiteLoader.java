@@ -72,7 +72,7 @@ final class SuiteLoader {
     try {
       Suite suite = reader.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);
-      boolean expectsSkips = suite.mustRun().minFraction() < 1;
+      boolean expectsSkips = suite.requiredCases().minFraction() < 1;
       requireRunnable(plan, expectsSkips, override, caseParser);
       rejectUnmatchedPatterns(
           source.file(),
@@ -177,7 +177,7 @@ final class SuiteLoader {
       String file, Suite suite, SuitePlan original, SuitePlan overridden) throws BadArguments {
     List<SuiteCase> cases =
         Stream.concat(original.cases().stream(), overridden.cases().stream()).toList();
-    for (String namePattern : suite.mustRun().patterns()) {
+    for (String namePattern : suite.requiredCases().patterns()) {
       if (cases.stream().noneMatch(testCase -> testCase.matchesName(namePattern))) {
         throw new BadArguments(
             "%s: no case matches '%s' in 'must-run'; write '<classname> <name>' as in junit.xml, with * for any text"

@@ -94,13 +94,13 @@ final class SuiteRunner {
     this.folder = folder;
     this.printer = printer;
     this.caseAttempts = new CaseAttempts(config);
-    this.longerRuns = new LongerRuns(config.suite().mustRun(), forecast);
+    this.longerRuns = new LongerRuns(config.suite().requiredCases(), forecast);
     IntStream.range(0, config.cases().size())
         .boxed()
         .sorted(
             Comparator.comparing((Integer index) -> !isReplay(index))
                 .thenComparing(
-                    index -> !config.suite().mustRun().matches(config.cases().get(index))))
+                    index -> !config.suite().requiredCases().matches(config.cases().get(index))))
         .forEach(pending::add);
   }
 
@@ -241,7 +241,7 @@ final class SuiteRunner {
    * than half of the cases must run, so that it takes no time from them.
    */
   private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
-    boolean hasSpareTime = config.suite().mustRun().minFraction() < 0.5;
+    boolean hasSpareTime = config.suite().requiredCases().minFraction() < 0.5;
     FindingMatcher.unexpectedOccurrences(testCase, attempt).stream()
         .filter(it -> config.shouldShrink() && config.matcher().needsShrinking(testCase, it))
         .filter(it -> hasSpareTime || config.matcher().quarantineOf(testCase, it).isEmpty())

@@ -136,7 +136,8 @@ final class SuiteShrinker {
             .shrink(candidate.occurrence());
     // Drop triggers of known findings: those failures were probably the known bug.
     return shrunk
-        .withoutOtherTriggers(group -> config.matcher().isKnownTrigger(shrunk.symptom(), group))
+        .withoutAlternativeFaultGroups(
+            group -> config.matcher().isKnownTrigger(shrunk.symptom(), group))
         .withScenario(
             shrunk.scenario().map(it -> makePortable(it, testCase, run.system().secrets())));
   }

@@ -16,12 +16,13 @@ public record FindingHistory(List<Entry> nights) {
   /**
    * A finding's results in one night.
    *
-   * @param cases the failure rate in regular cases that could have triggered it
+   * @param regularRuns the failure rate in regular cases that could have triggered it
    * @param replays the failure rate in replays of its scenario
    */
-  public record Entry(Night night, FindingStatus status, FailureRate cases, FailureRate replays) {
+  public record Entry(
+      Night night, FindingStatus status, FailureRate regularRuns, FailureRate replays) {
     public FailureRate totalRate() {
-      return cases.plus(replays);
+      return regularRuns.plus(replays);
     }
   }
 

@@ -17,7 +17,7 @@ public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
 
   /** Whether this key will change once shrinking has found the trigger. */
   public boolean isProvisional() {
-    return symptom.needsTrigger() && trigger.isEmpty();
+    return symptom.needsFaultsToIdentify() && trigger.isEmpty();
   }
 
   /** The fingerprint of the finding. For a crash, it equals the fingerprint that the run prints. */

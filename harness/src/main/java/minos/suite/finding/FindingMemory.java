@@ -61,7 +61,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
           night.started().isBefore(firstFailingNight.started())
               && !night.commit().equals(firstFailingNight.commit());
       if (testedEarlierCommit) {
-        passesNeeded -= earlier.countWithFaults(finding.example().faultGroups());
+        passesNeeded -= earlier.countWithFaults(finding.sampleOccurrence().faultGroups());
         if (passesNeeded <= 0 || lastGoneNight.equals(Optional.of(night))) {
           return night.commit();
         }

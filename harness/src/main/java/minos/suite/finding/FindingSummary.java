@@ -42,7 +42,7 @@ public record FindingSummary(
     return findings.stream()
         .filter(it ->
             it.store().equals(store)
-                && it.key().symptom().needsTrigger()
+                && it.key().symptom().needsFaultsToIdentify()
                 && it.quarantine().isPresent())
         .filter(it -> quarantine.stream().anyMatch(entry -> entry.covers(store, it.fingerprint())))
         .map(FindingSummary::describeGap)
@@ -56,7 +56,7 @@ public record FindingSummary(
           .formatted(finding.key().symptom().describe(), finding.fingerprint());
     }
     String triggers =
-        finding.example().triggers().stream()
+        finding.sampleOccurrence().triggers().stream()
             .map(FindingSummary::describeTrigger)
             .collect(Collectors.joining(", "));
     return "%s: omitted from cases that have other faults, so that the quarantined %s does not mask other bugs"

@@ -11,61 +11,63 @@ import minos.results.Scenario;
 /**
  * A finding as it occurred in one run.
  *
- * @param reason a sentence, which may quote a server
+ * @param explanation a sentence, which may quote a server
  * @param faultGroups the fault groups (such as kills or network faults) injected before the
  *     failure; shrinking reduces them
  * @param isMinimal whether all runs with fewer or weaker groups passed
- * @param otherTriggers alternative fault groups that each reproduce the failure alone
+ * @param alternativeFaultGroups alternative fault groups that each reproduce the failure alone
  * @param scenario a fault script that replays the failure, once shrinking has made one
  */
 public record Occurrence(
     Symptom symptom,
-    String reason,
+    String explanation,
     List<String> faultGroups,
     boolean isMinimal,
-    List<String> otherTriggers,
+    List<String> alternativeFaultGroups,
     Optional<Scenario> scenario) {
 
   /** Creates an occurrence that has not been shrunk. */
-  public Occurrence(Symptom symptom, String reason, List<String> faultGroups) {
+  public Occurrence(Symptom symptom, String explanation, List<String> faultGroups) {
     this(
         symptom,
-        reason,
+        explanation,
         faultGroups,
         /* isMinimal= */ false,
-        /* otherTriggers= */ List.of(),
+        /* alternativeFaultGroups= */ List.of(),
         /* scenario= */ Optional.empty());
   }
 
   /** All sets of fault groups that are known to reproduce the finding. */
   public List<List<String>> triggers() {
-    return Stream.concat(key().trigger().stream(), otherTriggers.stream().map(List::of)).toList();
+    return Stream.concat(key().trigger().stream(), alternativeFaultGroups.stream().map(List::of))
+        .toList();
   }
 
   /** Describes the occurrence: {@code missing write after network faults, or kill}. */
   public String describe() {
     return key().describe()
-        + otherTriggers.stream()
+        + alternativeFaultGroups.stream()
             .map(it -> ", or " + FaultGroups.displayName(it))
             .collect(Collectors.joining());
   }
 
-  public Occurrence withoutOtherTriggers(Predicate<String> unwanted) {
+  public Occurrence withoutAlternativeFaultGroups(Predicate<String> unwanted) {
     return new Occurrence(
         symptom,
-        reason,
+        explanation,
         faultGroups,
         isMinimal,
-        otherTriggers.stream().filter(unwanted.negate()).toList(),
+        alternativeFaultGroups.stream().filter(unwanted.negate()).toList(),
         scenario);
   }
 
-  public Occurrence withReason(String newReason) {
-    return new Occurrence(symptom, newReason, faultGroups, isMinimal, otherTriggers, scenario);
+  public Occurrence withExplanation(String newExplanation) {
+    return new Occurrence(
+        symptom, newExplanation, faultGroups, isMinimal, alternativeFaultGroups, scenario);
   }
 
   public FindingKey key() {
-    boolean hasTrigger = isMinimal && symptom.needsTrigger();
+    boolean hasTrigger = isMinimal && symptom.needsFaultsToIdentify();
     return new FindingKey(symptom, hasTrigger ? Optional.of(faultGroups) : Optional.empty());
   }
 
@@ -86,6 +88,7 @@ public record Occurrence(
   }
 
   public Occurrence withScenario(Optional<Scenario> newScenario) {
-    return new Occurrence(symptom, reason, faultGroups, isMinimal, otherTriggers, newScenario);
+    return new Occurrence(
+        symptom, explanation, faultGroups, isMinimal, alternativeFaultGroups, newScenario);
   }
 }

@@ -10,14 +10,15 @@ import minos.fault.FaultGroups;
  * later.
  *
  * @param countsByFaultGroup the number of runs with each fault group or a stronger one
- * @param situations how often the runs reached each {@link minos.fault.Situation}, by its label
+ * @param countsBySituation how often the runs reached each {@link minos.fault.Situation}, by its
+ *     label
  */
 public record PassedRuns(
     Night night,
     String store,
     int total,
     Map<String, Integer> countsByFaultGroup,
-    Map<String, Integer> situations) {
+    Map<String, Integer> countsBySituation) {
 
   /**
    * Counts the valid runs of a night.
@@ -32,7 +33,7 @@ public record PassedRuns(
           .distinct()
           .forEach(group -> counts.merge(group, 1, Integer::sum));
     }
-    return new PassedRuns(night, store, runs.size(), counts, /* situations= */ Map.of());
+    return new PassedRuns(night, store, runs.size(), counts, /* countsBySituation= */ Map.of());
   }
 
   public PassedRuns withSituations(Map<String, Integer> counts) {

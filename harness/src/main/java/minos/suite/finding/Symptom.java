@@ -8,10 +8,11 @@ import minos.outcome.stack.Signature;
 /**
  * How a bug manifests in a store, independent of seed and workload.
  *
- * @param needsTrigger whether the symptom is too generic to identify a bug without its triggering
- *     faults; false for a crash with a stack trace
+ * @param needsFaultsToIdentify whether the symptom is too generic to identify a bug without its
+ *     triggering faults; false for a crash with a stack trace
  */
-public record Symptom(String store, Finding.Kind kind, Signature signature, boolean needsTrigger) {
+public record Symptom(
+    String store, Finding.Kind kind, Signature signature, boolean needsFaultsToIdentify) {
 
   public static Symptom of(Finding finding, String store, String workload) {
     Signature signature = finding.symptomClass();
@@ -20,9 +21,9 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
       signature =
           new Signature(CheckFindings.DEFAULT_ANOMALY + " in " + workload, /* frames= */ List.of());
     }
-    boolean needsTrigger =
+    boolean needsFaultsToIdentify =
         finding.kind() == Finding.Kind.CONTRADICTION || !finding.hasSpecificSignature();
-    return new Symptom(store, finding.kind(), signature, needsTrigger);
+    return new Symptom(store, finding.kind(), signature, needsFaultsToIdentify);
   }
 
   /**
@@ -42,6 +43,8 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
   }
 
   public String describe() {
-    return needsTrigger ? signature.describe() : kind.displayName() + ": " + signature.describe();
+    return needsFaultsToIdentify
+        ? signature.describe()
+        : kind.displayName() + ": " + signature.describe();
   }
 }

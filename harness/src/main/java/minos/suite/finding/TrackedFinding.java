@@ -9,13 +9,14 @@ import minos.suite.finding.FindingHistory.Entry;
  * A finding tracked across nights (suite runs), as stored in its folder.
  *
  * @param formerFingerprint the provisional fingerprint that it had before shrinking, if any
- * @param example the occurrence with the best scenario, which is the fault script for replays
+ * @param sampleOccurrence the occurrence with the best scenario, which is the fault script for
+ *     replays
  * @param quarantine a description of its quarantine entry in the latest night, if any
  */
 public record TrackedFinding(
     String fingerprint,
     Optional<String> formerFingerprint,
-    Occurrence example,
+    Occurrence sampleOccurrence,
     Span span,
     FindingHistory history,
     Optional<String> quarantine) {
@@ -29,11 +30,11 @@ public record TrackedFinding(
   public record Span(Optional<String> lastGoodCommit, Night first, Night last) {}
 
   public FindingKey key() {
-    return example.key();
+    return sampleOccurrence.key();
   }
 
   public String store() {
-    return example.symptom().store();
+    return sampleOccurrence.symptom().store();
   }
 
   public FindingStatus status() {
@@ -51,7 +52,7 @@ public record TrackedFinding(
 
   /** Whether a replay of the scenario has ever failed. */
   public boolean isReproducible() {
-    return example.scenario().isPresent() && scenarioRate().failed() > 0;
+    return sampleOccurrence.scenario().isPresent() && scenarioRate().failed() > 0;
   }
 
   /** How many more replays must pass before the finding counts as gone. */
@@ -66,7 +67,7 @@ public record TrackedFinding(
 
   /** How often the finding occurs in the cases of the suite. */
   public FailureRate caseFailureRate() {
-    return history.failingPeriod().sum(Entry::cases);
+    return history.failingPeriod().sum(Entry::regularRuns);
   }
 
   /**
@@ -78,7 +79,7 @@ public record TrackedFinding(
     if (isReproducible() && passedReplays() > 0) {
       return replaysUntilGone() <= 0;
     }
-    int passedCaseRuns = passedNights.sum(Entry::cases).runs();
+    int passedCaseRuns = passedNights.sum(Entry::regularRuns).runs();
     boolean passedInAllKeptNights =
         passedCaseRuns > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT;
     return passedCaseRuns >= caseFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)
@@ -86,11 +87,12 @@ public record TrackedFinding(
   }
 
   private FailureRate scenarioRate() {
-    return example.scenarioRate().plus(history.failingPeriod().sum(Entry::replays));
+    return sampleOccurrence.scenarioRate().plus(history.failingPeriod().sum(Entry::replays));
   }
 
   public TrackedFinding with(FindingHistory other) {
-    return new TrackedFinding(fingerprint, formerFingerprint, example, span, other, quarantine);
+    return new TrackedFinding(
+        fingerprint, formerFingerprint, sampleOccurrence, span, other, quarantine);
   }
 
   public TrackedFinding with(Occurrence other) {
@@ -98,10 +100,12 @@ public record TrackedFinding(
   }
 
   public TrackedFinding with(Span other) {
-    return new TrackedFinding(fingerprint, formerFingerprint, example, other, history, quarantine);
+    return new TrackedFinding(
+        fingerprint, formerFingerprint, sampleOccurrence, other, history, quarantine);
   }
 
   public TrackedFinding withQuarantine(Optional<String> description) {
-    return new TrackedFinding(fingerprint, formerFingerprint, example, span, history, description);
+    return new TrackedFinding(
+        fingerprint, formerFingerprint, sampleOccurrence, span, history, description);
   }
 }

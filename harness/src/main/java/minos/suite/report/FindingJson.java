@@ -44,14 +44,14 @@ public final class FindingJson {
   }
 
   /** The text of {@code nights.json}. */
-  public static String format(List<PassedRuns> nights) {
+  public static String format(List<PassedRuns> passedRunsByNight) {
     ObjectNode root = StoredJsonFormat.NIGHTS.newObject();
     ArrayNode all = root.putArray("nights");
-    for (PassedRuns each : nights) {
+    for (PassedRuns each : passedRunsByNight) {
       ObjectNode node =
           addNight(all, each.night()).put("store", each.store()).put("passed", each.total());
       each.countsByFaultGroup().forEach(node.putObject("passedWith")::put);
-      each.situations()
+      each.countsBySituation()
           .forEach((label, count) -> node.withObjectProperty("reached").put(label, count));
     }
     return JsonTrees.prettyPrint(root);
@@ -75,10 +75,10 @@ public final class FindingJson {
   static void writeFields(ObjectNode node, TrackedFinding finding) {
     node.put("fingerprint", finding.fingerprint())
         .put("status", finding.status().label())
-        .put("title", finding.example().describe());
+        .put("title", finding.sampleOccurrence().describe());
     finding.formerFingerprint().ifPresent(old -> node.put("formerly", old));
     finding.quarantine().ifPresent(description -> node.put("quarantine", description));
-    writeFields(node, finding.example().withScenario(/* newScenario= */ Optional.empty()));
+    writeFields(node, finding.sampleOccurrence().withScenario(/* newScenario= */ Optional.empty()));
     finding.span().lastGoodCommit().ifPresent(commit -> node.put("lastCommitWithout", commit));
     putNight(node, "firstSeen", "firstCommit", finding.span().first());
     putNight(node, "lastSeen", "lastCommit", finding.span().last());
@@ -114,14 +114,14 @@ public final class FindingJson {
     FailureRate replays =
         new FailureRate(node.path("failedReplays").asInt(), node.path("replays").asInt());
     // "failed" and "runs" are totals that include the replays.
-    FailureRate cases =
+    FailureRate regularRuns =
         new FailureRate(
             node.path("failed").asInt() - replays.failed(),
             node.path("runs").asInt() - replays.runs());
     return new FindingHistory.Entry(
         readNight(node, "started", "commit"),
         readEnum(node, "status", FindingStatus.values(), FindingStatus::label),
-        cases,
+        regularRuns,
         replays);
   }
 
@@ -132,10 +132,10 @@ public final class FindingJson {
         .put("reason", symptom.signature().reason());
     symptom.signature().frames().forEach(node.putArray("frames")::add);
     occurrence.faultGroups().forEach(node.putArray("faults")::add);
-    occurrence.otherTriggers().forEach(group -> node.withArray("alsoAfter").add(group));
+    occurrence.alternativeFaultGroups().forEach(group -> node.withArray("alsoAfter").add(group));
     node.put("minimal", occurrence.isMinimal())
-        .put("needsTrigger", symptom.needsTrigger())
-        .put("why", occurrence.reason());
+        .put("needsTrigger", symptom.needsFaultsToIdentify())
+        .put("why", occurrence.explanation());
     occurrence
         .scenario()
         .ifPresent(it -> node.set("scenario", JsonTrees.parseTrusted(it.toJson())));

@@ -47,7 +47,7 @@ public record FindingText(TrackedFinding finding) {
   /** The title of the finding, which names the store only if the suite has several stores. */
   public String title(SuiteReport report) {
     return (report.stores().size() > 1 ? finding.store() + ": " : "")
-        + finding.example().describe();
+        + finding.sampleOccurrence().describe();
   }
 
   /**
@@ -114,7 +114,7 @@ public record FindingText(TrackedFinding finding) {
   /** The command that runs the finding's regression test, if any. */
   public Optional<String> replayCommand(String minosCommand, String folder) {
     String file = String.join("/", folder, finding.fingerprint(), Scenario.FILE);
-    return finding.example().scenario().isPresent()
+    return finding.sampleOccurrence().scenario().isPresent()
         ? Optional.of(minosCommand + " replay " + ShellText.quote(file))
         : Optional.empty();
   }

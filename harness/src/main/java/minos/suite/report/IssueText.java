@@ -25,9 +25,9 @@ public final class IssueText {
         codeBlock(
             finding.store()
                 + ": "
-                + finding.example().describe()
+                + finding.sampleOccurrence().describe()
                 + "\n\n"
-                + finding.example().reason()));
+                + finding.sampleOccurrence().explanation()));
     boolean knowsCommit = finding.span().first().commit().isPresent();
     page.append(
 """
@@ -44,14 +44,15 @@ public final class IssueText {
                 text.rate(),
                 text.sparkline()));
     finding
-        .example()
+        .sampleOccurrence()
         .scenario()
         .ifPresent(scenario ->
             page.append("## How to repeat it\n\n")
                 .append(codeBlock(text.replayCommand("minos", folder).orElseThrow()))
                 .append(
                     scenario.failedRuns() > 0
-                        ? "This scenario failed in " + finding.example().scenarioRate().describe()
+                        ? "This scenario failed in "
+                            + finding.sampleOccurrence().scenarioRate().describe()
                         : "The failed run could not be shrunk yet, and may pass when it is"
                             + " repeated")
                 .append(":\n\n")

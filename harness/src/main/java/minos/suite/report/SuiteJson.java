@@ -43,7 +43,7 @@ public final class SuiteJson {
         .put("started", report.started().toString());
     request.shard().ifPresent(shard -> root.put("shard", shard.label()));
     request.budget().ifPresent(budget -> root.put("budgetMillis", budget.toMillis()));
-    request.mustRun().ifPresent(mustRun -> writeFields(root.putObject(MUST_RUN), mustRun));
+    request.requiredCases().ifPresent(mustRun -> writeFields(root.putObject(MUST_RUN), mustRun));
     root.put("wallMillis", report.wallTime().toMillis()).put("complete", report.complete());
     if (report.complete()) {
       root.put("verdict", report.verdict().label()).put("exitCode", report.verdict().exitCode());
@@ -129,8 +129,8 @@ public final class SuiteJson {
     testCase
         .replay()
         .ifPresent(it -> node.put("replays", it.fingerprint()).put("weakened", it.isWeakened()));
-    if (testCase.attemptLimit() > 1) {
-      node.put(ATTEMPTS_MAX, testCase.attemptLimit());
+    if (testCase.validRunLimit() > 1) {
+      node.put(ATTEMPTS_MAX, testCase.validRunLimit());
     }
     if (!report.reason().isEmpty()) {
       node.put("reason", report.reason());

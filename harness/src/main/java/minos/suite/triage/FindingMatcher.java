@@ -136,7 +136,7 @@ public final class FindingMatcher {
    * with the same symptom and a compatible trigger.
    */
   FindingKey keyOf(SuiteCase testCase, Occurrence occurrence) {
-    if (!occurrence.symptom().needsTrigger()) {
+    if (!occurrence.symptom().needsFaultsToIdentify()) {
       Comparator<FindingKey> pastThenFewestFrames =
           Comparator.comparing((FindingKey key) -> pastFindings.find(key).isEmpty())
               .thenComparingInt(key -> key.symptom().signature().frames().size());
@@ -169,7 +169,7 @@ public final class FindingMatcher {
 
   /** Whether this fault group alone triggers an unfixed finding with this symptom. */
   public boolean isKnownTrigger(Symptom symptom, String group) {
-    Occurrence afterGroup = new Occurrence(symptom, /* reason= */ "", List.of(group));
+    Occurrence afterGroup = new Occurrence(symptom, /* explanation= */ "", List.of(group));
     return fingerprints.keySet().stream()
         .anyMatch(key -> isStillPresent(key) && canCause(key, afterGroup));
   }
@@ -182,7 +182,7 @@ public final class FindingMatcher {
 
   private List<List<String>> triggers(FindingKey key) {
     return Optional.ofNullable(shrunkOccurrences.get(key))
-        .or(() -> pastFindings.find(key).map(TrackedFinding::example))
+        .or(() -> pastFindings.find(key).map(TrackedFinding::sampleOccurrence))
         .map(Occurrence::triggers)
         .orElse(key.trigger().stream().toList());
   }
@@ -276,7 +276,7 @@ public final class FindingMatcher {
     // The reason in the base report describes the first occurrence, which may be quarantined.
     return isFirst
         ? baseReport
-        : new CaseReport(testCase, baseReport.status(), decisiveOccurrence.reason(), attempts);
+        : new CaseReport(testCase, baseReport.status(), decisiveOccurrence.explanation(), attempts);
   }
 
   /**
@@ -292,7 +292,10 @@ public final class FindingMatcher {
         // a trigger, unless it was guessed from a quarantine entry.
         .filter(key ->
             guessedKeys.contains(key)
-                || pastFindings.find(key).flatMap(it -> it.example().scenario()).isPresent())
+                || pastFindings
+                    .find(key)
+                    .flatMap(it -> it.sampleOccurrence().scenario())
+                    .isPresent())
         .flatMap(key -> triggers(key).stream())
         .filter(groups -> !groups.isEmpty())
         .toList();

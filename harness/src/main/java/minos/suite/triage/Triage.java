@@ -164,7 +164,7 @@ public final class Triage {
     return known.with(
         known
             .history()
-            .plus(nightEntry(known.example(), status, /* matchingFailures= */ List.of())));
+            .plus(nightEntry(known.sampleOccurrence(), status, /* matchingFailures= */ List.of())));
   }
 
   /**
@@ -179,7 +179,7 @@ public final class Triage {
       return Optional.empty();
     }
     return failuresByKey.keySet().stream()
-        .filter(key -> matcher.canCause(key, known.example()))
+        .filter(key -> matcher.canCause(key, known.sampleOccurrence()))
         .findFirst();
   }
 
@@ -201,7 +201,7 @@ public final class Triage {
                     .thenComparing(it -> it.scenario().isPresent()))
             .orElseThrow();
     boolean hasReproducibleScenario = best.key().equals(key) && best.scenarioRate().failed() > 0;
-    Optional<Occurrence> stored = previousMemory.find(key).map(TrackedFinding::example);
+    Optional<Occurrence> stored = previousMemory.find(key).map(TrackedFinding::sampleOccurrence);
     if (!hasReproducibleScenario && stored.isPresent() && stored.get().scenario().isPresent()) {
       return stored.get();
     }
@@ -210,10 +210,10 @@ public final class Triage {
     }
     return new Occurrence(
         key.symptom(),
-        best.reason(),
+        best.explanation(),
         key.trigger().orElse(best.faultGroups()),
         key.trigger().isPresent(),
-        /* otherTriggers= */ List.of(),
+        /* alternativeFaultGroups= */ List.of(),
         best.scenario());
   }
 
@@ -283,7 +283,7 @@ public final class Triage {
                           entry.location(),
                           entry.casePattern().orElseThrow(),
                           fingerprint,
-                          finding.example().describe())));
+                          finding.sampleOccurrence().describe())));
     }
     for (Quarantine entry : report.findingSummary().quarantine()) {
       if (!finding.isOpen() && entry.covers(finding.store(), fingerprint)) {

@@ -101,7 +101,9 @@ class FindingsFolderTest {
   void has_no_path_of_this_machine() throws Exception {
     night(1, failed(new Occurrence(CRASH, "no /users/7 in " + path + "/log", List.of())));
 
-    assertEquals("no /users/7 in log", folder().read().findings().getFirst().example().reason());
+    assertEquals(
+        "no /users/7 in log",
+        folder().read().findings().getFirst().sampleOccurrence().explanation());
   }
 
   @Test

@@ -93,11 +93,11 @@ class OperationTimesTest {
     assertNames(
         "replaced at index 3 at the latest",
         "replaced at 13.880 s at the latest",
-        Reason.of("replaced at %s at the latest").formatted(Moment.at(3)));
+        Reason.of("replaced at %s at the latest").formatted(Moment.moment(3)));
     assertNames(
         "between index 2 and 3",
         "between 13.870 s and 13.880 s",
-        Reason.of("between %s and %s").formatted(Moment.at(2), new Moment(3, "")));
+        Reason.of("between %s and %s").formatted(Moment.moment(2), new Moment(3, "")));
   }
 
   @Test
@@ -105,7 +105,9 @@ class OperationTimesTest {
     String other = "process 1 read $1 (ops 2-4) at index 99";
 
     assertNames(
-        other, other, Reason.of("process 1 read $1", position(2, 4, ""), " at ", Moment.at(99)));
+        other,
+        other,
+        Reason.of("process 1 read $1", position(2, 4, ""), " at ", Moment.moment(99)));
   }
 
   @Test

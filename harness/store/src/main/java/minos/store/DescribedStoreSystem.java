@@ -77,7 +77,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public boolean configuresFamily(Fault.Family family) {
-    return new DescribedFaultLimits(store).isConfigured(family);
+    return new ConfiguredFaults(store).isConfigured(family);
   }
 
   @Override
@@ -85,18 +85,18 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     StoreClients clients = store.clients();
     String workload = test.clients().workload();
     if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
-      return BallastLimits.none("the description has no registers");
+      return BallastLimits.unsupported("the description has no registers");
     }
     // Ballast means background writes. A watch would see them, and a custom workload may give
     // 'write' another meaning.
-    boolean watchesByRequests =
+    boolean isWatchWithoutDriver =
         clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD);
-    if (watchesByRequests || new StoreWorkloads(store).customWorkload(workload).isPresent()) {
-      return BallastLimits.none("it could disturb the workload " + workload);
+    if (isWatchWithoutDriver || new StoreWorkloads(store).customWorkload(workload).isPresent()) {
+      return BallastLimits.unsupported("it could disturb the workload " + workload);
     }
     OptionalInt bytes = test.clients().settings().ballastBytes();
     return bytes.isEmpty()
-        ? BallastLimits.OFF
+        ? BallastLimits.NOT_REQUESTED
         : new BallastLimits(
             bytes, clients.supportsOnRegister("delete"), /* reductionReason= */ Optional.empty());
   }
@@ -203,7 +203,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public boolean tellsWhoLeads() {
-    return store.mainRole().role().hasLeader();
+    return store.mainRole().nodeRole().hasLeader();
   }
 
   @Override
@@ -226,7 +226,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    return new DescribedFaultLimits(store).adjustForStore(lacks(world, Optional.of(store)));
+    return new ConfiguredFaults(store).adjustForStore(lacks(world, Optional.of(store)));
   }
 
   @Override
@@ -241,7 +241,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Map<Capability, String> lacksInRole(String role) {
-    return new DescribedFaultLimits(store).missingCapabilities(store.role(role));
+    return new ConfiguredFaults(store).missingCapabilities(store.role(role));
   }
 
   @Override

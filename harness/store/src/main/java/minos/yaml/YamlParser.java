@@ -33,8 +33,10 @@ public final class YamlParser {
 
   private final String file;
   private final JsonParser parser;
+
   /** A third-party file may have aliases, and its values are not trimmed. */
-  private final boolean allowsAliases;
+  private final boolean isThirdPartyFile;
+
   private final Map<String, AnchoredNode> anchors = new HashMap<>();
 
   /** The number of characters read so far, with aliases expanded. */
@@ -42,10 +44,10 @@ public final class YamlParser {
 
   private record AnchoredNode(YamlNode node, long expandedSize) {}
 
-  private YamlParser(String file, JsonParser parser, boolean allowsAliases) {
+  private YamlParser(String file, JsonParser parser, boolean isThirdPartyFile) {
     this.file = file;
     this.parser = parser;
-    this.allowsAliases = allowsAliases;
+    this.isThirdPartyFile = isThirdPartyFile;
   }
 
   /**
@@ -55,20 +57,20 @@ public final class YamlParser {
    * @param emptyFileHint what the file must contain, for the message about an empty file
    */
   public static YamlNode read(String file, String text, String emptyFileHint) {
-    return read(file, text, emptyFileHint, /* allowsAliases= */ false);
+    return read(file, text, emptyFileHint, /* isThirdPartyFile= */ false);
   }
 
   /**
    * Parses a third-party file, such as a compose file. Allows aliases, and does not trim values.
    */
   public static YamlNode readWithAliases(String file, String text, String emptyFileHint) {
-    return read(file, text, emptyFileHint, /* allowsAliases= */ true);
+    return read(file, text, emptyFileHint, /* isThirdPartyFile= */ true);
   }
 
   private static YamlNode read(
-      String file, String text, String emptyFileHint, boolean allowsAliases) {
+      String file, String text, String emptyFileHint, boolean isThirdPartyFile) {
     try (YAMLParser parser = FACTORY.createParser(text)) {
-      YamlParser yaml = new YamlParser(file, parser, allowsAliases);
+      YamlParser yaml = new YamlParser(file, parser, isThirdPartyFile);
       if (parser.nextToken() == null) {
         throw new MalformedYamlException(
             file, /* line= */ 1, "the file is empty; " + emptyFileHint);
@@ -88,20 +90,20 @@ public final class YamlParser {
   private static MalformedYamlException syntaxError(
       String file, String text, JsonProcessingException e) {
     Matcher positions = ERROR_POSITION.matcher(e.getOriginalMessage());
-    int errorLine = 0;
+    int lineInMessage = 0;
     while (positions.find()) {
-      errorLine = Integer.parseInt(positions.group(1));
+      lineInMessage = Integer.parseInt(positions.group(1));
     }
     boolean isIndentedWithTab =
-        errorLine > 0
-            && text.lines().skip(errorLine - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"));
+        lineInMessage > 0
+            && text.lines().skip(lineInMessage - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"));
     if (isIndentedWithTab) {
       return new MalformedYamlException(
-          file, errorLine, "invalid YAML: this line is indented with a tab; use spaces");
+          file, lineInMessage, "invalid YAML: this line is indented with a tab; use spaces");
     }
-    int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
+    int tokenLine = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
     String problem = e.getOriginalMessage().lines().findFirst().orElse("").strip();
-    return new MalformedYamlException(file, line, "invalid YAML: " + problem);
+    return new MalformedYamlException(file, tokenLine, "invalid YAML: " + problem);
   }
 
   private YamlNode parseNode() throws IOException {
@@ -134,15 +136,19 @@ public final class YamlParser {
     }
     expandedSize += parser.getText().length();
     return new YamlNode.Scalar(
-        line, allowsAliases ? parser.getText() : parser.getText().strip());
+        line, isThirdPartyFile ? parser.getText() : parser.getText().strip());
   }
 
   private YamlNode resolveAlias(String name) {
-    AnchoredNode anchored = allowsAliases ? anchors.get(name) : null;
+    AnchoredNode anchored = isThirdPartyFile ? anchors.get(name) : null;
     if (anchored == null) {
       throw malformed(
-          allowsAliases
-              ? "alias *" + name + " has no anchor &" + name + " before it; add one, or repeat the value"
+          isThirdPartyFile
+              ? "alias *"
+                  + name
+                  + " has no anchor &"
+                  + name
+                  + " before it; add one, or repeat the value"
               : "aliases (*" + name + ") are not supported; repeat the value");
     }
     expandedSize += anchored.expandedSize();

@@ -111,7 +111,7 @@ public final class CourseCommand implements Callable<Integer> {
     }
     List<String> programCommand = programCommand();
     List<PlannedTest> plannedTests = planTests(CourseTestLoader.load(tests));
-    results.prepare(console);
+    results.prepareFolder(console);
     console.say(
         "course CS3700: %s, %d at a time"
             .formatted(CourseReport.formatCount(plannedTests.size()), parallel));

@@ -100,7 +100,9 @@ final class CourseTestBuilder {
         index, nanos, /* process= */ 0, Op.Type.INVOKE, "read", key, /* value= */ null, Map.of());
   }
 
-  /** The time at which the test ends, in nanoseconds since its start. Later requests are not graded. */
+  /**
+   * The time at which the test ends, in nanoseconds since its start. Later requests are not graded.
+   */
   static long endNanos(Load load) {
     return nanos(load.startWait() + load.lifetime() + load.endWait());
   }
@@ -114,7 +116,8 @@ final class CourseTestBuilder {
           .forEach(node -> lossPermilleByNode.put(node, Math.round(PERMILLE * dropRate)));
       Fault loss =
           new Fault.Resolved(
-              faultByLabel("packets-loss-all"), new FaultValue.Amounts(lossPermilleByNode));
+              faultByLabel("packets-loss-all"),
+              new FaultValue.PacketFaultAmounts(lossPermilleByNode));
       entries.add(new Entry(loss, /* startNanos= */ 0, /* endNanos= */ OptionalLong.empty()));
     }
     List<Event> events = config.faults().events();

@@ -69,7 +69,8 @@ final class InvariantMonitor {
       firstViolation =
           Optional.of(new Sighting(e.property(), e.details(), clusterClock.getAsLong()));
     } catch (RuntimeException e) {
-      firstViolation = Optional.of(new Sighting(NO_EXCEPTIONS_PROPERTY, e.toString(), clusterClock.getAsLong()));
+      firstViolation =
+          Optional.of(new Sighting(NO_EXCEPTIONS_PROPERTY, e.toString(), clusterClock.getAsLong()));
     }
   }
 }

@@ -175,7 +175,7 @@ public final class CheckFindings {
 
   /** Returns the successful reads in order of completion, and adds a doubt if there are none. */
   public List<Integer> requireReads() {
-    List<Integer> reads = history.okByCompletion("read");
+    List<Integer> reads = history.okOperationsInCompletionOrder("read");
     if (reads.isEmpty()) {
       addDoubt("Not checked: no read completed.");
     }

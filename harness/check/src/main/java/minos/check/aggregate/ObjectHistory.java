@@ -68,7 +68,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** The successful operations with this name, in order of completion. */
-  public List<Integer> okByCompletion(String f) {
+  public List<Integer> okOperationsInCompletionOrder(String f) {
     return Arrays.stream(events)
         .filter(Events::isCompletion)
         .map(Events::operationOf)

@@ -55,7 +55,7 @@ final class SetFullCheck {
     this.additions = new AddOperationFinder(history);
     this.findings = new CheckFindings(history, strict);
     this.reads =
-        history.okByCompletion("read").stream()
+        history.okOperationsInCompletionOrder("read").stream()
             .sorted(Comparator.comparingInt(history::invokedAt))
             .toList();
     this.readInvocations = reads.stream().mapToInt(history::invokedAt).toArray();

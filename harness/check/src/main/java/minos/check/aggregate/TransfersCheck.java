@@ -48,7 +48,7 @@ final class TransfersCheck {
     // Keep only the accounts that never send.
     transfers.forEach(transfer -> depositsByAccount.remove(check.field(transfer, "from")));
     List<Integer> finalReads =
-        history.okByCompletion("read").stream()
+        history.okOperationsInCompletionOrder("read").stream()
             .filter(read -> check.isFinalRead(read, transfers, inRealTime))
             .toList();
     if (finalReads.isEmpty()) {
@@ -134,8 +134,7 @@ final class TransfersCheck {
     List<Integer> acknowledged =
         deposits.stream()
             .filter(it ->
-                history.isOk(it)
-                    && history.completedAt(it) < history.invokedAt(lastFinalRead))
+                history.isOk(it) && history.completedAt(it) < history.invokedAt(lastFinalRead))
             .toList();
     long lowerBound = sum(acknowledged);
     long upperBound = sum(deposits.stream().filter(it -> !history.isFailed(it)).toList());

@@ -39,7 +39,7 @@ final class ObjectCheckScheduler {
   private final long memoryBytes;
   private final AtomicReferenceArray<@Nullable Verdict> verdicts;
   private final boolean[] needsRetry;
-  private volatile boolean isAbandoned;
+  private volatile boolean isModelStillBusy;
 
   ObjectCheckScheduler(
       CallsByObject callsByObject, Budget budget, int threads, Linearizability.Options options) {
@@ -61,7 +61,7 @@ final class ObjectCheckScheduler {
     if (Models.isBuiltIn(callsByObject.model())) {
       checkAll();
     } else {
-      isAbandoned = !TimeLimitedTask.run(this::checkAll, () -> remainingNanos() == 0);
+      isModelStillBusy = !TimeLimitedTask.run(this::checkAll, () -> remainingNanos() == 0);
     }
     return IntStream.range(0, verdicts.length())
         .mapToObj(object ->
@@ -71,7 +71,7 @@ final class ObjectCheckScheduler {
 
   /** Whether the time limit expired while the model was still executing a step. */
   boolean isModelStillBusy() {
-    return isAbandoned;
+    return isModelStillBusy;
   }
 
   private Verdict timeoutVerdict(int object) {
@@ -119,7 +119,7 @@ final class ObjectCheckScheduler {
   }
 
   private void check(int object, long nanos, long bytes) {
-    if (isAbandoned) {
+    if (isModelStillBusy) {
       return;
     }
     String name = verdictName(object);

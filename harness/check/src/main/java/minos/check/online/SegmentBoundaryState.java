@@ -7,7 +7,8 @@ import java.util.Set;
  * are identified by invocation index.
  *
  * @param settled open operations that need not be linearized later: those that already are, and
- *     writes that may have been overwritten before any read; see {@link minos.check.search.ResumeState}
+ *     writes that may have been overwritten before any read; see {@link
+ *     minos.check.search.ResumeState}
  * @param linearized open or indeterminate operations that are already linearized
  * @param <S> the model's state
  */

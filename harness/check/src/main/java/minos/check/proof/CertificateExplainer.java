@@ -7,7 +7,7 @@ import static minos.check.proof.OperationFormatter.value;
 import static minos.check.proof.RealTimeOrder.completedAt;
 import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
-import static minos.check.proof.Reference.Moment.at;
+import static minos.check.proof.Reference.Moment.moment;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -72,9 +72,10 @@ final class CertificateExplainer {
             .formatted(
                 phrase(certificate.intervening()),
                 value(certificate.value()),
-                at(completedAt(certificate.intervening()))),
+                moment(completedAt(certificate.intervening()))),
         Reason.of("The %s began only at %s. It must find a newer value, but still found %s.")
-            .formatted(readName, at(invokedAt(certificate.reader())), value(certificate.value())));
+            .formatted(
+                readName, moment(invokedAt(certificate.reader())), value(certificate.value())));
   }
 
   private static List<Reason> reappeared(Certificate.Reappeared certificate) {
@@ -83,7 +84,7 @@ final class CertificateExplainer {
         Reason.of("%s, so by %s somebody had written %s.")
             .formatted(
                 capitalize(phrase(certificate.earlierRead())),
-                at(completedAt(certificate.earlierRead())),
+                moment(completedAt(certificate.earlierRead())),
                 value(certificate.value())));
     if (!certificate.earlierRead().equals(certificate.intervening())) {
       lines.add(Reason.of("Then ", phrase(certificate.intervening()), "."));
@@ -94,8 +95,8 @@ final class CertificateExplainer {
                     + " %s, found it: %s. Nothing can have written it again.")
             .formatted(
                 value(certificate.value()),
-                at(completedAt(certificate.intervening())),
-                at(invokedAt(certificate.reader())),
+                moment(completedAt(certificate.intervening())),
+                moment(invokedAt(certificate.reader())),
                 phrase(certificate.reader())));
     return lines;
   }
@@ -152,7 +153,7 @@ final class CertificateExplainer {
         Reason.of("But %s. By then, at %s, %s.")
             .formatted(
                 phrase(certificate.dequeue()),
-                at(completedAt(certificate.dequeue())),
+                moment(completedAt(certificate.dequeue())),
                 fateOfValuesAhead));
   }
 
@@ -165,7 +166,7 @@ final class CertificateExplainer {
             .formatted(
                 capitalize(phrase(removal)),
                 OperationFormatter.containerName(removal),
-                at(invokedAt(removal)),
+                moment(invokedAt(removal)),
                 end),
         Reason.of(
                 "But it always held some value that had been put in before and was taken out later"
@@ -206,7 +207,7 @@ final class CertificateExplainer {
         ? List.of(
             describeAcknowledged(certificate.earlier()),
             Reason.of("A later acquire, begun at %s, returned no greater token: %s.")
-                .formatted(at(invokedAt(certificate.later())), phrase(certificate.later())))
+                .formatted(moment(invokedAt(certificate.later())), phrase(certificate.later())))
         : List.of(
             describe(certificate.earlier()),
             describe(certificate.later()),
@@ -223,7 +224,7 @@ final class CertificateExplainer {
                   "An operation that began later, at %s, did not find it: %s. Nothing can have"
                       + " removed %s in between.")
               .formatted(
-                  at(invokedAt(certificate.read())),
+                  moment(invokedAt(certificate.read())),
                   phrase(certificate.read()),
                   argument(certificate.add())));
     }
@@ -233,7 +234,7 @@ final class CertificateExplainer {
                 "A later read, begun at %s, must find %s, since nobody can have removed it, but it"
                     + " found %s.")
             .formatted(
-                at(invokedAt(certificate.read())),
+                moment(invokedAt(certificate.read())),
                 argument(certificate.add()),
                 value(certificate.read().result())));
   }
@@ -251,14 +252,14 @@ final class CertificateExplainer {
     return List.of(
         describeAcknowledged(certificate.earlier()),
         Reason.of("A later read, begun at %s, found less: %s. But nothing is ever removed.")
-            .formatted(at(invokedAt(certificate.later())), phrase(certificate.later())));
+            .formatted(moment(invokedAt(certificate.later())), phrase(certificate.later())));
   }
 
   private static List<Reason> misordered(Certificate.Misordered certificate) {
     return List.of(
         describeAcknowledged(certificate.first()),
         Reason.of("A later operation began at %s: %s.")
-            .formatted(at(invokedAt(certificate.second())), phrase(certificate.second())),
+            .formatted(moment(invokedAt(certificate.second())), phrase(certificate.second())),
         Reason.of("But %s: it found %s without %s before it.")
             .formatted(
                 phrase(certificate.read()),
@@ -311,7 +312,7 @@ final class CertificateExplainer {
 
   private static Reason describeAcknowledged(Operation operation) {
     return Reason.of("%s, acknowledged at %s.")
-        .formatted(capitalize(phrase(operation)), at(completedAt(operation)));
+        .formatted(capitalize(phrase(operation)), moment(completedAt(operation)));
   }
 
   private static String argument(Operation operation) {

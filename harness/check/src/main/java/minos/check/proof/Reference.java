@@ -44,7 +44,7 @@ public sealed interface Reference {
    * @param prefix the text before the number; empty for the 9 in "between index 6 and 9"
    */
   record Moment(long index, String prefix) implements Reference {
-    public static Moment at(long index) {
+    public static Moment moment(long index) {
       return new Moment(index, "index ");
     }
 

@@ -77,14 +77,15 @@ final class MisplacedValues {
       return Optional.empty();
     }
     String name = candidateFields.iterator().next();
-    for (int event = 0; event < columns.events(); event++) {
-      int operation = Events.operationOf(columns.event(event));
+    for (int eventIndex = 0; eventIndex < columns.events(); eventIndex++) {
+      int operation = Events.operationOf(columns.event(eventIndex));
       int value =
-          event == columns.invoked(operation)
+          eventIndex == columns.invoked(operation)
               ? columns.argument(operation)
               : columns.result(operation);
       if (value == Values.NIL) {
-        builder.setValue(event, columns.values().of(columns.furtherFields(event).get(name)));
+        builder.setValue(
+            eventIndex, columns.values().of(columns.furtherFields(eventIndex).get(name)));
       }
     }
     return Optional.of(
@@ -94,9 +95,9 @@ final class MisplacedValues {
 
   /** The names of an event's non-null extra fields. */
   private Set<String> nonNullFields(int event) {
-    Map<String, Object> fields = columns.furtherFields(event);
-    return fields.keySet().stream()
-        .filter(name -> fields.get(name) != null)
+    Map<String, Object> extraFields = columns.furtherFields(event);
+    return extraFields.keySet().stream()
+        .filter(name -> extraFields.get(name) != null)
         .collect(Collectors.toSet());
   }
 

@@ -80,8 +80,8 @@ public final class AggregateCheckInference {
 
   private boolean hasFailedWrite() {
     return IntStream.range(0, columns.size())
-        .anyMatch(operation ->
-            columns.isFailed(operation) && operationName(operation).equals("write"));
+        .anyMatch(
+            operation -> columns.isFailed(operation) && operationName(operation).equals("write"));
   }
 
   private String operationName(int operation) {
@@ -198,9 +198,9 @@ public final class AggregateCheckInference {
     } else if (test.hasResultField("reads") && test.hasResultField("errors")) {
       return "counter";
     }
-    int lastInvocation = columns.invoked(columns.size() - 1);
+    int lastInvocationEvent = columns.invoked(columns.size() - 1);
     boolean endsWithFinalRead =
-        Boolean.TRUE.equals(columns.furtherFields(lastInvocation).get(FinalReads.FINAL_FIELD));
+        Boolean.TRUE.equals(columns.furtherFields(lastInvocationEvent).get(FinalReads.FINAL_FIELD));
     if (!endsWithFinalRead) {
       return null;
     }

@@ -35,9 +35,6 @@ public record IgnoredResults(Columns columns) {
   /** The initial value of each row in Jepsen's workload {@code dirty-read}. */
   private static final String INITIAL_ROW = "-1";
 
-  /** For models that check no result of an update. */
-  private static final Predicate<Call> NONE_USED = call -> false;
-
   /** A result that the named model ignores; empty for a custom model. */
   public Optional<String> findForModel(String name) {
     return switch (Models.named(name).orElse(null)) {
@@ -53,8 +50,8 @@ public record IgnoredResults(Columns columns) {
       case FencedLock lock -> findUnusedUpdateResult(call -> call.f().equals("acquire"));
       case Elements set ->
           findUnusedUpdateResult(ModelInference::returnsChangedFlag).or(this::findNilRead);
-      case OneValue register -> findUnusedUpdateResult(NONE_USED);
-      default -> findUnusedUpdateResult(NONE_USED).or(this::findNilRead);
+      case OneValue register -> findAnyUpdateResult();
+      default -> findAnyUpdateResult().or(this::findNilRead);
     };
   }
 
@@ -94,6 +91,11 @@ public record IgnoredResults(Columns columns) {
             .boxed()
             .filter(operation ->
                 columns.isOk(operation) && isIgnored.test(Call.of(columns.operation(operation)))));
+  }
+
+  /** For models that check no result of an update. */
+  private Optional<String> findAnyUpdateResult() {
+    return findUnusedUpdateResult(call -> false);
   }
 
   /**

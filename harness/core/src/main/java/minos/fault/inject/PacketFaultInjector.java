@@ -17,7 +17,7 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
     long amount = type.drawPacketFaultAmount(seed.child("amount"));
     Map<String, Long> amounts = new TreeMap<>();
     nodes.forEach(node -> amounts.put(node, amount));
-    return injectResolved(type, new FaultValue.Amounts(amounts), active);
+    return injectResolved(type, new FaultValue.PacketFaultAmounts(amounts), active);
   }
 
   @Override
@@ -25,7 +25,7 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
     Disturbance added = new Disturbance(type.packetFault().orElseThrow(), value.amounts());
     Disturbance combined = active.mergedDisturbance().map(added::and).orElse(added);
     return FaultOutcome.attempt(
-        new FaultValue.Amounts(added.amounts()),
+        new FaultValue.PacketFaultAmounts(added.amounts()),
         combined,
         it -> cluster.network().disturb(it).observations());
   }

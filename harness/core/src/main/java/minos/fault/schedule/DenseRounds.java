@@ -153,7 +153,7 @@ record DenseRounds(
   }
 
   @Override
-  public boolean isReactive() {
+  public boolean reactsToStore() {
     return true;
   }
 

@@ -109,7 +109,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
         : inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ALL));
   }
 
-  Fault isolate(FaultType type, List<String> side) {
+  Fault onNodes(FaultType type, List<String> side) {
     return type.isNodePartition()
         ? partitionOff(type, new ExplicitTargetNodes(side), side)
         : Fault.onNodes(type, side);
@@ -193,7 +193,8 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
         roles.nodes(NodeRole::isFaultTarget).stream()
             .collect(Collectors.toMap(Function.identity(), node -> millis));
     return new Fault.Resolved(
-        new Fault.OnNodes(type, AutomaticTargetNodes.ALL), new FaultValue.Amounts(delays));
+        new Fault.OnNodes(type, AutomaticTargetNodes.ALL),
+        new FaultValue.PacketFaultAmounts(delays));
   }
 
   private Fault partitionOff(FaultType type, PartitionShape shape, List<String> side) {

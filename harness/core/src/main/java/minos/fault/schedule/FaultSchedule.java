@@ -27,7 +27,7 @@ public interface FaultSchedule {
   }
 
   /** Whether it reacts to the store, and so needs {@link #withView} before each {@link #next}. */
-  default boolean isReactive() {
+  default boolean reactsToStore() {
     return false;
   }
 
@@ -41,19 +41,21 @@ public interface FaultSchedule {
     /**
      * Begins an action now.
      *
-     * @param awaited whether the next action waits for its completion
+     * @param waitsForCompletion whether the next action waits for its completion
      * @param deferrable whether the action may be delayed until clients have observed earlier
      *     faults. False within a round, where timing matters
      * @param remaining the schedule after this action
      */
-    record Begin(FaultAction action, boolean awaited, boolean deferrable, FaultSchedule remaining)
+    record Begin(
+        FaultAction action, boolean waitsForCompletion, boolean deferrable, FaultSchedule remaining)
         implements Next {}
 
     /** Waits until a time, then continues with the remaining schedule. */
-    record Wait(long untilNanos, FaultSchedule remaining) implements Next {}
+    record WaitForTime(long untilNanos, FaultSchedule remaining) implements Next {}
 
     /** Waits for an event or a deadline, then continues with the remaining schedule. */
-    record Await(StoreEvent.Kind event, long untilNanos, FaultSchedule remaining) implements Next {}
+    record WaitForEvent(StoreEvent.Kind event, long untilNanos, FaultSchedule remaining)
+        implements Next {}
 
     /** Ends the schedule. */
     record Done() implements Next {}
@@ -62,16 +64,16 @@ public interface FaultSchedule {
   /**
    * An action and its time.
    *
-   * @param awaited whether the next step always waits for this action to complete. If false, the
-   *     next step waits only if both affect the same nodes or links
+   * @param waitsForCompletion whether the next step always waits for this action to complete. If
+   *     false, the next step waits only if both affect the same nodes or links
    */
-  record Step(long nanos, FaultAction action, boolean awaited) {
+  record Step(long nanos, FaultAction action, boolean waitsForCompletion) {
     static Step inject(long nanos, Fault fault) {
-      return new Step(nanos, new FaultAction.Inject(fault), /* awaited= */ true);
+      return new Step(nanos, new FaultAction.Inject(fault), /* waitsForCompletion= */ true);
     }
 
     static Step heal(long nanos, Fault.Family family) {
-      return new Step(nanos, new FaultAction.Heal(family), /* awaited= */ true);
+      return new Step(nanos, new FaultAction.Heal(family), /* waitsForCompletion= */ true);
     }
   }
 

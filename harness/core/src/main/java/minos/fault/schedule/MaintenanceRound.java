@@ -104,7 +104,7 @@ final class MaintenanceRound {
     if (type == BuiltInFaultType.STALL_AT_CALL) {
       FaultType partition = faults.draw(FaultType::isNodePartition).orElse(null);
       if (partition != null && steps.percentChance(EVEN_ODDS)) {
-        heals.add(steps.inject(partition, (chooser, it) -> chooser.isolate(it, List.of(node))));
+        heals.add(steps.inject(partition, (chooser, it) -> chooser.onNodes(it, List.of(node))));
       }
       steps.sleepUpToMillis(3_000);
     }

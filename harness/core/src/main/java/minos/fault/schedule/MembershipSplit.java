@@ -56,12 +56,12 @@ final class MembershipSplit {
                 0,
                 new Fault.Resolved(
                     Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, order),
-                    new FaultValue.Amounts(delays))),
+                    new FaultValue.PacketFaultAmounts(delays))),
             Step.inject(transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
             new Step(
                 changeAt,
                 new FaultAction.Inject(Fault.onNodes(BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
-                /* awaited= */ false),
+                /* waitsForCompletion= */ false),
             Step.inject(splitAt, MajorityShift.partitionOff(leaderSide)),
             Step.heal(end, Fault.Family.PARTITION),
             Step.heal(end, Fault.Family.PACKETS),

@@ -158,6 +158,6 @@ final class OutageRound {
 
   private RoundStep isolate(String node, Predicate<FaultType> filter) {
     return steps.inject(
-        faults.draw(filter).orElseThrow(), (chooser, type) -> chooser.isolate(type, List.of(node)));
+        faults.draw(filter).orElseThrow(), (chooser, type) -> chooser.onNodes(type, List.of(node)));
   }
 }

@@ -26,8 +26,8 @@ record RoundSchedule(
   }
 
   @Override
-  public boolean isReactive() {
-    return rounds.isReactive();
+  public boolean reactsToStore() {
+    return rounds.reactsToStore();
   }
 
   @Override
@@ -85,7 +85,7 @@ record RoundSchedule(
 
   private Next waitUntil(long end, long nanos) {
     return nanos < end
-        ? new Next.Wait(end, this)
+        ? new Next.WaitForTime(end, this)
         : withPosition(position.afterWait(Optional.empty())).next(nanos);
   }
 
@@ -101,7 +101,7 @@ record RoundSchedule(
             : view.hasSeen(await.event(), sinceNanos);
     long deadline = waits.deadline(await);
     if (!occurred && nanos < deadline) {
-      return new Next.Await(await.event(), deadline, this);
+      return new Next.WaitForEvent(await.event(), deadline, this);
     }
     if (!occurred && await.purpose() == RoundStep.Purpose.MAJORITY && view.hasConnectedLeader()) {
       // The leader may be stuck. The next faults would replace it and hide that, so heal first.

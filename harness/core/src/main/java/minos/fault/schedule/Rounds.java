@@ -22,8 +22,8 @@ interface Rounds {
   /** See {@link FaultSchedule#hasPendingFaults}. */
   boolean hasPendingFaults(StoreView view, RoundPosition position);
 
-  /** See {@link FaultSchedule#isReactive}. */
-  default boolean isReactive() {
+  /** See {@link FaultSchedule#reactsToStore}. */
+  default boolean reactsToStore() {
     return false;
   }
 }

@@ -73,7 +73,7 @@ record ScriptSchedule(
   }
 
   @Override
-  public boolean isReactive() {
+  public boolean reactsToStore() {
     return script.hasTriggers() || script.isScenario();
   }
 
@@ -84,7 +84,7 @@ record ScriptSchedule(
 
   @Override
   public boolean hasPendingFaults() {
-    return isReactive() && stepsStarted < steps.size();
+    return reactsToStore() && stepsStarted < steps.size();
   }
 
   @Override
@@ -97,17 +97,17 @@ record ScriptSchedule(
     Optional<FaultTrigger> trigger =
         step.action() instanceof FaultAction.Inject inject ? inject.trigger() : Optional.empty();
     if (trigger.isEmpty()) {
-      return nanos < due ? new Next.Wait(due, this) : begin(step, trigger, shiftNanos);
+      return nanos < due ? new Next.WaitForTime(due, this) : begin(step, trigger, shiftNanos);
     }
     StoreEvent.Kind event = trigger.get().event();
     long waitStart = due - trigger.get().waitedNanos();
     if (nanos < waitStart) {
-      return new Next.Wait(waitStart, this);
+      return new Next.WaitForTime(waitStart, this);
     }
     boolean occurred = view.hasSeen(event, waitStart);
     long deadline = due + trigger.get().waitedNanos() + EVENT_GRACE_NANOS;
     if (!occurred && nanos < deadline) {
-      return new Next.Await(event, deadline, this);
+      return new Next.WaitForEvent(event, deadline, this);
     }
     Optional<FaultTrigger> actualTrigger =
         occurred ? Optional.of(new FaultTrigger(event, nanos - waitStart)) : Optional.empty();
@@ -115,11 +115,11 @@ record ScriptSchedule(
   }
 
   private Next begin(Step step, Optional<FaultTrigger> trigger, long shift) {
-    if (step.action() instanceof FaultAction.Heal(Fault.Family family, OptionalLong number)) {
+    if (step.action() instanceof FaultAction.Heal(Fault.Family family, OptionalLong faultNumber)) {
       long faultsInEarlierRounds = (long) (stepsStarted / steps.size()) * script.entries().size();
       return begin(
           new FaultAction.Heal(
-              family, number.stream().map(it -> it + faultsInEarlierRounds).findFirst()),
+              family, faultNumber.stream().map(it -> it + faultsInEarlierRounds).findFirst()),
           shift,
           mapping);
     }
@@ -142,7 +142,8 @@ record ScriptSchedule(
         new ScriptSchedule(script, steps, stepsStarted + 1, shift, newMapping, view);
     boolean endsRound = script.repeats() && rest.stepsStarted % steps.size() == 0;
     FaultSchedule remaining = endsRound ? new RecoveryWait(rest, OptionalLong.empty()) : rest;
-    return new Next.Begin(action, /* awaited= */ endsRound, /* deferrable= */ false, remaining);
+    return new Next.Begin(
+        action, /* waitsForCompletion= */ endsRound, /* deferrable= */ false, remaining);
   }
 
   /**
@@ -152,7 +153,7 @@ record ScriptSchedule(
    */
   private record RecoveryWait(ScriptSchedule round, OptionalLong since) implements FaultSchedule {
     @Override
-    public boolean isReactive() {
+    public boolean reactsToStore() {
       return true;
     }
 
@@ -174,7 +175,7 @@ record ScriptSchedule(
               waitStart + round.view.failoverNanos() + EVENT_GRACE_NANOS,
               round.view.recoveryDeadline(waitStart));
       if (!round.view.hasSuccessfulWriteSince(waitStart) && nanos < deadline) {
-        return new Next.Await(
+        return new Next.WaitForEvent(
             StoreEvent.Kind.WRITE, deadline, new RecoveryWait(round, OptionalLong.of(waitStart)));
       }
       return new ScriptSchedule(

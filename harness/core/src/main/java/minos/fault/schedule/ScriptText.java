@@ -75,7 +75,7 @@ public final class ScriptText {
                       .map(NodeChange::label)
                       .distinct()
                       .collect(Collectors.joining("; ")));
-      case FaultValue.Amounts amounts ->
+      case FaultValue.PacketFaultAmounts amounts ->
           type + " at " + describeNodes(value.nodes(), entry.leader());
       case FaultValue.Nodes names -> type + " " + describeNodes(value.nodes(), entry.leader());
     };

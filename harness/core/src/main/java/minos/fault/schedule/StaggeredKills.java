@@ -66,6 +66,6 @@ final class StaggeredKills {
     return new Step(
         nanos,
         new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(faultNumber)),
-        /* awaited= */ true);
+        /* waitsForCompletion= */ true);
   }
 }

@@ -261,7 +261,7 @@ final class SuccessionRound {
             && steps.percentChance(PREFER_PARTITION_PERCENT);
     return steps.inject(
         faults.draw(prefersPartition ? isPartition : filter).orElseThrow(),
-        (chooser, type) -> chooser.isolate(type, nodes));
+        (chooser, type) -> chooser.onNodes(type, nodes));
   }
 
   private boolean hasSnapshots() {

@@ -63,7 +63,9 @@ record TimedRounds(
     for (Step step : round.steps()) {
       boolean isFirst = steps.isEmpty();
       steps.add(new RoundStep.WaitUntil(startNanos + step.nanos()));
-      steps.add(new RoundStep.Perform(step.action(), step.awaited(), /* deferrable= */ isFirst));
+      steps.add(
+          new RoundStep.Perform(
+              step.action(), step.waitsForCompletion(), /* deferrable= */ isFirst));
     }
     return Optional.of(
         new DrawnRound(

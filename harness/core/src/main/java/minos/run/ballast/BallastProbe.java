@@ -96,7 +96,7 @@ public final class BallastProbe {
     if (failure.isPresent()) {
       String reason = "a write of key %d failed at the start (%s)".formatted(key, failure.get());
       return new Result(
-          BallastLimits.none(reason), /* mayHaveBrokenStore= */ !cluster.deaths().isEmpty());
+          BallastLimits.unsupported(reason), /* mayHaveBrokenStore= */ !cluster.deaths().isEmpty());
     }
     boolean canDelete =
         requested.supportsDeletes()

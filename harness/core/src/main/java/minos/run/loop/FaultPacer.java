@@ -94,12 +94,12 @@ final class FaultPacer {
    */
   Next next(long nanos) {
     boolean mayAwaitFirstLeader =
-        schedule.isReactive() && leaders.lastLeader().isEmpty() && nanos < failoverNanos;
+        schedule.reactsToStore() && leaders.lastLeader().isEmpty() && nanos < failoverNanos;
     if (mayAwaitFirstLeader && leaders.pollAndIsLeaderMissing()) {
       // Without a leader, the schedule's first fault would hit a random node.
-      return new Next.Wait(nanos + POLL_NANOS, schedule);
+      return new Next.WaitForTime(nanos + POLL_NANOS, schedule);
     }
-    FaultSchedule current = schedule.isReactive() ? schedule.withView(view(nanos)) : schedule;
+    FaultSchedule current = schedule.reactsToStore() ? schedule.withView(view(nanos)) : schedule;
     Next next = current.next(nanos - delayNanos);
     boolean isRoundOver = next instanceof Next.Done || beginsRound(next);
     if (isRoundOver && mustRepeatRound()) {
@@ -111,17 +111,18 @@ final class FaultPacer {
       return next(nanos);
     }
     return switch (next) {
-      case Next.Wait(long until, FaultSchedule rest) -> new Next.Wait(until + delayNanos, rest);
-      case Next.Await(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
+      case Next.WaitForTime(long until, FaultSchedule rest) ->
+          new Next.WaitForTime(until + delayNanos, rest);
+      case Next.WaitForEvent(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
         if (event == StoreEvent.Kind.LEADER) {
           leaders.expectElection();
         }
         long nextPollNanos =
             event == StoreEvent.Kind.LEADER ? nanos + ELECTION_POLL_NANOS : Long.MAX_VALUE;
-        yield new Next.Await(event, Math.min(nextPollNanos, until + delayNanos), rest);
+        yield new Next.WaitForEvent(event, Math.min(nextPollNanos, until + delayNanos), rest);
       }
       case Next.Begin begin ->
-          schedule.isReactive()
+          schedule.reactsToStore()
               ? retargetIfLeaderless(begin)
               : delayIfNeeded(retargetIfLeaderless(begin), nanos);
       case Next.Done done -> done;
@@ -163,8 +164,8 @@ final class FaultPacer {
   /** Advances the schedule past the given step. */
   void consume(Next next, long nanos) {
     switch (next) {
-      case Next.Wait wait -> schedule = wait.remaining();
-      case Next.Await await -> schedule = await.remaining();
+      case Next.WaitForTime wait -> schedule = wait.remaining();
+      case Next.WaitForEvent await -> schedule = await.remaining();
       case Next.Begin begin -> {
         if (beginsRound(begin)) {
           latestRound =
@@ -194,7 +195,7 @@ final class FaultPacer {
    */
   boolean lacksRequiredKind() {
     return !plan.faults().isUserSelected()
-        && schedule.isReactive()
+        && schedule.reactsToStore()
         && untestedKinds.stream().anyMatch(kind -> kind.family().has(FamilyTrait.REQUIRED));
   }
 
@@ -231,7 +232,8 @@ final class FaultPacer {
       return begin;
     }
     var retargeted = new FaultAction.Inject(inject.fault().leaderlessVariant(), inject.trigger());
-    return new Next.Begin(retargeted, begin.awaited(), begin.deferrable(), begin.remaining());
+    return new Next.Begin(
+        retargeted, begin.waitsForCompletion(), begin.deferrable(), begin.remaining());
   }
 
   private Next delayIfNeeded(Next.Begin begin, long nanos) {
@@ -244,7 +246,7 @@ final class FaultPacer {
     }
     waitedNanos += POLL_NANOS;
     delayNanos += POLL_NANOS;
-    return new Next.Wait(nanos + POLL_NANOS, schedule);
+    return new Next.WaitForTime(nanos + POLL_NANOS, schedule);
   }
 
   private long injectWaitNanos() {

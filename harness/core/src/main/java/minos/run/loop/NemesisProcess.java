@@ -129,12 +129,12 @@ final class NemesisProcess {
         boolean firesInBackground = isArmed(action) && !isAwaited;
         startCall(action, firesInBackground ? this::advanceUnlessAwaiting : this::advance);
       }
-      case Next.Wait(long until, FaultSchedule rest) -> {
+      case Next.WaitForTime(long until, FaultSchedule rest) -> {
         pacer.consume(next, now);
         surges.expectActionIn(until - now);
         advanceIn(Math.max(1, until - now));
       }
-      case Next.Await(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
+      case Next.WaitForEvent(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
         pacer.consume(next, now);
         awaitedEvent = Optional.of(event);
         advanceIn(Math.max(1, until - now));

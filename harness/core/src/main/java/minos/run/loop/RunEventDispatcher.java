@@ -22,7 +22,7 @@ final class RunEventDispatcher {
   private final Optional<Rereads> rereads;
   private final SituationCounter situations;
   private final SteadyLeaderTracker steadyLeader;
-  private final boolean isReactive;
+  private final boolean reactsToStore;
   private final List<String> nodes;
   private Optional<BallastLoad> ballast = Optional.empty();
   private Optional<String> cutOffLeader = Optional.empty();
@@ -41,13 +41,13 @@ final class RunEventDispatcher {
     this.nodes = cluster.roles().mainRole().nodes();
     this.situations = new SituationCounter(nodes, plan.storeMemory());
     this.steadyLeader = new SteadyLeaderTracker(cluster);
-    this.isReactive = plan.schedule().isReactive();
+    this.reactsToStore = plan.schedule().reactsToStore();
   }
 
   /** Begins to watch the store, if the schedule or the ballast needs its events. */
   void watch(ClientReserve reserve, Optional<BallastLoad> ballastLoad) {
     ballast = ballastLoad;
-    if (isReactive) {
+    if (reactsToStore) {
       leaders.watchStore(() -> onElection(reserve));
       recorder.observer().events().listen(this::onEvent);
     } else if (ballast.isPresent()) {
@@ -60,7 +60,7 @@ final class RunEventDispatcher {
     router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(Rereads::afterFault);
     ballast.ifPresent(load -> reportCutOffLeader(faults, load));
-    if (isReactive) {
+    if (reactsToStore) {
       situations.onFaultsChanged(faults, recorder.nanos());
       steadyLeader.onFault(recorder.nanos());
     }

@@ -83,7 +83,7 @@ record CoverageGaps(
         result.faultPlan().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
     return Stream.of(Situation.values())
         .filter(it -> !background().situations().containsKey(it))
-        .filter(it -> hasSystemCallFaults || !it.needsCallFault())
+        .filter(it -> hasSystemCallFaults || !it.needsSystemCallFault())
         // A missing snapshot install has its own entry.
         .filter(it ->
             it != Situation.LED_AFTER_SNAPSHOT
@@ -101,7 +101,7 @@ record CoverageGaps(
     BallastLimits limits = plan.ballast();
     BackgroundResults.Ballast written = background().ballast();
     if (written.changes() == 0) {
-      boolean isOff = limits.equals(BallastLimits.OFF);
+      boolean isOff = limits.equals(BallastLimits.NOT_REQUESTED);
       return Stream.of(
           objectGap(
               Importance.HIGH,
@@ -148,7 +148,7 @@ record CoverageGaps(
   }
 
   private Stream<NotTested> maintenanceGaps() {
-    if (!result.faultPlan().schedule().isReactive() && plan.ballast().valueBytes().isEmpty()) {
+    if (!result.faultPlan().schedule().reactsToStore() && plan.ballast().valueBytes().isEmpty()) {
       return Stream.of(
           objectGap(
               Importance.HIGH,

@@ -101,11 +101,11 @@ class DenseScheduleTest {
           schedule = begin.remaining();
           now += MILLISECOND;
         }
-        case Next.Wait wait -> {
+        case Next.WaitForTime wait -> {
           schedule = wait.remaining();
           now = wait.untilNanos();
         }
-        case Next.Await await -> {
+        case Next.WaitForEvent await -> {
           schedule = await.remaining();
           now += await.event() == Kind.LEADER ? electionNanos : electionNanos / 10;
           events.put(await.event(), new StoreView.SeenEvent("n2", now, now));
@@ -344,7 +344,7 @@ class DenseScheduleTest {
     Set<Long> waits = new HashSet<>();
     long before = 0;
     for (Next step : steps) {
-      if (step instanceof Next.Wait wait) {
+      if (step instanceof Next.WaitForTime wait) {
         waits.add((wait.untilNanos() - before) / 1_000_000_000);
         before = wait.untilNanos();
       }

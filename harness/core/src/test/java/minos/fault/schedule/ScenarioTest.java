@@ -102,7 +102,7 @@ class ScenarioTest {
               SECOND,
               StoreView.TestCoverage.EMPTY);
       FaultSchedule.Next next = schedule.withView(view).next(nanos);
-      if (next instanceof FaultSchedule.Next.Wait(long until, FaultSchedule rest)) {
+      if (next instanceof FaultSchedule.Next.WaitForTime(long until, FaultSchedule rest)) {
         nanos = until;
         schedule = rest;
       } else {

@@ -144,9 +144,9 @@ class SchedulePatternTest {
     long heals = 0;
     while (heals < 4) {
       switch (schedule.next(now)) {
-        case FaultSchedule.Next.Await await ->
+        case FaultSchedule.Next.WaitForEvent await ->
             throw new AssertionError("waits for " + await.event());
-        case Next.Wait(long until, FaultSchedule rest) -> {
+        case Next.WaitForTime(long until, FaultSchedule rest) -> {
           now = until;
           schedule = rest;
         }

@@ -33,11 +33,11 @@ record ScheduledAction(long nanos, FaultAction action) {
           now += takesNanos;
           rest = after;
         }
-        case Next.Wait(long until, FaultSchedule after) -> {
+        case Next.WaitForTime(long until, FaultSchedule after) -> {
           now = until;
           rest = after;
         }
-        case Next.Await(var event, long until, FaultSchedule after) -> {
+        case Next.WaitForEvent(var event, long until, FaultSchedule after) -> {
           now = until;
           rest = after;
         }

@@ -50,8 +50,8 @@ class ScriptScheduleTest {
 
   @Test
   void ignores_an_event_from_before_its_wait() {
-    assertInstanceOf(Next.Wait.class, at(3 * SECOND, 3 * SECOND));
-    assertInstanceOf(Next.Await.class, at(6 * SECOND, 3 * SECOND));
+    assertInstanceOf(Next.WaitForTime.class, at(3 * SECOND, 3 * SECOND));
+    assertInstanceOf(Next.WaitForEvent.class, at(6 * SECOND, 3 * SECOND));
   }
 
   @Test
@@ -63,7 +63,7 @@ class ScriptScheduleTest {
         ((FaultAction.Inject) begin.action()).trigger());
     assertEquals(
         8 * SECOND,
-        assertInstanceOf(Next.Wait.class, begin.remaining().next(6 * SECOND)).untilNanos());
+        assertInstanceOf(Next.WaitForTime.class, begin.remaining().next(6 * SECOND)).untilNanos());
   }
 
   @Test

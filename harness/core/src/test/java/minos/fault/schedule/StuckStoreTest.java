@@ -32,7 +32,7 @@ class StuckStoreTest {
 
   @Test
   void no_fault_follows_while_writes_keep_failing() {
-    assertInstanceOf(Next.Await.class, recovering(5, 100).next(101 * SECOND));
+    assertInstanceOf(Next.WaitForEvent.class, recovering(5, 100).next(101 * SECOND));
   }
 
   @Test
@@ -47,7 +47,7 @@ class StuckStoreTest {
 
   @Test
   void no_fault_follows_before_a_hanging_write_can_time_out() {
-    assertInstanceOf(Next.Await.class, recovering(5, 6).next(14 * SECOND));
+    assertInstanceOf(Next.WaitForEvent.class, recovering(5, 6).next(14 * SECOND));
   }
 
   @Test

@@ -237,7 +237,7 @@ class BallastRunTest {
     RunPlan stale =
         plan(
             new RunPlan.BackgroundPlan(
-                BallastLimits.OFF, 0, false, true, StateRequest.NONE, new Seed(1)));
+                BallastLimits.NOT_REQUESTED, 0, false, true, StateRequest.NONE, new Seed(1)));
 
     RunResult unused = new Runner(stale, run.system, run.time, run.sink, status -> {}).run();
 

@@ -32,7 +32,7 @@ class UntestedFaultsTest {
 
     @Override
     public BallastLimits ballastLimits(Test test) {
-      return BallastLimits.OFF;
+      return BallastLimits.NOT_REQUESTED;
     }
 
     @Override

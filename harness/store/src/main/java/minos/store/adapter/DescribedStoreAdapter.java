@@ -119,7 +119,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
                 .<Node>map(servers::node)
                 .toList());
     store.faultTargetRoles().stream()
-        .filter(role -> role.role().hasLeader())
+        .filter(role -> role.nodeRole().hasLeader())
         .forEach(role ->
             leaderWatches.put(
                 role.name(), new LeaderWatch(store.nodesAndSpares(role), leaderQuery(role), time)));

@@ -181,7 +181,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     RequestDescription call = role(node).requests().readyCheck().orElse(null);
     // Without a 'ready' request, read key 0. In an attached store, that key may be real data.
     boolean mayRead =
-        role(node).role().servesClients() && placeholders.store().attachment().isEmpty();
+        role(node).nodeRole().servesClients() && placeholders.store().attachment().isEmpty();
     if (call == null && mayRead) {
       call = placeholders.store().clients().requests().get("read");
     }
@@ -207,7 +207,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   private boolean isHelper(String node) {
-    return role(node).role().use() == NodeRole.Use.HELPER;
+    return role(node).nodeRole().use() == NodeRole.Use.HELPER;
   }
 
   private RoleDescription role(String node) {

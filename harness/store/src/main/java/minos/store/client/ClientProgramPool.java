@@ -25,7 +25,7 @@ public final class ClientProgramPool {
   /** The run fails after this many programs exit before their first answer. */
   private static final int FAILED_STARTS_MAX = 3;
 
-  private final ClientProgramDescription command;
+  private final ClientProgramDescription description;
   private final ClusterPlaceholders placeholders;
   private final List<ServerLocation> servers;
   private final Time time;
@@ -37,11 +37,11 @@ public final class ClientProgramPool {
   private String protocolViolation = "";
 
   public ClientProgramPool(
-      ClientProgramDescription command,
+      ClientProgramDescription description,
       ClusterPlaceholders placeholders,
       ClientPrograms programs,
       Time time) {
-    this.command = command;
+    this.description = description;
     this.placeholders = placeholders;
     this.servers = placeholders.clientFacingServers();
     this.time = time;
@@ -55,7 +55,7 @@ public final class ClientProgramPool {
    */
   void requireUsable() {
     if (!protocolViolation.isEmpty()) {
-      throw new ClientContractViolationException(command.location() + ": " + protocolViolation);
+      throw new ClientContractViolationException(description.location() + ": " + protocolViolation);
     }
   }
 
@@ -85,7 +85,8 @@ public final class ClientProgramPool {
     String name = "client-" + startedCount;
     startedCount++;
     try {
-      session.attach(programs.start(name, command.command(server.node(), placeholders), session));
+      session.attach(
+          programs.start(name, description.command(server.node(), placeholders), session));
     } catch (IOException e) {
       recordViolation("does not start: " + e.getMessage());
       requireUsable(); // throws

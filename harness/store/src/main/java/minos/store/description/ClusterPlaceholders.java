@@ -44,7 +44,7 @@ public record ClusterPlaceholders(
     PlaceholderValues values = ofCluster(node);
     values.scalars().putAll(Placeholders.clientValues(server, templates));
     List<String> nodes =
-        store.roleOf(node).role().servesClients()
+        store.roleOf(node).nodeRole().servesClients()
             ? store.nodeRoles().clientNodes()
             : store.roleOf(node).nodes();
     for (String port : server.ports().keySet()) {

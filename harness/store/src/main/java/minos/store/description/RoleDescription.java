@@ -23,7 +23,7 @@ import minos.yaml.YamlFields;
  * @param services the compose service of each node; empty without a compose file
  */
 public record RoleDescription(
-    NodeRole role,
+    NodeRole nodeRole,
     YamlFields yaml,
     Startup startup,
     StoreVersions versions,
@@ -59,11 +59,11 @@ public record RoleDescription(
       Map<String, FaultCommand> faults) {}
 
   public String name() {
-    return role.name();
+    return nodeRole.name();
   }
 
   public List<String> nodes() {
-    return role.nodes();
+    return nodeRole.nodes();
   }
 
   /** The file and line of a key, or of the role if the key is missing. */
@@ -130,7 +130,7 @@ public record RoleDescription(
 
   RoleDescription withNodes(List<String> nodes) {
     return new RoleDescription(
-        new NodeRole(name(), nodes, role.use(), role.servesClients(), role.hasLeader()),
+        new NodeRole(name(), nodes, nodeRole.use(), nodeRole.servesClients(), nodeRole.hasLeader()),
         yaml,
         startup,
         versions,
@@ -139,7 +139,8 @@ public record RoleDescription(
   }
 
   RoleDescription withImage(StoreImage image) {
-    return new RoleDescription(role, yaml, startup, versions.withImage(image), services, requests);
+    return new RoleDescription(
+        nodeRole, yaml, startup, versions.withImage(image), services, requests);
   }
 
   /**

@@ -67,7 +67,7 @@ public record StoreDescription(
   }
 
   public Roles nodeRoles() {
-    return new Roles(roles.stream().map(RoleDescription::role).toList());
+    return new Roles(roles.stream().map(RoleDescription::nodeRole).toList());
   }
 
   public boolean hasRoles() {
@@ -117,7 +117,7 @@ public record StoreDescription(
 
   /** The roles that faults hit. */
   public List<RoleDescription> faultTargetRoles() {
-    return roles.stream().filter(role -> !hasRoles() || role.role().isFaultTarget()).toList();
+    return roles.stream().filter(role -> !hasRoles() || role.nodeRole().isFaultTarget()).toList();
   }
 
   /** The nodes of a role, and then its spares. */
@@ -147,7 +147,8 @@ public record StoreDescription(
         new StoreImage(imageName, /* build= */ Optional.empty(), "--image " + imageName);
     return withRoles(
         roles.stream()
-            .map(role -> role.role().use() == NodeRole.Use.HELPER ? role : role.withImage(chosen))
+            .map(role ->
+                role.nodeRole().use() == NodeRole.Use.HELPER ? role : role.withImage(chosen))
             .toList());
   }
 

@@ -144,7 +144,7 @@ public final class StoreDescriptionParser {
             SecretFinder.findIn(text, root.mapping(), services, templates));
     StoreClients clients =
         new ClientDescriptionParser(
-                root, context, commonPlaceholders(role -> role.role().servesClients()))
+                root, context, commonPlaceholders(role -> role.nodeRole().servesClients()))
             .parse();
     Promises promises = Promises.parse(root, isAttached());
     StoreDescription store =
@@ -205,7 +205,7 @@ public final class StoreDescriptionParser {
     List<SetupStep> steps = new ArrayList<>();
     List<String> runningRoles =
         roles.stream()
-            .filter(role -> role.role().use() != NodeRole.Use.SPARE && !role.startup().isJob())
+            .filter(role -> role.nodeRole().use() != NodeRole.Use.SPARE && !role.startup().isJob())
             .map(RoleDescription::name)
             .toList();
     for (YamlFields step : root.sections(SETUP)) {
@@ -219,7 +219,7 @@ public final class StoreDescriptionParser {
           step.string("role").isPresent()
               ? validatedNames(step, "role", /* kind= */ "role", runningRoles).getFirst()
               : roles.stream()
-                  .filter(role -> role.role().servesClients())
+                  .filter(role -> role.nodeRole().servesClients())
                   .findFirst()
                   .orElseThrow()
                   .name();
@@ -282,7 +282,8 @@ public final class StoreDescriptionParser {
     List<RoleDescription> rolesWithMembers =
         roles.stream()
             .filter(role ->
-                role.role().use() == NodeRole.Use.SERVER && role.requests().members().isPresent())
+                role.nodeRole().use() == NodeRole.Use.SERVER
+                    && role.requests().members().isPresent())
             .toList();
     if (rolesWithMembers.size() > 1) {
       throw rolesWithMembers

@@ -182,7 +182,7 @@ public final class PodWorld implements StoreWorld {
               selected.selector(),
               role.nodes(),
               List.copyOf(role.portNumbers(/* node= */ "n1", /* firstPort= */ 0).values()),
-              role.role().isFaultTarget() ? setup.needs() : Set.of()));
+              role.nodeRole().isFaultTarget() ? setup.needs() : Set.of()));
     }
     Pods pods = Pods.attach(selections, time, setup.progress());
     try {

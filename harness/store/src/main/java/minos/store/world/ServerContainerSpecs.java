@@ -138,7 +138,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   private boolean needsFaultSupport(String node, Capability... capabilities) {
-    return store.roleOf(node).role().isFaultTarget() && setup.needsAny(capabilities);
+    return store.roleOf(node).nodeRole().isFaultTarget() && setup.needsAny(capabilities);
   }
 
   /**

@@ -153,7 +153,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
             .max()
             .orElse(-1);
     Set<List<String>> polled = new HashSet<>();
-    for (int poll : history.okByCompletion(KafkaSteps.POLL_ALL)) {
+    for (int poll : history.okOperationsInCompletionOrder(KafkaSteps.POLL_ALL)) {
       if (history.completedAt(poll) > endOfLoad) {
         steps.messagesOf(poll).forEach(message -> polled.add(message.id()));
       }

@@ -51,7 +51,9 @@ public final class WatchCheck {
         List.of(WRITE, "txn", "range", "compact", "watch", WATCH_ALL),
         check::recordPossibleWrites);
     List<Integer> txnsAndRanges =
-        Stream.of("txn", "range").flatMap(f -> history.okByCompletion(f).stream()).toList();
+        Stream.of("txn", "range")
+            .flatMap(f -> history.okOperationsInCompletionOrder(f).stream())
+            .toList();
     List<WatchResult> watches =
         history
             .operations()
@@ -239,17 +241,18 @@ public final class WatchCheck {
   }
 
   private void checkLostWrites() {
-    List<Integer> finalWatches = history.okByCompletion(WATCH_ALL);
+    List<Integer> finalWatches = history.okOperationsInCompletionOrder(WATCH_ALL);
     if (finalWatches.isEmpty()) {
       findings.addDoubt("Not checked for lost changes: no final watch of all changes completed.");
       return;
     }
-    if (history.okByCompletion(WRITE).isEmpty() && history.okByCompletion("txn").isEmpty()) {
+    if (history.okOperationsInCompletionOrder(WRITE).isEmpty()
+        && history.okOperationsInCompletionOrder("txn").isEmpty()) {
       findings.addDoubt("Not checked for lost changes: no write was acknowledged.");
       return;
     }
     int finalWatch = Collections.max(finalWatches);
-    history.okByCompletion(WRITE).stream()
+    history.okOperationsInCompletionOrder(WRITE).stream()
         .filter(write ->
             history.completedAt(write) < history.invokedAt(finalWatch)
                 && !log.containsValue(history.element(write)))

@@ -38,7 +38,7 @@ public final class AdyaG2Check {
           malformed, "an insert takes [key, [id, id]], not " + history.argument(malformed));
     }
     CheckFindings findings = new CheckFindings(history);
-    List<Integer> inserts = history.okByCompletion("insert");
+    List<Integer> inserts = history.okOperationsInCompletionOrder("insert");
     if (inserts.size() > 1) {
       findings.addViolation(
           Reason.of("%s and %s both succeeded, so neither saw the row of the other (G2).")
@@ -47,7 +47,7 @@ public final class AdyaG2Check {
           inserts.get(0));
       return findings;
     }
-    history.okByCompletion("read").stream()
+    history.okOperationsInCompletionOrder("read").stream()
         .filter(read -> history.resultList(read).orElse(List.of()).size() > 1)
         .findFirst()
         .ifPresent(read ->
@@ -58,7 +58,7 @@ public final class AdyaG2Check {
                 read));
     if (inRealTime && inserts.size() == 1) {
       int insert = inserts.getFirst();
-      history.okByCompletion("read").stream()
+      history.okOperationsInCompletionOrder("read").stream()
           .filter(read ->
               history.completedAt(insert) < history.invokedAt(read)
                   && !history.resultList(read).orElse(List.of()).contains(history.element(insert)))

@@ -25,8 +25,8 @@ public final class CausalReverseCheck {
     CheckFindings findings = new CheckFindings(history, strict);
     history.requireOnly("causal-reverse", List.of("write", "read"));
     Map<Object, Integer> writes = history.writesByElement();
-    List<Integer> acknowledged = history.okByCompletion("write");
-    for (int read : history.okByCompletion("read")) {
+    List<Integer> acknowledged = history.okOperationsInCompletionOrder("write");
+    for (int read : history.okOperationsInCompletionOrder("read")) {
       Set<Object> elementsRead = new HashSet<>(history.resultList(read).orElse(List.of()));
       int lastSeenWrite = -1;
       for (Object element : elementsRead) {

@@ -69,16 +69,16 @@ public final class DirtyReadCheck {
   }
 
   private static void checkElements(ObjectHistory history, CheckFindings findings) {
-    List<Integer> strongReads = history.okByCompletion(STRONG_READ);
+    List<Integer> strongReads = history.okOperationsInCompletionOrder(STRONG_READ);
     if (strongReads.isEmpty()) {
       findings.addDoubt("Not checked: no strong-read completed.");
     }
     Map<Object, Integer> provenBy = new LinkedHashMap<>();
     history
-        .okByCompletion("write")
+        .okOperationsInCompletionOrder("write")
         .forEach(write -> provenBy.putIfAbsent(history.element(write), write));
     history
-        .okByCompletion("read")
+        .okOperationsInCompletionOrder("read")
         .forEach(read -> provenBy.putIfAbsent(history.element(read), read));
     strongReads.forEach(read ->
         history

@@ -22,7 +22,7 @@ public final class UpsertCheck {
   public static CheckFindings run(ObjectHistory history, boolean strict) {
     history.requireOnly("upsert", List.of("upsert", "read"));
     CheckFindings findings = new CheckFindings(history, strict);
-    List<Integer> upserts = history.okByCompletion("upsert");
+    List<Integer> upserts = history.okOperationsInCompletionOrder("upsert");
     int firstUpsert = upserts.isEmpty() ? -1 : upserts.getFirst();
     if (upserts.size() > 1) {
       findings.addViolation(
@@ -39,7 +39,7 @@ public final class UpsertCheck {
             .filter(op -> !history.isFailed(op))
             .map(history::invokedAt)
             .min();
-    for (int read : history.okByCompletion("read")) {
+    for (int read : history.okOperationsInCompletionOrder("read")) {
       boolean mayExist =
           firstInvocation.isPresent() && firstInvocation.getAsInt() < history.completedAt(read);
       List<?> ids = history.resultList(read).orElse(List.of());

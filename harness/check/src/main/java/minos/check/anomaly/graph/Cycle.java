@@ -69,21 +69,21 @@ public record Cycle(List<Link> links) {
   }
 
   public AnomalyType anomalyType() {
-    int allKinds = links.stream().mapToInt(Link::kinds).reduce(0, (a, b) -> a | b);
-    return new AnomalyType(kind(allKinds), order(allKinds));
+    int edgeKinds = links.stream().mapToInt(Link::kinds).reduce(0, (a, b) -> a | b);
+    return new AnomalyType(anomalyKind(edgeKinds), order(edgeKinds));
   }
 
-  private static Order order(int allKinds) {
-    if ((allKinds & DependencyGraph.REALTIME) != 0) {
+  private static Order order(int edgeKinds) {
+    if ((edgeKinds & DependencyGraph.REALTIME) != 0) {
       return Order.REALTIME;
     }
-    return (allKinds & DependencyGraph.PROCESS) != 0 ? Order.SESSION : Order.NONE;
+    return (edgeKinds & DependencyGraph.PROCESS) != 0 ? Order.SESSION : Order.NONE;
   }
 
-  private AnomalyType.Kind kind(int allKinds) {
+  private AnomalyType.Kind anomalyKind(int edgeKinds) {
     long rwCount = links.stream().filter(Link::isRw).count();
     if (rwCount == 0) {
-      return (allKinds & DependencyGraph.WR) != 0 ? AnomalyType.Kind.G1C : AnomalyType.Kind.G0;
+      return (edgeKinds & DependencyGraph.WR) != 0 ? AnomalyType.Kind.G1C : AnomalyType.Kind.G0;
     }
     if (rwCount == 1) {
       return AnomalyType.Kind.G_SINGLE;

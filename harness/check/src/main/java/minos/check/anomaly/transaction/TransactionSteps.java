@@ -53,7 +53,7 @@ public final class TransactionSteps {
                       "Only a part of a transaction was checked: the completion at %s lacks the"
                           + " step %s of its invocation.")
                   .formatted(
-                      Reference.Moment.at(index),
+                      Reference.Moment.moment(index),
                       OperationFormatter.value(values.get(invoked[at]))));
         }
       }

@@ -28,6 +28,7 @@ final class StackNesting {
 
   /** For each moment, how many unnested values are certainly in the stack. */
   private final CoverageTree coverage;
+
   private final BitSet nested = new BitSet();
 
   /** Candidates for the bottom: unnested values whose push has begun. */
@@ -86,10 +87,10 @@ final class StackNesting {
   boolean tryNest() {
     int[] byInvocation = Indices.sorted(values, lifetimes::putBegan);
     int next = 0;
-    for (int first : values) {
+    for (int earliestValue : values) {
       // Peel bottom values off the interval that begins at this value, until it is nested itself.
-      while (!nested.get(first)) {
-        int from = lifetimes.putEnded(first);
+      while (!nested.get(earliestValue)) {
+        int from = lifetimes.putEnded(earliestValue);
         int to = coverage.firstUncovered(from);
         while (next < byInvocation.length && lifetimes.putBegan(byInvocation[next]) < from) {
           candidates[candidateCount++] = byInvocation[next++];

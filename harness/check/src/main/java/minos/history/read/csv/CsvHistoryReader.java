@@ -176,7 +176,7 @@ public final class CsvHistoryReader {
 
   /** Whether the file ends in this row without a newline, and an earlier row was complete. */
   private boolean mayBeTruncated() {
-    return hasRows && rows.isAtEnd();
+    return hasRows && rows.lastRowLacksNewline();
   }
 
   /**

@@ -14,7 +14,7 @@ final class CsvRowReader {
   private final TextInput in;
   private final char separator;
   private long line = 1;
-  private boolean isAtEnd;
+  private boolean lastRowLacksNewline;
 
   CsvRowReader(TextInput in, char separator) {
     this.in = in;
@@ -53,8 +53,8 @@ final class CsvRowReader {
   }
 
   /** Whether the file ended after the last row, without a newline. */
-  boolean isAtEnd() {
-    return isAtEnd;
+  boolean lastRowLacksNewline() {
+    return lastRowLacksNewline;
   }
 
   /**
@@ -81,7 +81,7 @@ final class CsvRowReader {
     if (c != separator && c != '\n' && c != TextInput.END) {
       throw in.malformed("text after a closing quote, expected the end of the cell");
     }
-    isAtEnd = c == TextInput.END;
+    lastRowLacksNewline = c == TextInput.END;
     return in.read() == separator;
   }
 

@@ -14,7 +14,7 @@ import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 
 /** Tells which faults a store description configures, and why the others are unavailable. */
-record DescribedFaultLimits(StoreDescription store) {
+record ConfiguredFaults(StoreDescription store) {
 
   /**
    * Adjusts a world's missing capabilities to this store: a fault is available if at least one role
@@ -89,7 +89,8 @@ record DescribedFaultLimits(StoreDescription store) {
     boolean hasSpares = store.nodesAndSpares(role).size() != role.nodes().size();
     if (!hasSpares) {
       missing.put(
-          Capability.SPARES, subject + " has no spare nodes; to add some, define a role with the key 'joins'");
+          Capability.SPARES,
+          subject + " has no spare nodes; to add some, define a role with the key 'joins'");
     }
     if (role.requests().faults().isEmpty()) {
       missing.put(Capability.CUSTOM_FAULTS, subject + " defines no 'faults'");

@@ -7,7 +7,7 @@ import minos.raft.Assertion;
  * Assigns a unique sequence number to each change (write) in a client session, and tracks which may
  * still be retried.
  */
-final class SessionSequence {
+final class ActiveSession {
   /**
    * The maximum span of unacknowledged sequence numbers; the store keeps only this many replies.
    */
@@ -17,7 +17,7 @@ final class SessionSequence {
   private final TreeSet<Long> outstanding = new TreeSet<>();
   private long lastSequence;
 
-  SessionSequence(long id) {
+  ActiveSession(long id) {
     Assertion.that(id > 0, "the id of a session must be a log index");
     this.id = id;
   }

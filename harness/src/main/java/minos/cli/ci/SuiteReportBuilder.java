@@ -26,7 +26,7 @@ import minos.time.WallClock;
  * Collects the runs of {@code minos run} in a suite report, so that CI gets the same files as from
  * {@code minos suite}.
  */
-public final class RunSuiteReportWriter {
+public final class SuiteReportBuilder {
   private static final String SUITE_NAME = "run";
 
   private final Instant started = WallClock.now();
@@ -38,7 +38,7 @@ public final class RunSuiteReportWriter {
    *
    * @param store the name of the store in reports
    */
-  public RunSuiteReportWriter(String store) {
+  public SuiteReportBuilder(String store) {
     this.store = store;
   }
 
@@ -72,7 +72,7 @@ public final class RunSuiteReportWriter {
             /* digest= */ "",
             /* shard= */ Optional.empty(),
             /* budget= */ Optional.empty(),
-            /* mustRun= */ Optional.empty()),
+            /* requiredCases= */ Optional.empty()),
         started,
         wallTime,
         /* complete= */ true,
