@@ -30,7 +30,7 @@ final class NodeChanges {
   }
 
   static NodeChange cpuLimit(Seed seed) {
-    long percent = 5 + seed.below(16);
+    long percent = 5L + seed.below(16);
     return new NodeChange.CpuLimit(BigDecimal.valueOf(percent, /* scale= */ 2));
   }
 

@@ -65,7 +65,7 @@ class CompactedLogTest {
 
     LogCorruptedException damage = assertThrows(LogCorruptedException.class, () -> open(disk));
 
-    assertTrue(damage.getMessage().contains("missing, like all other"), damage::getMessage);
+    assertTrue(damage.description().contains("missing, like all other"), damage::description);
   }
 
   @Test
