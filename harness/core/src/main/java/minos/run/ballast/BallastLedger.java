@@ -175,6 +175,9 @@ final class BallastLedger {
             read.endNanos(),
             "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
     Rule rule = violatedRule(sourceWrite, readValue);
+    // Unlike the history, ballast keeps no later reads that could tell these two apart.
+    String evidence =
+        rule == Rule.LOST ? sentence + " That change was lost, or the read was stale." : sentence;
     List<Change> changes =
         Stream.concat(sourceWrite.stream(), Stream.ofNullable(lastAcknowledged))
             .sorted(Comparator.comparingLong(change -> change.call.startNanos()))
@@ -186,7 +189,7 @@ final class BallastLedger {
             changes,
             read,
             BallastValue.abbreviate(readValue),
-            sentence,
+            evidence,
             answers));
   }
 

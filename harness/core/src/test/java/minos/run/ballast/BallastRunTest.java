@@ -160,7 +160,7 @@ class BallastRunTest {
     assertInvalid(
         RunTrustCheck.check(result).runVerdict(),
         "Ballast key 4000010: lost write: at .* s, n4 returned nothing; n. had acknowledged"
-            + " 'k4000010v.*");
+            + " 'k4000010v.* That change was lost, or the read was stale.*");
     assertLinesMatch(
         Stream.of("write of ballast at n.: ok", "read of ballast at n4: nothing"),
         result.operations().coverage().background().ballast().contradiction().stream()
