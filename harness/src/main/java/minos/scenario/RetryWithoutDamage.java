@@ -1,10 +1,7 @@
 package minos.scenario;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import minos.execution.RunRequest;
 import minos.fault.FaultRecord;
 import minos.fault.schedule.FaultScript;
@@ -31,7 +28,7 @@ public final class RetryWithoutDamage {
    */
   public static RunRequest of(RunRequest retry, RunFolder unknownRun) throws FileAccessException {
     List<FaultRecord> records = FaultsJson.readRecords(unknownRun);
-    if (!hasUnhealedDamagedNode(records)) {
+    if (FaultRecord.unhealedDamagedNodes(records).isEmpty()) {
       return retry;
     }
     // Unlike the entries of a written script, the records name the nodes that were hit.
@@ -50,15 +47,5 @@ public final class RetryWithoutDamage {
     // that the retry does not reach again does not make the verdict unknown.
     return retry.with(
         retry.test().with(selected.withScript(Optional.of(script)).withNames(selected.names())));
-  }
-
-  private static boolean hasUnhealedDamagedNode(List<FaultRecord> faults) {
-    Set<String> damagedNodes =
-        faults.stream()
-            .filter(it -> it.proven() && it.fault().type().damagesFile())
-            .flatMap(it -> it.nodes().stream())
-            .collect(Collectors.toSet());
-    return faults.stream()
-        .anyMatch(it -> !it.healed() && !Collections.disjoint(it.nodes(), damagedNodes));
   }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import minos.cli.EmbeddedCommandLine;
 import minos.cli.ExitCode;
 import minos.systems.InstalledInterpreter;
@@ -42,6 +43,14 @@ class RetryWithoutDamageRunTest {
 
     assertEquals(ExitCode.VALID, result.exitCode(), result::text);
     assertTrue(result.text().contains("passed on attempt 2"), result::text);
+    String firstVerdict = Files.readString(oldestVerdict());
+    assertTrue(firstVerdict.contains("A fault had damaged a file of n1"), firstVerdict);
+  }
+
+  private Path oldestVerdict() throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve("results"))) {
+      return files.filter(file -> file.endsWith("verdict.json")).sorted().findFirst().orElseThrow();
+    }
   }
 
   private EmbeddedCommandLine.Result suite(String mode) throws IOException {

@@ -200,6 +200,18 @@ public record FaultRecord(
     return healedNanos() != null;
   }
 
+  /** The nodes whose files one fault has damaged, and on which some fault could not be healed. */
+  public static List<String> unhealedDamagedNodes(List<FaultRecord> faults) {
+    List<String> unhealedNodes =
+        faults.stream().filter(it -> !it.healed()).flatMap(it -> it.nodes().stream()).toList();
+    return faults.stream()
+        .filter(it -> it.proven() && it.fault().type().damagesFile())
+        .flatMap(it -> it.nodes().stream())
+        .filter(unhealedNodes::contains)
+        .distinct()
+        .toList();
+  }
+
   /**
    * The nodes that are down, paused, or on the smaller side of a partition while the fault is
    * active.

@@ -25,8 +25,19 @@ record FaultTrustCheck(RunResult result) {
     List<String> unproven =
         result.faults().stream().flatMap(FaultTrustCheck::describeUnproven).distinct().toList();
     List<Doubt> doubts = new ArrayList<>(Doubt.of(RunCheck.FAULTS, rank, unproven));
+    doubts.addAll(Doubt.of(RunCheck.FAULTS, rank, describeDamagedNodes()));
     doubts.addAll(Doubt.of(RunCheck.FAULTS, Doubt.Rank.CONSEQUENCE, describeUntestedKinds()));
     return doubts;
+  }
+
+  /** Explains why a server that did not restart has no finding. */
+  private List<String> describeDamagedNodes() {
+    return FaultRecord.unhealedDamagedNodes(result.faults()).stream()
+        .map(node ->
+            ("A fault had damaged a file of %s, so its server may refuse to start. A suite retries"
+                    + " such a run without the damage.")
+                .formatted(node))
+        .toList();
   }
 
   private List<String> describeUntestedKinds() {
