@@ -64,7 +64,7 @@ def perform(nats, key, f, value):
 
 
 if sys.argv[3:] == ["create"]:
-    sys.exit("error" in Nats(*sys.argv[1:3]).ask("$JS.API.STREAM.CREATE.R", STREAM))
+    sys.exit(Nats(*sys.argv[1:3]).ask("$JS.API.STREAM.CREATE.R", STREAM).get("error"))
 connection = None
 for line in sys.stdin:
     request = json.loads(line)
