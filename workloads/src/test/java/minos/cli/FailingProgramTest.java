@@ -35,8 +35,8 @@ class FailingProgramTest {
 
   private static final Pattern NEVER_READY =
       Pattern.compile(
-          "accepts connections, but the request 'ready' does not succeed, \\d+ s after the start.*;"
-              + " full output: (\\S+)");
+          "accepts connections, but the request 'ready' does not succeed"
+              + " \\(answered 1: no quorum\\), \\d+ s after the start.*; full output: (\\S+)");
 
   @TempDir private Path folder = Path.of(".");
 
@@ -135,7 +135,7 @@ class FailingProgramTest {
     String store = store(server);
     Files.writeString(
         Path.of(store),
-        "start: {within: 2s}\nready: {command: \"false\"}\n",
+        "start: {within: 2s}\nready: {command: \"sh -c 'echo no quorum; exit 1'\"}\n",
         StandardOpenOption.APPEND);
 
     int unused = minos("run --system exec --program " + store);

@@ -106,11 +106,12 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
               role.sourceLine("attach"), placeholders.internal(node).address(), closed.getFirst());
     }
     if (closed.isEmpty()) {
-      return role.requests().readyCheck().isPresent()
-          ? "%s: %s accepts connections, but the request 'ready' does not succeed"
-              .formatted(role.sourceLine("ready"), node)
-          : "%s: the health check of %s does not succeed"
-              .formatted(role.serverSourceLine(node), node);
+      return role.requests()
+          .readyCheck()
+          .map(ready -> whyNotReady(ready, node))
+          .orElseGet(() ->
+              "%s: the health check of %s does not succeed"
+                  .formatted(role.serverSourceLine(node), node));
     }
     Optional<Host> host = servers.host(node);
     return host.isPresent() && listensOnLoopback(host.get(), placeholders.internal(node))
@@ -118,6 +119,14 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
             .formatted(role.serverSourceLine(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
             .formatted(role.sourceLine("ports"), node, closed.getFirst());
+  }
+
+  /** Asks once more, since the answer often names the cause while the server logs nothing. */
+  private String whyNotReady(RequestDescription ready, String node) {
+    RequestResult result = send(ready, node, startTimeout(ready));
+    String detail = ready.isOk(result) ? "in time" : "(" + result.describe() + ")";
+    return "%s: %s accepts connections, but the request 'ready' does not succeed %s"
+        .formatted(role(node).sourceLine("ready"), node, detail);
   }
 
   /**
