@@ -1,7 +1,8 @@
 package minos.local;
 
 import java.io.IOException;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -44,9 +45,14 @@ public final class FreePorts {
     throw new IOException("no port from " + FIRST_PORT + " to " + LAST_PORT + " is free");
   }
 
+  /**
+   * Binds without listening. A process that another thread starts at this moment inherits the
+   * socket for some milliseconds, and a listening one would block the port for that long.
+   */
   private static boolean isFree(int port) {
-    try {
-      new ServerSocket(port).close();
+    try (Socket probe = new Socket()) {
+      probe.setReuseAddress(true);
+      probe.bind(new InetSocketAddress(port));
       return true;
     } catch (IOException e) {
       return false;
