@@ -30,6 +30,7 @@ import minos.run.DescribedStore;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.StoreMemory;
+import minos.run.Test;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.FinalCheck;
 import minos.run.loop.Runner;
@@ -130,11 +131,12 @@ final class LoadPhase {
       RunInfo info,
       HistorySink sink,
       ActiveFaultJournal journal) {
+    Test test = request.test();
     Optional<LiveChecker> liveChecker = startLiveChecker();
     try {
       FaultSupport support = request.run().faultSupport(cluster.lacks());
-      warnOfUnknownLeader(request.test().faults().scheduledKinds(support));
-      RunPlan plan = request.run().plan(cluster).withStoreState(ballast, storeMemory);
+      warnOfUnknownLeader(test.faults().scheduledKinds(support));
+      RunPlan plan = request.run().plan(cluster).withStoreState(ballast, storeMemory, test);
       NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.onWarning(masker.mask("this run cannot pass. " + why)));
@@ -173,17 +175,7 @@ final class LoadPhase {
           liveChecker);
     } catch (UnexpectedReplyException e) {
       liveChecker.ifPresent(LiveChecker::close);
-      Finding unexpectedReply =
-          Finding.of(
-              RunCheck.RUN,
-              /* isViolation= */ true,
-              List.of("A client received " + e.getMessage() + "."));
-      return new Result(
-          info,
-          Outcome.EMPTY.withFindings(List.of(unexpectedReply)),
-          /* faults= */ List.of(),
-          Coverage.NONE,
-          liveChecker);
+      return new Result(info, outcomeOf(e), /* faults= */ List.of(), Coverage.NONE, liveChecker);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       liveChecker.ifPresent(LiveChecker::close);
@@ -192,6 +184,12 @@ final class LoadPhase {
     } finally {
       runner = Optional.empty();
     }
+  }
+
+  private static Outcome outcomeOf(UnexpectedReplyException reply) {
+    List<String> reasons = List.of("A client received " + reply.getMessage() + ".");
+    return Outcome.EMPTY.withFindings(
+        List.of(Finding.of(RunCheck.RUN, /* isViolation= */ true, reasons)));
   }
 
   private void warnOfUnknownLeader(List<NamedFaults> kinds) {

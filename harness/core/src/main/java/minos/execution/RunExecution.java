@@ -95,11 +95,8 @@ public final class RunExecution {
         LoadPhase.Result loadResult = runLoadPhase(folder, info, sink);
         masker.maskLogs(folder.nodesFolder());
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
-        // Count faults as tested even if the run failed: the suite fails anyway, and later runs
-        // should try other faults.
-        storeMemory.addTested(finished.faults());
+        remember(finished);
         boolean hasFindings = !finished.outcome().findings().isEmpty();
-        storeMemory.addOutcome(finished.faults(), hasFindings);
         if (!hasFindings && Files.exists(folder.dataFolder())) {
           Folders.deleteTemporary(folder.dataFolder());
         }
@@ -114,6 +111,19 @@ public final class RunExecution {
       throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.logFile() : why, e);
     } finally {
       masker.maskLogs(folder.logFile());
+    }
+  }
+
+  private void remember(FinishedRun finished) {
+    // Count faults as tested even if the run failed: the suite fails anyway, and later runs should
+    // try other faults.
+    storeMemory.addTested(finished.faults());
+    Outcome outcome = finished.outcome();
+    if (outcome.findings().isEmpty()) {
+      storeMemory.addCleanRun(request.test(), finished.faults());
+    } else {
+      boolean hasHung = !outcome.findingsOf(RunCheck.RECOVERY).isEmpty();
+      storeMemory.addFailedRun(finished.faults(), hasHung);
     }
   }
 

@@ -5,11 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.fault.ExcludedFaults;
+import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.OpeningCoverage;
 import minos.generate.Seed;
 import minos.run.PartSeeds.Part;
 
@@ -23,6 +25,7 @@ import minos.run.PartSeeds.Part;
  * @param isUserSelected whether the user chose the kinds, so that each must be injected
  * @param unscheduled kinds that the user named but the schedule cannot use
  * @param storeMemory what this and other runs have tested
+ * @param earlierOpening see {@link StoreMemory#opening}
  */
 public record FaultPlan(
     List<NamedFaults> kinds,
@@ -32,7 +35,10 @@ public record FaultPlan(
     boolean canTargetLeader,
     boolean isUserSelected,
     List<NamedFaults> unscheduled,
-    StoreMemory storeMemory) {
+    StoreMemory storeMemory,
+    OpeningCoverage earlierOpening) {
+  /** One run in N repeats a tested opening, since its bugs may depend on timing. */
+  private static final int REPEAT_OPENING_ONE_IN = 4;
 
   static FaultPlan of(Test test, FaultSupport support, boolean reportsLeader) {
     FaultSelection selected = test.faults();
@@ -54,12 +60,21 @@ public record FaultPlan(
         reportsLeader,
         /* isUserSelected= */ !selectsAvailable,
         selected.unscheduledKinds(support),
-        new StoreMemory());
+        new StoreMemory(),
+        OpeningCoverage.NONE);
   }
 
-  FaultPlan withMemory(StoreMemory shared) {
+  FaultPlan withMemory(StoreMemory shared, Test test) {
     return new FaultPlan(
-        kinds, schedule, script, seed, canTargetLeader, isUserSelected, unscheduled, shared);
+        kinds,
+        schedule,
+        script,
+        seed,
+        canTargetLeader,
+        isUserSelected,
+        unscheduled,
+        shared,
+        shared.opening(test));
   }
 
   /** The fault types that earlier runs already tested. Empty if the user chose the faults. */
@@ -69,9 +84,20 @@ public record FaultPlan(
 
   /** Randomly picks already-tested types to avoid; see {@link SuspectFaults}. */
   public Set<FaultType> drawAvoidedTypes() {
-    return storeMemory.drawSuspectTypes(seed.child("avoided")).stream()
-        .filter(skippableTypes()::contains)
-        .collect(Collectors.toSet());
+    Set<FaultType> selected =
+        kinds.stream()
+            .flatMap(kind -> kind.faults().stream())
+            .map(Fault::type)
+            .collect(Collectors.toSet());
+    return isUserSelected
+        ? Set.of()
+        : storeMemory.drawSuspectTypes(selected, seed.child("avoided"));
+  }
+
+  /** Randomly decides whether this run relies on the opening rounds of earlier runs. */
+  public OpeningCoverage drawSkippedOpening() {
+    boolean repeats = isUserSelected || seed.child("opening").below(REPEAT_OPENING_ONE_IN) == 0;
+    return repeats ? OpeningCoverage.NONE : earlierOpening;
   }
 
   /** Whether faults are drawn during the run, in reaction to the store. */

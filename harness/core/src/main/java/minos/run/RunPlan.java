@@ -58,11 +58,11 @@ public record RunPlan(
   }
 
   /** A copy with the store's ballast limits and the state shared across its runs. */
-  public RunPlan withStoreState(BallastLimits ballast, StoreMemory memory) {
+  public RunPlan withStoreState(BallastLimits ballast, StoreMemory memory, Test test) {
     return new RunPlan(
         operations,
         clients,
-        faults.withMemory(memory),
+        faults.withMemory(memory, test),
         loadDuration,
         timeouts,
         new BackgroundPlan(

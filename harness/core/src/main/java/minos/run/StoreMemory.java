@@ -6,12 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import minos.cluster.Deployment;
 import minos.cluster.Node;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.Situation;
+import minos.fault.schedule.OpeningCoverage;
 import minos.generate.Seed;
 
 /**
@@ -30,6 +32,15 @@ public final class StoreMemory {
   private final SuspectFaults suspects = new SuspectFaults();
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
+  private final Map<OpeningSetup, OpeningCoverage> openings = new ConcurrentHashMap<>();
+
+  /** Durable registers prove nothing about queues, or about other values of a variable. */
+  private record OpeningSetup(Deployment deployment, String workload, WorkloadSettings settings) {
+    static OpeningSetup of(Test test) {
+      ClientPlan clients = test.clients();
+      return new OpeningSetup(test.deployment(), clients.workload(), clients.settings());
+    }
+  }
 
   /** The inputs that may affect the probe for a store's limits on ballast (background writes). */
   public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
@@ -56,30 +67,29 @@ public final class StoreMemory {
     }
   }
 
+  /** Remembers a run that had no finding. */
+  public void addCleanRun(Test test, List<FaultRecord> faults) {
+    suspects.addCleanRun(provenTypes(faults));
+    openings.merge(
+        OpeningSetup.of(test), OpeningCoverage.of(faults, test.roles()), OpeningCoverage::plus);
+  }
+
   /**
-   * Steers later runs away from the fault types of failed runs, and from system calls that broke a
-   * restart. Otherwise one bug would hide all others.
+   * Steers later runs away from the fault types of a run with findings, and from system calls that
+   * broke a restart. Otherwise one bug would hide all others.
+   *
+   * @param hasHung whether the store did not recover
    */
-  public void addOutcome(List<FaultRecord> faults, boolean hasFindings) {
-    suspects.addRun(
-        faults.stream()
-            .filter(FaultRecord::proven)
-            .map(it -> it.fault().type())
-            .collect(Collectors.toSet()),
-        hasFindings);
-    if (!hasFindings) {
-      // Without a finding, any failed restart was expected, or a retry succeeded.
-      return;
-    }
-    for (FaultRecord fault : faults) {
-      boolean hasErrors = !fault.errors().isEmpty();
-      // Clients cannot observe a fault that no server survives. Count it as tested anyway, or it
-      // would end every later run, too.
-      if (fault.effective() && hasErrors) {
-        testedTypes.add(fault.fault().type());
-      }
+  public void addFailedRun(List<FaultRecord> faults, boolean hasHung) {
+    List<FaultRecord> unhealed = faults.stream().filter(it -> !it.errors().isEmpty()).toList();
+    List<FaultRecord> fatal = unhealed.isEmpty() && hasHung ? lastUnobserved(faults) : unhealed;
+    suspects.addFailedRun(provenTypes(faults), provenTypes(fatal));
+    // Clients cannot observe a fault that the store does not survive. Count it as tested anyway, or
+    // it would end every later run, too.
+    fatal.stream().filter(FaultRecord::effective).forEach(it -> testedTypes.add(it.fault().type()));
+    for (FaultRecord fault : unhealed) {
       FaultValue value = fault.value();
-      if (value != null && fault.proven() && hasErrors) {
+      if (value != null && fault.proven()) {
         value
             .callPoints()
             .forEach(point -> callHits.merge(point.kind(), FATAL_CALL_PENALTY, Integer::sum));
@@ -87,8 +97,25 @@ public final class StoreMemory {
     }
   }
 
-  Set<FaultType> drawSuspectTypes(Seed seed) {
-    return suspects.drawSkippedTypes(seed);
+  /** The faults after the last one whose effect clients could still read. */
+  private static List<FaultRecord> lastUnobserved(List<FaultRecord> faults) {
+    return faults.reversed().stream().takeWhile(fault -> !fault.observed()).toList();
+  }
+
+  private static Set<FaultType> provenTypes(List<FaultRecord> faults) {
+    return faults.stream()
+        .filter(FaultRecord::proven)
+        .map(it -> it.fault().type())
+        .collect(Collectors.toSet());
+  }
+
+  /** What the store has survived in earlier runs with the deployment and workload of this test. */
+  OpeningCoverage opening(Test test) {
+    return openings.getOrDefault(OpeningSetup.of(test), OpeningCoverage.NONE);
+  }
+
+  Set<FaultType> drawSuspectTypes(Set<FaultType> selected, Seed seed) {
+    return suspects.drawSkippedTypes(selected, testedTypes, seed);
   }
 
   public Set<FaultType> testedTypes() {

@@ -16,32 +16,59 @@ import minos.generate.Seed;
  * Thread-safe.
  */
 final class SuspectFaults {
-  private final Set<FaultType> injectedTypes = new HashSet<>();
+  /** Each type is credited with this many clean runs, so that none is ever ruled out. */
+  private static final double CREDITED_RUNS = 1;
+
+  /** Less credit for a fatal type, since it is unlikely to be blamed by chance. */
+  private static final double CREDITED_RUNS_IF_FATAL = 0.2;
+
   private final Map<String, Integer> runsByGroup = new HashMap<>();
   private final Map<String, Integer> failedRunsByGroup = new HashMap<>();
+  private final Set<String> fatalGroups = new HashSet<>();
 
-  synchronized void addRun(Set<FaultType> injected, boolean hasFailed) {
-    injectedTypes.addAll(injected);
-    for (String group : injected.stream().map(SuspectFaults::group).distinct().toList()) {
-      runsByGroup.merge(group, 1, Integer::sum);
-      failedRunsByGroup.merge(group, hasFailed ? 1 : 0, Integer::sum);
-    }
+  synchronized void addCleanRun(Set<FaultType> injected) {
+    addRun(injected, /* blamed= */ Set.of());
   }
 
   /**
-   * Draws the types to skip, each with probability {@code failures / (runs + 1)}, so no type is
-   * ruled out.
+   * Blames the fatal types, or all types of the run if none of those can be skipped.
+   *
+   * @param fatal the types after which a server did not restart, or the store did not recover
    */
-  synchronized Set<FaultType> drawSkippedTypes(Seed seed) {
-    return injectedTypes.stream()
-        .filter(SuspectFaults::isSkippable)
+  synchronized void addFailedRun(Set<FaultType> injected, Set<FaultType> fatal) {
+    boolean hasCulprit = fatal.stream().anyMatch(SuspectFaults::isSkippable);
+    fatalGroups.addAll(groups(fatal));
+    addRun(injected, hasCulprit ? fatal : injected);
+  }
+
+  private void addRun(Set<FaultType> injected, Set<FaultType> blamed) {
+    groups(injected).forEach(group -> runsByGroup.merge(group, 1, Integer::sum));
+    groups(blamed).forEach(group -> failedRunsByGroup.merge(group, 1, Integer::sum));
+  }
+
+  /**
+   * Draws the types to skip, each about as often as it was blamed in its runs. Example: after two
+   * failures in two runs, a type is skipped in 2 of 3 runs, and a fatal type in 2 of 2.2.
+   *
+   * @param tested a type is skipped only if it, or another type of its group, is among these
+   */
+  synchronized Set<FaultType> drawSkippedTypes(
+      Set<FaultType> selected, Set<FaultType> tested, Seed seed) {
+    Set<String> testedGroups = groups(tested);
+    return selected.stream()
+        .filter(type -> isSkippable(type) && testedGroups.contains(group(type)))
         .filter(type -> isSkipped(group(type), seed))
         .collect(Collectors.toSet());
   }
 
   private boolean isSkipped(String group, Seed seed) {
     double failures = failedRunsByGroup.getOrDefault(group, 0);
-    return seed.child(group).uniform() < failures / (runsByGroup.getOrDefault(group, 0) + 1);
+    double credit = fatalGroups.contains(group) ? CREDITED_RUNS_IF_FATAL : CREDITED_RUNS;
+    return seed.child(group).uniform() < failures / (runsByGroup.getOrDefault(group, 0) + credit);
+  }
+
+  private static Set<String> groups(Set<FaultType> types) {
+    return types.stream().map(SuspectFaults::group).collect(Collectors.toSet());
   }
 
   /** All types of power loss are skipped together, since they reveal the same bugs. */
@@ -53,6 +80,7 @@ final class SuspectFaults {
   private static boolean isSkippable(FaultType type) {
     return type.denseUse() == DenseUse.ALONE
         || type.denseUse() == DenseUse.DAMAGE
+        || type.denseUse() == DenseUse.BACKGROUND
         || type == BuiltInFaultType.ERROR_AT_CALL
         || type == BuiltInFaultType.STALL_AT_CALL
         || discardsUnsyncedData(type);

@@ -14,6 +14,7 @@ import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
+import minos.fault.schedule.OpeningCoverage;
 import minos.fault.schedule.Pace;
 import minos.fault.schedule.SchedulePattern;
 import minos.fault.schedule.TurnsForTests;
@@ -45,6 +46,8 @@ public final class SimulatedMapRun {
   public Optional<FaultScript> faultScript = Optional.empty();
   Optional<OpScript> opScript = Optional.empty();
   boolean isDense;
+  boolean isUserSelected = true;
+  OpeningCoverage earlierOpening = OpeningCoverage.NONE;
   public long seed = 1;
   public double rate = 100;
   public int surge = 1;
@@ -89,9 +92,10 @@ public final class SimulatedMapRun {
             faultScript,
             root.child("nemesis"),
             true,
-            true,
+            isUserSelected,
             List.of(),
-            new StoreMemory()),
+            new StoreMemory(),
+            earlierOpening),
         length,
         limits,
         RunPlan.BackgroundPlan.NONE);

@@ -3,35 +3,103 @@ package minos.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import minos.cluster.World;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultRecord;
 import minos.fault.FaultValue;
 import minos.fault.ProvenFaults;
+import minos.fault.schedule.OpeningCoverage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StoreMemoryTest {
+  private static final RunDescription OPTIONS =
+      RunDescription.EMPTY
+          .with(RunOptions.WORLD, World.PROCESS)
+          .with(RunOptions.SEED, 1L)
+          .withParsed(RunOptions.NODES, "3");
+
+  private final StoreMemory memory = new StoreMemory();
+
   @ParameterizedTest
   @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
-  void counts_an_unobserved_fault_as_tested_only_if_its_restart_failed_the_run(
+  void counts_an_unobserved_fault_as_tested_if_its_restart_failed_the_run(
       boolean restartFails, boolean hasFindings, boolean isTested) {
-    FaultRecord fault = ProvenFaults.active("power-loss-all", new FaultValue.Nodes(List.of("n1")));
-    FaultRecord unobserved =
-        new FaultRecord(
-                fault.fault(),
-                fault.value(),
-                0,
-                fault.injection(),
-                fault.healing(),
-                restartFails ? List.of("n1 ended before it was ready") : List.of(),
-                fault.availability(),
-                fault.exposure())
-            .asUnobserved("no changed object was read after it");
-    StoreMemory memory = new StoreMemory();
+    FaultRecord fault = fault("power-loss-all", "n1");
+    List<FaultRecord> faults =
+        List.of(
+            unobserved(
+                new FaultRecord(
+                    fault.fault(),
+                    fault.value(),
+                    0,
+                    fault.injection(),
+                    FaultRecord.Proof.NONE,
+                    restartFails ? List.of("n1 ended before it was ready") : List.of(),
+                    fault.availability(),
+                    fault.exposure())));
 
-    memory.addTested(List.of(unobserved));
-    memory.addOutcome(List.of(unobserved), hasFindings);
+    memory.addTested(faults);
+    if (hasFindings) {
+      memory.addFailedRun(faults, /* hasHung= */ false);
+    } else {
+      addCleanRun(faults);
+    }
 
     assertEquals(isTested, memory.testedTypes().contains(BuiltInFaultType.POWER_LOSS));
+  }
+
+  @Test
+  void counts_only_the_last_faults_before_a_hang_as_tested() {
+    memory.addFailedRun(
+        List.of(
+            unobserved(fault("pause-one", "n1")),
+            fault("kill-one", "n1"),
+            unobserved(fault("packets-hold-one", "n1"))),
+        /* hasHung= */ true);
+
+    assertEquals(Set.of(BuiltInFaultType.PACKETS_HOLD), memory.testedTypes());
+  }
+
+  @Test
+  void shares_an_opening_only_among_runs_of_the_same_deployment_and_workload() {
+    addCleanRun(List.of(fault("power-loss-all", "n1", "n2", "n3")));
+    addCleanRun(List.of(fault("partition-leader", "n1")));
+
+    assertEquals(new OpeningCoverage(true, 1), opening(OPTIONS.with(RunOptions.SEED, 2L)));
+    assertEquals(OpeningCoverage.NONE, opening(OPTIONS.with(RunOptions.WORKLOAD, "queue")));
+    assertEquals(OpeningCoverage.NONE, opening(OPTIONS.withParsed(RunOptions.NODES, "5")));
+    assertEquals(
+        OpeningCoverage.NONE, opening(OPTIONS.with(RunOptions.VAR, Map.of("sync", "off"))));
+  }
+
+  @Test
+  void shares_no_opening_that_was_partial_or_unobserved_or_part_of_a_failed_run() {
+    FaultRecord blackout = fault("power-loss-all", "n1", "n2", "n3");
+
+    addCleanRun(List.of(fault("power-loss-majority", "n1", "n2"), fault("kill-leader", "n1")));
+    addCleanRun(List.of(unobserved(blackout), fault("partition-followers", "n2")));
+    memory.addFailedRun(List.of(blackout), /* hasHung= */ false);
+
+    assertEquals(OpeningCoverage.NONE, opening(OPTIONS));
+  }
+
+  private void addCleanRun(List<FaultRecord> faults) {
+    memory.addCleanRun(minos.run.Test.of(OPTIONS), faults);
+  }
+
+  private OpeningCoverage opening(RunDescription options) {
+    return memory.opening(minos.run.Test.of(options));
+  }
+
+  private static FaultRecord fault(String label, String... nodes) {
+    return ProvenFaults.healed(ProvenFaults.active(label, new FaultValue.Nodes(List.of(nodes))));
+  }
+
+  private static FaultRecord unobserved(FaultRecord fault) {
+    return fault.asUnobserved("no changed object was read after it");
   }
 }

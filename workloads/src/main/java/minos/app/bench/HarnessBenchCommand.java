@@ -14,6 +14,7 @@ import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.OpeningCoverage;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -130,7 +131,8 @@ final class HarnessBenchCommand implements Callable<Integer> {
             /* canTargetLeader= */ true,
             /* isUserSelected= */ true,
             /* unscheduled= */ List.of(),
-            new StoreMemory()),
+            new StoreMemory(),
+            OpeningCoverage.NONE),
         /* loadDuration= */ Duration.ofDays(1),
         RunTimeouts.DEFAULT,
         RunPlan.BackgroundPlan.NONE);

@@ -141,9 +141,15 @@ record DenseRounds(
                 .formatted(kind.faults().getFirst().type().label(), kind.name()));
   }
 
-  /** The selected fault types that are still untested. */
+  /** The selected fault types that are still untested, except those that this run avoids. */
   private List<FaultType> untestedTypes(StoreView view) {
-    return typesOf(view.coverage().untestedKinds().stream().filter(this::hasTriesLeft).toList());
+    List<NamedFaults> kinds =
+        view.coverage().untestedKinds().stream().filter(this::hasTriesLeft).toList();
+    return withoutAvoided(typesOf(kinds), view);
+  }
+
+  private static List<FaultType> withoutAvoided(List<FaultType> types, StoreView view) {
+    return types.stream().filter(type -> !view.coverage().avoidedTypes().contains(type)).toList();
   }
 
   private boolean hasTriesLeft(NamedFaults kind) {
@@ -202,7 +208,7 @@ record DenseRounds(
     DenseRound round = new DenseRound(faults, targets, steps, seed);
     Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
     if (powerLoss.isPresent()
-        && !view.coverage().durabilityTested()
+        && !view.coverage().opening().hasBlackout()
         && counts.blackouts() < BLACKOUTS_MAX) {
       return new DrawnRound(round.totalPowerLoss(powerLoss.get()), afterBlackout());
     }
@@ -242,19 +248,20 @@ record DenseRounds(
 
   private List<FaultType> typesToDraw(StoreView view) {
     List<FaultType> all = selectedFaults.stream().map(Fault::type).distinct().toList();
-    List<FaultType> allowedTypes =
-        all.stream().filter(type -> !view.coverage().avoidedTypes().contains(type)).toList();
+    List<FaultType> allowedTypes = withoutAvoided(all, view);
     return allowedTypes.stream().anyMatch(DenseRound.hasDenseRole(DenseUse.SEPARATE))
         ? allowedTypes
         : all;
   }
 
   private boolean isLongRoundDue(StoreView view, long nanos) {
-    if (counts.longRounds() == 0) {
+    boolean isTestedInSuite = view.coverage().opening().leaderOutageNanos() > view.failoverNanos();
+    int longRounds = counts.longRounds() + (isTestedInSuite ? 1 : 0);
+    if (longRounds == 0) {
       // A slow store has few rounds per run, so later runs of a suite may skip the long round.
       return !view.isSlow() || !untestedTypes(view).isEmpty() || chanceOneIn(4, "long");
     }
-    long nanosInLongRounds = counts.longRounds() * view.failoverNanos();
+    long nanosInLongRounds = longRounds * view.failoverNanos();
     return untestedTypes(view).isEmpty() && nanosInLongRounds * LONG_ROUND_ONE_IN <= nanos;
   }
 

@@ -51,19 +51,18 @@ public record StoreView(
    * What this run and the other runs of its suite have tested so far.
    *
    * @param untestedKinds the selected kinds without an effective, observed fault yet
-   * @param durabilityTested whether this run has cut all nodes' power right after an acknowledged
-   *     write
+   * @param opening what this run need not test again
    * @param situations how often each situation was reached, including earlier nightly runs
    * @param avoidedTypes the fault types to skip, since earlier runs with them failed
    */
   public record TestCoverage(
       List<NamedFaults> untestedKinds,
-      boolean durabilityTested,
+      OpeningCoverage opening,
       Map<Situation, Integer> situations,
       Set<FaultType> avoidedTypes) {
 
     static final TestCoverage EMPTY =
-        new TestCoverage(List.of(), /* durabilityTested= */ false, Map.of(), Set.of());
+        new TestCoverage(List.of(), OpeningCoverage.NONE, Map.of(), Set.of());
   }
 
   /**

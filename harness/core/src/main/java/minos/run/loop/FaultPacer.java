@@ -17,6 +17,7 @@ import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultAction;
 import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultSchedule.Next;
+import minos.fault.schedule.OpeningCoverage;
 import minos.fault.schedule.StoreView;
 import minos.run.RunPlan;
 import minos.run.StoreMemory;
@@ -53,6 +54,7 @@ final class FaultPacer {
   private final Roles roles;
   private final List<NamedFaults> untestedKinds;
   private final Set<FaultType> avoidedTypes;
+  private final OpeningCoverage skippedOpening;
   private FaultSchedule schedule;
   private long delayNanos;
   private long waitedNanos;
@@ -79,10 +81,8 @@ final class FaultPacer {
     this.observer = observer;
     this.leaders = leaders;
     this.failoverNanos = cluster.takeover().toNanos();
-    this.avoidedTypes =
-        failoverNanos >= StoreView.SLOW_FAILOVER_NANOS
-            ? plan.faults().drawAvoidedTypes()
-            : Set.of();
+    this.avoidedTypes = isStoreSlow() ? plan.faults().drawAvoidedTypes() : Set.of();
+    this.skippedOpening = isStoreSlow() ? plan.faults().drawSkippedOpening() : OpeningCoverage.NONE;
     this.roles = cluster.roles();
     this.schedule = plan.faults().schedule();
     this.untestedKinds = new ArrayList<>(plan.faults().kinds());
@@ -136,7 +136,7 @@ final class FaultPacer {
             .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
     // Count other runs' coverage only if the store is slow or time is up. A fast store has time for
     // every kind in every run.
-    if (failoverNanos >= StoreView.SLOW_FAILOVER_NANOS || nanos >= plan.loadDuration().toNanos()) {
+    if (isStoreSlow() || nanos >= plan.loadDuration().toNanos()) {
       Set<FaultType> testedByOthers = plan.faults().skippableTypes();
       untestedKinds.removeIf(
           kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
@@ -144,6 +144,7 @@ final class FaultPacer {
     boolean hasTestedDurability =
         nemesis.records().stream()
             .anyMatch(fault -> observer.testsDurability(fault) && countsAsTested(fault));
+    OpeningCoverage opening = hasTestedDurability ? skippedOpening.withBlackout() : skippedOpening;
     StoreMemory memory = plan.faults().storeMemory();
     return new StoreView(
         roles,
@@ -152,7 +153,11 @@ final class FaultPacer {
         active,
         failoverNanos,
         new StoreView.TestCoverage(
-            List.copyOf(untestedKinds), hasTestedDurability, memory.situations(), avoidedTypes));
+            List.copyOf(untestedKinds), opening, memory.situations(), avoidedTypes));
+  }
+
+  private boolean isStoreSlow() {
+    return failoverNanos >= StoreView.SLOW_FAILOVER_NANOS;
   }
 
   private boolean countsAsTested(FaultRecord fault) {

@@ -89,7 +89,8 @@ class DenseScheduleTest {
                       6 * electionNanos,
                       new StoreView.TestCoverage(
                           List.copyOf(untested),
-                          steps.stream().anyMatch(Next.Begin.class::isInstance),
+                          new OpeningCoverage(
+                              steps.stream().anyMatch(Next.Begin.class::isInstance), 0),
                           Map.of(),
                           avoided)))
               .next(now);

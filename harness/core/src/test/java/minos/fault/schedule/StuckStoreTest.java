@@ -117,7 +117,8 @@ class StuckStoreTest {
                 eventAt(lastFailureSecond)),
             List.of(unhealed),
             SECOND,
-            new StoreView.TestCoverage(KINDS, true, Map.of(), Set.of()));
+            new StoreView.TestCoverage(
+                KINDS, OpeningCoverage.NONE.withBlackout(), Map.of(), Set.of()));
     return new RoundSchedule(
         dense.rounds(),
         dense.electionTime(),

@@ -17,6 +17,7 @@ import minos.cluster.Cluster;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.OpeningCoverage;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -94,7 +95,8 @@ class ClusterRecoveryCheckTest {
                 false,
                 true,
                 List.of(),
-                new StoreMemory()),
+                new StoreMemory(),
+                OpeningCoverage.NONE),
             List.of(),
             new RunResult.Servers(List.of(), Optional.empty(), 1, false),
             List.of(),

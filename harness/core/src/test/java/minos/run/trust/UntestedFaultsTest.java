@@ -13,6 +13,7 @@ import minos.fault.FaultValue;
 import minos.fault.NamedFaults;
 import minos.fault.ProvenFaults;
 import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.OpeningCoverage;
 import minos.generate.Seed;
 import minos.run.BallastLimits;
 import minos.run.DescribedStore;
@@ -98,7 +99,8 @@ class UntestedFaultsTest {
             true,
             false,
             List.of(),
-            memory);
+            memory,
+            OpeningCoverage.NONE);
 
     return new UntestedFaults(
         support, plan, new ExcludedFaults(List.of()), Optional.of(new StoreWithLog()));

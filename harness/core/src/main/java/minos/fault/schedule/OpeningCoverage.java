@@ -1,0 +1,45 @@
+package minos.fault.schedule;
+
+import java.util.List;
+import minos.cluster.Roles;
+import minos.fault.FaultRecord;
+import minos.fault.target.NamedPartitionShape;
+
+/**
+ * How far a store was tested by the two rounds that open a dense run: a blackout, and a long outage
+ * of the leader. For a slow store they can take half of a run.
+ *
+ * @param hasBlackout whether all nodes lost power right after an acknowledged write
+ * @param leaderOutageNanos the longest time for which a partition cut the leader off
+ */
+public record OpeningCoverage(boolean hasBlackout, long leaderOutageNanos) {
+  public static final OpeningCoverage NONE = new OpeningCoverage(/* hasBlackout= */ false, 0);
+
+  /** The coverage of a finished run. Only effective and observed faults count. */
+  public static OpeningCoverage of(List<FaultRecord> faults, Roles roles) {
+    List<FaultRecord> tested =
+        faults.stream().filter(fault -> fault.effective() && fault.observed()).toList();
+    return new OpeningCoverage(
+        tested.stream().anyMatch(fault -> fault.isTotalPowerLoss(roles)),
+        tested.stream()
+            .filter(OpeningCoverage::cutsLeaderOff)
+            .mapToLong(FaultRecord::activeNanos)
+            .max()
+            .orElse(0));
+  }
+
+  /** A kill does not count, since a dead leader cannot serve requests after its lease. */
+  private static boolean cutsLeaderOff(FaultRecord record) {
+    return record.fault().type().isNodePartition()
+        && record.fault().target() == NamedPartitionShape.LEADER;
+  }
+
+  public OpeningCoverage plus(OpeningCoverage other) {
+    return new OpeningCoverage(
+        hasBlackout || other.hasBlackout, Math.max(leaderOutageNanos, other.leaderOutageNanos));
+  }
+
+  public OpeningCoverage withBlackout() {
+    return new OpeningCoverage(/* hasBlackout= */ true, leaderOutageNanos);
+  }
+}
