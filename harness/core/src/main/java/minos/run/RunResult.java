@@ -85,6 +85,7 @@ public record RunResult(
    * @param limitNanos time limit of the final reads
    * @param isRequired whether the user requires recovery within this limit
    * @param allNodesExited whether every node exited on its own
+   * @param wasStuckUnderLoad whether the load ended early, since writes kept failing with no fault
    * @param lastLeaderChange empty if no leader was ever known
    */
   public record Recovery(
@@ -93,6 +94,7 @@ public record RunResult(
       long limitNanos,
       boolean isRequired,
       boolean allNodesExited,
+      boolean wasStuckUnderLoad,
       Optional<LeaderChange> lastLeaderChange) {
     /** Whether a final read, or another kind of request, succeeded at no node. */
     public boolean areRequestsFailing() {
@@ -101,7 +103,13 @@ public record RunResult(
 
     Recovery withPersistentErrors(Map<String, String> operations) {
       return new Recovery(
-          reads, operations, limitNanos, isRequired, allNodesExited, lastLeaderChange);
+          reads,
+          operations,
+          limitNanos,
+          isRequired,
+          allNodesExited,
+          wasStuckUnderLoad,
+          lastLeaderChange);
     }
   }
 

@@ -1,6 +1,7 @@
 package minos.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The length of a run")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -99,23 +103,65 @@ class RunLengthTest {
     assertTrue(result.phases().getLast().endNanos() < 8 * SECOND, result.phases()::toString);
   }
 
-  @Test
-  void is_not_extended_for_dense_faults_once_the_store_is_stuck() {
-    runs.isDense = true;
+  @ParameterizedTest
+  @ValueSource(ints = {30, 300})
+  void ends_once_the_store_has_been_stuck_under_dense_faults_for_30_seconds(int plannedSeconds) {
+    runs.length = Duration.ofSeconds(plannedSeconds);
     runs.faults = "partition,kill,pause";
+
+    RunResult result = runDenseWithTimeouts(request -> true);
+
+    long healedNanos = runs.nemesisOps().getLast().time();
+    assertEquals(30, (result.phases().getFirst().endNanos() - healedNanos) / 1e9, 0.5);
+    String doubts = RunTrustCheck.check(result).doubtsToReport().toString();
+    assertFalse(doubts.contains("The load ended early"), "the hang explains it: " + doubts);
+  }
+
+  @Test
+  void leaves_faults_unstarted_if_the_store_is_stuck_and_says_so() {
     runs.length = Duration.ofSeconds(40);
+    runs.faults = "partition,kill,pause";
+
+    String doubts = RunTrustCheck.check(runDenseWithTimeouts(request -> true)).doubts().toString();
+
+    assertTrue(doubts.contains("never started: the store had stopped serving clients"), doubts);
+  }
+
+  @Test
+  void is_too_short_for_a_pass_if_the_stuck_store_recovers_after_the_load() {
+    runs.length = Duration.ofSeconds(300);
+    runs.faults = "partition";
+
+    RunResult result =
+        runDenseWithTimeouts(request ->
+            request.time() > 5 * SECOND && runs.statuses.getLast().phase() == RunResult.Phase.LOAD);
+
+    String doubts = RunTrustCheck.check(result).doubtsToReport().toString();
+    assertTrue(doubts.contains("The load ended early"), doubts);
+  }
+
+  @Test
+  void is_as_planned_if_the_store_is_stuck_only_for_longer_than_a_short_recovery_limit() {
+    runs.length = Duration.ofSeconds(60);
+    runs.faults = "partition";
+    runs.limits = RunTimeouts.DEFAULT.withRequiredRecovery(Duration.ofSeconds(2));
+
+    RunResult result = runDenseWithTimeouts(request -> request.time() < 25 * SECOND);
+
+    assertEquals(60, result.phases().getFirst().endNanos() / 1e9, 0.5);
+  }
+
+  /** From the first fault on, the matching requests time out. */
+  private RunResult runDenseWithTimeouts(Predicate<Op> timesOut) {
+    Completion timeout = new Completion(Op.Type.INFO, null, Map.of("error", "timeout"));
+    runs.isDense = true;
     runs.sink =
         op -> {
+          runs.history.add(op);
           if (op.isByNemesis()) {
-            runs.system.distortion =
-                (request, done) -> new Completion(Op.Type.INFO, null, Map.of("error", "timeout"));
+            runs.system.distortion = (request, done) -> timesOut.test(request) ? timeout : done;
           }
         };
-
-    RunResult result = runs.run();
-
-    assertEquals(40, result.phases().getFirst().endNanos() / 1e9, 0.5);
-    String doubts = RunTrustCheck.check(result).doubts().toString();
-    assertTrue(doubts.contains("never started: the store had stopped serving clients"), doubts);
+    return runs.run();
   }
 }

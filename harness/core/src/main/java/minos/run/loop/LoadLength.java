@@ -5,10 +5,11 @@ import minos.cluster.Cluster;
 import minos.cluster.StoreEvent.Kind;
 import minos.run.Coverage;
 import minos.run.RunPlan;
+import minos.run.RunTimeouts;
 
 /**
- * Decides when the load ends: as planned, or later if a slow store has had too few faults or
- * acknowledged writes.
+ * Decides when the load ends: as planned, later if a slow store has had too few faults or
+ * acknowledged writes, or earlier if the store can take no more dense faults.
  */
 final class LoadLength {
   private static final long OVERTIME_NANOS = 60_000_000_000L;
@@ -23,14 +24,21 @@ final class LoadLength {
   private final Cluster cluster;
   private final NemesisProcess nemesis;
   private final HistoryRecorder recorder;
+  private final long stuckLimitNanos;
   private int seenRestartFailures;
   private boolean hasCrashedAtRestart;
+  private boolean hasEndedEarlyWhileStuck;
 
   LoadLength(RunPlan plan, Cluster cluster, NemesisProcess nemesis, HistoryRecorder recorder) {
     this.plan = plan;
     this.cluster = cluster;
     this.nemesis = nemesis;
     this.recorder = recorder;
+    // A short --recovery is a promise for an idle store, and does not apply under load.
+    this.stuckLimitNanos =
+        Math.max(
+            plan.timeouts().recovery(cluster.takeover()).toNanos(),
+            RunTimeouts.DEFAULT.recovery(cluster.takeover()).toNanos());
   }
 
   /**
@@ -52,6 +60,10 @@ final class LoadLength {
     if (plan.faults().isDense() && hasCrashedAtRestart()) {
       return true;
     }
+    if (plan.faults().isDense() && isStoreStuck()) {
+      hasEndedEarlyWhileStuck = overtime < 0;
+      return true;
+    }
     if (overtime < 0) {
       return false;
     }
@@ -61,22 +73,22 @@ final class LoadLength {
     boolean needsMore =
         nemesis.needsMoreLoad(planned, overtime)
             || (overtime < OVERTIME_NANOS && needsMoreWrites());
-    if (overtime >= overtimeMax || !needsMore) {
-      return true;
-    }
-    return plan.faults().isDense() && isStoreStuck();
+    return overtime >= overtimeMax || !needsMore;
+  }
+
+  boolean hasEndedEarlyWhileStuck() {
+    return hasEndedEarlyWhileStuck;
   }
 
   /**
    * Whether writes have failed for longer than the recovery limit, although no fault is active. The
-   * dense schedule injects nothing into such a store, so overtime would be wasted.
+   * dense schedule injects nothing into such a store, so more load would be wasted.
    */
   private boolean isStoreStuck() {
     StoreEvents events = recorder.observer().events();
     long failingSinceNanos = events.latestNanos(Kind.WRITE, Kind.HEAL, Kind.RESTART);
     long failingNanos = events.latestNanos(Kind.FAILED_WRITE) - failingSinceNanos;
-    return failingNanos > plan.timeouts().recovery(cluster.takeover()).toNanos()
-        && !nemesis.hasActiveFault();
+    return failingNanos > stuckLimitNanos && !nemesis.hasActiveFault() && !nemesis.isBusy();
   }
 
   /** False if no write succeeded at all, since more time would not help. */

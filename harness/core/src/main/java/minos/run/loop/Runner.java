@@ -382,6 +382,7 @@ public final class Runner {
             reads.limitNanos(),
             plan.timeouts().requiresRecovery(),
             cluster.isExtinct(),
+            loadLength.hasEndedEarlyWhileStuck(),
             leaders.lastChange()),
         stopRequested);
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import minos.cluster.StoreEvent;
 import minos.fault.schedule.StoreView;
 
@@ -30,11 +29,14 @@ final class StoreEvents {
 
   /** The time of the latest event of any of these kinds; 0 if there was none. */
   long latestNanos(StoreEvent.Kind... kinds) {
-    return Stream.of(kinds)
-        .filter(latest::containsKey)
-        .mapToLong(kind -> latestOf(kind).nanos())
-        .max()
-        .orElse(0);
+    // No stream, since this runs after each task of a simulation.
+    long nanos = 0;
+    for (StoreEvent.Kind kind : kinds) {
+      if (latest.containsKey(kind)) {
+        nanos = Math.max(nanos, latestOf(kind).nanos());
+      }
+    }
+    return nanos;
   }
 
   void listen(Consumer<StoreEvent.Kind> listener) {

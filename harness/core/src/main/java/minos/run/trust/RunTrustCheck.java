@@ -45,6 +45,7 @@ public final class RunTrustCheck {
             .withFindings(new CrashFindings(result.faults()).findingsFor(result.servers().exits()))
             .withDoubts(faultCheck.doubts())
             .withDoubts(progressDoubts(result))
+            .withDoubts(stuckLoadDoubts(result))
             .withDoubts(earlyStopDoubts(result));
     boolean hasCauseOtherThanOverload =
         result.stopped()
@@ -93,6 +94,18 @@ public final class RunTrustCheck {
     doubts.addAll(
         Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, describeOutages(result).toList()));
     return doubts;
+  }
+
+  /** A store that recovers only once it is idle must not pass a run that it has cut short. */
+  private static List<Doubt> stuckLoadDoubts(RunResult result) {
+    if (!result.recovery().wasStuckUnderLoad()) {
+      return List.of();
+    }
+    String why =
+        ("The load ended early, at %s: writes kept failing although no fault was active. If the"
+                + " store needs longer to recover under load, raise 'takeover'.")
+            .formatted(formatSeconds(result.phases().getFirst().endNanos()));
+    return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, List.of(why));
   }
 
   private static List<Doubt> earlyStopDoubts(RunResult result) {

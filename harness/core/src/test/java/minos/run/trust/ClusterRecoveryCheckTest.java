@@ -106,6 +106,7 @@ class ClusterRecoveryCheckTest {
                 1,
                 false,
                 false,
+                false,
                 Optional.empty()),
             false);
     return new ClusterRecoveryCheck(cluster, workload, OPTIONS).checkLiveness(calm);
