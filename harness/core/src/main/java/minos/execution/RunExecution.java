@@ -119,8 +119,9 @@ public final class RunExecution {
     // try other faults.
     storeMemory.addTested(finished.faults());
     Outcome outcome = finished.outcome();
+    storeMemory.addOpening(request.test(), finished.faults(), outcome.validity());
     if (outcome.findings().isEmpty()) {
-      storeMemory.addCleanRun(request.test(), finished.faults());
+      storeMemory.addCleanRun(finished.faults());
     } else {
       boolean hasHung = !outcome.findingsOf(RunCheck.RECOVERY).isEmpty();
       storeMemory.addFailedRun(finished.faults(), hasHung);

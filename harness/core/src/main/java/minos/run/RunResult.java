@@ -85,7 +85,7 @@ public record RunResult(
    * @param limitNanos time limit of the final reads
    * @param isRequired whether the user requires recovery within this limit
    * @param allNodesExited whether every node exited on its own
-   * @param wasStuckUnderLoad whether the load ended early, since writes kept failing with no fault
+   * @param wasStuckUnderLoad whether the load ended because writes kept failing with no fault
    * @param lastLeaderChange empty if no leader was ever known
    */
   public record Recovery(

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import minos.check.Validity;
 import minos.cluster.Deployment;
 import minos.cluster.Node;
 import minos.cluster.World;
@@ -68,8 +69,15 @@ public final class StoreMemory {
   }
 
   /** Remembers a run that had no finding. */
-  public void addCleanRun(Test test, List<FaultRecord> faults) {
+  public void addCleanRun(List<FaultRecord> faults) {
     suspects.addCleanRun(provenTypes(faults));
+  }
+
+  /** Remembers the opening of a run that has passed. An unknown run may have missed its effects. */
+  public void addOpening(Test test, List<FaultRecord> faults, Validity validity) {
+    if (validity != Validity.VALID) {
+      return;
+    }
     openings.merge(
         OpeningSetup.of(test), OpeningCoverage.of(faults, test.roles()), OpeningCoverage::plus);
   }

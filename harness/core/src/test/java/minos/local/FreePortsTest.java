@@ -2,9 +2,9 @@ package minos.local;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.DisplayName;
@@ -15,9 +15,12 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A free port")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FreePortsTest {
+  /** Neither the kernel nor a Minos in another test hands out the ports from here on. */
+  private static final int UNASSIGNED_PORTS_START = 31_900;
+
   @Test
   void has_no_listener() throws IOException {
-    try (ServerSocket server = listen(0)) {
+    try (ServerSocket server = new ServerSocket(0)) {
       assertFalse(FreePorts.reserve(server.getLocalPort()));
     }
   }
@@ -32,24 +35,17 @@ class FreePortsTest {
           return true;
         });
     Thread.ofPlatform().start(starts);
-    // Not allocate(): its ports may be promised to the servers of a test in another JVM.
-    int port = unusedEphemeralPort();
+    int binds = 0;
 
-    while (!starts.isDone()) {
+    for (int probe = 0; !starts.isDone(); probe++) {
+      int port = UNASSIGNED_PORTS_START + probe % 100;
       if (FreePorts.reserve(port)) {
-        assertDoesNotThrow(() -> listen(port).close());
+        assertDoesNotThrow(() -> new ServerSocket(port).close());
+        binds++;
       }
     }
+
     starts.get();
-  }
-
-  private static int unusedEphemeralPort() throws IOException {
-    try (ServerSocket server = listen(0)) {
-      return server.getLocalPort();
-    }
-  }
-
-  private static ServerSocket listen(int port) throws IOException {
-    return new ServerSocket(port, /* backlog= */ 1, InetAddress.getLoopbackAddress());
+    assertNotEquals(0, binds);
   }
 }

@@ -114,7 +114,7 @@ class RunLengthTest {
     long healedNanos = runs.nemesisOps().getLast().time();
     assertEquals(30, (result.phases().getFirst().endNanos() - healedNanos) / 1e9, 0.5);
     String doubts = RunTrustCheck.check(result).doubtsToReport().toString();
-    assertFalse(doubts.contains("The load ended early"), "the hang explains it: " + doubts);
+    assertFalse(doubts.contains("Minos ended the load"), "the hang explains it: " + doubts);
   }
 
   @Test
@@ -137,7 +137,7 @@ class RunLengthTest {
             request.time() > 5 * SECOND && runs.statuses.getLast().phase() == RunResult.Phase.LOAD);
 
     String doubts = RunTrustCheck.check(result).doubtsToReport().toString();
-    assertTrue(doubts.contains("The load ended early"), doubts);
+    assertTrue(doubts.contains("Minos ended the load"), doubts);
   }
 
   @Test

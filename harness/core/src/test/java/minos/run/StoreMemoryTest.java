@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import minos.check.Validity;
 import minos.cluster.World;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultRecord;
@@ -46,7 +47,7 @@ class StoreMemoryTest {
     if (hasFindings) {
       memory.addFailedRun(faults, /* hasHung= */ false);
     } else {
-      addCleanRun(faults);
+      memory.addCleanRun(faults);
     }
 
     assertEquals(isTested, memory.testedTypes().contains(BuiltInFaultType.POWER_LOSS));
@@ -66,8 +67,8 @@ class StoreMemoryTest {
 
   @Test
   void shares_an_opening_only_among_runs_of_the_same_deployment_and_workload() {
-    addCleanRun(List.of(fault("power-loss-all", "n1", "n2", "n3")));
-    addCleanRun(List.of(fault("partition-leader", "n1")));
+    addPassedRun(List.of(fault("power-loss-all", "n1", "n2", "n3")));
+    addPassedRun(List.of(fault("partition-leader", "n1")));
 
     assertEquals(new OpeningCoverage(true, 1), opening(OPTIONS.with(RunOptions.SEED, 2L)));
     assertEquals(OpeningCoverage.NONE, opening(OPTIONS.with(RunOptions.WORKLOAD, "queue")));
@@ -77,18 +78,18 @@ class StoreMemoryTest {
   }
 
   @Test
-  void shares_no_opening_that_was_partial_or_unobserved_or_part_of_a_failed_run() {
+  void shares_no_opening_that_was_partial_or_unobserved_or_part_of_an_unknown_run() {
     FaultRecord blackout = fault("power-loss-all", "n1", "n2", "n3");
 
-    addCleanRun(List.of(fault("power-loss-majority", "n1", "n2"), fault("kill-leader", "n1")));
-    addCleanRun(List.of(unobserved(blackout), fault("partition-followers", "n2")));
-    memory.addFailedRun(List.of(blackout), /* hasHung= */ false);
+    addPassedRun(List.of(fault("power-loss-majority", "n1", "n2"), fault("kill-leader", "n1")));
+    addPassedRun(List.of(unobserved(blackout), fault("partition-followers", "n2")));
+    memory.addOpening(minos.run.Test.of(OPTIONS), List.of(blackout), Validity.UNKNOWN);
 
     assertEquals(OpeningCoverage.NONE, opening(OPTIONS));
   }
 
-  private void addCleanRun(List<FaultRecord> faults) {
-    memory.addCleanRun(minos.run.Test.of(OPTIONS), faults);
+  private void addPassedRun(List<FaultRecord> faults) {
+    memory.addOpening(minos.run.Test.of(OPTIONS), faults, Validity.VALID);
   }
 
   private OpeningCoverage opening(RunDescription options) {

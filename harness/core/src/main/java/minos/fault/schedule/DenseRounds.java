@@ -258,8 +258,7 @@ record DenseRounds(
     boolean isTestedInSuite = view.coverage().opening().leaderOutageNanos() > view.failoverNanos();
     int longRounds = counts.longRounds() + (isTestedInSuite ? 1 : 0);
     if (longRounds == 0) {
-      // A slow store has few rounds per run, so later runs of a suite may skip the long round.
-      return !view.isSlow() || !untestedTypes(view).isEmpty() || chanceOneIn(4, "long");
+      return true;
     }
     long nanosInLongRounds = longRounds * view.failoverNanos();
     return untestedTypes(view).isEmpty() && nanosInLongRounds * LONG_ROUND_ONE_IN <= nanos;

@@ -27,7 +27,10 @@ final class LoadLength {
   private final long stuckLimitNanos;
   private int seenRestartFailures;
   private boolean hasCrashedAtRestart;
-  private boolean hasEndedEarlyWhileStuck;
+  private boolean hasEndedStuck;
+
+  /** When the current series of failed writes began; a success or a healing ends a series. */
+  private long firstFailureNanos;
 
   LoadLength(RunPlan plan, Cluster cluster, NemesisProcess nemesis, HistoryRecorder recorder) {
     this.plan = plan;
@@ -61,7 +64,7 @@ final class LoadLength {
       return true;
     }
     if (plan.faults().isDense() && isStoreStuck()) {
-      hasEndedEarlyWhileStuck = overtime < 0;
+      hasEndedStuck = true;
       return true;
     }
     if (overtime < 0) {
@@ -76,8 +79,8 @@ final class LoadLength {
     return overtime >= overtimeMax || !needsMore;
   }
 
-  boolean hasEndedEarlyWhileStuck() {
-    return hasEndedEarlyWhileStuck;
+  boolean hasEndedStuck() {
+    return hasEndedStuck;
   }
 
   /**
@@ -86,8 +89,11 @@ final class LoadLength {
    */
   private boolean isStoreStuck() {
     StoreEvents events = recorder.observer().events();
-    long failingSinceNanos = events.latestNanos(Kind.WRITE, Kind.HEAL, Kind.RESTART);
-    long failingNanos = events.latestNanos(Kind.FAILED_WRITE) - failingSinceNanos;
+    long lastFailureNanos = events.latestNanos(Kind.FAILED_WRITE);
+    if (firstFailureNanos <= events.latestNanos(Kind.WRITE, Kind.HEAL, Kind.RESTART)) {
+      firstFailureNanos = lastFailureNanos;
+    }
+    long failingNanos = lastFailureNanos - firstFailureNanos;
     return failingNanos > stuckLimitNanos && !nemesis.hasActiveFault() && !nemesis.isBusy();
   }
 

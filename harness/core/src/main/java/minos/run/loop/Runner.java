@@ -382,7 +382,7 @@ public final class Runner {
             reads.limitNanos(),
             plan.timeouts().requiresRecovery(),
             cluster.isExtinct(),
-            loadLength.hasEndedEarlyWhileStuck(),
+            loadLength.hasEndedStuck(),
             leaders.lastChange()),
         stopRequested);
   }

@@ -96,13 +96,13 @@ public final class RunTrustCheck {
     return doubts;
   }
 
-  /** A store that recovers only once it is idle must not pass a run that it has cut short. */
+  /** A store that recovers only once it is idle must not pass. */
   private static List<Doubt> stuckLoadDoubts(RunResult result) {
     if (!result.recovery().wasStuckUnderLoad()) {
       return List.of();
     }
     String why =
-        ("The load ended early, at %s: writes kept failing although no fault was active. If the"
+        ("Minos ended the load at %s: writes kept failing although no fault was active. If the"
                 + " store needs longer to recover under load, raise 'takeover'.")
             .formatted(formatSeconds(result.phases().getFirst().endNanos()));
     return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, List.of(why));
