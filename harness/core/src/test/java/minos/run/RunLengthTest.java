@@ -129,7 +129,7 @@ class RunLengthTest {
 
   @Test
   void is_too_short_for_a_pass_if_the_stuck_store_recovers_after_the_load() {
-    runs.length = Duration.ofSeconds(300);
+    runs.length = Duration.ofMinutes(5);
     runs.faults = "partition";
 
     RunResult result =
