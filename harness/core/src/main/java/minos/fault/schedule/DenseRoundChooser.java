@@ -1,0 +1,229 @@
+package minos.fault.schedule;
+
+import static minos.fault.schedule.DenseRound.hasDenseRole;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import minos.fault.DenseUse;
+import minos.fault.FamilyTrait;
+import minos.fault.Fault;
+import minos.fault.FaultType;
+import minos.fault.schedule.PastRounds.Kind;
+import minos.generate.Seed;
+
+/** Chooses the next round of the dense schedule. Each round needs a new instance. */
+final class DenseRoundChooser {
+
+  /** Long isolations take about 1/N of the run time. */
+  private static final int LONG_ISOLATION_ONE_IN = 8;
+
+  /** A solo round has a single fault, which needs a healthy cluster. */
+  private static final int SOLO_ROUND_ONE_IN = 6;
+
+  /** With a slow store, only 1 in N rounds may use faults that take a timeout to detect. */
+  private static final int SILENT_FAULT_ONE_IN = 3;
+
+  /** How often a run tries a power loss of all nodes, which is its first test of durability. */
+  private static final int BLACKOUTS_MAX = 2;
+
+  /** After this time, untested faults that are required for a pass take priority. */
+  private static final long OVERDUE_NANOS = 30_000_000_000L;
+
+  private final DenseTargets targets;
+  private final StoreView view;
+  private final Seed seed;
+  private final PastRounds past;
+  private final long nanos;
+  private final List<FaultType> allowedTypes;
+  private final List<FaultType> untestedTypes;
+  private final DenseFaults faults;
+  private final RoundBuilder steps;
+
+  /**
+   * The chosen round.
+   *
+   * @param past includes this round
+   */
+  record Choice(Kind kind, List<RoundStep> steps, PastRounds past) {
+
+    private Choice withLag(FollowerLag lag) {
+      return new Choice(kind, steps, past.withLag(lag));
+    }
+  }
+
+  DenseRoundChooser(DenseTargets targets, PastRounds past, long nanos) {
+    this.targets = targets;
+    this.view = targets.view();
+    this.seed = targets.seed();
+    this.past = past;
+    this.nanos = nanos;
+    this.allowedTypes = allowedTypes(targets);
+    this.untestedTypes = past.typesLeftToTry(view.coverage());
+    this.faults = new DenseFaults(allowedTypes, preferredTypes(), seed.child("types"));
+    this.steps = new RoundBuilder(targets, past.faultCount(), seed);
+  }
+
+  /** Leaves out the types that this run avoids, unless no other type can isolate a node. */
+  private static List<FaultType> allowedTypes(DenseTargets targets) {
+    List<FaultType> all = targets.selectedFaults().stream().map(Fault::type).distinct().toList();
+    List<FaultType> notAvoided =
+        all.stream()
+            .filter(type -> !targets.view().coverage().avoidedTypes().contains(type))
+            .toList();
+    return notAvoided.stream().anyMatch(hasDenseRole(DenseUse.SEPARATE)) ? notAvoided : all;
+  }
+
+  Choice choose() {
+    if (view.isSlow() && !chanceOneIn(SILENT_FAULT_ONE_IN, "silent")) {
+      faults.avoidSilentOutages();
+    }
+    DenseRound round = new DenseRound(faults, targets, steps, seed);
+    Optional<FaultType> powerLoss = allowedTypes.stream().filter(FaultType::losesPower).findFirst();
+    if (powerLoss.isPresent() && isBlackoutDue()) {
+      return choice(Kind.BLACKOUT, round.totalPowerLoss(powerLoss.get()));
+    }
+    Optional<Choice> targeted = hasUrgentFaults() ? Optional.empty() : chooseTargetedRound();
+    if (targeted.isPresent()) {
+      return targeted.get();
+    }
+    if (round.canIsolate() && isLongIsolationDue()) {
+      return choice(Kind.LONG_ISOLATION, round.longIsolation());
+    }
+    return choice(Kind.OTHER, isSoloRoundDue() ? round.singleFault() : round.randomWalk());
+  }
+
+  /** Chooses a round that aims at one part of the store; empty if none is due. */
+  private Optional<Choice> chooseTargetedRound() {
+    MaintenanceRound maintenance = new MaintenanceRound(faults, targets, steps);
+    SuccessionRound succession = new SuccessionRound(faults, targets, steps);
+    OutageRound outage = new OutageRound(faults, targets, steps);
+    if (outage.isPossible() && isOutageDue()) {
+      return Optional.of(choice(Kind.SUCCESSION, outage.draw()));
+    }
+    if (succession.isPossible() && isSuccessionDue()) {
+      return Optional.of(drawSuccession(succession));
+    }
+    if (view.hasBallast() && maintenance.canInterrupt() && chanceOneIn(2, "action")) {
+      return Optional.of(choice(Kind.OTHER, maintenance.drawInterruptedCustomFault()));
+    }
+    if (maintenance.hasSyscallFaults() && isSyscallRoundDue()) {
+      boolean usesOutage = outage.isPossible() && chanceOneIn(3, "outage for calls");
+      List<RoundStep> drawn = usesOutage ? outage.draw() : maintenance.drawSyscallFaults(succession);
+      return Optional.of(choice(Kind.OTHER, drawn));
+    }
+    return Optional.empty();
+  }
+
+  private Choice drawSuccession(SuccessionRound round) {
+    SuccessionPlan plan =
+        SuccessionPlan.draw(view.coverage().situations(), view.hasBallast(), seed.child("plan"));
+    FollowerLag lag = snapshotLag();
+    Choice choice = choice(Kind.SUCCESSION, round.draw(plan, lag.nanos()));
+    return plan.needsSnapshot() ? choice.withLag(lag) : choice;
+  }
+
+  private FollowerLag snapshotLag() {
+    return past.lag()
+        .map(last -> last.next(view, nanos))
+        .orElseGet(() -> new FollowerLag(seed.child("absence").below(2), nanos));
+  }
+
+  private Choice choice(Kind kind, List<RoundStep> drawnSteps) {
+    return new Choice(kind, drawnSteps, past.plus(kind, steps.injectedTypes()));
+  }
+
+  private boolean isBlackoutDue() {
+    return !view.coverage().opening().hasBlackout()
+        && past.roundCount(Kind.BLACKOUT) < BLACKOUTS_MAX;
+  }
+
+  private boolean isLongIsolationDue() {
+    boolean isTestedInSuite = view.coverage().opening().leaderOutageNanos() > view.failoverNanos();
+    int isolations = past.roundCount(Kind.LONG_ISOLATION) + (isTestedInSuite ? 1 : 0);
+    if (isolations == 0) {
+      return true;
+    }
+    long isolatedNanos = isolations * view.failoverNanos();
+    return untestedTypes.isEmpty() && isolatedNanos * LONG_ISOLATION_ONE_IN <= nanos;
+  }
+
+  private boolean isSoloRoundDue() {
+    List<FaultType> solo = allowedTypes.stream().filter(hasDenseRole(DenseUse.ALONE)).toList();
+    if (solo.isEmpty()) {
+      return false;
+    }
+    boolean isUrgent = isCustomFaultDue() || !Collections.disjoint(solo, overdueTypes());
+    boolean isPreferred = !Collections.disjoint(solo, preferredTypes());
+    boolean isOnlyChoice =
+        allowedTypes.stream().allMatch(hasDenseRole(DenseUse.AT_CALL).or(solo::contains));
+    return isUrgent || isOnlyChoice || chanceOneIn(isPreferred ? 2 : SOLO_ROUND_ONE_IN, "alone");
+  }
+
+  /** Successions are long, so their quota counts faults, not rounds. */
+  private boolean isSuccessionDue() {
+    int quotaPercent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
+    int faultCount = past.faultCount();
+    boolean isBelowQuota = 100 * past.faultCount(Kind.SUCCESSION) < quotaPercent * faultCount;
+    return isBelowQuota && !chanceOneIn(4, "succession");
+  }
+
+  /** Outages are short, so a slow store gets many, once the required faults are tested. */
+  private boolean isOutageDue() {
+    return view.isSlow() && untestedRequiredTypes().isEmpty() && chanceOneIn(2, "outage");
+  }
+
+  private boolean isSyscallRoundDue() {
+    if (targets.selectedFaults().stream()
+        .map(Fault::type)
+        .allMatch(hasDenseRole(DenseUse.AT_CALL))) {
+      return true;
+    }
+    boolean othersTested = untestedTypes.stream().allMatch(hasDenseRole(DenseUse.AT_CALL));
+    if (targets.roles().nodeCount() == 1) {
+      // Most bugs of a single server are in its file handling.
+      return othersTested ? !chanceOneIn(4, "calls") : chanceOneIn(4, "calls");
+    }
+    boolean onlyCallsUntested = othersTested && !untestedTypes.isEmpty();
+    return onlyCallsUntested || chanceOneIn(view.hasBallast() ? 2 : 8, "calls");
+  }
+
+  private boolean hasUrgentFaults() {
+    // Only random walks have background faults, and the run is extended until those are tested.
+    boolean isWalkOverdue =
+        nanos >= OVERDUE_NANOS
+            && preferredTypes().stream().anyMatch(hasDenseRole(DenseUse.BACKGROUND));
+    return isCustomFaultDue() || !overdueTypes().isEmpty() || isWalkOverdue;
+  }
+
+  /** Custom faults are short, and must be tested alone before other rounds use them. */
+  private boolean isCustomFaultDue() {
+    return preferredTypes().stream().anyMatch(type -> type.family() == Fault.Family.CUSTOM);
+  }
+
+  private List<FaultType> preferredTypes() {
+    return overdueTypes().isEmpty() ? untestedTypes : overdueTypes();
+  }
+
+  private List<FaultType> overdueTypes() {
+    return nanos < OVERDUE_NANOS ? List.of() : untestedRequiredTypes();
+  }
+
+  /** The types of required families in which nothing is tested yet. */
+  private List<FaultType> untestedRequiredTypes() {
+    List<Fault.Family> testedFamilies =
+        targets.selectedFaults().stream()
+            .filter(fault -> !untestedTypes.contains(fault.type()))
+            .map(Fault::family)
+            .toList();
+    return untestedTypes.stream()
+        .filter(type -> type.family().has(FamilyTrait.REQUIRED))
+        .filter(type -> !testedFamilies.contains(type.family()))
+        .toList();
+  }
+
+  /** True with a probability of 1/n. Each label gives an independent draw. */
+  private boolean chanceOneIn(int n, String label) {
+    return seed.child(label).below(n) == 0;
+  }
+}

@@ -1,0 +1,26 @@
+package minos.fault.schedule;
+
+import java.time.Duration;
+import java.util.List;
+import minos.cluster.StoreEvent;
+
+/**
+ * How long followers are isolated. The time grows each round until catching up needs a snapshot.
+ *
+ * @param level the index in {@code DURATIONS}; it wraps around
+ * @param roundStartNanos when the round with this lag began
+ */
+record FollowerLag(int level, long roundStartNanos) {
+
+  private static final List<Duration> DURATIONS =
+      List.of(Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(8));
+
+  FollowerLag next(StoreView view, long nanos) {
+    boolean causedSnapshot = view.hasSeen(StoreEvent.Kind.SNAPSHOT_INSTALL, roundStartNanos);
+    return new FollowerLag(causedSnapshot ? level : level + 1, nanos);
+  }
+
+  long nanos() {
+    return DURATIONS.get(level % DURATIONS.size()).toNanos();
+  }
+}

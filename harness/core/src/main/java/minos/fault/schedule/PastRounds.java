@@ -1,0 +1,84 @@
+package minos.fault.schedule;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.fault.Fault;
+import minos.fault.FaultType;
+import minos.fault.NamedFaults;
+
+/**
+ * What the dense schedule has drawn so far in a run.
+ *
+ * @param triesByType the number of rounds that used each fault type, not counting blackouts
+ * @param lag the latest lag that was meant to force a snapshot
+ */
+record PastRounds(
+    Map<Kind, Integer> roundsByKind,
+    Map<Kind, Integer> faultsByKind,
+    Map<FaultType, Integer> triesByType,
+    Optional<FollowerLag> lag) {
+
+  static final PastRounds NONE = new PastRounds(Map.of(), Map.of(), Map.of(), Optional.empty());
+
+  /** A fault kind still untested after this many rounds is no longer preferred. */
+  private static final int TRIES_MAX = 5;
+
+  /** The quota that a round counts toward. */
+  enum Kind {
+    /** A power loss of all nodes. */
+    BLACKOUT,
+    LONG_ISOLATION,
+    /** A {@link SuccessionRound}, or an {@link OutageRound} in its place. */
+    SUCCESSION,
+    OTHER
+  }
+
+  PastRounds plus(Kind kind, List<FaultType> injectedTypes) {
+    Map<Kind, Integer> rounds = new HashMap<>(roundsByKind);
+    rounds.merge(kind, 1, Integer::sum);
+    Map<Kind, Integer> faults = new HashMap<>(faultsByKind);
+    faults.merge(kind, injectedTypes.size(), Integer::sum);
+    Map<FaultType, Integer> tries = new HashMap<>(triesByType);
+    if (kind != Kind.BLACKOUT) {
+      injectedTypes.stream().distinct().forEach(type -> tries.merge(type, 1, Integer::sum));
+    }
+    return new PastRounds(rounds, faults, tries, lag);
+  }
+
+  PastRounds withLag(FollowerLag newLag) {
+    return new PastRounds(roundsByKind, faultsByKind, triesByType, Optional.of(newLag));
+  }
+
+  int roundCount(Kind kind) {
+    return roundsByKind.getOrDefault(kind, 0);
+  }
+
+  int faultCount() {
+    return faultsByKind.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  int faultCount(Kind kind) {
+    return faultsByKind.getOrDefault(kind, 0);
+  }
+
+  /** The untested fault types, except those that this run avoids or has given up on. */
+  List<FaultType> typesLeftToTry(StoreView.TestCoverage coverage) {
+    return coverage.untestedKinds().stream()
+        .filter(this::hasTriesLeft)
+        .flatMap(PastRounds::typesOf)
+        .distinct()
+        .filter(type -> !coverage.avoidedTypes().contains(type))
+        .toList();
+  }
+
+  private boolean hasTriesLeft(NamedFaults kind) {
+    return typesOf(kind).mapToInt(type -> triesByType.getOrDefault(type, 0)).sum() < TRIES_MAX;
+  }
+
+  private static Stream<FaultType> typesOf(NamedFaults kind) {
+    return kind.faults().stream().map(Fault::type).distinct();
+  }
+}
