@@ -128,4 +128,23 @@ class ProvingGroundTest {
           faults::toString);
     }
   }
+
+  @Test
+  void cuts_a_node_off_while_an_armed_stall_holds_its_call() throws Exception {
+    assumeTrue(SupervisorProbe.local().whyCannotWatch().isEmpty());
+    Path script =
+        Files.writeString(
+            folder.resolve("script.json"),
+            """
+            {"schemaVersion": 1, "faults": [
+              {"fault": "stall-at-call-n1", "askedNanos": 1000000000, "healedNanos": 3500000000,
+               "value": {"n1": "armed; before 'call number 3'; hold 1000 ms; go on"}},
+              {"fault": "partition-n1", "askedNanos": 3000000000, "healedNanos": 4000000000,
+               "after": "armed-call", "waitedNanos": 2000000000}]}
+            """);
+    try (MinosProcess run = run("", "--time=5s", "--fault-script=" + script)) {
+      assertEquals(0, run.exit(), run.said());
+      assertEquals(List.of("armed-call"), run.json("faults.json").findValuesAsText("after"));
+    }
+  }
 }

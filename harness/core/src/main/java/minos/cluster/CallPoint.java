@@ -10,13 +10,17 @@ import java.util.stream.Stream;
  * A fault at one of a server's file system calls.
  *
  * @param kind the call, file pattern and preceding call, as in {@code fsync wal/*.log after write}.
- *     Until the call is chosen, it is {@link #ANY_KIND_PREFIX} followed by a seed
+ *     Until the call is chosen, it is {@link #ANY_KIND_PREFIX} followed by a seed, or {@link
+ *     #NUMBERED_KIND_PREFIX} followed by a number
  * @param isAfterCall whether the fault follows the call
  * @param holdMillis how long the calling thread is blocked while other threads run
  */
 public record CallPoint(
     String kind, boolean isAfterCall, long holdMillis, Action action, Timing timing) {
   public static final String ANY_KIND_PREFIX = "any call by ";
+
+  /** The kind {@code call number 3} matches the third call on any file. */
+  public static final String NUMBERED_KIND_PREFIX = "call number ";
 
   /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   private static final Pattern LABEL_PATTERN =

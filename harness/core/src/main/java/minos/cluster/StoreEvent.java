@@ -34,7 +34,9 @@ public record StoreEvent(Kind kind, String node) {
     /** A node has begun a new log file. */
     LOG_ROLL,
     /** A node has removed old data. */
-    COMPACTION;
+    COMPACTION,
+    /** A node has made the system call that an armed fault was waiting for. */
+    ARMED_CALL;
 
     /** Events that occur only once a store has enough data. */
     public static final Set<Kind> MAINTENANCE =

@@ -93,7 +93,10 @@ final class CallPointInjector implements SingleNodeFaultInjector {
       return "made no call on a file in its data folder while the fault waited";
     }
     String kinds = "'" + String.join("', '", seenKinds) + "'";
-    return callPoint.kind().startsWith(CallPoint.ANY_KIND_PREFIX)
+    boolean acceptsAnyKind =
+        callPoint.kind().startsWith(CallPoint.ANY_KIND_PREFIX)
+            || callPoint.kind().startsWith(CallPoint.NUMBERED_KIND_PREFIX);
+    return acceptsAnyKind
         ? "made too few calls while the fault waited: " + kinds
         : "made no call '%s' while the fault waited, only %s".formatted(callPoint.kind(), kinds);
   }

@@ -59,8 +59,7 @@ record RoundSchedule(
     StoreWaits waits = new StoreWaits(view, electionTime, stepStart);
     return switch (position.steps().getFirst()) {
       case RoundStep.Await await -> await(await, waits, nanos);
-      case RoundStep.AwaitArmedFault() ->
-          waitUntil(Math.min(waits.armedFaultDeadline(), nanos + POLL_NANOS), nanos);
+      case RoundStep.AwaitArmedFault() -> awaitArmedFault(waits, nanos);
       case RoundStep.WaitElectionTimes(double elections, long minFaultAge) ->
           waitUntil(
               Math.max(
@@ -87,6 +86,15 @@ record RoundSchedule(
     return nanos < end
         ? new Next.WaitForTime(end, this)
         : withPosition(position.afterWait(Optional.empty())).next(nanos);
+  }
+
+  /** Makes the call the trigger of the next fault, so that a replay waits for it, too. */
+  private Next awaitArmedFault(StoreWaits waits, long nanos) {
+    if (!view.hasSeen(StoreEvent.Kind.ARMED_CALL, position.lastActionNanos())) {
+      return waitUntil(Math.min(waits.armedFaultDeadline(), nanos + POLL_NANOS), nanos);
+    }
+    var trigger = new FaultTrigger(StoreEvent.Kind.ARMED_CALL, nanos - position.lastActionNanos());
+    return withPosition(position.afterWait(Optional.of(trigger))).next(nanos);
   }
 
   private Next await(RoundStep.Await await, StoreWaits waits, long nanos) {

@@ -51,6 +51,7 @@ public final class ScriptText {
         + switch (event) {
           case LEADER -> "an election";
           case HEAL -> "a healing";
+          case ARMED_CALL -> "the call of an armed fault";
           case FAILED_WRITE -> "a failed write";
           case BALLAST -> "ballast has begun";
           case VOTE, WRITE, RESTART, LOG_LINE, SNAPSHOT, SNAPSHOT_INSTALL, LOG_ROLL, COMPACTION ->

@@ -8,6 +8,7 @@ import minos.cluster.Client.Completion;
 import minos.cluster.StoreEvent;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
+import minos.fault.FaultRecord;
 import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultAction;
 import minos.fault.schedule.FaultFootprint;
@@ -164,6 +165,14 @@ final class NemesisProcess {
     return action instanceof FaultAction.Inject inject && inject.fault().isArmed();
   }
 
+  private boolean hasLatestArmedFaultFired() {
+    return nemesis.records().reversed().stream()
+        .filter(record -> record.fault().isArmed())
+        .findFirst()
+        .filter(FaultRecord::proven)
+        .isPresent();
+  }
+
   /** The running calls that have to complete before an action begins. */
   private List<Call> blockingCalls(FaultAction action) {
     if (runningCalls.isEmpty()) {
@@ -304,6 +313,10 @@ final class NemesisProcess {
       completedCallNanos += elapsedNanos();
       if (runningCalls.isEmpty() && action instanceof FaultAction.Inject && !isArmed()) {
         observer.onFaultInjected(nemesis.records(), recorder.nanos());
+      }
+      if (isArmed() && hasLatestArmedFaultFired()) {
+        StoreEvent event = new StoreEvent(StoreEvent.Kind.ARMED_CALL, /* node= */ "");
+        observer.events().add(event, recorder.nanos());
       }
       if (action instanceof FaultAction.Heal) {
         observer.overwriteGuard().onHealEnd(recorder.nanos());

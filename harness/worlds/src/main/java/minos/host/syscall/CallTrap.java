@@ -45,6 +45,7 @@ final class CallTrap {
   private final Map<String, Integer> callsByKind = new HashMap<>();
   private final boolean skipsFirstFile;
   private String firstFilePattern = "";
+  private int callCount;
   private long lastCallNanos;
 
   /** Whether the server has made no call for {@link #IDLE_NANOS} since the trap was set. */
@@ -77,7 +78,10 @@ final class CallTrap {
     if (!triggered.isDone() && kind.isPresent() && shouldTrigger(kind.get())) {
       trappedThread = callerThread;
       CallPoint point = target.withKind(kind.get());
-      statistics.recordHit(point);
+      // Hits by number are frequent in catch-ups, and would steer crashes away from those calls.
+      if (!isNumbered()) {
+        statistics.recordHit(point);
+      }
       triggered.complete(new SystemCalls.Hit(point, file));
       if (target.isAfterCall()) {
         return false; // let this call run, and hold the thread's next call
@@ -93,12 +97,16 @@ final class CallTrap {
   }
 
   private void recordCall(String kind) {
+    callCount++;
     seenKinds.add(kind);
     wasIdle |= clock.nanos() - lastCallNanos > IDLE_NANOS;
     lastCallNanos = clock.nanos();
   }
 
   private boolean shouldTrigger(String kind) {
+    if (isNumbered()) {
+      return target.kind().equals(CallPoint.NUMBERED_KIND_PREFIX + callCount);
+    }
     boolean hasFixedKind = !target.kind().startsWith(CallPoint.ANY_KIND_PREFIX);
     if (hasFixedKind) {
       return target.kind().equals(kind)
@@ -145,6 +153,10 @@ final class CallTrap {
 
   void fail() {
     failCall.run();
+  }
+
+  private boolean isNumbered() {
+    return target.kind().startsWith(CallPoint.NUMBERED_KIND_PREFIX);
   }
 
   /** Whether the fault is armed, and only delays the call. */

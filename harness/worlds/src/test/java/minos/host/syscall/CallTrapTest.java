@@ -125,6 +125,22 @@ class CallTrapTest {
     }
   }
 
+  @Test
+  void that_names_a_number_holds_that_call_on_a_file_and_counts_as_no_hit() {
+    CallStatistics statistics = new CallStatistics();
+    CallTrap trap =
+        new CallTrap(
+            CallPoint.parse("armed; before 'call number 2'; hold 9 ms; go on").orElseThrow(),
+            statistics);
+
+    assertFalse(trap.tryHold(1, Optional.of("write wal"), "wal", () -> {}, () -> {}));
+    assertFalse(trap.tryHold(1, Optional.empty(), "", () -> {}, () -> {}));
+    assertTrue(trap.tryHold(1, Optional.of("fsync wal"), "wal", () -> {}, () -> {}));
+
+    assertEquals("fsync wal", trap.triggered.join().point().kind());
+    assertEquals(new CallStatistics().summary(), statistics.summary());
+  }
+
   private static CallTrap armedStall(int seed) {
     String label =
         "armed; before '%s%d'; hold 9 ms; go on".formatted(CallPoint.ANY_KIND_PREFIX, seed);
