@@ -9,7 +9,7 @@ import minos.fault.DenseUse;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultType;
-import minos.fault.schedule.PastRounds.Kind;
+import minos.fault.schedule.PastRounds.RoundKind;
 import minos.generate.Seed;
 
 /** Chooses the next round of the dense schedule. Each round needs a new instance. */
@@ -23,6 +23,9 @@ final class DenseRoundChooser {
 
   /** With a slow store, only 1 in N rounds may use faults that take a timeout to detect. */
   private static final int SILENT_FAULT_ONE_IN = 3;
+
+  /** With a slow store, 1 in N rounds is a {@link CatchUpRound}. */
+  private static final int CATCH_UP_ONE_IN = 3;
 
   /** How often a run tries a power loss of all nodes, which is its first test of durability. */
   private static final int BLACKOUTS_MAX = 2;
@@ -45,7 +48,7 @@ final class DenseRoundChooser {
    *
    * @param past includes this round
    */
-  record Choice(Kind kind, List<RoundStep> steps, PastRounds past) {
+  record Choice(RoundKind kind, List<RoundStep> steps, PastRounds past) {
 
     private Choice withLag(FollowerLag lag) {
       return new Choice(kind, steps, past.withLag(lag));
@@ -81,16 +84,19 @@ final class DenseRoundChooser {
     DenseRound round = new DenseRound(faults, targets, steps, seed);
     Optional<FaultType> powerLoss = allowedTypes.stream().filter(FaultType::losesPower).findFirst();
     if (powerLoss.isPresent() && isBlackoutDue()) {
-      return choice(Kind.BLACKOUT, round.totalPowerLoss(powerLoss.get()));
+      return choice(RoundKind.BLACKOUT, round.totalPowerLoss(powerLoss.get()));
     }
-    Optional<Choice> targeted = hasUrgentFaults() ? Optional.empty() : chooseTargetedRound();
+    // A slow store has so few rounds that the long isolation might never get its turn.
+    boolean isIsolationUrgent = view.isSlow() && round.canIsolate() && longIsolationCount() == 0;
+    Optional<Choice> targeted =
+        isIsolationUrgent || hasUrgentFaults() ? Optional.empty() : chooseTargetedRound();
     if (targeted.isPresent()) {
       return targeted.get();
     }
     if (round.canIsolate() && isLongIsolationDue()) {
-      return choice(Kind.LONG_ISOLATION, round.longIsolation());
+      return choice(RoundKind.LONG_ISOLATION, round.longIsolation());
     }
-    return choice(Kind.OTHER, isSoloRoundDue() ? round.singleFault() : round.randomWalk());
+    return choice(RoundKind.OTHER, isSoloRoundDue() ? round.singleFault() : round.randomWalk());
   }
 
   /** Chooses a round that aims at one part of the store; empty if none is due. */
@@ -98,19 +104,24 @@ final class DenseRoundChooser {
     MaintenanceRound maintenance = new MaintenanceRound(faults, targets, steps);
     SuccessionRound succession = new SuccessionRound(faults, targets, steps);
     OutageRound outage = new OutageRound(faults, targets, steps);
+    CatchUpRound catchUp = new CatchUpRound(faults, targets, steps);
+    if (catchUp.isPossible() && isCatchUpDue()) {
+      return Optional.of(drawCatchUp(catchUp));
+    }
     if (outage.isPossible() && isOutageDue()) {
-      return Optional.of(choice(Kind.SUCCESSION, outage.draw()));
+      return Optional.of(choice(RoundKind.SUCCESSION, outage.draw()));
     }
     if (succession.isPossible() && isSuccessionDue()) {
       return Optional.of(drawSuccession(succession));
     }
     if (view.hasBallast() && maintenance.canInterrupt() && chanceOneIn(2, "action")) {
-      return Optional.of(choice(Kind.OTHER, maintenance.drawInterruptedCustomFault()));
+      return Optional.of(choice(RoundKind.OTHER, maintenance.drawInterruptedCustomFault()));
     }
     if (maintenance.hasSyscallFaults() && isSyscallRoundDue()) {
       boolean usesOutage = outage.isPossible() && chanceOneIn(3, "outage for calls");
-      List<RoundStep> drawn = usesOutage ? outage.draw() : maintenance.drawSyscallFaults(succession);
-      return Optional.of(choice(Kind.OTHER, drawn));
+      List<RoundStep> drawn =
+          usesOutage ? outage.draw() : maintenance.drawSyscallFaults(succession);
+      return Optional.of(choice(RoundKind.OTHER, drawn));
     }
     return Optional.empty();
   }
@@ -119,8 +130,16 @@ final class DenseRoundChooser {
     SuccessionPlan plan =
         SuccessionPlan.draw(view.coverage().situations(), view.hasBallast(), seed.child("plan"));
     FollowerLag lag = snapshotLag();
-    Choice choice = choice(Kind.SUCCESSION, round.draw(plan, lag.nanos()));
+    Choice choice = choice(RoundKind.SUCCESSION, round.draw(plan, lag.nanos()));
     return plan.needsSnapshot() ? choice.withLag(lag) : choice;
+  }
+
+  private Choice drawCatchUp(CatchUpRound round) {
+    if (view.hasBallast() && chanceOneIn(2, "snapshot")) {
+      FollowerLag lag = snapshotLag();
+      return choice(RoundKind.CATCH_UP, round.draw(lag.nanos())).withLag(lag);
+    }
+    return choice(RoundKind.CATCH_UP, round.draw(/* lagNanos= */ 0));
   }
 
   private FollowerLag snapshotLag() {
@@ -129,18 +148,22 @@ final class DenseRoundChooser {
         .orElseGet(() -> new FollowerLag(seed.child("absence").below(2), nanos));
   }
 
-  private Choice choice(Kind kind, List<RoundStep> drawnSteps) {
+  private Choice choice(RoundKind kind, List<RoundStep> drawnSteps) {
     return new Choice(kind, drawnSteps, past.plus(kind, steps.injectedTypes()));
   }
 
   private boolean isBlackoutDue() {
     return !view.coverage().opening().hasBlackout()
-        && past.roundCount(Kind.BLACKOUT) < BLACKOUTS_MAX;
+        && past.roundCount(RoundKind.BLACKOUT) < BLACKOUTS_MAX;
+  }
+
+  private int longIsolationCount() {
+    boolean isTestedInSuite = view.coverage().opening().leaderOutageNanos() > view.failoverNanos();
+    return past.roundCount(RoundKind.LONG_ISOLATION) + (isTestedInSuite ? 1 : 0);
   }
 
   private boolean isLongIsolationDue() {
-    boolean isTestedInSuite = view.coverage().opening().leaderOutageNanos() > view.failoverNanos();
-    int isolations = past.roundCount(Kind.LONG_ISOLATION) + (isTestedInSuite ? 1 : 0);
+    int isolations = longIsolationCount();
     if (isolations == 0) {
       return true;
     }
@@ -160,11 +183,21 @@ final class DenseRoundChooser {
     return isUrgent || isOnlyChoice || chanceOneIn(isPreferred ? 2 : SOLO_ROUND_ONE_IN, "alone");
   }
 
-  /** Successions are long, so their quota counts faults, not rounds. */
+  /** A fast store gets enough interrupted catch-ups from its many successions. */
+  private boolean isCatchUpDue() {
+    boolean isBelowQuota =
+        past.roundCount(RoundKind.CATCH_UP) * CATCH_UP_ONE_IN <= past.roundCount();
+    return view.isSlow() && untestedRequiredTypes().isEmpty() && isBelowQuota;
+  }
+
+  /**
+   * Successions are long, so their quota counts faults, not rounds. The many short faults of
+   * catch-up rounds do not count, or successions would crowd out all other rounds.
+   */
   private boolean isSuccessionDue() {
     int quotaPercent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
-    int faultCount = past.faultCount();
-    boolean isBelowQuota = 100 * past.faultCount(Kind.SUCCESSION) < quotaPercent * faultCount;
+    int faultCount = past.faultCount() - past.faultCount(RoundKind.CATCH_UP);
+    boolean isBelowQuota = 100 * past.faultCount(RoundKind.SUCCESSION) < quotaPercent * faultCount;
     return isBelowQuota && !chanceOneIn(4, "succession");
   }
 

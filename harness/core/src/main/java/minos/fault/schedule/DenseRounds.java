@@ -62,7 +62,7 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
     List<RoundStep> steps = new ArrayList<>(retryFailedRestarts(view));
     steps.addAll(choice.steps());
     // A blackout may be skipped or repeated, which should not change the later rounds.
-    Seed nextSeed = choice.kind() == PastRounds.Kind.BLACKOUT ? seed : seed.next();
+    Seed nextSeed = choice.kind() == PastRounds.RoundKind.BLACKOUT ? seed : seed.next();
     return Optional.of(
         new DrawnRound(steps, new DenseRounds(selectedFaults, roles, nextSeed, choice.past())));
   }

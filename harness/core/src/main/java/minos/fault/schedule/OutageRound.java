@@ -16,12 +16,6 @@ import minos.fault.schedule.RoundStep.Purpose;
  * majority resets a store's election and replication state, which hides bugs in that state.
  */
 final class OutageRound {
-  /**
-   * The time allowed for arming a fault, which then fires at a later system call. The schedule does
-   * not wait for an armed fault to take effect.
-   */
-  private static final long ARMING_NANOS = 10_000_000;
-
   /** Some correct servers exit if their disk hangs for much longer. */
   private static final long STALL_NANOS_MAX = 12_000_000_000L;
 
@@ -90,7 +84,6 @@ final class OutageRound {
             faults.draw(isCrashAtSyscall).orElseThrow(),
             targets.followers().getFirst(),
             CallPoint.Timing.ARMED);
-    steps.add(new RoundStep.Sleep(ARMING_NANOS));
     steps.add(new RoundStep.AwaitArmedFault());
     if (survivesTwoFaults()) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
@@ -107,7 +100,6 @@ final class OutageRound {
     RoundStep heal = isolate(targets.leader(), isolatesNodes);
     RoundStep release =
         steps.stallAtCall(targets.followers().getFirst(), stallNanos(), CallPoint.Timing.ARMED);
-    steps.add(new RoundStep.Sleep(ARMING_NANOS));
     steps.add(new RoundStep.AwaitArmedFault());
     RoundStep restart = isolate(targets.followers().get(1), isKill);
     steps.add(release);
@@ -148,7 +140,6 @@ final class OutageRound {
         .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);
     RoundStep restart = steps.injectAtCall(type, node, CallPoint.Timing.ARMED);
-    steps.add(new RoundStep.Sleep(ARMING_NANOS));
     heals.stream()
         .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);

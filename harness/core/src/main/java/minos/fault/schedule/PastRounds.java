@@ -16,8 +16,8 @@ import minos.fault.NamedFaults;
  * @param lag the latest lag that was meant to force a snapshot
  */
 record PastRounds(
-    Map<Kind, Integer> roundsByKind,
-    Map<Kind, Integer> faultsByKind,
+    Map<RoundKind, Integer> roundsByKind,
+    Map<RoundKind, Integer> faultsByKind,
     Map<FaultType, Integer> triesByType,
     Optional<FollowerLag> lag) {
 
@@ -26,23 +26,24 @@ record PastRounds(
   /** A fault kind still untested after this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
 
-  /** The quota that a round counts toward. */
-  enum Kind {
+  /** The kinds of rounds that have a limit or a quota. */
+  enum RoundKind {
     /** A power loss of all nodes. */
     BLACKOUT,
     LONG_ISOLATION,
     /** A {@link SuccessionRound}, or an {@link OutageRound} in its place. */
     SUCCESSION,
+    CATCH_UP,
     OTHER
   }
 
-  PastRounds plus(Kind kind, List<FaultType> injectedTypes) {
-    Map<Kind, Integer> rounds = new HashMap<>(roundsByKind);
+  PastRounds plus(RoundKind kind, List<FaultType> injectedTypes) {
+    Map<RoundKind, Integer> rounds = new HashMap<>(roundsByKind);
     rounds.merge(kind, 1, Integer::sum);
-    Map<Kind, Integer> faults = new HashMap<>(faultsByKind);
+    Map<RoundKind, Integer> faults = new HashMap<>(faultsByKind);
     faults.merge(kind, injectedTypes.size(), Integer::sum);
     Map<FaultType, Integer> tries = new HashMap<>(triesByType);
-    if (kind != Kind.BLACKOUT) {
+    if (kind != RoundKind.BLACKOUT) {
       injectedTypes.stream().distinct().forEach(type -> tries.merge(type, 1, Integer::sum));
     }
     return new PastRounds(rounds, faults, tries, lag);
@@ -52,7 +53,11 @@ record PastRounds(
     return new PastRounds(roundsByKind, faultsByKind, triesByType, Optional.of(newLag));
   }
 
-  int roundCount(Kind kind) {
+  int roundCount() {
+    return roundsByKind.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  int roundCount(RoundKind kind) {
     return roundsByKind.getOrDefault(kind, 0);
   }
 
@@ -60,7 +65,7 @@ record PastRounds(
     return faultsByKind.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  int faultCount(Kind kind) {
+  int faultCount(RoundKind kind) {
     return faultsByKind.getOrDefault(kind, 0);
   }
 

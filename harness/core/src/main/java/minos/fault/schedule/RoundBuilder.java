@@ -18,6 +18,9 @@ import minos.generate.Seed;
 
 /** Collects the steps of one round of the dense schedule, and makes its random draws. */
 final class RoundBuilder {
+  /** The time allowed for arming a fault, since the schedule does not wait for an armed fault. */
+  private static final long ARMING_NANOS = 10_000_000;
+
   private final DenseTargets targets;
   private final int faultsBefore;
   private final List<RoundStep> steps = new ArrayList<>();
@@ -75,14 +78,19 @@ final class RoundBuilder {
     return injectAtCall(type, node, drawCallPoint(type).withTiming(when));
   }
 
-  private RoundStep injectAtCall(FaultType type, String node, CallPoint point) {
+  RoundStep injectAtCall(FaultType type, String node, CallPoint point) {
     Fault fault =
         new Fault.Resolved(
             Fault.onNodes(type, List.of(node)),
             new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point))));
-    return inject(
-        type,
-        new RoundStep.Inject((view, electionNanos) -> fault, /* awaited= */ !fault.isArmed()));
+    RoundStep heal =
+        inject(
+            type,
+            new RoundStep.Inject((view, electionNanos) -> fault, /* awaited= */ !fault.isArmed()));
+    if (fault.isArmed()) {
+      steps.add(new RoundStep.Sleep(ARMING_NANOS));
+    }
+    return heal;
   }
 
   /**
@@ -131,11 +139,15 @@ final class RoundBuilder {
    * faults are healed.
    */
   List<RoundStep> finish() {
+    awaitRecovery();
+    return List.copyOf(steps);
+  }
+
+  void awaitRecovery() {
     await(Kind.WRITE, Purpose.RECOVERY);
     runLoadUpToElectionTimes(1);
     // A node that was still rejoining may have blocked the store.
     await(Kind.WRITE, Purpose.RECOVERY);
-    return List.copyOf(steps);
   }
 
   boolean percentChance(int percent) {

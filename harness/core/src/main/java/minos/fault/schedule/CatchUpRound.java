@@ -1,0 +1,119 @@
+package minos.fault.schedule;
+
+import static minos.fault.BuiltInFaultType.PARTITION_REJECT;
+import static minos.fault.BuiltInFaultType.STALL_AT_CALL;
+
+import java.util.List;
+import minos.cluster.CallPoint;
+import minos.cluster.StoreEvent.Kind;
+import minos.fault.schedule.RoundStep.Purpose;
+
+/**
+ * Draws a round that interrupts the catch-up of one follower again and again, by resetting its
+ * connections. An interruption needs neither a restart nor an election, which take most of a slow
+ * store's time, and the other nodes serve clients throughout.
+ */
+final class CatchUpRound {
+
+  private static final int INTERRUPTIONS_MIN = 4;
+  private static final int INTERRUPTIONS_MAX = 10;
+
+  /** An upper limit: the thread is released as soon as its node is cut off. */
+  private static final long STALL_MILLIS = 1_000;
+
+  /** A stall holds one of the follower's first calls, since a catch-up from the log makes few. */
+  private static final int CALL_NUMBER_MAX = 6;
+
+  /**
+   * The share of interruptions at a call on a file. The rest reach the steps between such calls.
+   */
+  private static final int AT_CALL_PERCENT = 65;
+
+  private static final int PROMOTE_PERCENT = 50;
+
+  private final DenseFaults faults;
+  private final DenseTargets targets;
+  private final RoundBuilder steps;
+
+  CatchUpRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
+    this.faults = faults;
+    this.targets = targets;
+    this.steps = steps;
+  }
+
+  /** Needs resets: to TCP, a short partition that drops packets is only a delay. */
+  boolean isPossible() {
+    return targets.followers().size() > 1
+        && faults.has(PARTITION_REJECT::equals)
+        && targets.hitsMainRole(PARTITION_REJECT);
+  }
+
+  /**
+   * Draws the whole round.
+   *
+   * @param lagNanos how long the follower stays away at first, after it has missed a write
+   */
+  List<RoundStep> draw(long lagNanos) {
+    RoundStep heal = cutOffFollower();
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
+    steps.add(new RoundStep.Sleep(lagNanos));
+    long interruptions = steps.nextSeed().between(INTERRUPTIONS_MIN, INTERRUPTIONS_MAX + 1);
+    for (int i = 0; i < interruptions; i++) {
+      boolean isAtCall = canStall() && steps.percentChance(AT_CALL_PERCENT);
+      heal = isAtCall ? interruptAtCall(heal) : interruptAtRandomTime(heal);
+      steps.await(Kind.WRITE, Purpose.MAJORITY);
+    }
+    steps.add(heal);
+    if (steps.percentChance(PROMOTE_PERCENT)) {
+      steps.awaitRecovery(); // an election could revive a store that is stuck
+      // As the leader, the follower shows clients whatever it got wrong.
+      new SuccessionRound(faults, targets, steps).promoteFirstFollower();
+    }
+    return steps.finish();
+  }
+
+  /**
+   * Lets the follower return, and cuts it off while it hangs in a call on one of its files. Returns
+   * the step that heals the new partition.
+   */
+  private RoundStep interruptAtCall(RoundStep heal) {
+    int callNumber = 1 + steps.nextSeed().below(CALL_NUMBER_MAX);
+    CallPoint stall =
+        new CallPoint(
+            CallPoint.NUMBERED_KIND_PREFIX + callNumber,
+            /* isAfterCall= */ false,
+            STALL_MILLIS,
+            CallPoint.Action.GO_ON,
+            CallPoint.Timing.ARMED);
+    RoundStep release = steps.injectAtCall(STALL_AT_CALL, follower(), stall);
+    steps.add(heal);
+    steps.add(new RoundStep.AwaitArmedFault());
+    RoundStep nextHeal = cutOffFollower();
+    steps.add(release);
+    return nextHeal;
+  }
+
+  private RoundStep interruptAtRandomTime(RoundStep heal) {
+    steps.add(heal);
+    steps.runLoadUpToElectionTimes(3);
+    return cutOffFollower();
+  }
+
+  private RoundStep cutOffFollower() {
+    List<String> side = List.of(follower());
+    return steps.inject(
+        faults.draw(PARTITION_REJECT::equals).orElseThrow(),
+        (chooser, type) -> chooser.onNodes(type, side));
+  }
+
+  /** So short a stall must not be the only test of faults at calls. */
+  private boolean canStall() {
+    return faults.has(STALL_AT_CALL::equals)
+        && !faults.hasUntested(STALL_AT_CALL::equals)
+        && targets.hitsMainRole(STALL_AT_CALL);
+  }
+
+  private String follower() {
+    return targets.followers().getFirst();
+  }
+}

@@ -1,0 +1,79 @@
+package minos.fault.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import minos.cluster.Deployment;
+import minos.cluster.Roles;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
+import minos.fault.schedule.PastRounds.RoundKind;
+import minos.generate.Seed;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The choice of dense rounds")
+class DenseRoundChooserTest {
+  private static final int ROUNDS = 300;
+  private static final Duration FAST = Duration.ofSeconds(2);
+  private static final Duration SLOW = Duration.ofSeconds(10);
+
+  @Test
+  void gives_catch_up_rounds_only_to_a_slow_store() {
+    assertEquals(ROUNDS / 3, choose(SLOW, OpeningCoverage.NONE).roundCount(RoundKind.CATCH_UP));
+    assertEquals(0, choose(FAST, OpeningCoverage.NONE).roundCount(RoundKind.CATCH_UP));
+  }
+
+  @Test
+  void does_not_let_catch_up_rounds_raise_the_share_of_successions() {
+    PastRounds past = choose(SLOW, OpeningCoverage.NONE);
+
+    double share =
+        (double) past.faultCount(RoundKind.SUCCESSION)
+            / (past.faultCount() - past.faultCount(RoundKind.CATCH_UP));
+    assertTrue(share > 0.5 && share < 0.6, "share " + share);
+  }
+
+  @Test
+  void tries_a_blackout_twice_and_not_at_all_once_it_is_tested() {
+    assertEquals(2, choose(SLOW, OpeningCoverage.NONE).roundCount(RoundKind.BLACKOUT));
+    assertEquals(
+        0, choose(SLOW, OpeningCoverage.NONE.withBlackout()).roundCount(RoundKind.BLACKOUT));
+  }
+
+  @Test
+  void isolates_the_leader_of_a_slow_store_right_after_the_blackouts() {
+    assertEquals(1, choose(SLOW, OpeningCoverage.NONE, 3).roundCount(RoundKind.LONG_ISOLATION));
+  }
+
+  private static PastRounds choose(Duration failover, OpeningCoverage opening) {
+    return choose(failover, opening, ROUNDS);
+  }
+
+  private static PastRounds choose(Duration failover, OpeningCoverage opening, int rounds) {
+    StoreView view =
+        new StoreView(
+            Roles.singleRole(Deployment.nodeNames(3)),
+            Optional.of("n1"),
+            Map.of(),
+            List.of(),
+            failover.toNanos(),
+            new StoreView.TestCoverage(List.of(), opening, Map.of(), Set.of()));
+    List<Fault> selected =
+        NamedFaults.parse("partition-reject,power-loss", new FaultSupport(3, Map.of())).stream()
+            .flatMap(kind -> kind.faults().stream())
+            .toList();
+    PastRounds past = PastRounds.NONE;
+    for (int round = 0; round < rounds; round++) {
+      DenseTargets targets = new DenseTargets(view.roles(), selected, view, new Seed(round));
+      past = new DenseRoundChooser(targets, past, /* nanos= */ 0).choose().past();
+    }
+    return past;
+  }
+}

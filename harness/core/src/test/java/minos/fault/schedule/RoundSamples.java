@@ -1,0 +1,67 @@
+package minos.fault.schedule;
+
+import static java.util.stream.Collectors.toSet;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.LongStream;
+import minos.cluster.Deployment;
+import minos.cluster.Roles;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
+import minos.generate.Seed;
+
+/** Draws a round with many seeds, and lists the actions of each as a string. */
+final class RoundSamples {
+
+  interface Round {
+    List<RoundStep> draw(DenseFaults faults, DenseTargets targets, RoundBuilder steps);
+  }
+
+  private RoundSamples() {}
+
+  /** Example: {@code partition leader, stop-partition}. The leader is n1. */
+  static Set<String> describe(String faults, int nodes, Round round) {
+    StoreView view =
+        new StoreView(
+            Roles.singleRole(Deployment.nodeNames(nodes)),
+            Optional.of("n1"),
+            Map.of(),
+            List.of(),
+            1,
+            StoreView.TestCoverage.EMPTY);
+    List<Fault> selected =
+        NamedFaults.parse(faults, new FaultSupport(nodes, Map.of())).stream()
+            .flatMap(kind -> kind.faults().stream())
+            .toList();
+    return LongStream.range(0, 50)
+        .mapToObj(seed -> describeSteps(draw(round, selected, view, new Seed(seed)), view))
+        .collect(toSet());
+  }
+
+  private static List<RoundStep> draw(
+      Round round, List<Fault> selected, StoreView view, Seed seed) {
+    DenseTargets targets = new DenseTargets(view.roles(), selected, view, seed);
+    DenseFaults types =
+        new DenseFaults(selected.stream().map(Fault::type).distinct().toList(), List.of(), seed);
+    return round.draw(types, targets, new RoundBuilder(targets, 0, seed));
+  }
+
+  private static String describeSteps(List<RoundStep> steps, StoreView view) {
+    StringJoiner actions = new StringJoiner(", ");
+    for (RoundStep step : steps) {
+      if (step instanceof RoundStep.Inject inject) {
+        Fault fault = inject.faultFactory().apply(view, 1L);
+        String role = fault.label().endsWith("-n1") ? " leader" : " follower";
+        actions.add((fault.isArmed() ? "armed " : "") + fault.type().label() + role);
+      } else if (step instanceof RoundStep.Perform heal) {
+        actions.add(heal.action().family().healOperation());
+      }
+    }
+    return actions.toString();
+  }
+}
