@@ -106,11 +106,8 @@ final class CatchUpRound {
         (chooser, type) -> chooser.onNodes(type, side));
   }
 
-  /** So short a stall must not be the only test of faults at calls. */
   private boolean canStall() {
-    return faults.has(STALL_AT_CALL::equals)
-        && !faults.hasUntested(STALL_AT_CALL::equals)
-        && targets.hitsMainRole(STALL_AT_CALL);
+    return faults.has(STALL_AT_CALL::equals) && targets.hitsMainRole(STALL_AT_CALL);
   }
 
   private String follower() {

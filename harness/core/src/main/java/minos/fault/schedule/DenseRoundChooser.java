@@ -24,8 +24,8 @@ final class DenseRoundChooser {
   /** With a slow store, only 1 in N rounds may use faults that take a timeout to detect. */
   private static final int SILENT_FAULT_ONE_IN = 3;
 
-  /** With a slow store, 1 in N rounds is a {@link CatchUpRound}. */
-  private static final int CATCH_UP_ONE_IN = 3;
+  /** A slow store gets one {@link CatchUpRound} for this many other rounds. */
+  private static final int ROUNDS_PER_CATCH_UP = 2;
 
   /** How often a run tries a power loss of all nodes, which is its first test of durability. */
   private static final int BLACKOUTS_MAX = 2;
@@ -105,6 +105,11 @@ final class DenseRoundChooser {
     SuccessionRound succession = new SuccessionRound(faults, targets, steps);
     OutageRound outage = new OutageRound(faults, targets, steps);
     CatchUpRound catchUp = new CatchUpRound(faults, targets, steps);
+    // The armed faults of outages and catch-ups are too weak as the only test at system calls.
+    boolean areCallsUrgent = view.isSlow() && faults.hasUntested(hasDenseRole(DenseUse.AT_CALL));
+    if (areCallsUrgent && maintenance.hasSyscallFaults()) {
+      return Optional.of(choice(RoundKind.OTHER, maintenance.drawSyscallFaults(succession)));
+    }
     if (catchUp.isPossible() && isCatchUpDue()) {
       return Optional.of(drawCatchUp(catchUp));
     }
@@ -185,8 +190,8 @@ final class DenseRoundChooser {
 
   /** A fast store gets enough interrupted catch-ups from its many successions. */
   private boolean isCatchUpDue() {
-    boolean isBelowQuota =
-        past.roundCount(RoundKind.CATCH_UP) * CATCH_UP_ONE_IN <= past.roundCount();
+    int otherRounds = past.roundCount(RoundKind.SUCCESSION) + past.roundCount(RoundKind.OTHER);
+    boolean isBelowQuota = past.roundCount(RoundKind.CATCH_UP) * ROUNDS_PER_CATCH_UP <= otherRounds;
     return view.isSlow() && untestedRequiredTypes().isEmpty() && isBelowQuota;
   }
 

@@ -53,10 +53,6 @@ record PastRounds(
     return new PastRounds(roundsByKind, faultsByKind, triesByType, Optional.of(newLag));
   }
 
-  int roundCount() {
-    return roundsByKind.values().stream().mapToInt(Integer::intValue).sum();
-  }
-
   int roundCount(RoundKind kind) {
     return roundsByKind.getOrDefault(kind, 0);
   }

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import minos.cluster.Deployment;
 import minos.cluster.Roles;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The choice of dense rounds")
 class DenseRoundChooserTest {
-  private static final int ROUNDS = 300;
+  private static final int ROUNDS = 301;
   private static final Duration FAST = Duration.ofSeconds(2);
   private static final Duration SLOW = Duration.ofSeconds(10);
 
@@ -49,14 +51,28 @@ class DenseRoundChooserTest {
 
   @Test
   void isolates_the_leader_of_a_slow_store_right_after_the_blackouts() {
-    assertEquals(1, choose(SLOW, OpeningCoverage.NONE, 3).roundCount(RoundKind.LONG_ISOLATION));
+    assertEquals(1, choose(SLOW, OpeningCoverage.NONE, 3, List.of()).roundCount(RoundKind.LONG_ISOLATION));
+  }
+
+  @Test
+  void crashes_a_slow_store_at_system_calls_before_it_interrupts_a_catch_up() {
+    var tested = new OpeningCoverage(/* hasBlackout= */ true, 2 * SLOW.toNanos());
+
+    PastRounds past = choose(SLOW, tested, 1, /* untested= */ kinds("crash-at-call"));
+
+    assertEquals(1, past.triesByType().get(BuiltInFaultType.CRASH_AT_CALL));
+    assertEquals(1, choose(SLOW, tested, 1, List.of()).roundCount(RoundKind.CATCH_UP));
+  }
+
+  private static List<NamedFaults> kinds(String names) {
+    return NamedFaults.parse(names, new FaultSupport(3, Map.of()));
   }
 
   private static PastRounds choose(Duration failover, OpeningCoverage opening) {
-    return choose(failover, opening, ROUNDS);
+    return choose(failover, opening, ROUNDS, List.of());
   }
 
-  private static PastRounds choose(Duration failover, OpeningCoverage opening, int rounds) {
+  private static PastRounds choose(Duration failover, OpeningCoverage opening, int rounds, List<NamedFaults> untested) {
     StoreView view =
         new StoreView(
             Roles.singleRole(Deployment.nodeNames(3)),
@@ -64,9 +80,9 @@ class DenseRoundChooserTest {
             Map.of(),
             List.of(),
             failover.toNanos(),
-            new StoreView.TestCoverage(List.of(), opening, Map.of(), Set.of()));
+            new StoreView.TestCoverage(untested, opening, Map.of(), Set.of()));
     List<Fault> selected =
-        NamedFaults.parse("partition-reject,power-loss", new FaultSupport(3, Map.of())).stream()
+        Stream.concat(kinds("partition-reject,power-loss").stream(), untested.stream())
             .flatMap(kind -> kind.faults().stream())
             .toList();
     PastRounds past = PastRounds.NONE;
