@@ -51,7 +51,8 @@ class DenseRoundChooserTest {
 
   @Test
   void isolates_the_leader_of_a_slow_store_right_after_the_blackouts() {
-    assertEquals(1, choose(SLOW, OpeningCoverage.NONE, 3, List.of()).roundCount(RoundKind.LONG_ISOLATION));
+    assertEquals(
+        1, choose(SLOW, OpeningCoverage.NONE, 3, List.of()).roundCount(RoundKind.LONG_ISOLATION));
   }
 
   @Test
@@ -72,7 +73,8 @@ class DenseRoundChooserTest {
     return choose(failover, opening, ROUNDS, List.of());
   }
 
-  private static PastRounds choose(Duration failover, OpeningCoverage opening, int rounds, List<NamedFaults> untested) {
+  private static PastRounds choose(
+      Duration failover, OpeningCoverage opening, int rounds, List<NamedFaults> untested) {
     StoreView view =
         new StoreView(
             Roles.singleRole(Deployment.nodeNames(3)),
