@@ -3,9 +3,6 @@ package minos.process.relay;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import minos.host.cluster.ListeningPorts;
+import minos.local.ProcFolder;
 import minos.process.relay.SocketTable.Endpoint;
 
 /**
@@ -30,12 +28,16 @@ public final class ConnectionOwners {
   /** Stands in for a node name where only the processes matter. */
   private static final String UNNAMED_NODE = "";
 
+  /** Without /proc, {@link LsofSockets} reports the pid in place of an inode. */
+  private static final boolean HAS_PROC = SocketTable.IPV4.exists();
+
   private final Supplier<Map<String, List<Long>>> pidsByNode;
 
   /** The cached result of {@link #pidsByNode}, which has to search all processes of the machine. */
-  private volatile Map<String, List<Long>> cachedPids = Map.of();
+  private volatile Map<Long, String> cachedNodeByPid = Map.of();
 
   private final SocketFinder sockets = new SocketFinder(SocketTable::read);
+  private final SocketDescriptors descriptors = new SocketDescriptors(ProcFolder.PATH);
 
   /**
    * Creates a lookup for the nodes of a cluster.
@@ -48,7 +50,7 @@ public final class ConnectionOwners {
 
   /** Whether this operating system shows the owners of connections. */
   static boolean isSupported() {
-    return SocketTable.IPV4.exists() || LsofSockets.isAvailable();
+    return HAS_PROC || LsofSockets.isAvailable();
   }
 
   /**
@@ -61,12 +63,11 @@ public final class ConnectionOwners {
     if (inode.isEmpty()) {
       return Optional.empty();
     }
-    Optional<String> cachedOwner = findOwner(inode.get(), cachedPids);
+    Optional<String> cachedOwner = findOwner(inode.get(), cachedNodeByPid);
     if (cachedOwner.isPresent() || hasCallerClosed(accepted)) {
       return cachedOwner;
     }
-    cachedPids = pidsByNode.get();
-    Optional<String> refreshedOwner = findOwner(inode.get(), cachedPids);
+    Optional<String> refreshedOwner = findOwner(inode.get(), refreshPids());
     if (refreshedOwner.isPresent()) {
       return refreshedOwner;
     }
@@ -92,11 +93,19 @@ public final class ConnectionOwners {
         .map(Endpoint::inode);
   }
 
-  private static Optional<String> findOwner(String inode, Map<String, List<Long>> byNode) {
-    return byNode.entrySet().stream()
-        .filter(node -> node.getValue().stream().anyMatch(pid -> socketInodes(pid).contains(inode)))
-        .map(Map.Entry::getKey)
-        .findFirst();
+  private Optional<String> findOwner(String inode, Map<Long, String> nodeByPid) {
+    Optional<Long> pid =
+        HAS_PROC
+            ? descriptors.findOwner(inode, List.copyOf(nodeByPid.keySet()))
+            : Optional.of(Long.parseLong(inode));
+    return pid.map(nodeByPid::get);
+  }
+
+  private Map<Long, String> refreshPids() {
+    Map<Long, String> nodeByPid = new HashMap<>();
+    pidsByNode.get().forEach((node, pids) -> pids.forEach(pid -> nodeByPid.put(pid, node)));
+    cachedNodeByPid = nodeByPid;
+    return nodeByPid;
   }
 
   /** The node-to-node connections that bypass the relay, and therefore cannot be cut. */
@@ -127,7 +136,8 @@ public final class ConnectionOwners {
 
   /** The ports at the other ends of these processes' connections. */
   public static Set<Integer> remotePorts(List<Long> pids) throws IOException {
-    Map<String, String> owners = ownersByInode(Map.of(UNNAMED_NODE, pids));
+    Map<String, String> owners =
+        new ConnectionOwners(() -> Map.of(UNNAMED_NODE, pids)).ownersByInode();
     return SocketTable.readAll().stream()
         .filter(endpoint -> owners.containsKey(endpoint.inode()))
         .map(Endpoint::remotePort)
@@ -153,41 +163,13 @@ public final class ConnectionOwners {
 
   /** The owning node of each open socket, by inode. */
   private Map<String, String> ownersByInode() {
-    cachedPids = pidsByNode.get();
-    return ownersByInode(cachedPids);
-  }
-
-  private static Map<String, String> ownersByInode(Map<String, List<Long>> byNode) {
     Map<String, String> owners = new HashMap<>();
-    byNode.forEach((node, pids) ->
-        pids.forEach(pid -> socketInodes(pid).forEach(inode -> owners.put(inode, node))));
+    refreshPids()
+        .forEach((pid, node) -> socketInodes(pid).forEach(inode -> owners.put(inode, node)));
     return owners;
   }
 
-  private static List<String> socketInodes(long pid) {
-    if (!SocketTable.IPV4.exists()) {
-      return List.of(String.valueOf(pid)); // LsofSockets reports the pid in place of an inode.
-    }
-    List<String> inodes = new ArrayList<>();
-    Path folder = Path.of("/proc", String.valueOf(pid), "fd");
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path file : files) {
-        String target = readLink(file);
-        if (target.startsWith("socket:[")) {
-          inodes.add(target.substring("socket:[".length(), target.length() - "]".length()));
-        }
-      }
-    } catch (IOException e) {
-      return inodes; // The process has exited.
-    }
-    return inodes;
-  }
-
-  private static String readLink(Path file) {
-    try {
-      return Files.readSymbolicLink(file).toString();
-    } catch (IOException e) {
-      return ""; // Closed meanwhile.
-    }
+  private List<String> socketInodes(long pid) {
+    return HAS_PROC ? descriptors.inodes(pid) : List.of(String.valueOf(pid));
   }
 }
