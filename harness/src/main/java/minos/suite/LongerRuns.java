@@ -14,7 +14,7 @@ import minos.time.Durations;
 public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   /** The skip reason for a case that was merged into a longer run. */
   public static final String REPLACED_REASON =
-      "the store starts slowly, so a longer run with another seed took its place";
+      "merged into a longer run, since setup and final checks are slow";
 
   /** The target ratio of load time to overhead. */
   private static final int LOAD_PER_OVERHEAD = 8;

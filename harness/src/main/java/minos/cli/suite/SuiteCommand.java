@@ -23,6 +23,7 @@ import minos.cli.options.ResultsOption;
 import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.ClusterFailed;
 import minos.local.Folders;
+import minos.report.Paint;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.suite.CaseReport;
@@ -34,6 +35,7 @@ import minos.suite.SuiteShard;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.FindingSummary;
 import minos.suite.report.AttemptJson;
+import minos.suite.report.SkippedCases;
 import minos.suite.triage.FindingMatcher;
 import minos.time.Durations;
 import minos.time.WallClock;
@@ -219,7 +221,8 @@ public final class SuiteCommand implements Callable<Integer> {
           storeOptions.isSet() ? prerequisites.whyUnavailable(testCase) : Optional.empty();
       obstacle.ifPresentOrElse(skipReasons::add, () -> console.say(testCase.command()));
     }
-    SkipLines.of(skipReasons).forEach(console::complain);
+    SkippedCases.group(skipReasons)
+        .forEach(group -> console.complain(Paint.harmless(group.describe())));
   }
 
   private void validateEngines() throws BadArguments {

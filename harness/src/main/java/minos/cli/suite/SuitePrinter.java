@@ -17,12 +17,14 @@ import minos.suite.SuiteReport;
 import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.report.FindingText;
+import minos.suite.report.SkippedCases;
 
 /** Prints the progress and the result of a suite. */
 final class SuitePrinter {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
   private static final int FAILURE_GROUPS_MAX = 20;
   private static final int REASONS_MAX = 3;
+  private static final int SKIP_LINES_MAX = 4;
 
   private final Console console;
   private Duration progressPrintedAt = Duration.ZERO;
@@ -110,8 +112,8 @@ final class SuitePrinter {
     }
     printNextSteps(report);
     report.problems().forEach(problem -> console.say("problem: " + Paint.harmless(problem)));
-    SkipLines.of(report.skippedCases().stream().map(CaseReport::reason).toList())
-        .forEach(console::say);
+    SkippedCases.abbreviate(SkippedCases.of(report), SKIP_LINES_MAX)
+        .forEach(group -> console.say(Paint.harmless(group.describe())));
     report
         .notTested()
         .forEach((store, entries) ->

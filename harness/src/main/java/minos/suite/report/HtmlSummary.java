@@ -280,9 +280,7 @@ public final class HtmlSummary {
       return;
     }
     add("<details><summary>%s not run</summary>\n<ul>\n", skipped.size());
-    for (CaseReport each : skipped.subList(0, Math.min(SHOWN_MAX, skipped.size()))) {
-      add("<li>%s: %s</li>\n", each.testCase().title(), each.reason());
-    }
+    SkippedCases.of(report).forEach(group -> add("<li>%s</li>\n", group.describe()));
     add("</ul></details>\n");
   }
 

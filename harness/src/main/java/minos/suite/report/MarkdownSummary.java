@@ -168,16 +168,12 @@ public final class MarkdownSummary {
 
   private void addSkippedCases(SuiteReport report) {
     List<String> rows =
-        report.skippedCases().stream()
-            .map(each ->
-                "- "
-                    + escape(each.testCase().storeAndWorkloadId() + " " + each.testCase().title())
-                    + ": "
-                    + escape(each.reason())
-                    + "\n")
+        SkippedCases.of(report).stream()
+            .map(group -> "- " + escape(group.describe()) + "\n")
             .toList();
     if (!rows.isEmpty()) {
-      addTable("<details><summary>" + rows.size() + " not run</summary>\n\n", rows);
+      int caseCount = report.skippedCases().size();
+      addTable("<details><summary>" + caseCount + " not run</summary>\n\n", rows);
       add("\n</details>\n");
     }
   }

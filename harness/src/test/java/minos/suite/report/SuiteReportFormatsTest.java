@@ -229,6 +229,20 @@ class SuiteReportFormatsTest {
   }
 
   @Test
+  void by_Markdown_with_one_line_for_thousands_of_skipped_cases() {
+    CaseReport[] skipped =
+        IntStream.range(0, 2_000)
+            .mapToObj(seed -> CaseReport.notRun(real("kill", seed), "no time"))
+            .toArray(CaseReport[]::new);
+
+    String page = MarkdownSummary.of(suite(skipped));
+
+    assertEquals(
+        List.of("- skipped 2,000: no time"),
+        page.lines().filter(line -> line.contains("no time")).toList());
+  }
+
+  @Test
   void by_Markdown_in_which_values_are_no_markup() {
     String page =
         MarkdownSummary.of(

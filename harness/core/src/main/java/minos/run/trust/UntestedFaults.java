@@ -149,7 +149,7 @@ record UntestedFaults(
             .filter(fault -> topic.includes(fault.fault()))
             .findFirst()
             .map(UntestedFaults::whyNotCounted)
-            .orElse("not scheduled in this run");
+            .orElse("never scheduled");
     return gap(
         topic,
         reason,
