@@ -18,19 +18,26 @@ import minos.run.Workload;
  * client continues as a new process, which can still release the lock.
  *
  * @param readFraction the fraction of operations that are reads
+ * @param freshFraction the fraction of acquires that go to the {@linkplain #freshKey fresh lock}
  * @param lockByClient the lock that each client last tried to acquire; empty after a release
  *     attempt
  */
 record LockOperationGenerator(
-    Seed seed, int keyCount, double readFraction, List<Optional<Long>> lockByClient)
+    Seed seed,
+    int keyCount,
+    double readFraction,
+    double freshFraction,
+    List<Optional<Long>> lockByClient)
     implements Generator {
   private static final int RANDOM_RELEASE_ONE_IN = 4;
+  private static final long FRESH_LOCK_NANOS = 1_000_000_000;
 
-  static Generator of(Workload.Options options, double readFraction) {
+  static Generator of(Workload.Options options, double readFraction, double freshFraction) {
     return new LockOperationGenerator(
         new Seed(options.seed()),
         options.keys(),
         readFraction,
+        freshFraction,
         Collections.nCopies(options.concurrency(), Optional.empty()));
   }
 
@@ -46,9 +53,10 @@ record LockOperationGenerator(
       return new Next.Invoke(read(randomKey), withClientLock(client, lockByClient.get(client)));
     }
     if (lockByClient.get(client).isEmpty()) {
+      boolean isFresh = seed.child("fresh").uniform() < freshFraction;
+      long key = isFresh ? freshKey(context.nanos()) : randomKey;
       return new Next.Invoke(
-          change("acquire", randomKey, "client-" + client),
-          withClientLock(client, Optional.of(randomKey)));
+          change("acquire", key, "client-" + client), withClientLock(client, Optional.of(key)));
     }
     boolean releasesRandomKey = seed.child("any").below(RANDOM_RELEASE_ONE_IN) == 0;
     long key = releasesRandomKey ? randomKey : lockByClient.get(client).get();
@@ -56,10 +64,20 @@ record LockOperationGenerator(
         change("release", key, "client-" + client), withClientLock(client, Optional.empty()));
   }
 
+  /**
+   * A lock that all clients share for one second. Without it, nothing would succeed while the
+   * holders of the other locks are cut off. Its key is above those of {@link
+   * MutexWorkload#finalGenerator}.
+   */
+  private long freshKey(long nanos) {
+    return 2L * keyCount + nanos / FRESH_LOCK_NANOS;
+  }
+
   private Generator withClientLock(int client, Optional<Long> lock) {
     List<Optional<Long>> next = new ArrayList<>(lockByClient);
     next.set(client, lock);
-    return new LockOperationGenerator(seed.next(), keyCount, readFraction, List.copyOf(next));
+    return new LockOperationGenerator(
+        seed.next(), keyCount, readFraction, freshFraction, List.copyOf(next));
   }
 
   static Invocation change(String f, long key, String owner) {

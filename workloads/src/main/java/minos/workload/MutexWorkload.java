@@ -14,6 +14,8 @@ public final class MutexWorkload implements Workload {
   /** Added to a key to get a fresh lock. It is larger than any run's lock count. */
   private static final long UNUSED_LOCK_OFFSET = 1_000_000;
 
+  private static final double FRESH_LOCK_FRACTION = 0.25;
+
   @Override
   public String name() {
     return "mutex";
@@ -26,7 +28,9 @@ public final class MutexWorkload implements Workload {
 
   @Override
   public Generator generator(Options options) {
-    return LockOperationGenerator.of(options, /* readFraction= */ 0);
+    // With one key, the store may have only one lock, whatever key a request names.
+    double freshFraction = options.keys() == 1 ? 0 : FRESH_LOCK_FRACTION;
+    return LockOperationGenerator.of(options, /* readFraction= */ 0, freshFraction);
   }
 
   /** Acquires fresh locks in place of final reads, since a mutex cannot be read. */

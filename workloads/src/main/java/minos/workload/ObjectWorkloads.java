@@ -125,7 +125,8 @@ public final class ObjectWorkloads {
       new DeclaredWorkload(
           "lock",
           "a few locks with fencing tokens: acquire, release, read",
-          options -> LockOperationGenerator.of(options, /* readFraction= */ 0.3),
+          options ->
+              LockOperationGenerator.of(options, /* readFraction= */ 0.3, /* freshFraction= */ 0),
           options ->
               Generators.each(
                   LongStream.range(0, options.keys())
