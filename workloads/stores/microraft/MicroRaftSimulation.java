@@ -51,10 +51,13 @@ public final class MicroRaftSimulation implements SimSystem<MicroRaftSimulation.
             "Election Safety: %s and %s lead in term %d".formatted(leaders.get(term), name, term));
       }
     });
-    if (server.diverged > 0) {
-      throw new AssertionError(
-          "State Machine Safety: %s applied another operation at index %d".formatted(name, server.diverged));
-    }
+    server.unchecked.forEach((index, operation) -> {
+      if (!committed.computeIfAbsent(index, any -> operation).equals(operation)) {
+        throw new AssertionError(
+            "State Machine Safety: %s applied another operation at index %d".formatted(name, index));
+      }
+    });
+    server.unchecked.clear();
   }
 
   public Optional<String> unrest(List<Server> servers) {
@@ -71,8 +74,8 @@ public final class MicroRaftSimulation implements SimSystem<MicroRaftSimulation.
     final Endpoint self;
     final RaftNode raft;
     final Map<String, String> registers = new TreeMap<>();
+    final Map<Long, Object> unchecked = new TreeMap<>(); // what the current step has applied, by index
     long applied;
-    long diverged;
 
     Server(SimProgramEnvironment host) throws IOException {
       this.host = host;
@@ -131,7 +134,7 @@ public final class MicroRaftSimulation implements SimSystem<MicroRaftSimulation.
       String[] words = ((String) operation).split(" ");
       if (words[0].equals("read")) return registers.get(words[1]);
       applied = index;
-      if (!committed.computeIfAbsent(index, any -> operation).equals(operation)) diverged = index;
+      unchecked.put(index, operation);
       return switch (words[0]) {
         case "write" -> { registers.put(words[1], words[2]); yield true; }
         case "cas" -> registers.replace(words[1], words[2], words[3]);

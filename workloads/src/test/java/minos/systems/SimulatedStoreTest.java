@@ -147,6 +147,42 @@ class SimulatedStoreTest {
   }
 
   @Test
+  void has_no_invariant_checked_on_a_step_whose_fsync_was_interrupted() {
+    SimSystem<Single> appending =
+        new SimSystem<>() {
+          private long syncedBytes;
+
+          @Override
+          public Single boot(SimProgramEnvironment host) throws IOException {
+            return new Single(host) {
+              @Override
+              void written(SimRequest request) throws IOException {
+                file.write(file.size(), new byte[8]);
+                super.written(request);
+              }
+            };
+          }
+
+          @Override
+          public void checkInvariants(Single node) {
+            try {
+              assertTrue(node.file.size() >= syncedBytes, "Durability: synced bytes are gone");
+              syncedBytes = node.file.size();
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          }
+        };
+
+    Result result =
+        run(
+            appending,
+            "--nodes 1 --faults power-loss-all --fault-interval 300ms --rate 400 --time 10s");
+
+    assertEquals(ExitCode.VALID, result.exitCode(), result.text());
+  }
+
+  @Test
   void is_invalid_if_its_nodes_do_not_settle() {
     SimSystem<Single> restless =
         new SimSystem<>() {

@@ -103,7 +103,7 @@ final class SimNode<P extends SimProgram> implements Node {
         handleCrash(e);
         throw new FaultNotInjected(name + " crashed at its start: " + e, e);
       }
-      checkInvariants();
+      newProcess.runAfterFsyncs(this::checkInvariants);
     }
   }
 

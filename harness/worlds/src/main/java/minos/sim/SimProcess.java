@@ -37,8 +37,8 @@ final class SimProcess implements SimProgramEnvironment {
   private final Consumer<Throwable> onFailure;
   private final Runnable afterStep;
 
-  /** For each blocking fsync in progress, the sends deferred until it completes. */
-  private final ArrayDeque<List<Runnable>> deferredSends = new ArrayDeque<>();
+  /** For each blocking fsync in progress, the sends and checks that wait for it. */
+  private final ArrayDeque<List<Runnable>> deferredEffects = new ArrayDeque<>();
 
   private long blockedUntilNanos;
   private @Nullable Disk disk;
@@ -108,7 +108,7 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   private boolean isBlockedInFsync() {
-    return !deferredSends.isEmpty();
+    return !deferredEffects.isEmpty();
   }
 
   void end() {
@@ -202,7 +202,19 @@ final class SimProcess implements SimProgramEnvironment {
       onFailure.accept(crashCause == null ? e : crashCause);
       return;
     }
-    afterStep.run();
+    runAfterFsyncs(afterStep);
+  }
+
+  /**
+   * Runs an effect of the current step once its fsyncs have completed, and never if the process
+   * ends before. The step's code has already run past them, which a real process could not do.
+   */
+  void runAfterFsyncs(Runnable effect) {
+    if (isBlockedInFsync()) {
+      deferredEffects.getLast().add(effect);
+    } else {
+      effect.run();
+    }
   }
 
   void throwIfCrashed() {
@@ -245,7 +257,7 @@ final class SimProcess implements SimProgramEnvironment {
   private void beginFsync() {
     long now = shared.time().nanos();
     blockedUntilNanos = Math.max(now, blockedUntilNanos) + drawFsyncNanos();
-    deferredSends.add(new ArrayList<>());
+    deferredEffects.add(new ArrayList<>());
     shared.time().after(blockedUntilNanos - now, this::endFsync);
   }
 
@@ -259,7 +271,7 @@ final class SimProcess implements SimProgramEnvironment {
       onFailure.accept(e);
       return;
     }
-    deferredSends.remove().forEach(Runnable::run);
+    deferredEffects.remove().forEach(Runnable::run);
     runDeferred();
   }
 
@@ -284,13 +296,8 @@ final class SimProcess implements SimProgramEnvironment {
   @Override
   public void send(String to, Object message) {
     shared.requireLoopThread(name(), "send");
-    if (crashCause != null) {
-      return;
-    }
-    if (isBlockedInFsync()) {
-      deferredSends.getLast().add(() -> shared.network().send(this, to, message));
-    } else {
-      shared.network().send(this, to, message);
+    if (crashCause == null) {
+      runAfterFsyncs(() -> shared.network().send(this, to, message));
     }
   }
 
