@@ -111,7 +111,7 @@ public record BoundedStaleness(
         example.refused(),
         example.possible(),
         new Certificate.InProse(
-            "too old a read",
+            example.certificate().rule(),
             example.certificate().operations(),
             Reason.of(reasonPrefix, ViolationExplainer.sentence(example.certificate())),
             /* isTitled= */ false));

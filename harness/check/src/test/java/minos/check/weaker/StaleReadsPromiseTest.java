@@ -13,6 +13,7 @@ import minos.check.Budget;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.Verdicts;
 import minos.check.linear.Linearizability;
 import minos.history.History;
 import minos.history.Op;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A store that promises stale reads")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -45,9 +48,12 @@ class StaleReadsPromiseTest {
   }
 
   private Validity validity(String model, boolean keepsSessions) {
+    return verdict(model, keepsSessions).validity();
+  }
+
+  private Verdict verdict(String model, boolean keepsSessions) {
     return new StaleReads(new Linearizability(Models.named(model).orElseThrow()), keepsSessions)
-        .check(new History(ops), new Budget(Limits.DEFAULT, () -> 0))
-        .validity();
+        .check(new History(ops), new Budget(Limits.DEFAULT, () -> 0));
   }
 
   private List<Validity> staleAndSequential() {
@@ -67,6 +73,19 @@ class StaleReadsPromiseTest {
     finalRead(9, 2L);
 
     assertEquals(List.of(Validity.VALID, Validity.INVALID), staleAndSequential());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, stale read", "7, a value out of nowhere"})
+  void gets_the_usual_name_for_each_anomaly(long finalValue, String anomaly) {
+    twoWrites();
+    finalRead(9, finalValue);
+
+    Verdict verdict = verdict("cas-register", /* keepsSessions= */ false);
+
+    assertEquals(
+        List.of(anomaly),
+        Verdicts.counterexamples(verdict).map(it -> it.certificate().rule()).toList());
   }
 
   @Test
