@@ -281,6 +281,11 @@ public final class MapSystem implements Cluster {
     }
 
     @Override
+    public void losePower() {
+      kill();
+    }
+
+    @Override
     public void start() throws FaultDisproven {
       state = State.RUNNING;
       if (disprovesKills) {

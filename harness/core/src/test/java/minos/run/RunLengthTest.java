@@ -66,6 +66,25 @@ class RunLengthTest {
   }
 
   @Test
+  void goes_on_until_a_store_with_slow_restarts_has_had_its_partition() {
+    runs.length = Duration.ofSeconds(5);
+    runs.rate = 10;
+    runs.faults = "power-loss,partition";
+    runs.isDense = true;
+    runs.isUserSelected = false;
+    // The power loss, its restart, and the next fault.
+    var callSeconds = new ArrayDeque<>(List.of(0, 50, 20));
+
+    RunResult result = runs.runner(new SlowNemesisTime(runs.time, callSeconds)).run();
+
+    assertTrue(
+        result.faults().stream()
+            .anyMatch(it -> it.fault().type().isNodePartition() && it.observed()),
+        result.faults()::toString);
+    assertTrue(result.phases().getFirst().endNanos() < 120 * SECOND, result.phases()::toString);
+  }
+
+  @Test
   void ends_with_a_load_that_ends() {
     runs.load = Generators.once(new Invocation("write", "k1", 1L));
 

@@ -14,8 +14,8 @@ import minos.run.RunTimeouts;
 final class LoadLength {
   private static final long OVERTIME_NANOS = 60_000_000_000L;
 
-  /** With slow elections, the overtime limit is this multiple of the failover time. */
-  private static final int OVERTIME_FAILOVERS = 15;
+  /** The overtime of a slow store has room for this many failovers or restarts. */
+  private static final int OVERTIME_OUTAGES = 15;
 
   /** Shorter runs should be quick, so they are never extended to get more writes. */
   private static final Duration EXTENDABLE_RUN_MIN = Duration.ofSeconds(30);
@@ -70,13 +70,20 @@ final class LoadLength {
     if (overtime < 0) {
       return false;
     }
-    long overtimeForFailovers =
-        plan.faults().isDense() ? OVERTIME_FAILOVERS * cluster.takeover().toNanos() : 0;
-    long overtimeMax = Math.max(OVERTIME_NANOS, overtimeForFailovers);
     boolean needsMore =
         nemesis.needsMoreLoad(planned, overtime)
             || (overtime < OVERTIME_NANOS && needsMoreWrites());
-    return overtime >= overtimeMax || !needsMore;
+    return overtime >= overtimeMaxNanos() || !needsMore;
+  }
+
+  private long overtimeMaxNanos() {
+    if (!plan.faults().isDense()) {
+      return OVERTIME_NANOS;
+    }
+    // Slow restarts extend only a run that could not pass otherwise.
+    long restartNanos = nemesis.lacksRequiredKind() ? nemesis.slowestRestartNanos() : 0;
+    long outageNanos = Math.max(cluster.takeover().toNanos(), restartNanos);
+    return Math.max(OVERTIME_NANOS, OVERTIME_OUTAGES * outageNanos);
   }
 
   boolean hasEndedStuck() {

@@ -54,6 +54,7 @@ final class NemesisProcess {
 
   private boolean isHealing;
   private int failedRestarts;
+  private long slowestRestartNanos;
   private boolean stopped;
 
   /**
@@ -218,6 +219,24 @@ final class NemesisProcess {
     return completedCallNanos + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum();
   }
 
+  private void recordRestart(Completion completion, long nanos) {
+    if (completion.extra().containsKey("error")) {
+      failedRestarts++;
+    } else {
+      slowestRestartNanos = Math.max(slowestRestartNanos, nanos);
+    }
+  }
+
+  /** The longest time that a successful restart has taken. */
+  long slowestRestartNanos() {
+    return slowestRestartNanos;
+  }
+
+  /** See {@link FaultPacer#lacksRequiredKind}. */
+  boolean lacksRequiredKind() {
+    return pacer.lacksRequiredKind();
+  }
+
   /** How often a server did not start again after a fault. */
   int failedRestarts() {
     return failedRestarts;
@@ -320,9 +339,8 @@ final class NemesisProcess {
       }
       if (action instanceof FaultAction.Heal) {
         observer.overwriteGuard().onHealEnd(recorder.nanos());
-        if (action.family().has(FamilyTrait.TAKES_NODES_DOWN)
-            && completion.extra().containsKey("error")) {
-          failedRestarts++;
+        if (action.family().has(FamilyTrait.TAKES_NODES_DOWN)) {
+          recordRestart(completion, elapsedNanos());
         }
         StoreEvent.Kind event =
             action.family() == Fault.Family.KILL ? StoreEvent.Kind.RESTART : StoreEvent.Kind.HEAL;
