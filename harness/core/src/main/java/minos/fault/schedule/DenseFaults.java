@@ -15,6 +15,7 @@ final class DenseFaults {
 
   private final List<FaultType> types;
   private final List<FaultType> untested;
+  private final List<FaultType> missedBySuite = new ArrayList<>();
   private Seed seed;
 
   DenseFaults(List<FaultType> types, List<FaultType> untested, Seed seed) {
@@ -37,21 +38,32 @@ final class DenseFaults {
    */
   Optional<FaultType> draw(Predicate<FaultType> filter) {
     List<FaultType> weighted =
-        (hasUntested(filter) ? untested : types)
-            .stream()
-                .filter(filter)
-                .flatMap(type -> Collections.nCopies(type.denseWeight(), type).stream())
-                .toList();
+        candidates(filter).stream()
+            .flatMap(type -> Collections.nCopies(type.denseWeight(), type).stream())
+            .toList();
     if (weighted.isEmpty()) {
       return Optional.empty();
     }
     seed = seed.next();
     FaultType drawn = seed.pick(weighted);
     untested.removeIf(type -> type.family() == drawn.family());
+    missedBySuite.remove(drawn);
     if (drawn.isNodePartition()) {
       pinPartitionType(drawn);
     }
     return Optional.of(drawn);
+  }
+
+  private List<FaultType> candidates(Predicate<FaultType> filter) {
+    List<FaultType> pool = hasUntested(filter) ? untested : types;
+    List<FaultType> matching = pool.stream().filter(filter).toList();
+    List<FaultType> missed = matching.stream().filter(missedBySuite::contains).toList();
+    return missed.isEmpty() ? matching : missed;
+  }
+
+  /** Prefers each of these types until it has been drawn. */
+  void preferOnce(List<FaultType> typesMissedBySuite) {
+    missedBySuite.addAll(typesMissedBySuite);
   }
 
   /**

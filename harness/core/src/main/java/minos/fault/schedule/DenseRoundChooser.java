@@ -5,6 +5,7 @@ import static minos.fault.schedule.DenseRound.hasDenseRole;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import minos.fault.DenseUse;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
@@ -78,6 +79,10 @@ final class DenseRoundChooser {
   }
 
   Choice choose() {
+    // Not in every round: a type that cannot take effect would displace others in all runs.
+    if (chanceOneIn(2, "missed types")) {
+      faults.preferOnce(typesMissedBySuite());
+    }
     if (view.isSlow() && !chanceOneIn(SILENT_FAULT_ONE_IN, "silent")) {
       faults.avoidSilentOutages();
     }
@@ -241,6 +246,20 @@ final class DenseRoundChooser {
 
   private List<FaultType> preferredTypes() {
     return overdueTypes().isEmpty() ? untestedTypes : overdueTypes();
+  }
+
+  /**
+   * The types that no earlier run has tested, and that this run has not tried. A run needs only one
+   * type of each family, so a whole suite could otherwise damage snapshots, but never a log.
+   */
+  private List<FaultType> typesMissedBySuite() {
+    Set<FaultType> tested = view.coverage().typesTestedInSuite();
+    if (tested.isEmpty()) {
+      return List.of();
+    }
+    return allowedTypes.stream()
+        .filter(type -> !tested.contains(type) && !past.triesByType().containsKey(type))
+        .toList();
   }
 
   private List<FaultType> overdueTypes() {

@@ -54,15 +54,18 @@ public record StoreView(
    * @param opening what this run need not test again
    * @param situations how often each situation was reached, including earlier nightly runs
    * @param avoidedTypes the fault types to skip, since earlier runs with them failed
+   * @param typesTestedInSuite empty until another run has finished, and if the user chose the
+   *     faults
    */
   public record TestCoverage(
       List<NamedFaults> untestedKinds,
       OpeningCoverage opening,
       Map<Situation, Integer> situations,
-      Set<FaultType> avoidedTypes) {
+      Set<FaultType> avoidedTypes,
+      Set<FaultType> typesTestedInSuite) {
 
     static final TestCoverage EMPTY =
-        new TestCoverage(List.of(), OpeningCoverage.NONE, Map.of(), Set.of());
+        new TestCoverage(List.of(), OpeningCoverage.NONE, Map.of(), Set.of(), Set.of());
   }
 
   /**

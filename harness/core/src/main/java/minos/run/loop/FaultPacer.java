@@ -134,10 +134,10 @@ final class FaultPacer {
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
+    Set<FaultType> testedByOthers = plan.faults().skippableTypes();
     // Count other runs' coverage only if the store is slow or time is up. A fast store has time for
     // every kind in every run.
     if (isStoreSlow() || nanos >= plan.loadDuration().toNanos()) {
-      Set<FaultType> testedByOthers = plan.faults().skippableTypes();
       untestedKinds.removeIf(
           kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
     }
@@ -153,7 +153,11 @@ final class FaultPacer {
         active,
         failoverNanos,
         new StoreView.TestCoverage(
-            List.copyOf(untestedKinds), opening, memory.situations(), avoidedTypes));
+            List.copyOf(untestedKinds),
+            opening,
+            memory.situations(),
+            avoidedTypes,
+            testedByOthers));
   }
 
   private boolean isStoreSlow() {

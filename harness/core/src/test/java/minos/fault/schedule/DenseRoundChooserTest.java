@@ -14,6 +14,7 @@ import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
+import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.PastRounds.RoundKind;
 import minos.generate.Seed;
@@ -65,6 +66,50 @@ class DenseRoundChooserTest {
     assertEquals(1, choose(SLOW, tested, 1, List.of()).roundCount(RoundKind.CATCH_UP));
   }
 
+  @Test
+  void prefers_a_type_that_the_suite_has_missed_until_this_run_has_tried_it() {
+    Set<FaultType> allButStop = Set.of(BuiltInFaultType.KILL, BuiltInFaultType.POWER_LOSS);
+    PastRounds triedStop = PastRounds.NONE.plus(RoundKind.OTHER, List.of(BuiltInFaultType.STOP));
+
+    int usually = roundsWithStop(Set.of(), PastRounds.NONE);
+    int ifMissed = roundsWithStop(allButStop, PastRounds.NONE);
+
+    assertTrue(ifMissed > 2 * usually && ifMissed < ROUNDS, usually + " and " + ifMissed);
+    assertEquals(roundsWithStop(Set.of(), triedStop), roundsWithStop(allButStop, triedStop));
+  }
+
+  /** Draws the next round with many seeds, and counts those with a graceful stop. */
+  private static int roundsWithStop(Set<FaultType> testedInSuite, PastRounds past) {
+    OpeningCoverage opening = OpeningCoverage.NONE.withBlackout();
+    StoreView view =
+        view(
+            SLOW,
+            new StoreView.TestCoverage(List.of(), opening, Map.of(), Set.of(), testedInSuite));
+    List<Fault> selected =
+        kinds("kill,power-loss,stop").stream().flatMap(kind -> kind.faults().stream()).toList();
+    int count = 0;
+    for (int seed = 0; seed < ROUNDS; seed++) {
+      DenseTargets targets = new DenseTargets(view.roles(), selected, view, new Seed(seed));
+      PastRounds after = new DenseRoundChooser(targets, past, /* nanos= */ 0).choose().past();
+      count += stopTries(after) - stopTries(past);
+    }
+    return count;
+  }
+
+  private static int stopTries(PastRounds past) {
+    return past.triesByType().getOrDefault(BuiltInFaultType.STOP, 0);
+  }
+
+  private static StoreView view(Duration failover, StoreView.TestCoverage coverage) {
+    return new StoreView(
+        Roles.singleRole(Deployment.nodeNames(3)),
+        Optional.of("n1"),
+        Map.of(),
+        List.of(),
+        failover.toNanos(),
+        coverage);
+  }
+
   private static List<NamedFaults> kinds(String names) {
     return NamedFaults.parse(names, new FaultSupport(3, Map.of()));
   }
@@ -76,13 +121,7 @@ class DenseRoundChooserTest {
   private static PastRounds choose(
       Duration failover, OpeningCoverage opening, int rounds, List<NamedFaults> untested) {
     StoreView view =
-        new StoreView(
-            Roles.singleRole(Deployment.nodeNames(3)),
-            Optional.of("n1"),
-            Map.of(),
-            List.of(),
-            failover.toNanos(),
-            new StoreView.TestCoverage(untested, opening, Map.of(), Set.of()));
+        view(failover, new StoreView.TestCoverage(untested, opening, Map.of(), Set.of(), Set.of()));
     List<Fault> selected =
         Stream.concat(kinds("partition-reject,power-loss").stream(), untested.stream())
             .flatMap(kind -> kind.faults().stream())

@@ -92,7 +92,8 @@ class DenseScheduleTest {
                           new OpeningCoverage(
                               steps.stream().anyMatch(Next.Begin.class::isInstance), 0),
                           Map.of(),
-                          avoided)))
+                          avoided,
+                          Set.of())))
               .next(now);
       steps.add(next);
       switch (next) {
