@@ -1,6 +1,7 @@
 package minos.suite.finding;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import minos.check.aggregate.CheckFindings;
 import minos.outcome.Finding;
 import minos.outcome.stack.Signature;
@@ -13,6 +14,10 @@ import minos.outcome.stack.Signature;
  */
 public record Symptom(
     String store, Finding.Kind kind, Signature signature, boolean needsFaultsToIdentify) {
+
+  /** Matches {@code java.io.} in {@code java.io.IOException}, but nothing in Go's import paths. */
+  private static final Pattern JAVA_PACKAGE =
+      Pattern.compile("(?<![\\w./-])(?:javax?|org|com|io|net)\\.[a-z0-9_.]+\\.(?=[A-Z])");
 
   public static Symptom of(Finding finding, String store, String workload) {
     Signature signature = finding.symptomClass();
@@ -42,9 +47,9 @@ public record Symptom(
             && (frames.containsAll(otherFrames) || otherFrames.containsAll(frames)));
   }
 
+  /** Omits Java's package names, which would fill half of a finding's line. */
   public String describe() {
-    return needsFaultsToIdentify
-        ? signature.describe()
-        : kind.displayName() + ": " + signature.describe();
+    String text = JAVA_PACKAGE.matcher(signature.describe()).replaceAll("");
+    return needsFaultsToIdentify ? text : kind.displayName() + ": " + text;
   }
 }
