@@ -45,10 +45,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A run with ballast")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class BallastRunTest {
-  private static final BallastLimits ALL =
-      new BallastLimits(OptionalInt.of(1 << 20), true, Optional.empty());
 
   private final SimulatedMapRun run = new SimulatedMapRun();
+  private int valueBytesMax = 8 << 10; // values of 1 MB would take most of the tests' time
 
   BallastRunTest() {
     run.length = Duration.ofSeconds(4);
@@ -56,7 +55,8 @@ class BallastRunTest {
   }
 
   private RunPlan plan(boolean readsAreCurrent, StateRequest state) {
-    return plan(new RunPlan.BackgroundPlan(ALL, 4, readsAreCurrent, false, state, new Seed(1)));
+    var limits = new BallastLimits(OptionalInt.of(valueBytesMax), true, Optional.empty());
+    return plan(new RunPlan.BackgroundPlan(limits, 4, readsAreCurrent, false, state, new Seed(1)));
   }
 
   private RunPlan plan(RunPlan.BackgroundPlan deep) {
@@ -100,6 +100,7 @@ class BallastRunTest {
 
   @Test
   void reads_all_keys_back_at_each_node_and_keeps_them_out_of_the_history() {
+    valueBytesMax = 1 << 20;
     RunResult result = result(true, StateRequest.NONE);
     BackgroundResults.Ballast ballast = result.operations().coverage().background().ballast();
 
@@ -306,6 +307,7 @@ class BallastRunTest {
   @CsvSource({"10, INFO, 0, true", "5000, FAIL, 1024, false", "2000000, FAIL, 1048576, false"})
   void finds_out_how_large_values_may_be(
       int lengthMax, Op.Type refusal, int taken, boolean mayHaveHarmed) {
+    valueBytesMax = 1 << 20;
     run.system.distortion =
         (op, done) ->
             op.value() instanceof String text && text.length() > lengthMax
