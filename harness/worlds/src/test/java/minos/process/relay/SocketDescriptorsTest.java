@@ -25,7 +25,7 @@ class SocketDescriptorsTest {
   SocketDescriptorsTest(@TempDir Path proc) throws IOException {
     this.proc = proc;
     this.descriptors = new SocketDescriptors(proc);
-    open("10/fd/1", "/dev/null");
+    open("10/fd/1", "pipe:[5]");
     open("10/fd/7", "socket:[100]");
     open("20/fd/7", "socket:[200]");
   }
