@@ -74,7 +74,7 @@ final class DescribedStoreMembers implements Members {
     }
     return requests.listRequest().isEmpty()
         ? new TreeSet<>(knownVoters)
-        : sender.listVoters(requests.listRequest().get());
+        : sender.awaitVoters(requests.listRequest().get());
   }
 
   @Override

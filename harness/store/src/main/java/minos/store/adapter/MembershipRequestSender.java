@@ -2,6 +2,7 @@ package minos.store.adapter;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,10 +23,12 @@ import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
 import minos.time.Polling;
+import minos.time.RealTime;
 
 /** Sends a membership request to each server in turn, until one accepts it. */
 final class MembershipRequestSender {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   private final ClusterPlaceholders placeholders;
   private final RequestSender sender;
@@ -81,7 +84,27 @@ final class MembershipRequestSender {
     }
   }
 
-  SortedSet<String> listVoters(RequestDescription request) throws FaultNotInjected {
+  /**
+   * Lists the voters, and waits if no server answers, as during an election. Callers try four or
+   * five times, so that they outlast a failover, but not the time limit of a fault.
+   */
+  SortedSet<String> awaitVoters(RequestDescription request) throws FaultNotInjected {
+    Duration halfFailover = placeholders.store().failoverTime().dividedBy(2);
+    Duration timeout = Collections.min(List.of(halfFailover, TIMEOUT));
+    RealTime clock = new RealTime();
+    while (true) {
+      try {
+        return listVoters(request);
+      } catch (FaultNotInjected e) {
+        if (clock.nanos() >= timeout.toNanos()) {
+          throw e;
+        }
+        Polling.pause(RETRY_DELAY);
+      }
+    }
+  }
+
+  private SortedSet<String> listVoters(RequestDescription request) throws FaultNotInjected {
     try {
       return mentionedNodes(send(request, /* extraValues= */ Map.of()).text());
     } catch (FaultNotInjected e) {

@@ -61,6 +61,7 @@ class DescribedStoreMembersTest {
   private final SortedSet<String> members = new TreeSet<>(Set.of("n1:9", "n2:9", "n10:9"));
   private final Set<String> learners = new TreeSet<>();
   private final AtomicInteger refusals = new AtomicInteger();
+  private final AtomicInteger listRefusals = new AtomicInteger();
   private volatile boolean losesAnswers;
   private volatile boolean pretends;
   private volatile String leader = "n2";
@@ -74,6 +75,7 @@ class DescribedStoreMembersTest {
           case "/add" -> !learners.contains(member) && members.add(member);
           case "/remove" -> members.remove(member) && !losesAnswers;
           case "/learn" -> refusals.getAndDecrement() <= 0 && learners.add(member);
+          case "/list" -> listRefusals.getAndDecrement() <= 0;
           case "/promote" -> learners.remove(member) && members.add(member);
           case "/transfer" -> {
             leader = member.replace(":9", "");
@@ -115,6 +117,23 @@ class DescribedStoreMembersTest {
     assertEquals(Set.of("n2", "n10"), without);
     assertEquals(List.of("promote n1: done by n2", "transfer n1: done by n2"), promoted);
     assertEquals(Set.of("n1", "n2", "n10"), store.voters());
+  }
+
+  @Test
+  void are_listed_once_an_election_is_over() throws Exception {
+    listRefusals.set(6); // twice by each server
+
+    assertEquals(Set.of("n1", "n2", "n10"), members(REQUESTS + "takeover: 10s\n").voters());
+  }
+
+  @Test
+  void are_unknown_if_no_server_ever_lists_them() throws Exception {
+    Members store = members(REQUESTS + "takeover: 1s\n");
+    listRefusals.set(Integer.MAX_VALUE);
+
+    FaultNotInjected failure = assertThrows(FaultNotInjected.class, store::voters);
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("answered 409"), failure::toString);
   }
 
   @Test
