@@ -12,7 +12,7 @@ command: >-
 ports: [client, peer]
 member: "{address}:{peer.link}"
 start: {within: 90s}
-takeover: 40s # calls may wait until a member that is cut off is dropped, after 30 s
+takeover: 20s # a call to a leader that is cut off waits for up to 15 s
 promises: {faults: [partition, packets, pause]} # a member keeps nothing on disk, and is a stranger after its restart
 ready: {http: "GET http://{address}:{client}/unlock/ready/{id}", ok: {status: 200, has: refused}}
 acquire: {http: "PUT http://{address}:{client}/tryLock/{key}/{owner}", ok: {status: 200, has: done}, fail: {status: 200, has: refused}}
