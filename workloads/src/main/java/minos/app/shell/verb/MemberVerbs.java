@@ -1,5 +1,6 @@
 package minos.app.shell.verb;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import minos.app.shell.cluster.ClusterStatus;
 import minos.app.shell.cluster.ConnectedCluster;
@@ -31,6 +34,11 @@ final class MemberVerbs {
   private static final MembershipChange NO_CHANGE =
       new MembershipChange(new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
 
+  private static final int TRANSFER_RETRIES_MAX = 4;
+
+  /** Shorter than the timeout of a call, so a call that found no leader is not repeated. */
+  private static final Duration TRANSFER_RETRY_TIME = Duration.ofSeconds(5);
+
   private MemberVerbs() {}
 
   static List<Verb> all() {
@@ -48,10 +56,28 @@ final class MemberVerbs {
 
   private static VerbResult transfer(ShellSession session, List<String> arguments) {
     Optional<NodeId> target = arguments.stream().findFirst().map(NodeId::new);
-    CallOutcome outcome = session.administer(new ClusterAdminRequest.Transfer(target));
+    CallOutcome outcome =
+        retryTransfer(
+            () -> session.administer(new ClusterAdminRequest.Transfer(target)), session::nanos);
     return outcome instanceof CallOutcome.Administered(ClusterView view)
         ? VerbResult.ok(describeLeader(view))
         : ReplyText.toResult(outcome);
+  }
+
+  /**
+   * Repeats a rejected transfer a few times. The target has only one election timeout to win, so a
+   * single slow fsync is enough to fail an attempt.
+   */
+  static CallOutcome retryTransfer(Supplier<CallOutcome> transfer, LongSupplier clock) {
+    long deadline = clock.getAsLong() + TRANSFER_RETRY_TIME.toNanos();
+    CallOutcome outcome = transfer.get();
+    for (int retry = 0; retry < TRANSFER_RETRIES_MAX; retry++) {
+      if (!(outcome instanceof CallOutcome.Rejected) || clock.getAsLong() >= deadline) {
+        break;
+      }
+      outcome = transfer.get();
+    }
+    return outcome;
   }
 
   private static VerbResult members(ShellSession session, List<String> arguments)
