@@ -159,16 +159,9 @@ final class DenseRound {
   }
 
   private RoundStep injectBackground(FaultType type) {
-    Seed faultSeed = steps.nextSeed();
-    if (type != BuiltInFaultType.PACKETS_DELAY) {
-      return steps.inject(type, DenseTargets::onAnyTarget);
-    }
-    return steps.inject(
-        type,
-        new RoundStep.Inject(
-            (latestView, electionNanos) ->
-                targets.withView(latestView, faultSeed).delayPackets(type, electionNanos),
-            /* awaited= */ true));
+    return type == BuiltInFaultType.PACKETS_DELAY
+        ? steps.delayAllPackets(type)
+        : steps.inject(type, DenseTargets::onAnyTarget);
   }
 
   /**

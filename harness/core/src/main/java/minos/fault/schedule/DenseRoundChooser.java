@@ -110,6 +110,7 @@ final class DenseRoundChooser {
     SuccessionRound succession = new SuccessionRound(faults, targets, steps);
     OutageRound outage = new OutageRound(faults, targets, steps);
     CatchUpRound catchUp = new CatchUpRound(faults, targets, steps);
+    FormerLeaderRound formerLeader = new FormerLeaderRound(faults, targets, steps);
     // The armed faults of outages and catch-ups are too weak as the only test at system calls.
     boolean areCallsUrgent = view.isSlow() && faults.hasUntested(hasDenseRole(DenseUse.AT_CALL));
     if (areCallsUrgent && maintenance.hasSyscallFaults()) {
@@ -123,6 +124,9 @@ final class DenseRoundChooser {
     }
     if (succession.isPossible() && isSuccessionDue()) {
       return Optional.of(drawSuccession(succession));
+    }
+    if (formerLeader.isPossible() && isFormerLeaderDue()) {
+      return Optional.of(choice(RoundKind.OTHER, formerLeader.draw()));
     }
     if (view.hasBallast() && maintenance.canInterrupt() && chanceOneIn(2, "action")) {
       return Optional.of(choice(RoundKind.OTHER, maintenance.drawInterruptedCustomFault()));
@@ -214,6 +218,14 @@ final class DenseRoundChooser {
   /** Outages are short, so a slow store gets many, once the required faults are tested. */
   private boolean isOutageDue() {
     return view.isSlow() && untestedRequiredTypes().isEmpty() && chanceOneIn(2, "outage");
+  }
+
+  /** A slow store's former leader has stepped down long before its voters have restarted. */
+  private boolean isFormerLeaderDue() {
+    return !view.isSlow()
+        && untestedRequiredTypes().isEmpty()
+        && longIsolationCount() > 0
+        && chanceOneIn(4, "former leader");
   }
 
   private boolean isSyscallRoundDue() {

@@ -73,6 +73,17 @@ final class RoundBuilder {
         /* deferrable= */ false);
   }
 
+  /** Delays all packets by a fraction of the election time, and returns the step that heals it. */
+  RoundStep delayAllPackets(FaultType type) {
+    Seed faultSeed = nextSeed();
+    return inject(
+        type,
+        new RoundStep.Inject(
+            (view, electionNanos) ->
+                targets.withView(view, faultSeed).delayPackets(type, electionNanos),
+            /* awaited= */ true));
+  }
+
   /** Adds a fault at a system call of a node, and returns the step that heals it. */
   RoundStep injectAtCall(FaultType type, String node, CallPoint.Timing when) {
     return injectAtCall(type, node, drawCallPoint(type).withTiming(when));

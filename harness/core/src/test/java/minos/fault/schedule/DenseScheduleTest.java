@@ -1,6 +1,7 @@
 package minos.fault.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -332,6 +333,24 @@ class DenseScheduleTest {
     assertTrue(
         Collections.indexOfSubList(steps, List.of("pause-leader", "partition-leader")) >= 0,
         steps::toString);
+  }
+
+  @Test
+  void lets_the_restarted_voters_of_a_fast_store_hear_the_former_leader_first() {
+    assertTrue(hasFormerLeaderRound(250 * MILLISECOND));
+    assertFalse(hasFormerLeaderRound(1_000 * MILLISECOND));
+  }
+
+  private static boolean hasFormerLeaderRound(long electionNanos) {
+    // This store always reports n2 as its leader.
+    List<String> round = List.of("packets-delay-all", "partition-n2", "partition-n2");
+    List<String> labels =
+        LongStream.rangeClosed(1, 10)
+            .mapToObj(seed -> actions("partition,packets-delay,kill", 3, electionNanos, seed))
+            .flatMap(actions -> injections(actions).stream())
+            .map(inject -> inject.fault().label())
+            .toList();
+    return Collections.indexOfSubList(labels, round) >= 0;
   }
 
   @Test
