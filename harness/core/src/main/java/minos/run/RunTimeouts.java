@@ -8,7 +8,8 @@ import java.util.List;
  * Time limits of a run.
  *
  * @param opTimeout the limit for a client operation; longer than the client's own timeout
- * @param faultTimeout the limit for injecting or healing a fault
+ * @param faultTimeout the limit for injecting or healing a fault, not counting the start of a
+ *     server
  * @param recovery the limit for all final reads to succeed after healing
  * @param requiresRecovery whether exceeding the recovery limit fails the run
  */

@@ -145,6 +145,16 @@ class FaultsInHistoryTest {
   }
 
   @Test
+  void has_more_time_if_the_servers_may_start_slowly() {
+    runs.faults = "kill";
+    runs.system.startTimeout = Duration.ofSeconds(90);
+
+    RunResult unused = runs.runner(new Forgetful(runs.time)).run();
+
+    assertEquals("no answer within 150000 ms", runs.nemesisOps().get(1).extra().get("error"));
+  }
+
+  @Test
   void has_more_time_if_it_restarts_all_nodes_one_after_the_other() {
     runs.faults = "upgrade";
 

@@ -76,6 +76,7 @@ public final class MapSystem implements Cluster {
   public boolean isExtinct;
   public List<String> deaths = List.of();
   public Duration takeover = Cluster.USUAL_TAKEOVER;
+  public Duration startTimeout = Duration.ZERO;
 
   /** Until its clients can send their first request. */
   public long clientStartNanos;
@@ -112,6 +113,11 @@ public final class MapSystem implements Cluster {
   @Override
   public boolean await(Duration limit, BooleanSupplier condition) {
     return time.await(limit, condition);
+  }
+
+  @Override
+  public Duration startTimeout() {
+    return startTimeout;
   }
 
   @Override

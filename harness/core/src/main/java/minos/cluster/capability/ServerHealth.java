@@ -1,6 +1,7 @@
 package minos.cluster.capability;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,11 @@ public interface ServerHealth {
    */
   default boolean isExtinct() {
     return false;
+  }
+
+  /** How long a server may take to start before it counts as failed; zero if starts are quick. */
+  default Duration startTimeout() {
+    return Duration.ZERO;
   }
 
   /**

@@ -1,5 +1,6 @@
 package minos.run.loop;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultSchedule.Next;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.RunTimeouts;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +61,7 @@ final class NemesisProcess {
    * Creates the process and subscribes it to the store's events.
    *
    * @param onFaultChange runs whenever a fault has begun or ended
+   * @param callLimit how long an injection or a healing may take
    */
   NemesisProcess(
       Nemesis nemesis,
@@ -69,7 +70,7 @@ final class NemesisProcess {
       Time time,
       HistoryRecorder recorder,
       LoadSurges surges,
-      RunTimeouts limits) {
+      Duration callLimit) {
     this.nemesis = nemesis;
     this.pacer = pacer;
     this.observer = recorder.observer();
@@ -77,7 +78,7 @@ final class NemesisProcess {
     this.time = time;
     this.recorder = recorder;
     this.surges = surges;
-    this.callLimitNanos = limits.faultTimeout().toNanos();
+    this.callLimitNanos = callLimit.toNanos();
     observer.events().listen(this::onStoreEvent);
   }
 

@@ -45,7 +45,7 @@ public final class Runner {
   private final RunPlan plan;
   private final Time time;
   private final Cluster cluster;
-  private final Consumer<RunStatus> listener;
+  private final StatusReporter status;
   private final HistoryRecorder recorder;
   private final List<String> nodes;
   private final Nemesis nemesis;
@@ -68,8 +68,6 @@ public final class Runner {
   private long endNanos;
   private Optional<String> settlingFailure = Optional.empty();
   private Optional<String> livenessFailure = Optional.empty();
-  private long completedBeforeLastSecond;
-  private long completedInLastSecond;
   private volatile boolean stopRequested;
 
   /** Creates a run whose cluster ends with this process, so that its faults need no journal. */
@@ -95,7 +93,6 @@ public final class Runner {
     this.plan = plan;
     this.time = time;
     this.cluster = cluster;
-    this.listener = listener;
     ClientConnections connections = new ClientConnections(cluster, plan.clients().pipelineDepth());
     List<Client> clients = connections.openAndWarmUp(plan, time);
     this.nodes = cluster.roles().clientNodes();
@@ -136,8 +133,10 @@ public final class Runner {
           dispatcher.onFaultsChanged(nemesis.records());
           load.shift(pacer.shiftNanos());
         };
+    Duration callLimit = plan.timeouts().faultTimeout().plus(cluster.startTimeout());
     this.nemesisProcess =
-        new NemesisProcess(nemesis, pacer, onFaultChange, time, recorder, surges, plan.timeouts());
+        new NemesisProcess(nemesis, pacer, onFaultChange, time, recorder, surges, callLimit);
+    this.status = new StatusReporter(recorder, nemesis, leaders, listener);
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
     dispatcher.watch(processes.reserve(), ballast);
@@ -327,8 +326,7 @@ public final class Runner {
       finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_RECOVERY_NANOS));
     }
     if (ticks.tickBeginsSecond(recorder.nanos())) {
-      completedInLastSecond = recorder.completedOps() - completedBeforeLastSecond;
-      completedBeforeLastSecond = recorder.completedOps();
+      status.beginSecond();
       reportStatus();
       leaders.poll();
       clockRecorder.recordOffsets();
@@ -339,14 +337,7 @@ public final class Runner {
   }
 
   private void reportStatus() {
-    listener.accept(
-        new RunStatus(
-            steps.phase(),
-            recorder.nanos(),
-            recorder.counts(),
-            completedInLastSecond,
-            nemesis.unhealedLabels(),
-            leaders.currentLeader()));
+    status.report(steps.phase());
   }
 
   private RunResult collectResult() {

@@ -3,6 +3,7 @@ package minos.store.adapter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -267,7 +268,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Duration startLimit() {
-    return store.mainRole().server().startTimeout();
+    return Collections.max(
+        store.roles().stream().map(role -> role.server().startTimeout()).toList());
   }
 
   @Override

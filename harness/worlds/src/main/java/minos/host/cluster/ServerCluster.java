@@ -91,6 +91,11 @@ public class ServerCluster implements Cluster {
   }
 
   @Override
+  public Duration startTimeout() {
+    return store.startLimit();
+  }
+
+  @Override
   public Optional<String> overload() {
     return servers.overload();
   }
