@@ -93,7 +93,7 @@ final class DenseRound {
             .draw(FaultType::isNodePartition)
             .or(() -> faults.draw(hasDenseRole(DenseUse.SEPARATE)))
             .orElseThrow();
-    moveHeals.add(steps.inject(type, DenseTargets::leader));
+    moveHeals.add(steps.inject(type, DenseTargets::leaderInLargestMinority));
     steps.awaitElection();
     long minFaultAgeNanos = view.failoverNanos() * 11 / 10;
     steps.add(new RoundStep.WaitElectionTimes(/* electionTimes= */ 0.25, minFaultAgeNanos));

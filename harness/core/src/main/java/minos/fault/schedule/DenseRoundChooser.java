@@ -220,12 +220,9 @@ final class DenseRoundChooser {
     return view.isSlow() && untestedRequiredTypes().isEmpty() && chanceOneIn(2, "outage");
   }
 
-  /** A slow store's former leader has stepped down long before its voters have restarted. */
+  /** The round depends on quick restarts and elections, so a slow store does not get it. */
   private boolean isFormerLeaderDue() {
-    return !view.isSlow()
-        && untestedRequiredTypes().isEmpty()
-        && longIsolationCount() > 0
-        && chanceOneIn(4, "former leader");
+    return !view.isSlow() && longIsolationCount() > 0 && chanceOneIn(3, "former leader");
   }
 
   private boolean isSyscallRoundDue() {

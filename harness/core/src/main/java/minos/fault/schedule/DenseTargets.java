@@ -69,12 +69,23 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
 
   /** Isolates the leader; a partition may put some up-to-date followers on its side. */
   Fault leader(FaultType type) {
+    return leaderWithFollowers(type, seed.child("company").below(minoritySize()));
+  }
+
+  /**
+   * Isolates the leader; a partition leaves it the largest minority. That also shows a leader that
+   * miscounts its quorum.
+   */
+  Fault leaderInLargestMinority(FaultType type) {
+    return leaderWithFollowers(type, minoritySize() - 1);
+  }
+
+  private Fault leaderWithFollowers(FaultType type, int followersOnSide) {
     if (!type.isNodePartition()) {
       return view.leader().isPresent()
           ? inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.LEADER))
           : Fault.onNodes(type, List.of(leader()));
     }
-    int followersOnSide = seed.child("company").below(minoritySize());
     List<String> side =
         Stream.concat(Stream.of(leader()), followers().stream().limit(followersOnSide)).toList();
     return partitionOff(type, NamedPartitionShape.LEADER, side);

@@ -2,7 +2,9 @@ package minos.fault.schedule;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
 import minos.fault.DenseUse;
@@ -11,22 +13,14 @@ import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
- * Draws a round in which restarted voters hear from the former leader before they hear from the one
- * that they have just elected. Only the term that they stored with their vote tells them to reject
- * the former leader, since they have no log entry of the new term yet.
- *
- * <p>With three nodes, where {@code -} is partitioned, {@code E} is elected and {@code *} restarts:
- *
- * <pre>
- * former leader ===--------=========
- * new leader    ========E------=====
- * voter         ==========*=========
- * </pre>
+ * Draws a short round in which a deposed leader gets a chance to lead again. The diagrams have
+ * three nodes; {@code -} is partitioned, {@code E} is elected, and {@code *} restarts.
  */
 final class FormerLeaderRound {
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final RoundBuilder steps;
+  private final String formerLeader;
   private final Predicate<FaultType> isPartition;
   private final Predicate<FaultType> isKill;
 
@@ -34,6 +28,7 @@ final class FormerLeaderRound {
     this.faults = faults;
     this.targets = targets;
     this.steps = steps;
+    this.formerLeader = targets.leader();
     Predicate<FaultType> isolatesNodes =
         DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
     this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
@@ -49,6 +44,25 @@ final class FormerLeaderRound {
   }
 
   List<RoundStep> draw() {
+    if (steps.nextSeed().flip()) {
+      returnBeforeNewLeader();
+    } else {
+      reelectAfterRestart();
+    }
+    return steps.finish();
+  }
+
+  /**
+   * The restarted voters have no log entry of the new term yet. Only the term that they stored with
+   * their vote tells them to reject the former leader.
+   *
+   * <pre>
+   * former leader ===--------=========
+   * new leader    ========E------=====
+   * voter         ==========*=========
+   * </pre>
+   */
+  private void returnBeforeNewLeader() {
     // A delay keeps the new leader's first entry in flight until that leader is cut off.
     Optional<RoundStep> delayHeal =
         faults.draw(BuiltInFaultType.PACKETS_DELAY::equals).map(steps::delayAllPackets);
@@ -60,12 +74,57 @@ final class FormerLeaderRound {
     delayHeal.ifPresent(steps::add);
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(newLeaderHeal);
-    return steps.finish();
+  }
+
+  /**
+   * The former leader restarts with uncommitted entries, and has to discard them. It leads again at
+   * once, before a snapshot can replace whatever it got wrong.
+   *
+   * <pre>
+   * former leader ===-------*=======E====
+   * new leader    ========E======------==
+   * voter         ===========----========
+   * </pre>
+   */
+  private void reelectAfterRestart() {
+    RoundStep formerLeaderHeal =
+        steps.inject(faults.draw(isPartition).orElseThrow(), DenseTargets::leaderInLargestMinority);
+    steps.awaitElection();
+    steps.await(Kind.WRITE, Purpose.TRIGGER);
+    // Let clients read that write at the former leader.
+    steps.add(new RoundStep.RunLoad(/* electionTimes= */ 0.25));
+    steps.add(inject(isKill, chooser -> List.of(formerLeader)));
+    steps.add(formerLeaderHeal);
+    RoundStep voterHeal =
+        inject(isPartition, chooser -> minorityWithoutFormerLeader(chooser.followers()));
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
+    RoundStep newLeaderHeal =
+        inject(isPartition, chooser -> minorityWithoutFormerLeader(leaderAndFollowers(chooser)));
+    steps.add(voterHeal);
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
+    steps.add(newLeaderHeal);
+  }
+
+  private List<String> minorityWithoutFormerLeader(List<String> candidates) {
+    return candidates.stream()
+        .filter(node -> !node.equals(formerLeader))
+        .limit(targets.minoritySize())
+        .toList();
+  }
+
+  private static List<String> leaderAndFollowers(DenseTargets chooser) {
+    return Stream.concat(Stream.of(chooser.leader()), chooser.followers().stream()).toList();
   }
 
   private RoundStep cutOffLeader() {
+    return inject(isPartition, chooser -> List.of(chooser.leader()));
+  }
+
+  /** Adds a fault whose nodes are chosen when it begins, and returns the step that heals it. */
+  private RoundStep inject(
+      Predicate<FaultType> filter, Function<DenseTargets, List<String>> nodes) {
     return steps.inject(
-        faults.draw(isPartition).orElseThrow(),
-        (chooser, type) -> chooser.onNodes(type, List.of(chooser.leader())));
+        faults.draw(filter).orElseThrow(),
+        (chooser, type) -> chooser.onNodes(type, nodes.apply(chooser)));
   }
 }

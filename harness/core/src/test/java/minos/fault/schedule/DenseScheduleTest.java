@@ -336,7 +336,7 @@ class DenseScheduleTest {
   }
 
   @Test
-  void lets_the_restarted_voters_of_a_fast_store_hear_the_former_leader_first() {
+  void gives_only_a_fast_store_rounds_for_its_former_leader() {
     assertTrue(hasFormerLeaderRound(250 * MILLISECOND));
     assertFalse(hasFormerLeaderRound(1_000 * MILLISECOND));
   }
