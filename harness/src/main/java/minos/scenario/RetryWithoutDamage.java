@@ -28,7 +28,10 @@ public final class RetryWithoutDamage {
    */
   public static RunRequest of(RunRequest retry, RunFolder unknownRun) throws FileAccessException {
     List<FaultRecord> records = FaultsJson.readRecords(unknownRun);
-    if (FaultRecord.unhealedDamagedNodes(records).isEmpty()) {
+    // An aborted run has unhealed faults, too, but without errors.
+    boolean hasFailedHealing =
+        records.stream().anyMatch(it -> !it.healed() && !it.errors().isEmpty());
+    if (!hasFailedHealing || FaultRecord.unhealedDamagedNodes(records).isEmpty()) {
       return retry;
     }
     // Unlike the entries of a written script, the records name the nodes that were hit.

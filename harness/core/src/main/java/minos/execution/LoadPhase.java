@@ -63,7 +63,6 @@ final class LoadPhase {
    * The result of the load phase.
    *
    * @param outcome the findings and doubts so far, before the history is checked
-   * @param faults empty if the run was aborted
    */
   record Result(
       RunInfo info,
@@ -175,15 +174,23 @@ final class LoadPhase {
           liveChecker);
     } catch (UnexpectedReplyException e) {
       liveChecker.ifPresent(LiveChecker::close);
-      return new Result(info, outcomeOf(e), /* faults= */ List.of(), Coverage.NONE, liveChecker);
+      return new Result(info, outcomeOf(e), faultsUntilAbort(), Coverage.NONE, liveChecker);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       liveChecker.ifPresent(LiveChecker::close);
       Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
-      return new Result(info, aborted, /* faults= */ List.of(), Coverage.NONE, liveChecker);
+      return new Result(info, aborted, faultsUntilAbort(), Coverage.NONE, liveChecker);
     } finally {
       runner = Optional.empty();
     }
+  }
+
+  /** An aborted run can still have a violation, whose report and replay need the faults. */
+  private List<FaultRecord> faultsUntilAbort() {
+    return runner.map(Runner::faults).orElse(List.of()).stream()
+        .map(fault -> fault.healed() ? fault : fault.asUnobserved("the run was aborted"))
+        .map(masker::mask)
+        .toList();
   }
 
   private static Outcome outcomeOf(UnexpectedReplyException reply) {

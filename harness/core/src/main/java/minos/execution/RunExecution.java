@@ -95,7 +95,9 @@ public final class RunExecution {
         LoadPhase.Result loadResult = runLoadPhase(folder, info, sink);
         masker.maskLogs(folder.nodesFolder());
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
-        remember(finished);
+        if (!aborted) {
+          remember(finished);
+        }
         boolean hasFindings = !finished.outcome().findings().isEmpty();
         if (!hasFindings && Files.exists(folder.dataFolder())) {
           Folders.deleteTemporary(folder.dataFolder());

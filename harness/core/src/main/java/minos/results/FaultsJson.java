@@ -105,7 +105,7 @@ public final class FaultsJson {
                 nodeNames));
   }
 
-  /** Reads all faults of a run, with their evidence; empty if the run was aborted. */
+  /** Reads all faults of a run, with their evidence; empty if the run has no faults.json. */
   public static List<FaultRecord> readRecords(RunFolder folder) throws FileAccessException {
     return Files.exists(folder.faultsFile())
         ? read(

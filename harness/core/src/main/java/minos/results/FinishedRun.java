@@ -11,7 +11,6 @@ import minos.run.Coverage;
  * The result of a run.
  *
  * @param history empty if it does not fit in memory
- * @param faults empty if the run was aborted
  */
 public record FinishedRun(
     RunFolder folder,

@@ -28,10 +28,12 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.model.Register;
 import minos.outcome.Outcome;
+import minos.results.FaultsJson;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
+import minos.run.MapSystem;
 import minos.run.RunStatus;
 import minos.run.Workload;
 import minos.sim.InMemoryRegisterSystem;
@@ -58,6 +60,16 @@ class RunExecutionTest {
     assertTrue(finished.history().operations().size() >= 40, finished.history()::toString);
     assertTrue(finished.folder().read("verdict.json").contains("The run was aborted"));
     assertTrue(Files.readString(finished.folder().logFile()).contains("out of ideas"));
+  }
+
+  @Test
+  void that_breaks_off_keeps_its_faults() throws Exception {
+    RunRequest request = request(90, new SingleServer(), "kill-one");
+
+    FinishedRun finished = new RunExecution(request, RunListener.NONE).execute();
+
+    assertTrue(finished.verdict().reasons().contains("The run was aborted: out of ideas."));
+    assertEquals("kill-one", FaultsJson.readRecords(finished.folder()).getFirst().label());
   }
 
   @Test
@@ -118,12 +130,12 @@ class RunExecutionTest {
     return request(operations, new InMemoryRegisterSystem());
   }
 
-  private RunRequest request(int operations, SystemUnderTest system) {
+  private RunRequest request(int operations, SystemUnderTest system, String... faults) {
     minos.run.Test test =
         new minos.run.Test(
             new Deployment("memory", World.SIM, 1, List.of(), ""),
             new ClientPlan("register", 3, 100, 1),
-            new FaultSelection(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            new FaultSelection(List.of(faults), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(1),
             7);
     return RunRequest.of(test, new Failing(operations), system, results);
@@ -149,6 +161,29 @@ class RunExecutionTest {
     @Override
     public Cluster start(Setup setup, Time time) throws ClusterFailed {
       throw ClusterFailed.logged("no such package", new IllegalStateException());
+    }
+  }
+
+  /** A system with a server that can be killed. */
+  private record SingleServer() implements SystemUnderTest {
+    @Override
+    public String name() {
+      return "map";
+    }
+
+    @Override
+    public String summary() {
+      return "a map on one server";
+    }
+
+    @Override
+    public Set<World> worlds() {
+      return Set.of(World.SIM);
+    }
+
+    @Override
+    public Cluster start(Setup setup, Time time) {
+      return new MapSystem(time, 1);
     }
   }
 

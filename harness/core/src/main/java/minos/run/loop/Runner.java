@@ -210,6 +210,15 @@ public final class Runner {
     return ballast.filter(BallastLoad::hasViolation).isPresent();
   }
 
+  /** The faults so far, also after the run has thrown. Call it on the loop's thread. */
+  public List<FaultRecord> faults() {
+    List<FaultRecord> records =
+        plan.operations().script().isPresent()
+            ? nemesis.records()
+            : recorder.observer().withObservations(nemesis.records());
+    return records.stream().map(recorder.observer()::withOpsAfterFailover).toList();
+  }
+
   /** Nanoseconds since the run began. */
   public long nanos() {
     return recorder.nanos();
@@ -351,14 +360,10 @@ public final class Runner {
             leaders.changeCount(),
             readBack,
             backgroundResults());
-    List<FaultRecord> records =
-        plan.operations().script().isPresent()
-            ? nemesis.records()
-            : recorder.observer().withObservations(nemesis.records());
     return new RunResult(
         recorder.operationStats(coverage),
         plan.faults(),
-        records.stream().map(recorder.observer()::withOpsAfterFailover).toList(),
+        faults(),
         new RunResult.Servers(
             cluster.exits().stream()
                 .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanos()))
