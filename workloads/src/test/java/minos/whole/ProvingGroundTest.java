@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import minos.host.syscall.SupervisorProbe;
 import minos.local.LocalProgram;
@@ -60,6 +59,11 @@ class ProvingGroundTest {
             .toArray(String[]::new));
   }
 
+  /** With few clients, all may hang at a partitioned leader, and nobody observes the other side. */
+  private MinosProcess runScript(Path script, String timeOption) throws IOException {
+    return run("", timeOption, "--concurrency=60", "--fault-script=" + script);
+  }
+
   @Test
   void finds_a_leader_that_reads_without_asking() throws Exception {
     try (MinosProcess run = run("local_read", "--fail-fast", "--time=60s")) {
@@ -101,10 +105,25 @@ class ProvingGroundTest {
           run.said());
       assertTrue(run.json("verdict.json").path("tested").has("reached"), run.said());
       List<String> events = run.json("faults.json").findValuesAsText("after");
-      assertTrue(
-          events.contains("write")
-              && events.stream().anyMatch(Set.of("leader", "vote", "log-line")::contains),
-          events::toString);
+      assertTrue(events.contains("write"), events::toString);
+    }
+  }
+
+  /** By a script, since a short dense run may draw no fault that follows an election. */
+  @Test
+  void lets_a_fault_follow_an_election() throws Exception {
+    Path script =
+        Files.writeString(
+            folder.resolve("script.json"),
+            """
+            {"schemaVersion": 1, "faults": [
+              {"fault": "partition-leader", "askedNanos": 1000000000, "healedNanos": 5000000000},
+              {"fault": "kill-one", "askedNanos": 4000000000, "healedNanos": 5000000000,
+               "after": "leader", "waitedNanos": 3000000000}]}
+            """);
+    try (MinosProcess run = runScript(script, "--time=6s")) {
+      assertEquals(0, run.exit(), run.said());
+      assertEquals(List.of("leader"), run.json("faults.json").findValuesAsText("after"));
     }
   }
 
@@ -120,7 +139,7 @@ class ProvingGroundTest {
                "value": {"n1": "armed; before 'rename vote.new after fsync'; hold 0 ms; kill"}},
               {"fault": "partition-n1", "askedNanos": 2500000000, "healedNanos": 4000000000}]}
             """);
-    try (MinosProcess run = run("", "--time=6s", "--fault-script=" + script)) {
+    try (MinosProcess run = runScript(script, "--time=6s")) {
       assertEquals(0, run.exit(), run.said());
       JsonNode faults = run.json("faults.json").path("faults");
       assertTrue(
@@ -142,7 +161,7 @@ class ProvingGroundTest {
               {"fault": "partition-n1", "askedNanos": 3000000000, "healedNanos": 4000000000,
                "after": "armed-call", "waitedNanos": 2000000000}]}
             """);
-    try (MinosProcess run = run("", "--time=5s", "--fault-script=" + script)) {
+    try (MinosProcess run = runScript(script, "--time=5s")) {
       assertEquals(0, run.exit(), run.said());
       assertEquals(List.of("armed-call"), run.json("faults.json").findValuesAsText("after"));
     }
