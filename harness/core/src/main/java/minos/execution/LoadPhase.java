@@ -132,6 +132,8 @@ final class LoadPhase {
       ActiveFaultJournal journal) {
     Test test = request.test();
     Optional<LiveChecker> liveChecker = startLiveChecker();
+    // An aborted run needs the start time too: without it, the logs of its nodes are not read.
+    RunInfo startedInfo = info;
     try {
       FaultSupport support = request.run().faultSupport(cluster.lacks());
       warnOfUnknownLeader(test.faults().scheduledKinds(support));
@@ -140,7 +142,7 @@ final class LoadPhase {
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.onWarning(masker.mask("this run cannot pass. " + why)));
       Runner activeRunner = createRunner(plan, cluster, time, sink, journal, liveChecker);
-      RunInfo startedInfo = withStartTime(info, activeRunner);
+      startedInfo = withStartTime(info, activeRunner);
       runner = Optional.of(activeRunner);
       if (stopRequested) {
         activeRunner.stop();
@@ -174,12 +176,12 @@ final class LoadPhase {
           liveChecker);
     } catch (UnexpectedReplyException e) {
       liveChecker.ifPresent(LiveChecker::close);
-      return new Result(info, outcomeOf(e), faultsUntilAbort(), Coverage.NONE, liveChecker);
+      return new Result(startedInfo, outcomeOf(e), faultsUntilAbort(), Coverage.NONE, liveChecker);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       liveChecker.ifPresent(LiveChecker::close);
       Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
-      return new Result(info, aborted, faultsUntilAbort(), Coverage.NONE, liveChecker);
+      return new Result(startedInfo, aborted, faultsUntilAbort(), Coverage.NONE, liveChecker);
     } finally {
       runner = Optional.empty();
     }

@@ -166,7 +166,7 @@ public final class RunExecution {
             0,
             () -> {
               throw mustHeal
-                  ? new IllegalStateException("the run was cut off")
+                  ? new IllegalStateException(RunAbortedException.REASON)
                   : new RunAbortedException();
             });
   }

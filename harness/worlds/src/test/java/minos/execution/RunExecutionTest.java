@@ -35,6 +35,7 @@ import minos.run.ClientPlan;
 import minos.run.FaultSelection;
 import minos.run.MapSystem;
 import minos.run.RunStatus;
+import minos.run.StoreMemory;
 import minos.run.Workload;
 import minos.sim.InMemoryRegisterSystem;
 import minos.time.Time;
@@ -64,12 +65,44 @@ class RunExecutionTest {
 
   @Test
   void that_breaks_off_keeps_its_faults() throws Exception {
-    RunRequest request = request(90, new SingleServer(), "kill-one");
+    RunRequest request = request(90, World.SIM, new SingleServer(), "kill-one");
 
     FinishedRun finished = new RunExecution(request, RunListener.NONE).execute();
 
     assertTrue(finished.verdict().reasons().contains("The run was aborted: out of ideas."));
     assertEquals("kill-one", FaultsJson.readRecords(finished.folder()).getFirst().label());
+  }
+
+  @Test
+  void that_breaks_off_in_real_time_keeps_the_start_time_for_the_logs_of_its_nodes()
+      throws Exception {
+    RunRequest request = request(5, World.PROCESS, new SingleServer());
+
+    FinishedRun finished = new RunExecution(request, RunListener.NONE).execute();
+
+    assertTrue(finished.verdict().reasons().contains("The run was aborted: out of ideas."));
+    assertTrue(finished.info().loadStartTime().isPresent());
+  }
+
+  @Test
+  void that_is_aborted_before_its_check_leaves_its_faults_to_later_runs() throws Exception {
+    RunRequest request = request(FOR_EVER, World.PROCESS, new SingleServer(), "kill-one");
+    StoreMemory memory = new StoreMemory();
+    List<RunExecution> running = new ArrayList<>();
+    RunListener aborter =
+        new RunListener() {
+          @Override
+          public void onPhase(String description) {
+            if (description.equals("removing the cluster")) {
+              running.getFirst().abort();
+            }
+          }
+        };
+    running.add(new RunExecution(request, aborter, memory));
+
+    FinishedRun unused = running.getFirst().execute();
+
+    assertEquals(Set.of(), memory.testedTypes());
   }
 
   @Test
@@ -87,7 +120,9 @@ class RunExecutionTest {
     ClusterFailed failure =
         assertThrows(
             ClusterFailed.class,
-            () -> new RunExecution(request(FOR_EVER, new Unbuilt()), RunListener.NONE).execute());
+            () ->
+                new RunExecution(request(FOR_EVER, World.SIM, new Unbuilt()), RunListener.NONE)
+                    .execute());
 
     String message = String.valueOf(failure.getMessage());
     String start = "no such package; details are in ";
@@ -127,13 +162,14 @@ class RunExecutionTest {
   }
 
   private RunRequest request(int operations) {
-    return request(operations, new InMemoryRegisterSystem());
+    return request(operations, World.SIM, new InMemoryRegisterSystem());
   }
 
-  private RunRequest request(int operations, SystemUnderTest system, String... faults) {
+  private RunRequest request(
+      int operations, World world, SystemUnderTest system, String... faults) {
     minos.run.Test test =
         new minos.run.Test(
-            new Deployment("memory", World.SIM, 1, List.of(), ""),
+            new Deployment("memory", world, 1, List.of(), ""),
             new ClientPlan("register", 3, 100, 1),
             new FaultSelection(List.of(faults), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(1),
@@ -178,7 +214,7 @@ class RunExecutionTest {
 
     @Override
     public Set<World> worlds() {
-      return Set.of(World.SIM);
+      return Set.of(World.SIM, World.PROCESS);
     }
 
     @Override

@@ -5,7 +5,9 @@ package minos.run.loop;
  * the cluster undoes them.
  */
 public final class RunAbortedException extends RuntimeException {
+  public static final String REASON = "its result was no longer needed";
+
   public RunAbortedException() {
-    super("the run was cut off");
+    super(REASON);
   }
 }
