@@ -360,6 +360,15 @@ public final class Runner {
             leaders.changeCount(),
             readBack,
             backgroundResults());
+    RunResult.Recovery recovery =
+        new RunResult.Recovery(
+            reads.result(cluster.nodes(), nodes),
+            /* persistentErrors= */ Map.of(),
+            reads.limitNanos(),
+            plan.timeouts().requiresRecovery(),
+            cluster.isExtinct(),
+            loadLength.hasEndedStuck(),
+            leaders.lastChange());
     return new RunResult(
         recorder.operationStats(coverage),
         plan.faults(),
@@ -368,18 +377,11 @@ public final class Runner {
             cluster.exits().stream()
                 .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanos()))
                 .toList(),
-            ticks.overloadEvidence(cluster),
+            ticks.overloadEvidence(cluster, recovery),
             cluster.takeover().toNanos(),
             leaders.reportsLeaders()),
         steps.spans(),
-        new RunResult.Recovery(
-            reads.result(cluster.nodes(), nodes),
-            /* persistentErrors= */ Map.of(),
-            reads.limitNanos(),
-            plan.timeouts().requiresRecovery(),
-            cluster.isExtinct(),
-            loadLength.hasEndedStuck(),
-            leaders.lastChange()),
+        recovery,
         stopRequested);
   }
 

@@ -1,6 +1,7 @@
 package minos.run.trust;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -116,6 +117,26 @@ class ClientRecoveryCheckTest {
     Outcome outcome = RunTrustCheck.check(runs.runHeldUp());
 
     assertEquals(Validity.UNKNOWN, outcome.validity());
+    assertTrue(outcome.hasDoubtFrom(RunCheck.OVERLOAD), outcome::toString);
+  }
+
+  @Test
+  void is_not_excused_by_a_stall_that_is_much_shorter_than_its_hang() {
+    runs.system.overload = Optional.of("load 12 on 2 processors");
+
+    Outcome outcome = RunTrustCheck.check(runs.runHeldUp());
+
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
+    assertFalse(outcome.hasDoubtFrom(RunCheck.OVERLOAD), outcome::toString);
+  }
+
+  @Test
+  void is_excused_by_a_short_stall_if_it_is_slow() {
+    runs.system.overload = Optional.of("load 12 on 2 processors");
+    runs.system.takeover = Duration.ofSeconds(5);
+
+    Outcome outcome = RunTrustCheck.check(runs.runHeldUp());
+
     assertTrue(outcome.hasDoubtFrom(RunCheck.OVERLOAD), outcome::toString);
   }
 
