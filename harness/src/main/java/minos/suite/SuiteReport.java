@@ -2,7 +2,6 @@ package minos.suite;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -177,23 +176,9 @@ public record SuiteReport(
    * cases.
    */
   public Map<String, List<String>> notTested() {
-    Map<String, List<List<NotTested>>> gapsOfPassedCasesByStore = new TreeMap<>();
-    for (CaseReport each : cases) {
-      if (each.status() == CaseStatus.PASSED && each.testCase().replay().isEmpty()) {
-        each.lastAttempt()
-            .filter(last -> last.ending() == CaseRunResult.Ending.VALID)
-            .ifPresent(last ->
-                gapsOfPassedCasesByStore
-                    .computeIfAbsent(each.testCase().store(), any -> new ArrayList<>())
-                    .add(last.notTested()));
-      }
-    }
     Map<String, List<String>> lines = new TreeMap<>();
     for (String store : stores()) {
-      List<NotTested> common =
-          NotTested.commonTo(gapsOfPassedCasesByStore.getOrDefault(store, List.of())).stream()
-              .filter(gap -> !wasTestedByFailedRun(store, gap))
-              .toList();
+      List<NotTested> common = SuiteGaps.of(store, cases);
       lines.put(
           store,
           Stream.concat(
@@ -203,20 +188,6 @@ public record SuiteReport(
     }
     lines.values().removeIf(List::isEmpty);
     return lines;
-  }
-
-  /**
-   * Whether the gap is a fault that a failed run did test. If the store always fails after a fault,
-   * no passed case contains that fault.
-   */
-  private boolean wasTestedByFailedRun(String store, NotTested gap) {
-    return gap.kind() == NotTested.Kind.FAULTS
-        && cases.stream()
-            .filter(
-                each -> each.testCase().store().equals(store) && each.testCase().replay().isEmpty())
-            .flatMap(each -> each.lastAttempt().stream())
-            .filter(run -> run.finding().isPresent() && !run.notTested().isEmpty())
-            .anyMatch(run -> run.notTested().stream().noneMatch(gap::hasSameSubject));
   }
 
   /** The cases that did not run, for whatever reason. */

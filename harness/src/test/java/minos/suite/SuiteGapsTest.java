@@ -1,14 +1,18 @@
 package minos.suite;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.Stream;
+import minos.fault.Situation;
 import minos.suite.CaseRunResult.Ending;
 import minos.untested.NotTested;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("What a suite has not tested")
 class SuiteGapsTest {
@@ -31,6 +35,29 @@ class SuiteGapsTest {
             run(Ending.VALID, "lower the threshold", "snapshots"));
 
     assertTrue(gaps.contains("lower the threshold"), gaps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "deleted keys, many keys and large values",
+    "five nodes, replication",
+    "membership changes, replication",
+    "a crash in an election, pauses",
+    "whether a refused cas was rightly refused, pauses"
+  })
+  void keeps_a_gap_that_another_run_neither_lists_nor_tests(String gap, String otherGap) {
+    String gaps = gapsOf(run(Ending.VALID, "fix", otherGap), run(Ending.VALID, "fix", gap));
+
+    assertTrue(gaps.contains(gap), gaps);
+    assertFalse(gaps.contains(otherGap), gaps);
+  }
+
+  @Test
+  void leaves_out_a_situation_that_a_run_has_reached() {
+    String reachedBySampleRuns = Situation.LED_AFTER_DIFF.description();
+
+    assertEquals(
+        "{}", gapsOf(run(Ending.VALID, "fix", reachedBySampleRuns), run(Ending.VALID, "fix")));
   }
 
   private static String gapsOf(CaseRunResult first, CaseRunResult second) {

@@ -3,6 +3,7 @@ package minos.fault;
 import java.util.List;
 import java.util.stream.Stream;
 import minos.untested.NotTested.Importance;
+import minos.untested.Subjects;
 
 /**
  * Classes of bugs, most common first. Each is named after the faults that trigger it, and has a
@@ -11,7 +12,7 @@ import minos.untested.NotTested.Importance;
 public enum BugClass {
   PARTITIONS("partitions", Importance.HIGH, Remedy.ROUTE_LINKS),
   CRASHES("crashes", Importance.HIGH, Remedy.START_SERVERS),
-  MISSING_FSYNC("power loss (shows a missing fsync)", Importance.HIGH, Remedy.CONTROL_DISKS),
+  MISSING_FSYNC(Subjects.POWER_LOSS, Importance.HIGH, Remedy.CONTROL_DISKS),
   NARROW_WINDOWS("crashes at system calls", Importance.LOW, "run as plain processes on Linux"),
   PAUSES("pauses", Importance.HIGH, Remedy.START_SERVERS),
   DAMAGED_LOGS("damaged logs (show a missing checksum)", Importance.HIGH, Remedy.NAME_FILES),

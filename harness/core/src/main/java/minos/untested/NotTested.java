@@ -1,7 +1,9 @@
 package minos.untested;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -36,20 +38,32 @@ public record NotTested(
     return entries.sorted(Comparator.comparing(NotTested::importance)).toList();
   }
 
-  /**
-   * Returns the entries common to all runs. The wording is that of the run with the fewest gaps,
-   * whose remedy is the most useful.
-   */
+  /** Returns what none of the runs has tested. */
   public static List<NotTested> commonTo(List<List<NotTested>> runs) {
-    List<NotTested> fewestGaps =
-        runs.stream().min(Comparator.comparingInt(List::size)).orElse(List.of());
-    return fewestGaps.stream()
-        .filter(
-            entry -> runs.stream().allMatch(run -> run.stream().anyMatch(entry::hasSameSubject)))
-        .toList();
+    return union(runs).stream().filter(gap -> runs.stream().allMatch(gap::isImpliedBy)).toList();
   }
 
-  public boolean hasSameSubject(NotTested other) {
+  /**
+   * Returns one entry for each subject. The wording is that of the run with the fewest gaps, whose
+   * remedy is the most useful.
+   */
+  public static List<NotTested> union(List<List<NotTested>> runs) {
+    Map<List<Object>, NotTested> bySubject = new LinkedHashMap<>();
+    runs.stream()
+        .sorted(Comparator.comparingInt(List::size))
+        .flatMap(List::stream)
+        .forEach(gap -> bySubject.putIfAbsent(List.of(gap.kind, gap.subject), gap));
+    return sorted(bySubject.values().stream());
+  }
+
+  /** Whether a run with these gaps has not tested this subject either. */
+  public boolean isImpliedBy(List<NotTested> gaps) {
+    return Subjects.isNeverTested(subject)
+        || gaps.stream()
+            .anyMatch(gap -> hasSameSubject(gap) || Subjects.isPartOf(subject, gap.subject));
+  }
+
+  private boolean hasSameSubject(NotTested other) {
     return kind == other.kind && subject.equals(other.subject);
   }
 

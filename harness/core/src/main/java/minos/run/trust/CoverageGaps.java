@@ -19,6 +19,7 @@ import minos.run.RunResult;
 import minos.untested.NotTested;
 import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
+import minos.untested.Subjects;
 
 /**
  * Lists a run's coverage gaps with reasons: too little data, short faults, or weak checks. Applies
@@ -29,6 +30,7 @@ import minos.untested.NotTested.Kind;
  */
 record CoverageGaps(
     RunPlan.BackgroundPlan plan, RunResult result, int nodeCount, boolean isUserWorkload) {
+  private static final String COMPACTIONS = "compactions and new log files";
   private static final String CUSTOM_CHECKER_REMEDY = "check that with a 'checker' of your own";
   private static final String LOWER_THRESHOLD_REMEDY =
       "lower the store's threshold; Minos looks in its output and its 'files'";
@@ -101,15 +103,7 @@ record CoverageGaps(
     BallastLimits limits = plan.ballast();
     BackgroundResults.Ballast written = background().ballast();
     if (written.changes() == 0) {
-      boolean isOff = limits.equals(BallastLimits.NOT_REQUESTED);
-      return Stream.of(
-          objectGap(
-              Importance.HIGH,
-              "many keys and large values",
-              limits
-                  .reductionReason()
-                  .orElse(isOff ? "the run had no ballast" : "no write of ballast succeeded"),
-              isOff ? "use --set ballast=1m" : "ballast needs 'read' and 'write' of any key"));
+      return Stream.of(missingBallastGap(limits));
     }
     List<NotTested> entries = new ArrayList<>();
     if (written.readBack() < written.keys()) {
@@ -128,7 +122,7 @@ record CoverageGaps(
       entries.add(
           objectGap(
               Importance.HIGH,
-              "large values",
+              Subjects.LARGE_VALUES,
               limits
                   .reductionReason()
                   .orElse("the largest had " + BallastLimits.formatSize(written.largestBytes())),
@@ -140,21 +134,34 @@ record CoverageGaps(
       entries.add(
           objectGap(
               Importance.LOW,
-              "deleted keys",
+              Subjects.DELETED_KEYS,
               "no delete succeeded at the start, or there is none",
               "describe 'delete'"));
     }
     return entries.stream();
   }
 
+  private static NotTested missingBallastGap(BallastLimits limits) {
+    boolean hasProbeSucceeded = limits.valueBytes().isPresent();
+    if (hasProbeSucceeded) {
+      return objectGap(
+          Importance.HIGH, Subjects.BALLAST, "no write of ballast succeeded", "raise --time");
+    }
+    boolean isOff = limits.equals(BallastLimits.NOT_REQUESTED);
+    return objectGap(
+        Importance.HIGH,
+        Subjects.BALLAST,
+        limits.reductionReason().orElse("the run had no ballast"),
+        isOff ? "use --set ballast=1m" : "ballast needs 'read' and 'write' of any key");
+  }
+
   private Stream<NotTested> maintenanceGaps() {
     if (!result.faultPlan().schedule().reactsToStore() && plan.ballast().valueBytes().isEmpty()) {
+      String reason = "Minos looks for them only with ballast or dense faults";
+      String remedy = "use --fault-schedule dense";
       return Stream.of(
-          objectGap(
-              Importance.HIGH,
-              "snapshots",
-              "Minos looks for them only with ballast or dense faults",
-              "use --fault-schedule dense"));
+          objectGap(Importance.HIGH, Subjects.SNAPSHOTS, reason, remedy),
+          objectGap(Importance.LOW, COMPACTIONS, reason, remedy));
     }
     long changes =
         background().ballast().changes() + result.operations().coverage().total().changes();
@@ -166,24 +173,20 @@ record CoverageGaps(
                 .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::includes);
     List<NotTested> entries = new ArrayList<>();
     if (!hasSnapshot) {
-      entries.add(objectGap(Importance.HIGH, "snapshots", noneSeenReason, LOWER_THRESHOLD_REMEDY));
+      entries.add(
+          objectGap(Importance.HIGH, Subjects.SNAPSHOTS, noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
     if (nodeCount > 1 && background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
       entries.add(
           objectGap(
               hasSnapshot ? Importance.HIGH : Importance.LOW,
-              "catching up by a snapshot",
+              Subjects.SNAPSHOT_CATCH_UP,
               "no node's output said that it received one",
               "let the store keep a shorter log, or log 'installed snapshot'"));
     }
     if (background().eventCount(StoreEvent.Kind.LOG_ROLL) == 0
         && background().eventCount(StoreEvent.Kind.COMPACTION) == 0) {
-      entries.add(
-          objectGap(
-              Importance.LOW,
-              "compactions and new log files",
-              noneSeenReason,
-              LOWER_THRESHOLD_REMEDY));
+      entries.add(objectGap(Importance.LOW, COMPACTIONS, noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
     return entries.stream();
   }
@@ -199,7 +202,7 @@ record CoverageGaps(
             new NotTested(
                 Kind.NODES,
                 Importance.HIGH,
-                "whether every replica catches up",
+                Subjects.REPLICAS,
                 "a node may refuse reads or pass them on",
                 "describe 'state'"));
   }
@@ -210,7 +213,8 @@ record CoverageGaps(
       return Stream.empty();
     }
     return Stream.of(
-        objectGap(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
+        objectGap(
+            Importance.HIGH, Subjects.LONG_COLLECTIONS, reason, "add a workload of your own"));
   }
 
   private Stream<NotTested> outageGaps() {
@@ -226,7 +230,7 @@ record CoverageGaps(
             new NotTested(
                 Kind.FAULTS,
                 Importance.HIGH,
-                "long outages (show timeouts and retries)",
+                Subjects.LONG_OUTAGES,
                 "the longest in a run lasted " + RunTrustCheck.formatSeconds(nanos),
                 "raise 'takeover' above the store's timeouts"));
   }
@@ -234,16 +238,10 @@ record CoverageGaps(
   private Stream<NotTested> checkerGaps() {
     Stream<NotTested> lockOwnerGaps =
         successfulOperations("release")
-            .map(f ->
-                checkerGap(
-                    "whether only the owner can release a lock",
-                    "the lock models do not track owners"));
+            .map(f -> checkerGap(Subjects.LOCK_OWNER, "the lock models do not track owners"));
     Stream<NotTested> refusalGaps =
         successfulOperations("cas", "acquire")
-            .map(f ->
-                checkerGap(
-                    "whether a refused " + f + " was rightly refused",
-                    "Minos checks only that it had no effect"));
+            .map(f -> checkerGap(Subjects.refusalOf(f), "Minos checks only that it had no effect"));
     return isUserWorkload ? Stream.empty() : Stream.concat(lockOwnerGaps, refusalGaps);
   }
 

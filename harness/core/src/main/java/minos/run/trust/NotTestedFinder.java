@@ -20,6 +20,7 @@ import minos.run.WorkloadSource;
 import minos.untested.NotTested;
 import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
+import minos.untested.Subjects;
 
 /**
  * Lists what a run could have tested and did not, the most important first.
@@ -29,8 +30,6 @@ import minos.untested.NotTested.Kind;
 public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan plan) {
   /** The smallest cluster whose minority can hold the leader plus another node. */
   private static final int RECOMMENDED_NODES = 5;
-
-  private static final String DURABILITY = "durability";
 
   /** Lists the required items that this run cannot test, and that therefore prevent a pass. */
   public List<NotTested> requiredButImpossible() {
@@ -142,7 +141,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
           new NotTested(
               Kind.FAULTS,
               Importance.HIGH,
-              DURABILITY,
+              Subjects.DURABILITY,
               "no power loss hit all nodes at once, and replicas hide what one loses",
               "use --faults power-loss-all"));
     }
@@ -156,7 +155,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         new NotTested(
             Kind.FAULTS,
             sparedData.isPresent() ? Importance.REQUIRED : Importance.HIGH,
-            DURABILITY,
+            Subjects.DURABILITY,
             UntestedFaults.whyNotCounted(totalLosses.getFirst()),
             sparedData
                 .map(SystemCalls.Spared::remedy)
@@ -180,7 +179,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
           new NotTested(
               Kind.FAULTS,
               Importance.HIGH,
-              "failover",
+              Subjects.FAILOVER,
               keptLeader
                   ? "no other node took over from the leader"
                   : "nothing succeeded during a fault that left a majority",
@@ -193,7 +192,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
           new NotTested(
               Kind.FAULTS,
               Importance.LOW,
-              "faults aimed at the leader",
+              Subjects.LEADER_FAULTS,
               "no leader was known",
               "describe 'leads' if the store has a leader"));
     }
@@ -228,7 +227,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         new NotTested(
             Kind.NODES,
             nodes == 1 ? Importance.HIGH : Importance.LOW,
-            nodes == 1 ? "replication" : "five nodes",
+            nodes == 1 ? Subjects.REPLICATION : Subjects.FIVE_NODES,
             "the run had " + nodes + (nodes == 1 ? " node" : " nodes"),
             "use --nodes " + RECOMMENDED_NODES));
   }

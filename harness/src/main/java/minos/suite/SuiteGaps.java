@@ -1,0 +1,63 @@
+package minos.suite;
+
+import java.util.List;
+import java.util.stream.Stream;
+import minos.fault.BugClass;
+import minos.fault.FamilyTrait;
+import minos.fault.Situation;
+import minos.untested.NotTested;
+import minos.untested.Subjects;
+
+/** Finds out what no case of a suite has tested. */
+final class SuiteGaps {
+  private SuiteGaps() {}
+
+  static List<NotTested> of(String store, List<CaseReport> allCases) {
+    List<CaseReport> cases =
+        allCases.stream()
+            .filter(each -> each.testCase().store().equals(store))
+            .filter(each -> each.testCase().replay().isEmpty())
+            .toList();
+    List<CaseRunResult> passed =
+        cases.stream()
+            .filter(each -> each.status() == CaseStatus.PASSED)
+            .flatMap(each -> each.lastAttempt().stream())
+            .filter(run -> run.ending() == CaseRunResult.Ending.VALID)
+            .toList();
+    List<CaseRunResult> failed =
+        cases.stream()
+            .flatMap(each -> each.lastAttempt().stream())
+            .filter(run -> run.finding().isPresent() && !run.notTested().isEmpty())
+            .toList();
+    return NotTested.union(passed.stream().map(CaseRunResult::notTested).toList()).stream()
+        .filter(gap -> !wasTestedByAny(passed, gap))
+        // If the store always fails after a fault, only failed runs have that fault.
+        .filter(gap -> gap.kind() != NotTested.Kind.FAULTS || !wasTestedByAny(failed, gap))
+        .toList();
+  }
+
+  private static boolean wasTestedByAny(List<CaseRunResult> runs, NotTested gap) {
+    return runs.stream().anyMatch(run -> wasTestedBy(run, gap));
+  }
+
+  private static boolean wasTestedBy(CaseRunResult run, NotTested gap) {
+    boolean hadOneNode =
+        run.notTested().stream().anyMatch(it -> it.subject().equals(Subjects.REPLICATION));
+    if (hadOneNode && isFaultBetweenPeers(gap)) {
+      return false;
+    }
+    // Only runs that aim at situations list the missed ones, so look at what a run has reached.
+    return Stream.of(Situation.values())
+        .filter(situation -> situation.description().equals(gap.subject()))
+        .findFirst()
+        .map(situation -> run.metrics().situations().containsKey(situation.label()))
+        .orElseGet(() -> !gap.isImpliedBy(run.notTested()));
+  }
+
+  private static boolean isFaultBetweenPeers(NotTested gap) {
+    return Stream.of(BugClass.values())
+        .map(BugClass::topic)
+        .filter(topic -> topic.name().equals(gap.subject()))
+        .anyMatch(topic -> topic.family().has(FamilyTrait.NEEDS_PEERS));
+  }
+}
