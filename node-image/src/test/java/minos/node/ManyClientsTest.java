@@ -77,6 +77,7 @@ class ManyClientsTest {
   }
 
   @Test
+  @Tag("nightly")
   void of_ten_thousand_idle_clients_harms_neither_peers_nor_a_client_that_works()
       throws IOException {
     // In parts, since a server drops clients that are silent for 30 s, and a busy machine needs

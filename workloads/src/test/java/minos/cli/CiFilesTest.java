@@ -104,6 +104,7 @@ class CiFilesTest {
 
   @Tag("long")
   @Test
+  @Tag("nightly")
   void install_Minos_in_GitLab_and_leave_a_report_that_can_be_merged(@TempDir Path folder)
       throws Exception {
     JsonNode pipeline = new YAMLMapper().readTree(CI.resolve("gitlab-ci.yml").toFile());

@@ -37,6 +37,7 @@ class HuntReproductionTest {
   }
 
   @Test
+  @Tag("nightly")
   void has_the_settings_of_the_workload() {
     String command =
         reproduction("hunt --flaw CL01 --judge invariant --set surge=3 --catches 1 --runs 9");

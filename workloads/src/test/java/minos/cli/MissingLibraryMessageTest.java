@@ -14,12 +14,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts Minos in a JVM of its own, with some jars taken off the class path. */
 @DisplayName("Without a library that a build left out")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class MissingLibraryMessageTest {
   private static final String TO_DO =
       ", which is not on the class path; add the dependency minos:minos-harness, which includes it";

@@ -126,6 +126,8 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("nightly")
+  @Tag("release")
   void has_a_sister_that_is_one_jar_with_all_commands_suites_and_the_image_of_the_nodes()
       throws Exception {
     Path jar =

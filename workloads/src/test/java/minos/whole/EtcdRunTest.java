@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @DisplayName("A run of etcd, a store that Minos knows nothing of")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@Tag("nightly")
 class EtcdRunTest {
   @Test
   void is_broken_judged_and_removed_as_one_of_the_reference(@TempDir Path results)

@@ -37,6 +37,8 @@ class ExampleTest {
   @Test
   @Tag("long")
   @Tag("alone") // Two of its tests run in real time.
+  @Tag("nightly")
+  @Tag("release")
   void runs_its_tests_with_nothing_but_the_installed_jars() throws Exception {
     LocalArtifacts.install(folder.resolve("repository"));
     Path project = copy(EXAMPLE, folder.resolve("example"));

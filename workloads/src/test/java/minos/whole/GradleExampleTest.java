@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @DisplayName("The example project, by Gradle")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("nightly")
+@Tag("release")
 class GradleExampleTest {
   private static final Path EXAMPLE = Path.of("..", "docs", "example");
   private static final Pattern DEPENDENCY = Pattern.compile("test\\w+\\((\"[^\"]+\")\\)");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A run in containers with --keep")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 @Tag("long")
+@Tag("nightly")
 class KeptRunTest {
   @Test
   void leaves_its_cluster_up_and_says_how_to_look_at_it_and_remove_it(@TempDir Path results)

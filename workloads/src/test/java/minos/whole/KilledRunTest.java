@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class KilledRunTest {
   @Test
+  @Tag("nightly")
   void can_still_be_judged_and_is_cleared_away_by_the_next_run(@TempDir Path results)
       throws Exception {
     try (MinosProcess killed = killed(results);

@@ -113,6 +113,7 @@ class MachinesRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void kills_a_daemon_too() throws Exception {
     String command = separateServers("") + " --hosts m1 --time 4s --faults kill-one";
     Files.writeString(
@@ -126,6 +127,7 @@ class MachinesRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void refuses_a_machine_on_which_the_port_is_taken() throws Exception {
     String command = separateServers("") + " --hosts m1 --faults none";
     Files.writeString(folder.resolve("store.yaml"), STORE.replace("[client]", "[{client: 22}]"));

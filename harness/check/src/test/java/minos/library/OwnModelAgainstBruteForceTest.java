@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import minos.RandomHistories;
 import minos.check.Counterexample;
 import minos.check.Limits;
 import minos.check.Validity;
@@ -27,8 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("With a random automaton as the model")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("computing")
+@RandomHistories
 class OwnModelAgainstBruteForceTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 1500);
+  private static final int SEEDS = RandomHistories.Count.of(4_000);
 
   /** So little memory that many searches must forget states. */
   private static final Limits TIGHT = new Limits(Duration.ofMinutes(1), 24 << 10);

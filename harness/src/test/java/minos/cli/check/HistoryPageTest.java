@@ -79,6 +79,7 @@ class HistoryPageTest {
 
   @Test
   @Tag("long")
+  @Tag("nightly")
   void holds_the_part_around_the_contradiction_if_a_history_is_long() throws IOException {
     StringBuilder reads = new StringBuilder();
     for (int i = 0; i < 300_000; i++) {

@@ -53,6 +53,7 @@ class FindingsFolderTest {
 
   @Test
   @Tag("long")
+  @Tag("nightly")
   void stays_small_and_keeps_the_range_for_a_thousand_nights() throws Exception {
     night(0, passed(50));
     for (int number = 1; number < 1000; number++) {

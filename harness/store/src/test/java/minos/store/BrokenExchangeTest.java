@@ -59,6 +59,12 @@ class BrokenExchangeTest {
   /** Fewer, since each starts processes, which a busy machine then cannot serve in time. */
   private static final int DELAYED_COMMANDS_AT_ONCE = 30;
 
+  /** Always tried, since an answer that is truncated there may look complete. */
+  private static final int LAST_BYTES = 12;
+
+  /** Before the last bytes, only {@code -Pnightly} tries every one. */
+  private static final int STRIDE = Boolean.getBoolean("minos.long") ? 1 : 7;
+
   private final AtomicLong keys = new AtomicLong(10_000);
 
   enum Kind {
@@ -117,7 +123,7 @@ class BrokenExchangeTest {
     try (ScriptedRegisterServer scripted = new ScriptedRegisterServer()) {
       int port = kind == Kind.JDBC ? h2.getPort() : scripted.port();
       try (Connected direct = new Connected(store, port)) {
-        Set<String> outcomes = tryEveryByte(kind, new Trials(store, port, direct));
+        Set<String> outcomes = tryBreaks(kind, new Trials(store, port, direct));
 
         assertTrue(
             outcomes.containsAll(Set.of("read OK", "read FAIL", "write OK", "write INFO")),
@@ -128,7 +134,7 @@ class BrokenExchangeTest {
     }
   }
 
-  private Set<String> tryEveryByte(Kind kind, Trials trials) throws Exception {
+  private Set<String> tryBreaks(Kind kind, Trials trials) throws Exception {
     Map<String, Long> lengths =
         Map.of("read", trials.length("read"), "write", trials.length("write"));
     Set<String> outcomes = new TreeSet<>();
@@ -137,6 +143,7 @@ class BrokenExchangeTest {
       List<Callable<String>> all = new ArrayList<>();
       lengths.forEach((f, length) ->
           LongStream.rangeClosed(0, length)
+              .filter(bytes -> bytes % STRIDE == 0 || length - bytes <= LAST_BYTES)
               .forEach(bytes -> all.add(() -> trials.outcome(f, how, bytes))));
       try (ExecutorService threads =
           Executors.newFixedThreadPool(how == BreakingProxy.Break.DELAY ? delayed : 4)) {

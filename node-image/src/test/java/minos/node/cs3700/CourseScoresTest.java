@@ -48,6 +48,7 @@ class CourseScoresTest {
     "advanced-4, 300, 0.2, 0.10, H5 .8 H12 .15 H19 .21 L25, 4000, 10, 6, 5",
   })
   @Tag("computing")
+  @Tag("nightly")
   void for_messages_failures_duplicates_and_latency(
       String name,
       int requests,

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RandomClusterTest {
   private static final long STEPS =
-      Long.getLong("minos.steps", Boolean.getBoolean("minos.long") ? 1_000_000 : 250_000);
+      Long.getLong("minos.steps", Boolean.getBoolean("minos.long") ? 1_000_000 : 100_000);
   private static final long FIRST_SEED = Long.getLong("minos.seed", 1);
   private static final long STEPS_PER_RUN = 10_000;
 
@@ -112,6 +112,7 @@ class RandomClusterTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("flawsAndWhatExposesThem")
   @Tag("computing")
+  @Tag("nightly")
   void detects_every_flaw(String id, FlawDetections.Exposure exposure) {
     Flaw flaw = Flaws.byId(id).orElseThrow();
 

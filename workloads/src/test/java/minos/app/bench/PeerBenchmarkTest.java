@@ -8,12 +8,14 @@ import minos.cli.EmbeddedCommandLine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The comparison with another checker")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class PeerBenchmarkTest {
   @Test
   void gives_it_the_file_and_the_model_and_marks_other_verdicts() {

@@ -42,6 +42,7 @@ class CourseCommandTest {
   @Tag("alone")
   @Tag("long")
   @Test
+  @Tag("nightly")
   void finds_the_reference_right_and_scores_it() throws IOException {
     int code = run(Cs3700Programs.reference());
 

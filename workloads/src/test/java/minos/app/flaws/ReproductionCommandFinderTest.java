@@ -57,6 +57,7 @@ class ReproductionCommandFinderTest {
   @ParameterizedTest
   @MethodSource("promisedRuns")
   @Tag("computing")
+  @Tag("nightly")
   void shows_it(String flaw) throws Exception {
     FlawResult hunted = hunt(flaw).run(1, row -> {}).getFirst();
 

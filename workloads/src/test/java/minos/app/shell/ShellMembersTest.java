@@ -14,11 +14,13 @@ import minos.raft.NodeId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("minos shell, who belongs to the cluster")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ShellMembersTest {
   @TempDir private Path folder = Path.of(".");
 

@@ -15,11 +15,13 @@ import minos.cli.ExitCode;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("minos shell")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ShellTest {
   @TempDir private Path folder = Path.of(".");
 

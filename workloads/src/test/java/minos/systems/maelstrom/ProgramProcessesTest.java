@@ -9,11 +9,13 @@ import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A class of its own, since it counts the processes of this one while nothing else starts any. */
 @DisplayName("The processes of a program for Maelstrom")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ProgramProcessesTest {
   @Test
   void end_with_the_run() throws Exception {

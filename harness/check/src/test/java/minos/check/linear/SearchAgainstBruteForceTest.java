@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import minos.RandomHistories;
 import minos.check.Budget;
 import minos.check.Counterexample;
 import minos.check.Validity;
@@ -32,8 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The search, beside brute force over all orders")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@RandomHistories
 class SearchAgainstBruteForceTest {
-  private static final int HISTORIES = 10_000;
+  private static final int HISTORIES = RandomHistories.Count.of(25_000);
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
 
   static Stream<Arguments> models() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import minos.RandomHistories;
 import minos.check.Budget;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
@@ -31,8 +32,9 @@ import org.junit.jupiter.api.Test;
 /** Compares with a search over all orders that leaves nothing out. */
 @DisplayName("A search on a register that is stuck")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@RandomHistories
 class StuckSearchTest {
-  private static final int HISTORIES = Integer.getInteger("histories", 1_000);
+  private static final int HISTORIES = RandomHistories.Count.of(3_000);
   private static final int VALUES = 3;
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
 
