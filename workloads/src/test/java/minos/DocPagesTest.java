@@ -78,7 +78,7 @@ class DocPagesTest {
     int shown = 0;
     int compared = 0;
     for (DocPage.Example example : page.examples()) {
-      if (!BY_CI.contains(example.command()) && !example.needsEngine()) {
+      if (shouldRun(example)) {
         shown += (int) example.shown().stream().filter(line -> !line.equals(LEFT_OUT)).count();
         compared += attempt(example);
       }
@@ -101,6 +101,13 @@ class DocPagesTest {
 
     assertEquals(0, compiled);
     assertEquals(0, result.exit(), () -> String.join("\n", result.lines()));
+  }
+
+  /** The benchmarks are slow and have tests of their own, so they run only at night. */
+  private static boolean shouldRun(DocPage.Example example) {
+    return example.command().startsWith(LAUNCHER + "bench")
+        ? Boolean.getBoolean("minos.long")
+        : !BY_CI.contains(example.command()) && !example.needsEngine();
   }
 
   /** How many lines of output were compared. */
