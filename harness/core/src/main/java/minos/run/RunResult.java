@@ -53,13 +53,21 @@ public record RunResult(
    */
   public record Servers(
       List<ServerExit> exits,
-      Optional<String> overload,
+      Optional<Overload> overload,
       long failoverNanos,
       boolean reportsLeader) {
     public List<String> exitMessages() {
       return exits.stream().map(ServerExit::message).toList();
     }
   }
+
+  /**
+   * Evidence that the machine was overloaded.
+   *
+   * @param load for example {@code load 12 on 2 processors}
+   * @param longestStallNanos the longest time for which Minos itself did not get to run
+   */
+  public record Overload(String load, long longestStallNanos) {}
 
   /** The parts of a run. */
   public enum Phase {

@@ -360,15 +360,6 @@ public final class Runner {
             leaders.changeCount(),
             readBack,
             backgroundResults());
-    RunResult.Recovery recovery =
-        new RunResult.Recovery(
-            reads.result(cluster.nodes(), nodes),
-            /* persistentErrors= */ Map.of(),
-            reads.limitNanos(),
-            plan.timeouts().requiresRecovery(),
-            cluster.isExtinct(),
-            loadLength.hasEndedStuck(),
-            leaders.lastChange());
     return new RunResult(
         recorder.operationStats(coverage),
         plan.faults(),
@@ -377,11 +368,18 @@ public final class Runner {
             cluster.exits().stream()
                 .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanos()))
                 .toList(),
-            ticks.overloadEvidence(cluster, recovery),
+            ticks.overloadEvidence(cluster),
             cluster.takeover().toNanos(),
             leaders.reportsLeaders()),
         steps.spans(),
-        recovery,
+        new RunResult.Recovery(
+            reads.result(cluster.nodes(), nodes),
+            /* persistentErrors= */ Map.of(),
+            reads.limitNanos(),
+            plan.timeouts().requiresRecovery(),
+            cluster.isExtinct(),
+            loadLength.hasEndedStuck(),
+            leaders.lastChange()),
         stopRequested);
   }
 

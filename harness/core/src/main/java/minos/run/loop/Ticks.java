@@ -1,9 +1,7 @@
 package minos.run.loop;
 
-import java.util.Locale;
 import java.util.Optional;
-import minos.cluster.Cluster;
-import minos.fault.schedule.StoreView;
+import minos.cluster.capability.ServerHealth;
 import minos.run.RunResult;
 
 /** Counts the periodic wake-ups of a run, and detects CPU starvation from their delays. */
@@ -13,9 +11,6 @@ final class Ticks {
 
   /** Servers that stall for this long miss their heartbeats. */
   private static final long STALL_NANOS = 100_000_000;
-
-  /** One stall of 0.1 s costs an election. To explain a hang of 30 s, it must last 1 s. */
-  private static final int HANG_TO_STALL_RATIO = 30;
 
   private long count;
   private long dueNanos = Long.MAX_VALUE;
@@ -39,20 +34,10 @@ final class Ticks {
    * Evidence that the machine was overloaded, if any. A high load average is not enough, since a
    * healthy store with many threads causes that too.
    */
-  Optional<String> overloadEvidence(Cluster cluster, RunResult.Recovery recovery) {
-    // A slow store has little time to spare, so any stall may explain its late recovery.
-    boolean isFastStore = cluster.takeover().toNanos() < StoreView.SLOW_FAILOVER_NANOS;
-    long hangNanos = isFastStore && recovery.areRequestsFailing() ? recovery.limitNanos() : 0;
-    if (longestDelayNanos < Math.max(STALL_NANOS, hangNanos / HANG_TO_STALL_RATIO)) {
+  Optional<RunResult.Overload> overloadEvidence(ServerHealth servers) {
+    if (longestDelayNanos < STALL_NANOS) {
       return Optional.empty();
     }
-    return cluster
-        .overload()
-        .map(load ->
-            String.format(
-                Locale.ROOT,
-                "%s, and Minos itself was held up for %.1f s",
-                load,
-                longestDelayNanos / 1e9));
+    return servers.overload().map(load -> new RunResult.Overload(load, longestDelayNanos));
   }
 }

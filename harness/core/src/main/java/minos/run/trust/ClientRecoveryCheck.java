@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import minos.fault.schedule.StoreView;
 import minos.generate.Generator.Invocation;
 import minos.outcome.Doubt;
 import minos.outcome.Finding;
@@ -31,6 +33,9 @@ public record ClientRecoveryCheck(
 
   private static final int LISTED_READS_MAX = 5;
 
+  /** A stall of the machine explains a hang up to this many times as long. */
+  private static final int HANG_TO_STALL_RATIO = 30;
+
   /**
    * Differs from the signature of a hung cluster, so that a quarantine of one does not hide the
    * other.
@@ -44,8 +49,7 @@ public record ClientRecoveryCheck(
    * the verdict is only unknown.
    */
   static Outcome addTo(Outcome outcome, RunResult result) {
-    return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads())
-        .addTo(outcome);
+    return of(result).addTo(outcome);
   }
 
   private Outcome addTo(Outcome outcome) {
@@ -53,7 +57,7 @@ public record ClientRecoveryCheck(
     if (reasons.isEmpty()) {
       return outcome;
     }
-    boolean isViolation = recovery.isRequired() && result.servers().overload().isEmpty();
+    boolean isViolation = recovery.isRequired() && relevantOverload(result).isEmpty();
     // If all servers have crashed, reports name the crash, which is the root cause.
     boolean isExplainedByCrashes = !isViolation && haveAllCrashed();
     if (!isStoreToBlame() || isExplainedByCrashes) {
@@ -72,6 +76,22 @@ public record ClientRecoveryCheck(
               HUNG_REPLICA, Finding.Evidence.at(hungNodes().getFirst(), unknownTime, noReport));
     }
     return outcome.withFindings(List.of(hang));
+  }
+
+  private static ClientRecoveryCheck of(RunResult result) {
+    return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads());
+  }
+
+  /** The machine's overload; empty if there was none, or too little to explain the store's hang. */
+  static Optional<RunResult.Overload> relevantOverload(RunResult result) {
+    // A slow store has little time to spare, so any stall may explain its late recovery.
+    boolean isSlow = result.servers().failoverNanos() >= StoreView.SLOW_FAILOVER_NANOS;
+    Optional<RunResult.Overload> overload = result.servers().overload();
+    if (isSlow || !of(result).isStoreOrNodeHung()) {
+      return overload;
+    }
+    long stallNanosMin = result.recovery().limitNanos() / HANG_TO_STALL_RATIO;
+    return overload.filter(it -> it.longestStallNanos() >= stallNanosMin);
   }
 
   /**

@@ -53,11 +53,14 @@ public final class RunTrustCheck {
             || faultCheck.hasIneffectiveKind()
             || noSuccessReasons(result).findAny().isPresent();
     outcome = ClientRecoveryCheck.addTo(outcome, result);
-    Optional<String> overload = result.servers().overload();
+    Optional<RunResult.Overload> overload = ClientRecoveryCheck.relevantOverload(result);
     if (outcome.validity() == Validity.VALID || hasCauseOtherThanOverload || overload.isEmpty()) {
       return outcome;
     }
-    String why = "The machine was overloaded, which may explain this: " + overload.get() + ".";
+    String why =
+        ("The machine was overloaded, which may explain this: %s, and Minos itself was held up"
+                + " for %s.")
+            .formatted(overload.get().load(), formatSeconds(overload.get().longestStallNanos()));
     return outcome.withDoubts(Doubt.of(RunCheck.OVERLOAD, Doubt.Rank.HINT, List.of(why)));
   }
 
