@@ -60,7 +60,7 @@ final class CheckPhase {
     }
   }
 
-  /** Cancels the check, or prevents it from starting. Thread-safe. */
+  /** Cancels a running check. One that starts later has its usual time limit. Thread-safe. */
   void cancel() {
     timedCheck.cancel();
   }

@@ -21,8 +21,8 @@ import minos.time.RealTime;
  * {@code minos check} all check through this class. The check can be cancelled.
  */
 public final class TimedCheck {
-  /** What the check's clock shows once it is cancelled: a time past every deadline. */
-  private static final long CANCELLED_CLOCK_NANOS = Long.MAX_VALUE / 2;
+  /** How far the check's clock jumps when it is cancelled: past every deadline. */
+  private static final long CANCEL_JUMP_NANOS = Long.MAX_VALUE / 2;
 
   private final Limits limits;
   private final RealTime clock = new RealTime();
@@ -32,7 +32,7 @@ public final class TimedCheck {
     this.limits = limits;
   }
 
-  /** Ends the check as if its time limit had been reached. Thread-safe. */
+  /** Ends a running check as if its time limit had been reached. Thread-safe. */
   public void cancel() {
     cancelled = true;
   }
@@ -73,6 +73,6 @@ public final class TimedCheck {
   }
 
   private Budget budget() {
-    return new Budget(limits, () -> cancelled ? CANCELLED_CLOCK_NANOS : clock.nanos());
+    return new Budget(limits, () -> clock.nanos() + (cancelled ? CANCEL_JUMP_NANOS : 0));
   }
 }
