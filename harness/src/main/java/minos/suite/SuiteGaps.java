@@ -46,12 +46,12 @@ final class SuiteGaps {
     if (hadOneNode && isFaultBetweenPeers(gap)) {
       return false;
     }
-    // Only runs that aim at situations list the missed ones, so look at what a run has reached.
+    // Only dense runs list missed situations, so check what the run reached.
     return Stream.of(Situation.values())
         .filter(situation -> situation.description().equals(gap.subject()))
         .findFirst()
         .map(situation -> run.metrics().situations().containsKey(situation.label()))
-        .orElseGet(() -> !gap.isImpliedBy(run.notTested()));
+        .orElseGet(() -> !gap.isUntestedInRunWith(run.notTested()));
   }
 
   private static boolean isFaultBetweenPeers(NotTested gap) {

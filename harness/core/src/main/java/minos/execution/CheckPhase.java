@@ -91,13 +91,7 @@ final class CheckPhase {
         outcome
             .mapStrings(request.system().secrets()::mask)
             .withHistoryVerdict(checked.verdict(), checked.history().operations());
-    Coverage coverage =
-        loadResult
-            .coverage()
-            .withNotTested(
-                NotTested.sorted(
-                    Stream.concat(
-                        assertions.notTested(), loadResult.coverage().notTested().stream())));
+    Coverage coverage = withAssertionGaps(loadResult.coverage(), assertions);
     folder.write(
         "verdict.json",
         VerdictJson.toJson(outcome, checked.nanos(), coverage, loadResult.faults()));
@@ -110,6 +104,15 @@ final class CheckPhase {
     }
     return new FinishedRun(
         folder, info, checked.history(), outcome, loadResult.faults(), coverage, checked.nanos());
+  }
+
+  private static Coverage withAssertionGaps(Coverage coverage, AntithesisAssertions assertions) {
+    // An aborted run has no list of gaps. A partial one would say that all else was tested.
+    if (coverage.equals(Coverage.NONE)) {
+      return coverage;
+    }
+    return coverage.withNotTested(
+        NotTested.sorted(Stream.concat(assertions.notTested(), coverage.notTested().stream())));
   }
 
   /**

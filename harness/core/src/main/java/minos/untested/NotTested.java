@@ -40,7 +40,9 @@ public record NotTested(
 
   /** Returns what none of the runs has tested. */
   public static List<NotTested> commonTo(List<List<NotTested>> runs) {
-    return union(runs).stream().filter(gap -> runs.stream().allMatch(gap::isImpliedBy)).toList();
+    return union(runs).stream()
+        .filter(gap -> runs.stream().allMatch(gap::isUntestedInRunWith))
+        .toList();
   }
 
   /**
@@ -57,7 +59,7 @@ public record NotTested(
   }
 
   /** Whether a run with these gaps has not tested this subject either. */
-  public boolean isImpliedBy(List<NotTested> gaps) {
+  public boolean isUntestedInRunWith(List<NotTested> gaps) {
     return Subjects.isNeverTested(subject)
         || gaps.stream()
             .anyMatch(gap -> hasSameSubject(gap) || Subjects.isPartOf(subject, gap.subject));

@@ -4,15 +4,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The subjects that a run may leave out of its list without having tested them. For example, a run
- * with one node lists only "replication", and not "five nodes" as well.
+ * Names of gaps, and which gaps include others. For example, a run with one node lists only
+ * "replication", and not "five nodes" as well.
  */
 public final class Subjects {
   public static final String REPLICATION = "replication";
   public static final String FIVE_NODES = "five nodes";
   public static final String FAILOVER = "failover";
   public static final String LEADER_FAULTS = "faults aimed at the leader";
-  public static final String REPLICAS = "whether every replica catches up";
+  public static final String REPLICA_CATCH_UP = "whether every replica catches up";
   public static final String POWER_LOSS = "power loss (shows a missing fsync)";
   public static final String DURABILITY = "durability";
   public static final String SNAPSHOTS = "snapshots";
@@ -27,7 +27,7 @@ public final class Subjects {
   private static final Map<String, Set<String>> PARTS =
       Map.of(
           REPLICATION,
-          Set.of(FIVE_NODES, FAILOVER, LEADER_FAULTS, REPLICAS, SNAPSHOT_CATCH_UP),
+          Set.of(FIVE_NODES, FAILOVER, LEADER_FAULTS, REPLICA_CATCH_UP, SNAPSHOT_CATCH_UP),
           POWER_LOSS,
           Set.of(DURABILITY),
           SNAPSHOTS,

@@ -166,9 +166,10 @@ record CoverageGaps(
     long changes =
         background().ballast().changes() + result.operations().coverage().total().changes();
     String noneSeenReason = String.format(Locale.ROOT, "none was seen in %,d changes", changes);
-    // Damaging a snapshot proves that a snapshot existed.
+    // Installing or damaging a snapshot proves that a snapshot existed.
     boolean hasSnapshot =
         background().eventCount(StoreEvent.Kind.SNAPSHOT) > 0
+            || background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0
             || UntestedFaults.testedFaults(result.faults()).stream()
                 .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::includes);
     List<NotTested> entries = new ArrayList<>();
@@ -202,7 +203,7 @@ record CoverageGaps(
             new NotTested(
                 Kind.NODES,
                 Importance.HIGH,
-                Subjects.REPLICAS,
+                Subjects.REPLICA_CATCH_UP,
                 "a node may refuse reads or pass them on",
                 "describe 'state'"));
   }
