@@ -103,7 +103,7 @@ class DocPagesTest {
     assertEquals(0, result.exit(), () -> String.join("\n", result.lines()));
   }
 
-  /** The benchmarks are slow and have tests of their own, so they run only at night. */
+  /** The benchmarks are slow, so they run only at night. */
   private static boolean shouldRun(DocPage.Example example) {
     return example.command().startsWith(LAUNCHER + "bench")
         ? Boolean.getBoolean("minos.long")

@@ -62,7 +62,7 @@ class BrokenExchangeTest {
   /** Always tried, since an answer that is truncated there may look complete. */
   private static final int LAST_BYTES = 12;
 
-  /** Before the last bytes, only {@code -Pnightly} tries every one. */
+  /** Tries every seventh byte, or every byte with {@code -Pnightly}. */
   private static final int STRIDE = Boolean.getBoolean("minos.long") ? 1 : 7;
 
   private final AtomicLong keys = new AtomicLong(10_000);

@@ -85,7 +85,7 @@ class RunExecutionTest {
   }
 
   @Test
-  void that_is_aborted_before_its_check_leaves_its_faults_to_later_runs() throws Exception {
+  void that_is_aborted_before_its_check_does_not_count_its_faults_as_tested() throws Exception {
     RunRequest request = request(FOR_EVER, World.PROCESS, new SingleServer(), "kill-one");
     StoreMemory memory = new StoreMemory();
     List<RunExecution> running = new ArrayList<>();

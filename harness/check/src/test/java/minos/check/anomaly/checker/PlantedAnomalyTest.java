@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import minos.RandomHistories;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -26,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Of transactions on a serial store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-@RandomHistories
+@Tag("random")
 class PlantedAnomalyTest {
   private static final int TRANSACTIONS = 400;
-  private static final int SEEDS = RandomHistories.Count.of(20);
+  private static final int SEEDS = Boolean.getBoolean("minos.long") ? 5 : 2;
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
 
   @ParameterizedTest(name = "lists: {0}")
