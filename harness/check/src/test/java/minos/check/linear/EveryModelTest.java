@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("Every model's algorithm, the search, their witnesses and certificates, brute force")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class EveryModelTest {
-  private static final int HISTORIES = RandomHistories.Count.of(25_000);
+  private static final int HISTORIES = RandomHistories.Count.of(50_000);
   private static final int SEED = Integer.getInteger("seed", 0);
 
   /** A queue with many concurrent enqueues has very many states. */
