@@ -18,6 +18,12 @@ final class RealTimeCapacity {
   /** The CPU utilization below which one more cluster can start. */
   private static final double CPU_LOAD_MAX = 0.7;
 
+  /**
+   * The same limit once there are more clusters than processors. Each cluster is then known to need
+   * only part of a processor, so the next one needs less room.
+   */
+  private static final double LIGHT_CLUSTERS_CPU_LOAD_MAX = 0.85;
+
   private static final long SAMPLE_INTERVAL_NANOS = 900_000_000;
 
   /**
@@ -76,7 +82,8 @@ final class RealTimeCapacity {
     trackStartupTime(isSteady);
     // A sample is meaningless if a cluster was starting during it.
     boolean isSampleUsable = isSteady && wasSteady && load >= 0;
-    boolean hasCapacity = canShare && isSampleUsable && load < CPU_LOAD_MAX && running < runsMax();
+    boolean hasCapacity =
+        canShare && isSampleUsable && load < cpuLoadMax(running) && running < runsMax();
     sampledAt = clock.getAsLong();
     wasSteady = isSteady && !hasCapacity; // an admitted case starts during the next sample
     if (hasCapacity) {
@@ -93,8 +100,15 @@ final class RealTimeCapacity {
     }
   }
 
+  private static double cpuLoadMax(int running) {
+    return running > processors() ? LIGHT_CLUSTERS_CPU_LOAD_MAX : CPU_LOAD_MAX;
+  }
+
   private int runsMax() {
-    return (hasStartedQuickly ? RUNS_PER_PROCESSOR : 1)
-        * Runtime.getRuntime().availableProcessors();
+    return (hasStartedQuickly ? RUNS_PER_PROCESSOR : 1) * processors();
+  }
+
+  private static int processors() {
+    return Runtime.getRuntime().availableProcessors();
   }
 }

@@ -3,6 +3,7 @@ package minos.cli.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import java.util.OptionalInt;
@@ -58,8 +59,23 @@ class RealTimeCapacityTest {
     int processors = Runtime.getRuntime().availableProcessors();
     answers(startSeconds, 1, /* isSteady= */ false, /* canShare= */ true);
 
-    assertEquals(
-        exceeds, answers(3, processors, /* isSteady= */ true, /* canShare= */ true).contains(true));
+    assertEquals(exceeds, admitsOneMoreThan(processors));
+  }
+
+  @Test
+  void grows_under_a_higher_load_once_there_are_more_clusters_than_processors() {
+    int processors = Runtime.getRuntime().availableProcessors();
+    assumeTrue(processors > 1, "one processor never gets a third cluster");
+
+    busy = 0.8;
+    assertFalse(admitsOneMoreThan(processors));
+    assertTrue(admitsOneMoreThan(processors + 1));
+    busy = 0.9;
+    assertFalse(admitsOneMoreThan(processors + 1));
+  }
+
+  private boolean admitsOneMoreThan(int running) {
+    return answers(3, running, /* isSteady= */ true, /* canShare= */ true).contains(true);
   }
 
   @Test
