@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import minos.fault.BugClass;
 import minos.fault.FamilyTrait;
+import minos.fault.FaultGroups;
 import minos.fault.Situation;
+import minos.run.Coverage;
 import minos.untested.NotTested;
 import minos.untested.Subjects;
 
@@ -41,9 +43,7 @@ final class SuiteGaps {
   }
 
   private static boolean wasTestedBy(CaseRunResult run, NotTested gap) {
-    boolean hadOneNode =
-        run.notTested().stream().anyMatch(it -> it.subject().equals(Subjects.REPLICATION));
-    if (hadOneNode && isFaultBetweenPeers(gap)) {
+    if (!couldHaveTested(run, gap)) {
       return false;
     }
     // Only dense runs list missed situations, so check what the run reached.
@@ -52,6 +52,20 @@ final class SuiteGaps {
         .findFirst()
         .map(situation -> run.metrics().situations().containsKey(situation.label()))
         .orElseGet(() -> !gap.isUntestedInRunWith(run.notTested()));
+  }
+
+  /** A run omits gaps that do not apply to it: without faults, it does not list "failover". */
+  private static boolean couldHaveTested(CaseRunResult run, NotTested gap) {
+    return switch (gap.subject()) {
+      case Subjects.FAILOVER ->
+          run.metrics().faultGroups().stream().anyMatch(FaultGroups::canCauseFailover);
+      case Subjects.MANY_CHANGES -> run.metrics().ok() >= Coverage.ACKED_WRITES_MIN;
+      default -> hadPeers(run) || !isFaultBetweenPeers(gap);
+    };
+  }
+
+  private static boolean hadPeers(CaseRunResult run) {
+    return run.notTested().stream().noneMatch(it -> it.subject().equals(Subjects.REPLICATION));
   }
 
   private static boolean isFaultBetweenPeers(NotTested gap) {

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import minos.fault.Situation;
 import minos.suite.CaseRunResult.Ending;
+import minos.suite.CaseRunResult.FaultCounts;
+import minos.suite.CaseRunResult.Metrics;
 import minos.untested.NotTested;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -41,6 +45,7 @@ class SuiteGapsTest {
   @CsvSource({
     "deleted keys, many keys and large values",
     "five nodes, replication",
+    "the data at n2, replication",
     "membership changes, replication",
     "a crash in an election, pauses",
     "whether a refused cas was rightly refused, pauses"
@@ -60,6 +65,30 @@ class SuiteGapsTest {
         "{}", gapsOf(run(Ending.VALID, "fix", reachedBySampleRuns), run(Ending.VALID, "fix")));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "failover, 500, clock, true",
+    "failover, 500, pause, false",
+    "many changes, 99, kill, true",
+    "many changes, 500, kill, false"
+  })
+  void keeps_a_gap_unless_another_run_had_the_faults_and_operations_to_test_it(
+      String gap, long ok, String faultGroup, boolean isKept) {
+    Metrics metrics =
+        new Metrics(
+            ok,
+            0,
+            0,
+            OptionalLong.empty(),
+            FaultCounts.NONE,
+            Map.of(),
+            List.of(faultGroup),
+            Map.of());
+    CaseRunResult other = copyWith(run(Ending.VALID, "fix"), metrics, List.of());
+
+    assertEquals(isKept, gapsOf(run(Ending.VALID, "fix", gap), other).contains(gap));
+  }
+
   private static String gapsOf(CaseRunResult first, CaseRunResult second) {
     return SampleCases.suite(
             SampleCases.report(SampleCases.real("a", 1), first),
@@ -76,15 +105,19 @@ class SuiteGapsTest {
                 new NotTested(
                     NotTested.Kind.FAULTS, NotTested.Importance.HIGH, subject, "not seen", remedy))
             .toList();
+    return copyWith(run, run.metrics(), gaps);
+  }
+
+  private static CaseRunResult copyWith(CaseRunResult run, Metrics metrics, List<NotTested> gaps) {
     return new CaseRunResult(
-        ending,
+        run.ending(),
         run.reasons(),
         run.command(),
         run.folder(),
         run.finding(),
         run.secondOpinion(),
         run.times(),
-        run.metrics(),
+        metrics,
         gaps);
   }
 }

@@ -17,12 +17,15 @@ public final class Subjects {
   public static final String DURABILITY = "durability";
   public static final String SNAPSHOTS = "snapshots";
   public static final String SNAPSHOT_CATCH_UP = "catching up by a snapshot";
+  public static final String MANY_CHANGES = "many changes";
   public static final String BALLAST = "many keys and large values";
   public static final String LARGE_VALUES = "large values";
   public static final String DELETED_KEYS = "deleted keys";
   public static final String LONG_COLLECTIONS = "long queues and lists";
   public static final String LONG_OUTAGES = "long outages (show timeouts and retries)";
   public static final String LOCK_OWNER = "whether only the owner can release a lock";
+
+  private static final String DATA_AT = "the data at ";
 
   private static final Map<String, Set<String>> PARTS =
       Map.of(
@@ -44,7 +47,14 @@ public final class Subjects {
     return "whether a refused " + operation + " was rightly refused";
   }
 
+  public static String dataAt(String node) {
+    return DATA_AT + node;
+  }
+
   static boolean isPartOf(String part, String whole) {
+    if (part.startsWith(DATA_AT)) {
+      return whole.equals(REPLICATION);
+    }
     return PARTS.getOrDefault(whole, Set.of()).contains(part);
   }
 

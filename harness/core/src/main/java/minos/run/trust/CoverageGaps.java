@@ -71,7 +71,7 @@ record CoverageGaps(
         ? Stream.of(
             objectGap(
                 Importance.HIGH,
-                "many changes",
+                Subjects.MANY_CHANGES,
                 "the store acknowledged only " + changes,
                 "raise --time"))
         : Stream.empty();

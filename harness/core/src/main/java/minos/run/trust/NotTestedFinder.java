@@ -210,7 +210,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
           return new NotTested(
               Kind.NODES,
               Importance.HIGH,
-              "the data at " + node.getKey(),
+              Subjects.dataAt(node.getKey()),
               isIdle ? "no request ever succeeded there" : "not all final reads succeeded there",
               "if only the leader answers, run more seeds so that other nodes finish as leader");
         });
