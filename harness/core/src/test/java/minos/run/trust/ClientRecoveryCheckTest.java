@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import minos.check.Validity;
 import minos.outcome.Outcome;
@@ -126,6 +127,20 @@ class ClientRecoveryCheckTest {
 
     Outcome outcome = RunTrustCheck.check(runs.runHeldUp());
 
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
+    assertFalse(outcome.hasDoubtFrom(RunCheck.OVERLOAD), outcome::toString);
+  }
+
+  @Test
+  void is_not_excused_by_a_short_stall_if_only_its_writes_hang() {
+    SimulatedMapRun readable = new SimulatedMapRun();
+    readable.system.overload = Optional.of("load 12 on 2 processors");
+    RunResult stalled = readable.runHeldUp();
+
+    Outcome outcome =
+        RunTrustCheck.check(stalled.withPersistentErrors(Map.of("write", "no answer")));
+
+    assertTrue(stalled.servers().overload().isPresent());
     assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
     assertFalse(outcome.hasDoubtFrom(RunCheck.OVERLOAD), outcome::toString);
   }
