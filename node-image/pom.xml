@@ -12,6 +12,11 @@
   <name>Minos node: the reference Raft KV</name>
   <description>The replicated key-value store that comes with Minos.</description>
 
+  <properties>
+    <!-- These tests run beside the whole chain of harness modules, and use the core that is idle while one of those compiles. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- Only simulations use it, to count where a flaw matters: a server runs without it. -->
