@@ -15,6 +15,11 @@
   <name>Minos stores</name>
   <description>Any store as a system under test, from its description: its servers in each world, and its clients.</description>
 
+  <properties>
+    <!-- Most of these tests wait for processes. -->
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>minos</groupId>

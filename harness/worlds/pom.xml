@@ -15,6 +15,11 @@
   <name>Minos worlds</name>
   <description>Where nodes run, and how faults are injected there: containers, processes, machines, pods, and the simulation.</description>
 
+  <properties>
+    <!-- Most of these tests wait for processes. -->
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>minos</groupId>
