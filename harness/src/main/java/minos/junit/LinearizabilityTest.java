@@ -32,7 +32,8 @@ public @interface LinearizabilityTest {
 
   /**
    * The description file of your own store, such as {@code minos.yaml}; a relative path is resolved
-   * against the working folder of the tests. For other systems, the value of {@code --program}.
+   * against the working folder of the tests. If {@link #system()} is set, it is passed to that
+   * system as {@code --program}.
    */
   String program() default "";
 
@@ -74,8 +75,9 @@ public @interface LinearizabilityTest {
   String in() default StoreRun.DEFAULT_WORLD;
 
   /**
-   * How soon the store must serve clients after all faults are healed, such as {@code 30s}. If
-   * unset, a store that does not recover fails the test with an unknown verdict.
+   * How soon the store must serve clients after all faults are healed, such as {@code 30s}. Missing
+   * this limit is a violation. Without a limit, a store that does not recover gets an unknown
+   * verdict. Both fail the test.
    */
   String recovery() default "";
 

@@ -50,7 +50,8 @@ record LockOperationGenerator(
     int client = context.process() % lockByClient.size();
     long randomKey = seed.child("key").below(keyCount);
     if (seed.child("read").uniform() < readFraction) {
-      return new Next.Invoke(read(randomKey), withClientLock(client, lockByClient.get(client)));
+      Generator withNextSeed = withClientLock(client, lockByClient.get(client));
+      return new Next.Invoke(read(randomKey), withNextSeed);
     }
     if (lockByClient.get(client).isEmpty()) {
       boolean isFresh = seed.child("fresh").uniform() < freshFraction;

@@ -47,6 +47,7 @@ public record CheckerChoice(
     AUTO,
     SEARCH,
     KNOSSOS,
+    /** Runs Minos's checker and Knossos, and compares their verdicts. */
     BOTH
   }
 
@@ -101,7 +102,10 @@ public record CheckerChoice(
         .toList();
   }
 
-  /** Pairs a built-in model with its initial value: the user's, or "" if the history implies it. */
+  /**
+   * Pairs a built-in model with its initial value: the user's, or the empty string if the history
+   * shows that objects start with it.
+   */
   public AssumedModel assumedModel(String model, Columns columns, AssumedModel.Source source) {
     boolean startsEmpty = initial == null && ModelInference.startsWithEmptyString(model, columns);
     return new AssumedModel(model, startsEmpty ? "" : initialValue(model), source);

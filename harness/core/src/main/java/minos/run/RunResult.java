@@ -32,6 +32,7 @@ public record RunResult(
    * @param counts client operations by f, the operation's function, such as {@code read}
    * @param errors the first error of each f, if any
    * @param latencies the latencies of successful operations by f, in nanoseconds
+   * @param coverage what the clients tested, and what they did not
    */
   public record Operations(
       Map<String, Counts> counts,
@@ -104,7 +105,7 @@ public record RunResult(
       boolean allNodesExited,
       boolean wasStuckUnderLoad,
       Optional<LeaderChange> lastLeaderChange) {
-    /** Whether a final read, or another kind of request, succeeded at no node. */
+    /** Whether a final read never succeeded, or another operation kept failing afterwards. */
     public boolean areRequestsFailing() {
       return !reads.missing().isEmpty() || !persistentErrors.isEmpty();
     }

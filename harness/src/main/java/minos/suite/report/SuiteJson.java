@@ -53,7 +53,7 @@ public final class SuiteJson {
     ObjectNode counts = root.putObject("counts");
     Stream.of(CaseStatus.values())
         .forEach(status -> counts.put(status.label(), report.count(status)));
-    // The key "findings" holds the problems; tracked findings are under "tracked".
+    // Despite its name, this key lists the problems of the suite. FindingJson writes the findings.
     report.problems().forEach(root.putArray("findings")::add);
     FindingJson.writeFields(root, report.findingSummary());
     var cases = root.putArray("cases");

@@ -26,10 +26,9 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
       throws IOException {
     long lastSegment = scanResult.lastReadableSegment();
     long firstSegment = voteFile.latestSlot().extent().firstSegment();
-    String prefix =
-        voteFile.recordDamage(
-            new TermAndVoteFile.Extent(
-                firstSegment, lastSegment, scanResult.rebuilder().batchCount()));
+    var intactLog =
+        new TermAndVoteFile.Extent(firstSegment, lastSegment, scanResult.rebuilder().batchCount());
+    String prefix = voteFile.recordDamage(intactLog);
     for (String name : segmentNames.tailMap(lastSegment + 1).reversed().values()) {
       disk.rename(name, prefix + name);
       disk.fsyncFolder();

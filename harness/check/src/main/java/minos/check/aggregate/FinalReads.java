@@ -74,8 +74,8 @@ public final class FinalReads {
   private static int[] readsAfterPause(ObjectHistory history) {
     Columns columns = history.columns();
     for (int read = columns.size() - 1; read > 0 && history.f(read).equals("read"); read--) {
-      int invocation = history.invokedAt(read);
-      long pauseNanos = columns.time(invocation) - columns.time(invocation - 1);
+      int invocationEvent = history.invokedAt(read);
+      long pauseNanos = columns.time(invocationEvent) - columns.time(invocationEvent - 1);
       if (pauseNanos >= MIN_PAUSE_NANOS) {
         return IntStream.range(read, columns.size()).toArray();
       }

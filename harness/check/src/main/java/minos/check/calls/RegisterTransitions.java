@@ -12,7 +12,7 @@ import minos.history.Indices;
  * the values.
  *
  * @param expected for each kind of call, the value that it must find, or {@link #ANY}
- * @param written for each kind of call, the value that it writes, or {@link #ANY}
+ * @param written for each kind of call, the value that it writes; {@link #ANY} if it writes none
  * @param valueCount the number of values
  * @param names names of values
  */
@@ -24,8 +24,8 @@ public record RegisterTransitions(
   public static final int ANY = -1;
 
   /**
-   * Merges calls with equal expected and written values into one kind. This instance's arrays must
-   * be indexed by call.
+   * Merges calls with equal expected and written values into one kind. Requires that each call is
+   * still its own kind.
    */
   public CallsByObject.SearchInput searchInput(Calls calls) {
     DenseNumbering kinds = new DenseNumbering();
@@ -98,8 +98,9 @@ public record RegisterTransitions(
   }
 
   /**
-   * For each value, the last event rank at which a call may read it; -1 if never. A crashed {@code
-   * cas(x, y)} may take effect at any time, so {@code x} is needed for as long as {@code y} is.
+   * For each value, the last rank (position among the object's events) at which a call may read it;
+   * -1 if never. A crashed {@code cas(x, y)} may take effect at any time, so {@code x} is needed
+   * for as long as {@code y} is.
    */
   public int[] lastNeededRanks(Calls calls) {
     int[] lastRankByValue = new int[valueCount()];

@@ -21,12 +21,12 @@ final class CatchUpRound {
   /** An upper limit: the thread is released as soon as its node is cut off. */
   private static final long STALL_MILLIS = 1_000;
 
-  /** A stall holds one of the follower's first calls, since a catch-up from the log makes few. */
+  /**
+   * Stalls hit one of the first N system calls on files; catching up from the log makes only a few.
+   */
   private static final int CALL_NUMBER_MAX = 6;
 
-  /**
-   * The share of interruptions at a call on a file. The rest reach the steps between such calls.
-   */
+  /** The share of interruptions during a system call. The others come at random times. */
   private static final int AT_CALL_PERCENT = 65;
 
   private static final int PROMOTE_PERCENT = 50;
@@ -65,7 +65,8 @@ final class CatchUpRound {
     }
     steps.add(heal);
     if (steps.percentChance(PROMOTE_PERCENT)) {
-      steps.awaitRecovery(); // an election could revive a store that is stuck
+      // Check recovery first: the election below could hide that the store is stuck.
+      steps.awaitRecovery();
       // As the leader, the follower shows clients whatever it got wrong.
       new SuccessionRound(faults, targets, steps).promoteFirstFollower();
     }
@@ -73,11 +74,12 @@ final class CatchUpRound {
   }
 
   /**
-   * Lets the follower return, and cuts it off while it hangs in a call on one of its files. Returns
-   * the step that heals the new partition.
+   * Lets the follower return, and cuts it off while it hangs in a system call on one of its files.
+   * Returns the step that heals the new partition.
    */
   private RoundStep interruptAtCall(RoundStep heal) {
     int callNumber = 1 + steps.nextSeed().below(CALL_NUMBER_MAX);
+    // Armed now, triggered by the catch-up: the Nth system call waits, and then proceeds normally.
     CallPoint stall =
         new CallPoint(
             CallPoint.NUMBERED_KIND_PREFIX + callNumber,

@@ -13,7 +13,13 @@ import minos.fault.FaultType;
 import minos.fault.schedule.PastRounds.RoundKind;
 import minos.generate.Seed;
 
-/** Chooses the next round of the dense schedule. Each round needs a new instance. */
+/**
+ * Chooses the next round of the dense schedule (short, overlapping faults). Each round needs a new
+ * instance.
+ *
+ * <p>A store is "slow" if its failover may take 5 s or more. A "succession" is a round in which a
+ * follower lags, catches up and becomes the leader.
+ */
 final class DenseRoundChooser {
 
   /** Long isolations take about 1/N of the run time. */
@@ -28,7 +34,9 @@ final class DenseRoundChooser {
   /** A slow store gets one {@link CatchUpRound} for this many other rounds. */
   private static final int ROUNDS_PER_CATCH_UP = 2;
 
-  /** How often a run tries a power loss of all nodes, which is its first test of durability. */
+  /**
+   * The most attempts at a blackout (a power loss of all nodes), a run's first test of durability.
+   */
   private static final int BLACKOUTS_MAX = 2;
 
   /** After this time, untested faults that are required for a pass take priority. */
@@ -38,7 +46,7 @@ final class DenseRoundChooser {
   private final StoreView view;
   private final Seed seed;
   private final PastRounds past;
-  private final long nanos;
+  private final long elapsedNanos;
   private final List<FaultType> allowedTypes;
   private final List<FaultType> untestedTypes;
   private final DenseFaults faults;
@@ -56,12 +64,12 @@ final class DenseRoundChooser {
     }
   }
 
-  DenseRoundChooser(DenseTargets targets, PastRounds past, long nanos) {
+  DenseRoundChooser(DenseTargets targets, PastRounds past, long elapsedNanos) {
     this.targets = targets;
     this.view = targets.view();
     this.seed = targets.seed();
     this.past = past;
-    this.nanos = nanos;
+    this.elapsedNanos = elapsedNanos;
     this.allowedTypes = allowedTypes(targets);
     this.untestedTypes = past.typesLeftToTry(view.coverage());
     this.faults = new DenseFaults(allowedTypes, preferredTypes(), seed.child("types"));
@@ -79,7 +87,8 @@ final class DenseRoundChooser {
   }
 
   Choice choose() {
-    // Not in every round: a type that cannot take effect would displace others in all runs.
+    // Prefer missed types in only half of the rounds: a type that never takes effect stays missed,
+    // and would crowd out the others.
     if (chanceOneIn(2, "missed types")) {
       faults.preferOnce(typesMissedBySuite());
     }
@@ -111,15 +120,17 @@ final class DenseRoundChooser {
     OutageRound outage = new OutageRound(faults, targets, steps);
     CatchUpRound catchUp = new CatchUpRound(faults, targets, steps);
     FormerLeaderRound formerLeader = new FormerLeaderRound(faults, targets, steps);
-    // The armed faults of outages and catch-ups are too weak as the only test at system calls.
-    boolean areCallsUrgent = view.isSlow() && faults.hasUntested(hasDenseRole(DenseUse.AT_CALL));
-    if (areCallsUrgent && maintenance.hasSyscallFaults()) {
+    // Outages and catch-ups test system calls only in passing, so a dedicated round comes first.
+    boolean areSyscallFaultsUrgent =
+        view.isSlow() && faults.hasUntested(hasDenseRole(DenseUse.AT_CALL));
+    if (areSyscallFaultsUrgent && maintenance.hasSyscallFaults()) {
       return Optional.of(choice(RoundKind.OTHER, maintenance.drawSyscallFaults(succession)));
     }
     if (catchUp.isPossible() && isCatchUpDue()) {
       return Optional.of(drawCatchUp(catchUp));
     }
     if (outage.isPossible() && isOutageDue()) {
+      // Outages count toward the quota of successions.
       return Optional.of(choice(RoundKind.SUCCESSION, outage.draw()));
     }
     if (succession.isPossible() && isSuccessionDue()) {
@@ -158,8 +169,8 @@ final class DenseRoundChooser {
 
   private FollowerLag snapshotLag() {
     return past.lag()
-        .map(last -> last.next(view, nanos))
-        .orElseGet(() -> new FollowerLag(seed.child("absence").below(2), nanos));
+        .map(last -> last.next(view, elapsedNanos))
+        .orElseGet(() -> new FollowerLag(seed.child("absence").below(2), elapsedNanos));
   }
 
   private Choice choice(RoundKind kind, List<RoundStep> drawnSteps) {
@@ -182,7 +193,7 @@ final class DenseRoundChooser {
       return true;
     }
     long isolatedNanos = isolations * view.failoverNanos();
-    return untestedTypes.isEmpty() && isolatedNanos * LONG_ISOLATION_ONE_IN <= nanos;
+    return untestedTypes.isEmpty() && isolatedNanos * LONG_ISOLATION_ONE_IN <= elapsedNanos;
   }
 
   private boolean isSoloRoundDue() {
@@ -236,14 +247,14 @@ final class DenseRoundChooser {
       // Most bugs of a single server are in its file handling.
       return othersTested ? !chanceOneIn(4, "calls") : chanceOneIn(4, "calls");
     }
-    boolean onlyCallsUntested = othersTested && !untestedTypes.isEmpty();
-    return onlyCallsUntested || chanceOneIn(view.hasBallast() ? 2 : 8, "calls");
+    boolean areOnlySyscallFaultsUntested = othersTested && !untestedTypes.isEmpty();
+    return areOnlySyscallFaultsUntested || chanceOneIn(view.hasBallast() ? 2 : 8, "calls");
   }
 
   private boolean hasUrgentFaults() {
     // Only random walks have background faults, and the run is extended until those are tested.
     boolean isWalkOverdue =
-        nanos >= OVERDUE_NANOS
+        elapsedNanos >= OVERDUE_NANOS
             && preferredTypes().stream().anyMatch(hasDenseRole(DenseUse.BACKGROUND));
     return isCustomFaultDue() || !overdueTypes().isEmpty() || isWalkOverdue;
   }
@@ -272,7 +283,7 @@ final class DenseRoundChooser {
   }
 
   private List<FaultType> overdueTypes() {
-    return nanos < OVERDUE_NANOS ? List.of() : untestedRequiredTypes();
+    return elapsedNanos < OVERDUE_NANOS ? List.of() : untestedRequiredTypes();
   }
 
   /** The types of required families in which nothing is tested yet. */

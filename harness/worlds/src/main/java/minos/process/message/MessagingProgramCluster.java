@@ -56,7 +56,7 @@ public final class MessagingProgramCluster implements Cluster {
   /**
    * Starts all programs and waits until they are ready.
    *
-   * @param setup contains the command of a node, which the protocol completes
+   * @param setup contains the command of a node, to which the protocol adds its arguments
    * @throws ClusterFailed with the last output of the first program that is not ready
    */
   public static MessagingProgramCluster start(MessageProtocol protocol, Setup setup, Time time)

@@ -30,7 +30,7 @@ record WatchedFiles(List<ServerPaths> serverPaths, List<FileUse> uses) {
         .toList();
   }
 
-  /** The files that contain the probe's value. */
+  /** The files that contain the test value that {@code init} wrote to the store. */
   List<Path> dataFiles() {
     return Stream.concat(files(UseKind.WRITTEN), files(UseKind.REPLACED))
         .filter(ServerPaths::containsProbeValue)
@@ -39,8 +39,8 @@ record WatchedFiles(List<ServerPaths> serverPaths, List<FileUse> uses) {
 
   /**
    * Writes the {@code files} key, which names the log and the snapshot. Prefers synced files as the
-   * log. A file replaced by a rename is the snapshot. If there is no other log, that file is the
-   * log instead, since each write replaces it.
+   * log. A file replaced by a rename is the snapshot if a log was found. Otherwise it counts as the
+   * log, since each write replaces it.
    */
   void describe(DescriptionText text) {
     List<Path> replaced = files(UseKind.REPLACED).toList();

@@ -24,7 +24,8 @@ public final class DependencyGraph {
 
   /**
    * T1 and T2 wrote the same key, and a reader that saw T1 returned T2's value. The edge from T1 to
-   * T2 is labeled with that read's step instead of a key.
+   * T2 is labeled with the index of that read's micro-op instead of a key. Not a mask: this exact
+   * combination is an edge kind of its own.
    */
   public static final int VISIBILITY = WW | RW;
 

@@ -218,10 +218,10 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     isLog |= (prefix.length() == 0 || assembler.isEmpty()) && LOG_LEVEL.matcher(wholeLine).find();
     sawJepsenLogger |= hasNoEventsYet() && JEPSEN_LOGGER.matcher(wholeLine).find();
     // A log starts with Jepsen's test map, whose :nemesis key must not be taken for an event.
-    boolean isInTestMap =
+    boolean isPreamble =
         hasNoEventsYet() && prefix.length() == 0 && (isLog || !text.matches(WORD_THEN_KEYWORD));
     boolean looksLikeEvent =
-        !isInTestMap && (text.startsWith(":nemesis") || text.matches(NUMBER_THEN_KEYWORD));
+        !isPreamble && (text.startsWith(":nemesis") || text.matches(NUMBER_THEN_KEYWORD));
     quotedEventCount += isLog && EVENT.matcher(text).find() ? 1 : 0;
     boolean isIgnorable =
         isLog || hadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt();
@@ -280,8 +280,13 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     Object value = readValue(edn, type, column);
     column = in.column();
     String rest = in.readRest();
-    boolean restIsError = type == Op.Type.OK ? rest.startsWith("\t") : type != Op.Type.INVOKE;
-    if (!rest.isBlank() && !restIsError) {
+    boolean isRestAnErrorField =
+        switch (type) {
+          case INVOKE -> false;
+          case OK -> rest.startsWith("\t");
+          case FAIL, INFO -> true;
+        };
+    if (!rest.isBlank() && !isRestAnErrorField) {
       throw malformed(
           column + rest.length() - rest.stripLeading().length(),
           "more than one value, expected the end of the line");

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed output of a recorded operation. Go serializes unused struct fields too, so zero values
- * are unreliable: many successful writes have {@code "Ok": false}.
+ * The parsed output of a recorded operation. Such histories often come from Go programs, which
+ * serialize unused struct fields too. So zero values are unreliable: many successful writes have
+ * {@code "Ok": false}.
  *
  * @param result null if the operation found or returned nothing
  * @param successFlag the field {@code ok} or {@code success}
