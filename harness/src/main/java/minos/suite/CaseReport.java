@@ -144,9 +144,7 @@ public record CaseReport(
         || last.finding().flatMap(CaseRunResult.Finding::knownBug).isPresent();
   }
 
-  /**
-   * Counts the valid attempts. For a case with a bug, these are the attempts that missed the bug.
-   */
+  /** Counts the valid attempts. If the case expects a violation, these missed it. */
   public static int countValid(List<CaseRunResult> attempts) {
     return (int) attempts.stream().filter(it -> it.ending() == CaseRunResult.Ending.VALID).count();
   }

@@ -84,8 +84,8 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
-   * @param reason the full reason. A truncated one would end at a different word for each length of
-   *     its paths and numbers, which would change the fingerprint of the crash.
+   * @param reason the reason, not truncated: the cut would move with the lengths of the paths and
+   *     numbers in it, so the same crash would get different fingerprints
    * @param report the crash report, including its stack trace
    * @param laterOutput the output after the report
    */

@@ -26,7 +26,12 @@ import minos.fault.target.FaultTarget;
 
 /**
  * The fault types that Minos can inject into any system that supports them. Add new types at the
- * end: seeds depend on the order.
+ * end: the faults that a seed draws depend on the order.
+ *
+ * <p>{@code survivable} means that a correct store must neither stay down nor lose data. {@code
+ * denseUse} and {@code denseWeight} are the role and the relative probability in {@code
+ * --fault-schedule dense}. {@code notSelectedWithFamily} excludes a type from its family's name and
+ * from {@code all} in {@code --faults}.
  */
 public enum BuiltInFaultType implements FaultType {
   PARTITION(

@@ -18,7 +18,7 @@ import minos.generate.Seed;
 /**
  * Declares how a {@link FaultType} is injected, selected, scheduled and counted as tested. Starts
  * with its family's defaults, and is mutated only in the type's declaration. {@link FaultType}
- * explains the fields.
+ * explains the fields. "Dense" refers to {@code --fault-schedule dense}.
  */
 public final class FaultDefinition {
   private static final Set<String> MINORITY_TARGETS =
@@ -85,9 +85,10 @@ public final class FaultDefinition {
         .withChange(seed -> new NodeChange.Crash(point));
   }
 
+  /** A fault that strikes when the server makes a system call on a file. */
   static FaultDefinition atCall(CallPoint.Action callAction, String summary) {
     FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
-    atCall.operationName = Optional.empty(); // so each type uses its own label
+    atCall.operationName = Optional.empty(); // use the type's label, not the family's operation
     return atCall
         .withChange(seed -> NodeChanges.atCall(callAction, seed))
         .survivable()

@@ -17,7 +17,8 @@ import minos.local.ShellText;
 
 /**
  * The options of a run, each declared once. The command line, suites, JUnit, {@code run.json} and
- * the command that repeats a run all take them from here, in this order.
+ * the command that repeats a run all take them from here, in this order. An option's getter reads
+ * its value back from a {@link Test}.
  */
 public final class RunOptions {
   private static final int CONCURRENCY_MAX = 10_000;

@@ -21,9 +21,9 @@ public record RunTimeouts(
 
   public static final RunTimeouts DEFAULT =
       new RunTimeouts(
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(60),
-          Duration.ofSeconds(30),
+          /* opTimeout= */ Duration.ofSeconds(5),
+          /* faultTimeout= */ Duration.ofSeconds(60),
+          /* recovery= */ Duration.ofSeconds(30),
           /* requiresRecovery= */ false);
 
   /**

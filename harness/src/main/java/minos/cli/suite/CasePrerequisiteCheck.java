@@ -15,7 +15,7 @@ import minos.suite.SuiteCase;
 /** Finds out why a case cannot run on this machine or with its store. */
 final class CasePrerequisiteCheck {
   private final CaseParser parser;
-  private final Map<String, Optional<String>> obstaclesByWorld = new HashMap<>();
+  private final Map<String, Optional<String>> obstaclesBySystemAndWorld = new HashMap<>();
   private final Map<String, Optional<String>> obstaclesByTest = new HashMap<>();
 
   CasePrerequisiteCheck(CaseParser parser) {
@@ -38,7 +38,7 @@ final class CasePrerequisiteCheck {
       ResolvedRun resolved = parser.resolve(testCase);
       World world = resolved.options().get(RunOptions.WORLD);
       Optional<String> worldObstacle =
-          obstaclesByWorld.computeIfAbsent(
+          obstaclesBySystemAndWorld.computeIfAbsent(
               testCase.option(SuiteCase.SYSTEM) + " " + testCase.option(SuiteCase.WORLD),
               key -> resolved.system().unavailable(world));
       if (worldObstacle.isPresent()) {

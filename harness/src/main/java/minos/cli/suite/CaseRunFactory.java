@@ -39,7 +39,7 @@ final class CaseRunFactory {
   private final boolean hasNamedEngines;
   private final Map<String, StoreMemory> memoriesByStore = new HashMap<>();
   private final Deque<String> freeEngines;
-  private final Map<Integer, String> enginesInUse = new HashMap<>();
+  private final Map<Integer, String> engineByCaseIndex = new HashMap<>();
   private final CasePrerequisiteCheck prerequisites;
 
   /**
@@ -91,7 +91,7 @@ final class CaseRunFactory {
           parser.repeatCommandBuilder());
     }
     String engine = freeEngines.removeFirst();
-    enginesInUse.put(index, engine);
+    engineByCaseIndex.put(index, engine);
     return new ProcessCaseRun(
         testCase,
         secondOpinion.argumentsFor(parser.parse(testCase).workload()),
@@ -108,7 +108,8 @@ final class CaseRunFactory {
         resolved
             .toRequest(resolved.options().get(RunOptions.WORLD), seed, results)
             .withKnossos(knossos);
-    // A retry may omit faults that damage files, unless they could trigger the bug it looks for.
+    // A retry may replace file damage with plain kills, to learn why a damaged node stayed down.
+    // A case that looks for a particular bug keeps its faults, since they may be the trigger.
     boolean mustKeepFaults =
         testCase.replay().isPresent() || testCase.expectation() == SuiteCase.Expectation.INVALID;
     if (earlierAttempts.isEmpty() || mustKeepFaults) {
@@ -139,7 +140,7 @@ final class CaseRunFactory {
 
   /** Makes the Docker engine of a finished run available for the next. */
   void releaseEngine(int index) {
-    String engine = enginesInUse.remove(index);
+    String engine = engineByCaseIndex.remove(index);
     if (engine != null) {
       freeEngines.addLast(engine);
     }

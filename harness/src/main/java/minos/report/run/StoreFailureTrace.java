@@ -49,7 +49,7 @@ public final class StoreFailureTrace {
     if (finding.evidence().nanos().isPresent()) {
       return OptionalLong.of(Math.max(0, finding.evidence().nanos().getAsLong()));
     }
-    // If the exit time is unknown, the last success at that server is the best estimate.
+    // The finding has no time. If it names a node, the last success there is the best estimate.
     return finding
         .evidence()
         .node()

@@ -77,7 +77,7 @@ public final class MarkdownSummary {
     List<String> rows =
         report.findingSummary().findings().stream().map(each -> findingRow(each, report)).toList();
     if (!rows.isEmpty()) {
-      addTable("| | finding | nights | commits | next |\n|---|---|---|---|---|\n", rows);
+      addRowsThatFit("| | finding | nights | commits | next |\n|---|---|---|---|---|\n", rows);
     }
     report
         .findingSummary()
@@ -125,14 +125,14 @@ public final class MarkdownSummary {
                   group.describeOthers().map(others -> "<br>" + escape(others)).orElse(""),
                   code(firstCase.command())));
     }
-    addTable("| | case | why | again |\n|---|---|---|---|\n", rows);
+    addRowsThatFit("| | case | why | again |\n|---|---|---|---|\n", rows);
   }
 
   private void addNotTested(SuiteReport report) {
     report
         .notTested()
         .forEach((store, gaps) ->
-            addTable(
+            addRowsThatFit(
                 "Not tested in any case of " + escape(store) + ":\n\n",
                 gaps.stream().map(gap -> "- " + escape(gap) + "\n").toList()));
   }
@@ -154,7 +154,7 @@ public final class MarkdownSummary {
                             ? row.recoveryMillis().getAsLong() + " ms"
                             : ""))
             .toList();
-    addTable(
+    addRowsThatFit(
         """
         | workload | test | passed | other results | faults proven | healed | recovery |
         |---|---|---|---|---|---|---|
@@ -173,13 +173,13 @@ public final class MarkdownSummary {
             .toList();
     if (!rows.isEmpty()) {
       int caseCount = report.skippedCases().size();
-      addTable("<details><summary>" + caseCount + " not run</summary>\n\n", rows);
+      addRowsThatFit("<details><summary>" + caseCount + " not run</summary>\n\n", rows);
       add("\n</details>\n");
     }
   }
 
-  /** Adds the rows that fit, and a count of the rest. */
-  private void addTable(String head, List<String> rows) {
+  /** Adds the head of a table or list, the rows that fit, and a count of the rest. */
+  private void addRowsThatFit(String head, List<String> rows) {
     if (!fits(head)) {
       return;
     }

@@ -26,8 +26,9 @@ import minos.suite.finding.TrackedFinding;
 
 /**
  * Matches failures to findings (tracked bugs) and their quarantines. A finding is identified by its
- * symptom and its trigger, the faults that cause it. Answers may change until all of the suite's
- * runs are added. Not thread-safe.
+ * symptom and its trigger, the fault groups (such as kills or network faults) that cause it. Until
+ * shrinking has found the trigger, its key is <em>provisional</em>. Answers may change until all of
+ * the suite's runs are added. Not thread-safe.
  */
 public final class FindingMatcher {
   /** The maximum number of fault groups in a guessed trigger. */
@@ -37,13 +38,14 @@ public final class FindingMatcher {
   private final List<Quarantine> quarantine;
   private final LocalDate today;
 
-  /** All known findings, of earlier suite runs and of this one. */
+  /** The fingerprint of each known finding, of earlier suite runs and of this one. */
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
 
   // The replays and shrinks of this suite run only.
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Map<FindingKey, Occurrence> shrunkOccurrences = new HashMap<>();
 
+  /** The keys that {@link #guessQuarantinedKey} found. */
   private final Set<FindingKey> guessedKeys = new LinkedHashSet<>();
 
   /**
@@ -52,6 +54,7 @@ public final class FindingMatcher {
    * @param report the suite's report so far
    */
   public FindingMatcher(FindingMemory pastFindings, SuiteReport report) {
+    // A resumed or re-merged night must not see its own counts as past ones.
     this.pastFindings = pastFindings.without(report.night());
     this.quarantine = report.findingSummary().quarantine();
     this.today = report.night().date();
@@ -67,9 +70,9 @@ public final class FindingMatcher {
   }
 
   public void add(SuiteCase testCase, CaseRunResult run) {
-    boolean hasFailed = reproducesFinding(testCase, run);
-    if (hasFailed || run.ending() == CaseRunResult.Ending.VALID) {
-      FailureRate oneRun = new FailureRate(hasFailed ? 1 : 0, /* runs= */ 1);
+    boolean reproduces = reproducesFinding(testCase, run);
+    if (reproduces || run.ending() == CaseRunResult.Ending.VALID) {
+      FailureRate oneRun = new FailureRate(reproduces ? 1 : 0, /* runs= */ 1);
       replayedFinding(testCase).ifPresent(key -> replayRates.merge(key, oneRun, FailureRate::plus));
     }
     unexpectedOccurrences(testCase, run).forEach(this::add);
@@ -137,12 +140,12 @@ public final class FindingMatcher {
    */
   FindingKey keyOf(SuiteCase testCase, Occurrence occurrence) {
     if (!occurrence.symptom().needsFaultsToIdentify()) {
-      Comparator<FindingKey> pastThenFewestFrames =
+      Comparator<FindingKey> pastFirstThenShortestStack =
           Comparator.comparing((FindingKey key) -> pastFindings.find(key).isEmpty())
               .thenComparingInt(key -> key.symptom().signature().frames().size());
       return fingerprints.keySet().stream()
           .filter(key -> key.symptom().matches(occurrence.symptom()))
-          .min(pastThenFewestFrames)
+          .min(pastFirstThenShortestStack)
           .orElse(occurrence.key());
     }
     if (!occurrence.key().isProvisional()) {
@@ -152,7 +155,7 @@ public final class FindingMatcher {
     Comparator<FindingKey> likelihood =
         Comparator.comparing(this::isStillPresent)
             .thenComparing(key -> replayedFinding(testCase).equals(Optional.of(key)))
-            .thenComparing(this::isConfirmedInThisRun)
+            .thenComparing(this::isConfirmedInThisSuiteRun)
             .thenComparing(key -> occurrence.faultGroups().containsAll(key.trigger().orElseThrow()))
             .thenComparingInt(key -> key.trigger().orElseThrow().size());
     return fingerprints.keySet().stream()
@@ -164,7 +167,7 @@ public final class FindingMatcher {
 
   /** Whether a finding that was believed fixed is back, and may explain the occurrence. */
   private boolean hasReturned(FindingKey key, Occurrence occurrence) {
-    return isConfirmedInThisRun(key) && !failedToReproduce(occurrence);
+    return isConfirmedInThisSuiteRun(key) && !failedToReproduce(occurrence);
   }
 
   /** Whether this fault group alone triggers an unfixed finding with this symptom. */
@@ -198,7 +201,7 @@ public final class FindingMatcher {
   }
 
   /** Whether this suite run has shrunk the finding, or has seen a replay of it fail. */
-  private boolean isConfirmedInThisRun(FindingKey key) {
+  private boolean isConfirmedInThisSuiteRun(FindingKey key) {
     return shrunkOccurrences.containsKey(key)
         || replayRates.getOrDefault(key, FailureRate.NONE).failed() > 0;
   }
@@ -214,7 +217,7 @@ public final class FindingMatcher {
     }
     int replayCount = replayRates.getOrDefault(key, FailureRate.NONE).runs();
     return tracked.isOpen()
-        && (isConfirmedInThisRun(key) || replayCount < tracked.replaysUntilGone());
+        && (isConfirmedInThisSuiteRun(key) || replayCount < tracked.replaysUntilGone());
   }
 
   /**
@@ -288,8 +291,8 @@ public final class FindingMatcher {
             key.symptom().store().equals(store)
                 && isStillPresent(key)
                 && quarantineOf(key).isPresent())
-        // Without a scenario to replay, only the regular cases can notice a fix. So they keep such
-        // a trigger, unless it was guessed from a quarantine entry.
+        // Without a scenario to replay, only the regular cases can notice a fix, so they must keep
+        // injecting the trigger. A trigger guessed from a quarantine entry is avoided anyway.
         .filter(key ->
             guessedKeys.contains(key)
                 || pastFindings

@@ -19,6 +19,7 @@ final class ValueNumbering<S> {
   private final Model<S> model;
   private final List<Call> callByKind;
   private final List<S> startStates;
+  // For each kind, the number of the value; RegisterTransitions.ANY if it expects or writes none.
   private final int[] expected;
   private final int[] written;
   private final List<String> names = new ArrayList<>();
@@ -28,7 +29,8 @@ final class ValueNumbering<S> {
   /**
    * Numbers the values.
    *
-   * @param callByKind calls for which the model reports the values read and written
+   * @param callByKind one call of each kind (group of identical calls); the model must report the
+   *     values that it reads and writes
    * @param startStates the possible start states; at least one
    */
   ValueNumbering(Model<S> model, List<Call> callByKind, List<S> startStates) {
@@ -54,7 +56,7 @@ final class ValueNumbering<S> {
         });
   }
 
-  /** The value that some call can read in this state; a new number if no call can. */
+  /** The number of the value that some call can read in this state; a new number if no call can. */
   private int numberOfStart(S start) {
     for (int kind = 0; kind < expected.length; kind++) {
       if (expected[kind] != RegisterTransitions.ANY
@@ -73,8 +75,8 @@ final class ValueNumbering<S> {
   boolean valuesDetermineStates() {
     Map<Integer, S> stateByValue = new HashMap<>();
     for (int start = 0; start < startStates.size(); start++) {
-      S sameValue = stateByValue.putIfAbsent(startNumbers.get(start), startStates.get(start));
-      if (sameValue != null) {
+      S earlierStart = stateByValue.putIfAbsent(startNumbers.get(start), startStates.get(start));
+      if (earlierStart != null) {
         return false;
       }
     }

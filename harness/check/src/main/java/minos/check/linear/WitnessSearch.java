@@ -86,21 +86,25 @@ public record WitnessSearch(
 
   private static Optional<int[]> bySpecialized(SpecializedAlgorithm algorithm) {
     Calls calls = algorithm.calls();
-    return Optional.of(toOperationNumbers(calls, algorithm.order(calls.events().length - 1)));
+    return Optional.of(toOperationNumbers(calls, algorithm.order(lastEvent(calls))));
   }
 
   private static Optional<int[]> byZones(Calls calls, ZoneCheck zones) {
-    return Optional.of(toOperationNumbers(calls, zones.order(calls.events().length - 1)));
+    return Optional.of(toOperationNumbers(calls, zones.order(lastEvent(calls))));
   }
 
   private static Optional<int[]> byOrderFinder(OrderFinder finder) {
     Calls calls = finder.calls();
-    return finder.order(calls.events().length - 1).map(order -> toOperationNumbers(calls, order));
+    return finder.order(lastEvent(calls)).map(order -> toOperationNumbers(calls, order));
   }
 
   private Optional<int[]> bySearch(CallsByObject.SearchInput input) {
     return LinearizationSearch.findOrder(input.calls(), input.transitions(), budget)
         .map(order -> toOperationNumbers(input.calls(), order));
+  }
+
+  private static int lastEvent(Calls calls) {
+    return calls.events().length - 1;
   }
 
   private static int[] toOperationNumbers(Calls calls, int[] order) {

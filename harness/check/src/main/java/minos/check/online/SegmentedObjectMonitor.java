@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * effect.
  *
  * <p>Finding all end states is harder than finding one linearization. A segment that exceeds its
- * budget is kept and retried once it is much longer. The last segment needs only one linearization.
+ * budget is <em>postponed</em>: kept, and retried once it is much longer. The last segment needs
+ * only one linearization.
  */
 final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Shorter segments are not worth the overhead. */
@@ -35,7 +36,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Longer segments are cut even if operations are open. */
   private static final int EVENTS_MAX = 1024;
 
-  /** Each event adds this many configurations to the search budget; unused budget carries over. */
+  /** Each event adds this many configurations (search states) to {@link #searchCredit}. */
   private static final long CONFIGURATIONS_PER_EVENT = 200;
 
   /**
@@ -47,16 +48,16 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   private static final long SEARCH_CREDIT_INITIAL = SEARCH_CREDIT_MAX / 4;
 
   private final Model<S> model;
-  private final UnresolvedOperations unresolved;
+  private final UnresolvedOperations indeterminate;
   private final List<SegmentBoundaryState<S>> startStates = new ArrayList<>();
 
   /** Invocations of the successful operations that span the last cut. */
   private final List<Op> openAtCut = new ArrayList<>();
 
-  /** Events since the last cut. */
+  /** The invocations and completions since the last cut. */
   private List<Op> events = new ArrayList<>();
 
-  /** How many configurations the searches may still try. */
+  /** How many configurations the searches may still try; unused credit carries over. */
   private long searchCredit = SEARCH_CREDIT_INITIAL;
 
   private int openCount;
@@ -74,7 +75,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   SegmentedObjectMonitor(Model<S> model, MonitorLimits limits) {
     super(limits);
     this.model = model;
-    unresolved = new UnresolvedOperations(model);
+    indeterminate = new UnresolvedOperations(model);
     startStates.add(SegmentBoundaryState.quiescent(model.initial()));
   }
 
@@ -87,9 +88,12 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     openCount += op.type() == Op.Type.INVOKE ? 1 : -1;
     if (postponedBytes() > limits.memoryBytes()) {
       giveUp();
-    } else if (!isCheckDue()) {
       return;
-    } else if (openCount == 0 && events.size() >= EVENTS_MIN) {
+    }
+    if (!isCheckDue()) {
+      return;
+    }
+    if (openCount == 0 && events.size() >= EVENTS_MIN) {
       checkAndCut(events.size());
     } else if (events.size() >= forcedCutAtSize) {
       checkCompletedPrefix();
@@ -110,7 +114,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     boolean hasNewEvents = events.size() > sizeAtProvisionalCheck;
     if (!isFinished() && hasNewEvents && events.size() < EVENTS_MAX) {
       sizeAtProvisionalCheck = events.size();
-      recordIfFinal(checkAsLastSegment());
+      finishIfViolatedOrNotChecked(checkAsLastSegment());
     }
   }
 
@@ -121,7 +125,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
         searchCredit = Math.max(searchCredit, SEARCH_CREDIT_INITIAL);
       }
       SegmentResult<S> outcome = checkAsLastSegment();
-      recordIfFinal(outcome);
+      finishIfViolatedOrNotChecked(outcome);
       if (outcome instanceof SegmentResult.Passed<S> passed) {
         observesState |= passed.observesState();
         checkedEvents += events.size();
@@ -144,18 +148,18 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
 
   /**
    * Checks the events before the first still-open operation. Prefers to cut earlier, where no
-   * operation is open, if that keeps at least half of those events: such a segment is easier to
-   * check.
+   * operation is open, if the segment still has at least half of those events: such a segment is
+   * easier to check.
    */
   private void checkCompletedPrefix() {
     Map<Integer, Integer> openByProcess = new LinkedHashMap<>();
     Set<Integer> processesOpenAtCut = new HashSet<>(openAtCut.stream().map(Op::process).toList());
-    int lastQuiescent = 0;
+    int lastQuiescentIndex = 0;
     for (int at = 0; at < events.size(); at++) {
       Op op = events.get(at);
       if (op.type() == Op.Type.INVOKE) {
         if (openByProcess.isEmpty() && processesOpenAtCut.isEmpty()) {
-          lastQuiescent = at;
+          lastQuiescentIndex = at;
         }
         openByProcess.put(op.process(), at);
       } else if (openByProcess.containsKey(op.process())) {
@@ -166,7 +170,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
     int firstOpenIndex =
         openByProcess.isEmpty() ? events.size() : openByProcess.values().iterator().next();
-    int length = 2 * lastQuiescent >= firstOpenIndex ? lastQuiescent : firstOpenIndex;
+    int length = 2 * lastQuiescentIndex >= firstOpenIndex ? lastQuiescentIndex : firstOpenIndex;
     if (length > 0) {
       checkAndCut(length);
       sizeAtProvisionalCheck = 0;
@@ -181,7 +185,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     if (isPostponed() && outcome instanceof SegmentResult.Passed) {
       outcome = checkSegment(length);
     }
-    recordIfFinal(outcome);
+    finishIfViolatedOrNotChecked(outcome);
     switch (outcome) {
       case SegmentResult.Passed<S> passed -> {
         observesState |= passed.observesState();
@@ -205,7 +209,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   /**
-   * Looks for one linearization, as if the history ended here. Any violation is final, since later
+   * Looks for one linearization, as if the history ended here. Any violation stands, since later
    * events cannot undo it.
    */
   private SegmentResult<S> checkAsLastSegment() {
@@ -228,7 +232,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
   }
 
-  private void recordIfFinal(SegmentResult<S> outcome) {
+  private void finishIfViolatedOrNotChecked(SegmentResult<S> outcome) {
     switch (outcome) {
       case SegmentResult.Passed<S> passed -> {}
       case SegmentResult.TooHard<S> hard -> {}
@@ -263,11 +267,11 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     // Indeterminate operations that have taken effect in some start state must be carried over.
     Set<Long> linearizedAtStart = new HashSet<>();
     startStates.forEach(start -> linearizedAtStart.addAll(start.linearized()));
-    linearizedAtStart.retainAll(unresolved.indices());
+    linearizedAtStart.retainAll(indeterminate.indices());
     Collection<Op> needed =
-        unresolved.indices().isEmpty()
+        indeterminate.indices().isEmpty()
             ? List.of()
-            : unresolved.relevantTo(callsSinceCut(), linearizedAtStart);
+            : indeterminate.relevantTo(callsSinceCut(), linearizedAtStart);
     List<Op> carriedOver = new ArrayList<>(needed);
     carriedOver.addAll(openAtCut);
     carriedOver.sort(Comparator.comparingLong(Op::index));
@@ -331,12 +335,12 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
     checkedEvents += events.size() - rest.size();
     events = rest;
-    applied.forEach(unresolved::remove);
+    applied.forEach(indeterminate::remove);
   }
 
   private void keepIfIndeterminate(Op op, @Nullable Op invocation) {
     if (invocation != null && op.type() == Op.Type.INFO) {
-      unresolved.add(invocation);
+      indeterminate.add(invocation);
     }
   }
 }

@@ -18,8 +18,8 @@ import minos.model.Call;
 import minos.model.Model;
 
 /**
- * An object's operations of unknown outcome, which may still take effect. They accumulate, so each
- * segment check takes only the relevant ones.
+ * An object's operations of unknown outcome, which may still take effect. They accumulate, so the
+ * check of each segment of the history takes only the relevant ones.
  */
 final class UnresolvedOperations {
   private final Model<?> model;
@@ -28,6 +28,7 @@ final class UnresolvedOperations {
   /** The invocation indices of each value's writers, if the model reports written values. */
   private final Map<Optional<Object>, TreeSet<Long>> byWrittenValue = new HashMap<>();
 
+  /** For how many operations the model does not report the values read and written. */
   private int countWithoutAccess;
 
   UnresolvedOperations(Model<?> model) {

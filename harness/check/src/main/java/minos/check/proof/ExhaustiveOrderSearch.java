@@ -18,11 +18,14 @@ final class ExhaustiveOrderSearch<S> {
   private final Model<S> model;
   private final List<Operation> operations;
   private final List<Call> calls = new ArrayList<>();
+
+  /** Where each operation completes; {@link RealTimeOrder#NEVER} if an order may omit it. */
   private final long[] completionIndices;
+
   private final long maxConfigurations;
 
-  /** For each operation, whether it adds to {@link #prefixLength}; see {@link Outcome}. */
-  private final boolean[] isCounted;
+  /** Only these operations add to {@link #prefixLength}; see {@link Outcome}. */
+  private final boolean[] completesBeforeViolation;
 
   private final Set<Configuration<S>> tried = new HashSet<>();
   private final BitSet placed = new BitSet();
@@ -53,11 +56,11 @@ final class ExhaustiveOrderSearch<S> {
     this.operations = operations;
     this.maxConfigurations = maxConfigurations;
     completionIndices = new long[operations.size()];
-    isCounted = new boolean[operations.size()];
+    completesBeforeViolation = new boolean[operations.size()];
     for (int i = 0; i < completionIndices.length; i++) {
       long end = RealTimeOrder.completedAt(operations.get(i));
       completionIndices[i] = end <= violationIndex ? end : RealTimeOrder.NEVER;
-      isCounted[i] = end < violationIndex;
+      completesBeforeViolation[i] = end < violationIndex;
       calls.add(Call.forModel(model, operations.get(i)));
     }
   }
@@ -122,7 +125,7 @@ final class ExhaustiveOrderSearch<S> {
   }
 
   private boolean placeAndSearch(int next, S state) {
-    int increment = isCounted[next] ? 1 : 0;
+    int increment = completesBeforeViolation[next] ? 1 : 0;
     placed.set(next);
     order.add(next);
     prefixLength += increment;

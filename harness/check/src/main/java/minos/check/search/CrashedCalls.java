@@ -14,6 +14,9 @@ import minos.history.Indices;
  *
  * <p>A kind is retired once no call can need it. Retiring sets all its bits, so configurations that
  * differ only in those bits merge.
+ *
+ * <p>A {@code rank} is the position of an event in the object's history. A {@code base} is the
+ * index in a configuration's array at which these bits begin.
  */
 final class CrashedCalls {
   private final boolean prunes;
@@ -28,7 +31,9 @@ final class CrashedCalls {
   /** Kinds that have bits, in order of their last use. */
   private final int[] retirementOrder;
 
-  private final int[] retiresAt;
+  /** For each kind, the rank of the last event at which a call may need it. */
+  private final int[] lastUseByKind;
+
   private final long[] retiredMask;
 
   /** Kinds that have an invoked call and are not retired. */
@@ -38,8 +43,8 @@ final class CrashedCalls {
 
   // Each selectCandidates is one round. An entry counts as set if it equals the current round,
   // so these arrays never need clearing.
-  private final int[] chosenInRound;
-  private final int[] wantedInRound;
+  private final int[] kindChosenInRound;
+  private final int[] valueWantedInRound;
   private int retiredCount;
   private int activeCount;
   private int candidateCount;
@@ -73,10 +78,10 @@ final class CrashedCalls {
     invokedCountByKind = new int[kindCount];
     activeKinds = new int[kindCount];
     candidateKinds = new int[kindCount];
-    chosenInRound = new int[kindCount];
-    wantedInRound =
+    kindChosenInRound = new int[kindCount];
+    valueWantedInRound =
         new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
-    retiresAt = lastUse;
+    lastUseByKind = lastUse;
     int[] kindsWithBits =
         Indices.where(kindCount, kind -> firstBitOfKind[kind] < firstBitOfKind[kind + 1]);
     retirementOrder = Indices.sorted(kindsWithBits, kind -> lastUse[kind]);
@@ -94,7 +99,8 @@ final class CrashedCalls {
       int[] lastNeededByValue = register.lastNeededRanks(calls);
       for (int kind = 0; kind < lastUse.length; kind++) {
         int written = register.written(kind);
-        lastUse[kind] = written == RegisterTransitions.ANY ? -1 : lastNeededByValue[written];
+        boolean writesNothing = written == RegisterTransitions.ANY;
+        lastUse[kind] = writesNothing ? -1 : lastNeededByValue[written];
       }
     }
     return lastUse;
@@ -133,7 +139,7 @@ final class CrashedCalls {
   void retireBefore(int rank) {
     boolean changed = false;
     while (retiredCount < retirementOrder.length
-        && retiresAt[retirementOrder[retiredCount]] < rank) {
+        && lastUseByKind[retirementOrder[retiredCount]] < rank) {
       int kind = retirementOrder[retiredCount++];
       for (int bit = firstBitOfKind[kind]; bit < firstBitOfKind[kind + 1]; bit++) {
         ConfigurationBits.set(retiredMask, /* base= */ 0, bit);
@@ -143,7 +149,7 @@ final class CrashedCalls {
     if (changed) {
       int kept = 0;
       for (int i = 0; i < activeCount; i++) {
-        if (retiresAt[activeKinds[i]] >= rank) {
+        if (lastUseByKind[activeKinds[i]] >= rank) {
           activeKinds[kept++] = activeKinds[i];
         }
       }
@@ -170,7 +176,7 @@ final class CrashedCalls {
 
   /** Undoes the retirements made after this event. */
   void rewind(int rank) {
-    while (retiredCount > 0 && retiresAt[retirementOrder[retiredCount - 1]] >= rank) {
+    while (retiredCount > 0 && lastUseByKind[retirementOrder[retiredCount - 1]] >= rank) {
       int kind = retirementOrder[--retiredCount];
       for (int bit = firstBitOfKind[kind]; bit < firstBitOfKind[kind + 1]; bit++) {
         ConfigurationBits.clear(retiredMask, /* base= */ 0, bit);
@@ -207,9 +213,9 @@ final class CrashedCalls {
       changed = false;
       for (int i = 0; i < activeCount; i++) {
         int kind = activeKinds[i];
-        boolean writesWantedValue = wantedInRound[register.written(kind)] == round;
-        if (writesWantedValue && chosenInRound[kind] != round) {
-          chosenInRound[kind] = round;
+        boolean writesWantedValue = valueWantedInRound[register.written(kind)] == round;
+        if (writesWantedValue && kindChosenInRound[kind] != round) {
+          kindChosenInRound[kind] = round;
           candidateKinds[candidateCount++] = kind;
           markWanted(register.expected(kind));
           changed = true;
@@ -220,7 +226,7 @@ final class CrashedCalls {
 
   private void markWanted(int value) {
     if (value != RegisterTransitions.ANY) {
-      wantedInRound[value] = round;
+      valueWantedInRound[value] = round;
     }
   }
 

@@ -23,7 +23,8 @@ import minos.check.search.GoalDirectedSearch.StallLimits;
  *   <li>A write need not be linearized if a concurrent write can have overwritten it unread; see
  *       {@link SearchMoves}.
  *   <li>A configuration is dropped if another one dominates it, that is, has linearized more reads,
- *       and fewer writes and crashed calls; see {@link SearchConfigurationSet}.
+ *       and fewer writes and crashed calls (those of unknown outcome); see {@link
+ *       SearchConfigurationSet}.
  *   <li>Unneeded crashed calls are skipped; see {@link CrashedCalls}.
  * </ul>
  *
@@ -118,8 +119,8 @@ public final class LinearizationSearch {
   }
 
   /**
-   * Finds the position in a range with the fewest possible configurations; empty if time or memory
-   * ran out.
+   * Finds, within a range of the history, the position at which the fewest configurations are
+   * possible; empty if time or memory ran out.
    */
   public static Optional<Cut> narrowestCut(
       Calls calls,
@@ -134,6 +135,9 @@ public final class LinearizationSearch {
   public record Cut(int position, List<ResumeState> starts) {}
 
   /**
+   * Tries a brief breadth-first search if the history is short, then each depth-first style, and
+   * finally a full breadth-first search.
+   *
    * @param breadthFirst runs the search with the given configuration limit
    */
   private static SearchResult tryStrategies(

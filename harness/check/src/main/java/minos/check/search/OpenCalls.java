@@ -3,8 +3,9 @@ package minos.check.search;
 import minos.check.calls.Calls;
 
 /**
- * The open calls, excluding crashed calls, in return order. Each has a slot: its bit index in a
- * search configuration. Calls of one kind are identical, so they are linearized in return order. A
+ * The calls that were invoked and have not yet returned, in the order in which they will return.
+ * Excludes crashed calls (unknown outcome). Each has a slot: its bit index in a search
+ * configuration. Calls of one kind are identical, so they are linearized in return order. A
  * parameter {@code i} is an index into the open calls.
  */
 final class OpenCalls {
@@ -19,9 +20,10 @@ final class OpenCalls {
   private final int[] latestSlotOfKind;
 
   /**
-   * For each kind, the {@link #round} in which {@link #latestSlotOfKind} was set; older is stale.
+   * For each kind, the {@link #round} (call of {@link #linkKinds}) that set {@link
+   * #latestSlotOfKind}. Entries of earlier rounds count as unset.
    */
-  private final int[] latestRound;
+  private final int[] roundOfLatestSlot;
 
   private final long[] exactMask;
   private final boolean[] needsExactMatch;
@@ -40,7 +42,7 @@ final class OpenCalls {
     returned = allCalls.returned();
     slotOf = new int[allCalls.size()];
     latestSlotOfKind = new int[allCalls.kindCount()];
-    latestRound = new int[allCalls.kindCount()];
+    roundOfLatestSlot = new int[allCalls.kindCount()];
     int slotCount = assignSlots(allCalls);
     calls = new int[slotCount];
     previousSlotOfKind = new int[slotCount];
@@ -71,7 +73,7 @@ final class OpenCalls {
   /**
    * The slots of calls that are neither reads nor writes, such as compare-and-sets. One
    * configuration can replace another only if their bits in these slots are equal; see {@link
-   * SearchConfigurationSet}. In other slots, a set bit is better.
+   * SearchConfigurationSet}. In other slots, a set bit may also stand in for a clear one.
    */
   long[] exactMask() {
     return exactMask;
@@ -160,15 +162,15 @@ final class OpenCalls {
     if (!areKindsLinked) {
       linkKinds();
     }
-    return latestRound[kind] == round ? latestSlotOfKind[kind] : -1;
+    return roundOfLatestSlot[kind] == round ? latestSlotOfKind[kind] : -1;
   }
 
   private void linkKinds() {
     round++;
     for (int i = 0; i < size; i++) {
-      previousSlotOfKind[i] = latestRound[kind(i)] == round ? latestSlotOfKind[kind(i)] : -1;
+      previousSlotOfKind[i] = roundOfLatestSlot[kind(i)] == round ? latestSlotOfKind[kind(i)] : -1;
       latestSlotOfKind[kind(i)] = slot(i);
-      latestRound[kind(i)] = round;
+      roundOfLatestSlot[kind(i)] = round;
     }
     areKindsLinked = true;
   }

@@ -3,13 +3,13 @@ package minos.check.search;
 import minos.check.Budget;
 
 /**
- * The limits of one search, and the time and memory that it has used so far. The clock is read only
- * once in many steps.
+ * The limits of one search, and the time and memory that it has used so far. A step tries one
+ * configuration (search state); the clock is read only once in many steps.
  */
 public final class SearchBudget {
   private static final int STEPS_PER_CLOCK_READ = 1024;
 
-  /** A cache may use one part in this many of the memory. */
+  /** A cache may use the memory limit divided by this. */
   private static final int CACHE_MEMORY_DIVISOR = 8;
 
   private final long limitNanos;
@@ -43,7 +43,10 @@ public final class SearchBudget {
     return subBudget;
   }
 
-  /** Counts one configuration; returns false once the time limit is reached. */
+  /**
+   * Counts one configuration; returns false once the limit on time or configurations is found to be
+   * reached.
+   */
   boolean trySpendStep() {
     configurations++;
     if (++stepsSinceClockRead >= STEPS_PER_CLOCK_READ) {

@@ -64,7 +64,7 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads a file as ops.
+   * Reads a file into a list of operations, rather than into the more compact columns.
    *
    * @throws HistoryTooLongException if it does not fit in memory
    */
@@ -229,7 +229,7 @@ public final class HistoryReader {
    */
   private static HistoryFormat detectFormat(byte[] head) {
     int at = 0;
-    while (at < head.length && (isBlank(head[at]) || head[at] == ',')) {
+    while (at < head.length && (isBlank(head[at]) || head[at] == ',')) { // a comma is blank in EDN
       at++;
     }
     if (at == head.length) {
@@ -241,10 +241,10 @@ public final class HistoryReader {
       return HistoryFormat.JSON_LINES;
     }
     boolean beginsLikeEdn = "{[(;#".indexOf(first) >= 0;
-    return beginsLikeEdn
-            && !JepsenLogReader.isLogFormat(new String(head, StandardCharsets.ISO_8859_1))
-        ? HistoryFormat.EDN
-        : HistoryFormat.JEPSEN_LOG;
+    boolean isEdn =
+        beginsLikeEdn
+            && !JepsenLogReader.isLogFormat(new String(head, StandardCharsets.ISO_8859_1));
+    return isEdn ? HistoryFormat.EDN : HistoryFormat.JEPSEN_LOG;
   }
 
   /** Whether a byte is a space or a control character; bytes outside of ASCII are negative. */

@@ -6,6 +6,7 @@ import minos.report.html.markup.MarkupWriter;
 
 /** Draws what all timeline charts share: fault bands and the time axis. */
 public final class ChartFrame {
+  // The width of a chart, and the x coordinates of the ends of its time axis.
   public static final double WIDTH = 1120;
   public static final double LEFT = 84;
   public static final double RIGHT = 1098;
@@ -46,8 +47,9 @@ public final class ChartFrame {
       }
       if (row == rowEnds.size()) {
         rowEnds.add(fault.to());
+      } else {
+        rowEnds.set(row, fault.to());
       }
-      rowEnds.set(row, fault.to());
       rows.add(Math.min(row, STRIPS_MAX - 1));
     }
     return rowEnds.size() > 2 ? rows : List.of();

@@ -15,12 +15,12 @@ import minos.fault.NodeChange;
 import minos.generate.Seed;
 
 /**
- * A file with a flipped bit, a truncated file or a reverted file, with the data needed to restore
- * it.
+ * A file that had a bit flipped, was truncated, or was reverted to an older copy. Holds the data
+ * needed to restore it.
  *
  * @param originalBytes the original bytes, starting at {@code position}
  * @param damagedContent the whole content of the damaged file
- * @param evidence what was read back
+ * @param evidence a description of the damage, confirmed by reading the file back
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record DamagedFile(
@@ -30,11 +30,13 @@ record DamagedFile(
     byte[] originalBytes,
     byte[] damagedContent,
     String evidence) {
+  private static final int SECTOR_BYTES = 512;
+
   /**
    * Bit flips avoid this many final bytes of a log: a store cannot tell damage there from a torn,
    * unacknowledged write.
    */
-  private static final int SECTOR_BYTES = 512;
+  private static final int PROTECTED_LOG_TAIL_BYTES = SECTOR_BYTES;
 
   /**
    * Picks a file and its damage: a bit flip, or truncating up to half its written bytes. Empty if
@@ -64,7 +66,7 @@ record DamagedFile(
     Map<String, Integer> corruptible = new LinkedHashMap<>();
     for (String name : files.list(corruption.fileKind())) {
       int lengthWithoutPadding = StoredFiles.written(files.read(name));
-      int protectedTailBytes = corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0;
+      int protectedTailBytes = corruption == FileCorruption.FLIP_LOG ? PROTECTED_LOG_TAIL_BYTES : 0;
       int bytes = lengthWithoutPadding - protectedTailBytes;
       if (bytes > 0) {
         corruptible.put(name, bytes);

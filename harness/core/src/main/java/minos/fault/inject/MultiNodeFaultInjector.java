@@ -26,8 +26,8 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   private final DataLossLimit lossLimit;
   private final Set<String> faultyNodes = new TreeSet<>();
 
-  /** The wiped nodes that are healed only after they have been readmitted. */
-  private final Set<String> pendingHeals = new TreeSet<>();
+  /** Nodes with a wiped disk, which are healed only after they have rejoined the cluster. */
+  private final Set<String> delayedHeals = new TreeSet<>();
 
   MultiNodeFaultInjector(
       Cluster cluster, SingleNodeFaultInjector injector, DataLossLimit lossLimit) {
@@ -61,7 +61,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
       NodeChange change = changes.get(node.name());
       if (change != null) {
         faultyNodes.add(node.name());
-        pendingHeals.remove(node.name()); // healed together with this fault
+        delayedHeals.remove(node.name()); // healing this fault covers the delayed heal, too
         try {
           SingleNodeFaultInjector.Injected injected = injector.inject(node, change);
           applied.put(node.name(), injected.change());
@@ -96,7 +96,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
     List<String> evidence = new ArrayList<>();
     for (String node : wiped) {
       if (nodesToHeal.remove(node)) {
-        pendingHeals.add(node);
+        delayedHeals.add(node);
         evidence.add(node + ": healed later, because it has lost its disk and stays down");
       }
     }
@@ -111,7 +111,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
    * @param wiped nodes that still must not be started
    */
   FaultOutcome healDelayed(Set<String> wiped) {
-    Set<String> nodesToHeal = new TreeSet<>(pendingHeals);
+    Set<String> nodesToHeal = new TreeSet<>(delayedHeals);
     nodesToHeal.removeAll(wiped);
     return healEach(nodesToHeal, wiped);
   }
@@ -123,7 +123,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
         node -> {
           List<String> evidence = injector.heal(node, skippedNodes);
           faultyNodes.remove(node.name());
-          pendingHeals.remove(node.name());
+          delayedHeals.remove(node.name());
           return evidence;
         });
   }

@@ -47,8 +47,8 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       return List.of(node.name() + ": " + node.state());
     }
     Wish removal = new Wish.Remove(List.of(node.name()));
-    // Remove the node even if it is not a voter: it may have been wiped again while it was still a
-    // learner.
+    // Ask once unconditionally: the next line is done as soon as the node is not a voter, but the
+    // node may have been wiped again while it was still a learner.
     List<String> ignored = requester.members().ask(List.of(removal));
     requester.requestUntil(removal, voters -> !voters.contains(node.name()));
     node.kill();

@@ -16,8 +16,9 @@ import minos.fault.schedule.RoundStep.Purpose;
 import minos.generate.Seed;
 
 /**
- * Draws the steps of one round, usually a few random moves. A move isolates some nodes, may restart
- * others, and then heals the previous move. So the store never has time to repair itself.
+ * Draws the steps of one round of {@code --fault-schedule dense}, usually a few random moves. A
+ * move isolates some nodes, may restart others, and then heals the previous move. So the store
+ * never has time to repair itself.
  *
  * <p>Example: isolate leader A. Once new leader B has acknowledged a write, isolate B, restart C,
  * and reconnect A. Now only the restarted C can supply the write, and A has entries that it must
@@ -27,7 +28,8 @@ final class DenseRound {
   private static final int MOVES_MIN = 2;
   private static final long POWER_LOSS_DELAY_NANOS = 500_000_000;
 
-  private static final int RARE_PERCENT = 12;
+  private static final int NON_PACKET_BACKGROUND_PERCENT = 12;
+  private static final int SKIP_WRITE_WAIT_PERCENT = 12;
 
   private static final int RESTART_CONNECTED_PERCENT = 65;
   private static final int OTHER_ROLE_PERCENT = 35;
@@ -39,11 +41,12 @@ final class DenseRound {
     DEAF_LEADER,
     FOLLOWERS,
     ANY,
+    /** In a store with several roles, nodes outside the main role. */
     OTHER_ROLE,
     NOBODY
   }
 
-  /** A target's weight is how often it is listed. */
+  /** The targets to draw from if the plain leader was not drawn; repetitions are weights. */
   private static final List<MoveTarget> WEIGHTED_OTHER_TARGETS =
       List.of(
           MoveTarget.DEAF_LEADER,
@@ -66,6 +69,8 @@ final class DenseRound {
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final StoreView view;
+
+  /** Its {@code inject} adds a fault, and returns the healing step without adding it. */
   private final RoundBuilder steps;
 
   /** The steps that heal the latest move. */
@@ -123,7 +128,8 @@ final class DenseRound {
   List<RoundStep> randomWalk() {
     BACKGROUND_FAMILIES.forEach(family ->
         maybeAddBackgroundFault(
-            family, family == Family.PACKETS ? style.packetPercent() : RARE_PERCENT));
+            family,
+            family == Family.PACKETS ? style.packetPercent() : NON_PACKET_BACKGROUND_PERCENT));
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     int moves = MOVES_MIN + steps.nextSeed().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
@@ -173,6 +179,7 @@ final class DenseRound {
     moveHeals.clear();
     boolean losesLeader = isolate(target);
     boolean followsEarlierMove = !earlierHeals.isEmpty();
+    // If no fault can isolate nodes, file damage takes its place.
     boolean damagesFile =
         faults.has(hasDenseRole(DenseUse.DAMAGE))
             && (!canIsolate() || (losesLeader && followsEarlierMove && drawWhetherToDamage()));
@@ -261,7 +268,7 @@ final class DenseRound {
   private void restart(BiFunction<DenseTargets, FaultType, Fault> target) {
     Optional<FaultType> type =
         faults.draw(hasDenseRole(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
-    type.ifPresent(it -> steps.add(steps.inject(it, target)));
+    type.ifPresent(it -> steps.add(steps.inject(it, target))); // adds the kill, then its heal
   }
 
   private void awaitNextMove(boolean losesLeader) {
@@ -278,7 +285,7 @@ final class DenseRound {
     }
     // Without this wait, the next move directly follows the election or heal.
     boolean awaitsWrite =
-        losesLeader ? steps.nextSeed().flip() : !steps.percentChance(RARE_PERCENT);
+        losesLeader ? steps.nextSeed().flip() : !steps.percentChance(SKIP_WRITE_WAIT_PERCENT);
     if (awaitsWrite) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import minos.generate.Seed;
 
 /**
- * The mix of moves in a {@link DenseRound}, in percent. Deep bugs need streaks of the same move,
- * which uniform choice rarely produces.
+ * The mix of moves in a {@link DenseRound}, in percent. A move isolates some nodes, and then heals
+ * the previous move. Deep bugs need streaks of the same move, which uniform choice rarely produces.
  *
  * @param leaderPercent moves that isolate the leader
  * @param partitionPercent moves that use a partition instead of a kill or pause

@@ -14,8 +14,8 @@ import minos.generate.Seed;
 
 /**
  * Partitions off one minority, then another, so that the two majorities barely overlap. In the
- * second majority, only the shared nodes hold the first majority's writes. Another fault hits these
- * nodes at the switch.
+ * second majority, only the nodes shared by both hold the first majority's writes. Another fault
+ * hits these nodes at the switch from the first partition to the second.
  *
  * @param background a fault that spans both partitions
  * @param switchFault the fault at the switch
@@ -23,18 +23,18 @@ import minos.generate.Seed;
 record MajorityShift(Optional<Fault> background, Fault switchFault) {
   Round round(List<String> nodes, Pace pace, Seed seed) {
     List<String> order = seed.child("order").shuffle(nodes);
-    int majority = nodes.size() / 2 + 1;
-    int minority = nodes.size() - majority;
-    List<String> sharedNodes = order.subList(minority, majority);
-    List<String> firstMinority = order.subList(majority, nodes.size());
-    List<String> secondMinority = order.subList(0, minority);
+    int majoritySize = nodes.size() / 2 + 1;
+    int minoritySize = nodes.size() - majoritySize;
+    List<String> sharedNodes = order.subList(minoritySize, majoritySize);
+    List<String> firstMinority = order.subList(majoritySize, nodes.size());
+    List<String> secondMinority = order.subList(0, minoritySize);
     Fault sharedFault = retarget(sharedNodes, switchFault);
     long startAt =
         background.isEmpty()
             ? 0
             : seed.child("begin").between(pace.durationMin() / 8, pace.durationMin() / 2);
     long switchAt = startAt + seed.child("first").between(pace.durationMin(), pace.durationMax());
-    long end = switchAt + seed.child("second").between(pace.durationMin(), pace.durationMax());
+    long endAt = switchAt + seed.child("second").between(pace.durationMin(), pace.durationMax());
     long sharedFaultAt =
         switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
     List<Step> steps = new ArrayList<>();
@@ -43,16 +43,16 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
     steps.add(Step.inject(switchAt, partitionOff(secondMinority)));
     steps.add(Step.inject(sharedFaultAt, sharedFault));
-    steps.add(Step.heal(end, Fault.Family.PARTITION));
-    // Readmitting a node needs a majority, so heal the partition first.
+    steps.add(Step.heal(endAt, Fault.Family.PARTITION));
+    // Readmitting a node needs a majority, so such a fault is healed only after the partition.
     boolean removesNodes =
         sharedFault.family() == Fault.Family.WIPE || sharedFault.family() == Fault.Family.MEMBERS;
-    long duration = seed.child("lasts").between(0, (end - switchAt) / 4);
-    steps.add(Step.heal(removesNodes ? end : sharedFaultAt + duration, sharedFault.family()));
-    background.ifPresent(fault -> steps.add(Step.heal(end, fault.family())));
+    long earlyHealAt = sharedFaultAt + seed.child("lasts").between(0, (endAt - switchAt) / 4);
+    steps.add(Step.heal(removesNodes ? endAt : earlyHealAt, sharedFault.family()));
+    background.ifPresent(fault -> steps.add(Step.heal(endAt, fault.family())));
     // The sort is stable, so the first partition heals before the second one begins.
     steps.sort(Comparator.comparingLong(Step::nanos));
-    return new Round(steps, end + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
+    return new Round(steps, endAt + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
   }
 
   /** Retargets a single-node fault at these nodes; returns any other fault unchanged. */

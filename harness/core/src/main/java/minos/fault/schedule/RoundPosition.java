@@ -10,12 +10,13 @@ import minos.cluster.StoreEvent;
 import minos.fault.FaultTrigger;
 
 /**
- * The progress of a {@link RoundSchedule} in its current round.
+ * The progress of a {@link RoundSchedule} in its current round. A round is a list of steps; each is
+ * a wait or an action (an injection or healing).
  *
- * @param steps the remaining steps
+ * @param steps the remaining steps, the current one first
  * @param stepStartNanos when the current step was reached; empty while the previous step runs
- * @param lastActionNanos when the latest injection or healing began
- * @param awaitsAction whether the schedule is waiting for that action
+ * @param lastActionNanos when the latest action began
+ * @param awaitsAction whether the schedule is waiting for that action to complete
  * @param totalWaitNanos the total time spent waiting for actions
  * @param trigger the event that ended the previous step
  */
@@ -69,7 +70,8 @@ record RoundPosition(
     List<RoundStep> heals =
         laterSteps().stream().filter(step -> healedFaultNumber(step).isPresent()).toList();
     long futureFaults = laterSteps().stream().filter(RoundStep.Inject.class::isInstance).count();
-    // Faults are numbered in order of injection, so the active ones have the lowest numbers.
+    // Each remaining heal is for an active or a future fault. Faults are numbered in order of
+    // injection, so the active ones have the lowest numbers.
     List<RoundStep> activeHeals =
         heals.stream()
             .sorted(Comparator.comparingLong(step -> healedFaultNumber(step).getAsLong()))

@@ -13,10 +13,11 @@ import minos.fault.FaultTrigger;
 
 /**
  * Runs a script's steps in order; an overdue step begins at once. A fault with a trigger waits for
- * its event, and all later steps shift with it.
+ * its event, and all later steps shift with it. A script may repeat; each repetition is a round.
  *
- * @param stepsStarted how many steps have begun, across all repetitions
+ * @param stepsStarted how many steps have begun, across all rounds
  * @param shiftNanos how much later than scripted the next step is due
+ * @param mapping renames the script's nodes if another node leads than in the script
  */
 record ScriptSchedule(
     FaultScript script,
@@ -68,8 +69,9 @@ record ScriptSchedule(
             .filter(hasStarted)
             .mapToObj(entries::get)
             .noneMatch(other -> other.fault().family() == family && other.isActiveAt(end));
+    long faultNumber = index + 1L;
     return new FaultAction.Heal(
-        family, isLastInFamily ? OptionalLong.empty() : OptionalLong.of(index + 1L));
+        family, isLastInFamily ? OptionalLong.empty() : OptionalLong.of(faultNumber));
   }
 
   @Override
@@ -97,27 +99,29 @@ record ScriptSchedule(
     Optional<FaultTrigger> trigger =
         step.action() instanceof FaultAction.Inject inject ? inject.trigger() : Optional.empty();
     if (trigger.isEmpty()) {
-      return nanos < due ? new Next.WaitForTime(due, this) : begin(step, trigger, shiftNanos);
+      return nanos < due ? new Next.WaitForTime(due, this) : beginStep(step, trigger, shiftNanos);
     }
     StoreEvent.Kind event = trigger.get().event();
-    long waitStart = due - trigger.get().waitedNanos();
+    // In the recorded run, the fault was injected after waiting this long for its event.
+    long recordedWaitNanos = trigger.get().waitedNanos();
+    long waitStart = due - recordedWaitNanos;
     if (nanos < waitStart) {
       return new Next.WaitForTime(waitStart, this);
     }
     boolean occurred = view.hasSeen(event, waitStart);
-    long deadline = due + trigger.get().waitedNanos() + EVENT_GRACE_NANOS;
+    long deadline = due + recordedWaitNanos + EVENT_GRACE_NANOS;
     if (!occurred && nanos < deadline) {
       return new Next.WaitForEvent(event, deadline, this);
     }
     Optional<FaultTrigger> actualTrigger =
         occurred ? Optional.of(new FaultTrigger(event, nanos - waitStart)) : Optional.empty();
-    return begin(step, actualTrigger, /* shift= */ nanos - step.nanos());
+    return beginStep(step, actualTrigger, /* shift= */ nanos - step.nanos());
   }
 
-  private Next begin(Step step, Optional<FaultTrigger> trigger, long shift) {
+  private Next beginStep(Step step, Optional<FaultTrigger> trigger, long shift) {
     if (step.action() instanceof FaultAction.Heal(Fault.Family family, OptionalLong faultNumber)) {
       long faultsInEarlierRounds = (long) (stepsStarted / steps.size()) * script.entries().size();
-      return begin(
+      return beginAction(
           new FaultAction.Heal(
               family, faultNumber.stream().map(it -> it + faultsInEarlierRounds).findFirst()),
           shift,
@@ -134,10 +138,10 @@ record ScriptSchedule(
             .orElse(step.entry());
     Fault fault =
         newMapping.equals(NodeMapping.IDENTITY) ? step.entry().fault() : remappedEntry.fault();
-    return begin(new FaultAction.Inject(fault, trigger), shift, newMapping);
+    return beginAction(new FaultAction.Inject(fault, trigger), shift, newMapping);
   }
 
-  private Next begin(FaultAction action, long shift, NodeMapping newMapping) {
+  private Next beginAction(FaultAction action, long shift, NodeMapping newMapping) {
     ScriptSchedule rest =
         new ScriptSchedule(script, steps, stepsStarted + 1, shift, newMapping, view);
     boolean endsRound = script.repeats() && rest.stepsStarted % steps.size() == 0;

@@ -33,8 +33,8 @@ final class ClockOffsetRecorder {
   }
 
   /**
-   * Reads and records the clock offsets if a clock fault is active, unless the last reading is
-   * still in progress.
+   * Reads and records the clock offsets if a clock fault is active or was at the previous call,
+   * unless the last reading is still in progress.
    */
   void recordOffsets() {
     boolean wasFaultActive = isFaultActive;
@@ -50,8 +50,8 @@ final class ClockOffsetRecorder {
           isReading = false;
           if (attempt instanceof Attempt.Succeeded<Map<String, Object>>(var offsets)) {
             recorder.recordNemesis(
-                new Invocation(Op.CLOCK_OFFSETS, null, null),
-                new Completion(Op.Type.INFO, offsets, Map.of()));
+                new Invocation(Op.CLOCK_OFFSETS, /* key= */ null, /* value= */ null),
+                new Completion(Op.Type.INFO, offsets, /* extra= */ Map.of()));
           }
         });
   }

@@ -50,7 +50,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
      * Objects that no node has returned yet. Each read goes to any node, and is retried until it
      * succeeds.
      */
-    REST
+    ANY_NODE
   }
 
   private final RunPlan plan;
@@ -64,10 +64,13 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private final long startNanos;
   private final long failoverNanos;
   private Stage stage = Stage.WORKLOAD;
-  private Optional<ReadBackRounds> rounds = Optional.empty();
+  private Optional<ReadBackRounds> eachNodeRounds = Optional.empty();
   private long limitNanos;
   private long deadlineNanos;
+
+  /** Set by {@link #finishWithin}; from then on, the deadline is never extended. */
   private boolean isStopping;
+
   private boolean hasFailedRead;
   private long successfulReads;
   private @Nullable Long lastOkNanos;
@@ -125,9 +128,9 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    * not to blame.
    */
   private void extendForPause(long pauseNanos) {
-    boolean isRetry = pauseNanos <= RETRY_NANOS;
+    boolean isRetryPause = pauseNanos <= RETRY_NANOS;
     boolean hasOnlyFailed = hasFailedRead && successfulReads == 0;
-    if (!isRetry && !hasOnlyFailed && !isStopping && !isPastDeadline()) {
+    if (!isRetryPause && !hasOnlyFailed && !isStopping && !isPastDeadline()) {
       deadlineNanos += pauseNanos;
     }
   }
@@ -161,7 +164,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     }
     if (stage == Stage.WORKLOAD) {
       enterStage(Stage.EACH_NODE);
-      rounds =
+      eachNodeRounds =
           Optional.of(
               new ReadBackRounds(
                   queriedNodes,
@@ -172,28 +175,28 @@ final class FinalReadRunner implements ReadBackLoop.Check {
                   failoverNanos));
     }
     if (stage == Stage.EACH_NODE) {
-      boolean isRetry = !rounds.orElseThrow().isProgressing();
-      List<Invocation> next = rounds.orElseThrow().takeNextRound(recorder.nanos());
+      boolean isRetry = !eachNodeRounds.orElseThrow().isProgressing();
+      List<Invocation> next = eachNodeRounds.orElseThrow().takeNextRound(recorder.nanos());
       if (!next.isEmpty()) {
         return Optional.of(new Round(Generators.each(next), isRetry));
       }
-      enterStage(Stage.REST);
+      enterStage(Stage.ANY_NODE);
     }
-    List<Invocation> rest = objectReads.readsFor(changed.unread()).toList();
-    return rest.isEmpty()
+    List<Invocation> unreadAnywhere = objectReads.readsFor(changed.unread()).toList();
+    return unreadAnywhere.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Round(Generators.each(rest), /* isRetry= */ false));
+        : Optional.of(new Round(Generators.each(unreadAnywhere), /* isRetry= */ false));
   }
 
   private void enterStage(Stage next) {
     stage = next;
-    extendDeadline();
+    restartTimeout();
   }
 
   /**
    * Restarts the timeout on progress, since reading many objects may outlast the recovery limit.
    */
-  private void extendDeadline() {
+  private void restartTimeout() {
     if (!isStopping) {
       deadlineNanos = recorder.nanos() + limitNanos;
     }
@@ -222,8 +225,10 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    */
   RunResult.Reads result(List<Node> nodes, List<String> clientNodes) {
     Map<String, String> statusByNode = new LinkedHashMap<>();
-    for (Node node : hasMissingReads() ? nodes : List.<Node>of()) {
-      boolean shouldHaveAnswered = !lastAnswers.isEmpty() && clientNodes.contains(node.name());
+    List<Node> nodesToDescribe = hasMissingReads() ? nodes : List.of();
+    for (Node node : nodesToDescribe) {
+      boolean answersNameNodes = !lastAnswers.isEmpty();
+      boolean shouldHaveAnswered = answersNameNodes && clientNodes.contains(node.name());
       String defaultStatus = shouldHaveAnswered ? "no answer" : "running";
       statusByNode.put(
           node.name(),
@@ -239,15 +244,14 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   @Override
-  public Decision onAnswer(Invocation invocation, Completion actual) {
-    Completion completion = isLateFirstRead(actual) ? asLateFailure(actual) : actual;
+  public Decision onAnswer(Invocation invocation, Completion answer) {
+    Completion completion = isLateFirstRead(answer) ? asLateFailure(answer) : answer;
     Object error = completion.extra().get("error");
     Object node = completion.extra().get("node");
-    if (node != null) {
-      lastAnswers.put(
-          node.toString(), completion.type() == Op.Type.OK ? "ok" : String.valueOf(error));
-    }
     boolean isOk = completion.type() == Op.Type.OK;
+    if (node != null) {
+      lastAnswers.put(node.toString(), isOk ? "ok" : String.valueOf(error));
+    }
     hasFailedRead |= !isOk;
     if (stage == Stage.WORKLOAD) {
       recordWorkloadRead(invocation, isOk);
@@ -255,13 +259,13 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     if (isOk) {
       successfulReads++;
       if (stage != Stage.WORKLOAD || plan.operations().script().isPresent()) {
-        extendDeadline();
+        restartTimeout();
       }
     } else if (error != null) {
       lastError = error.toString();
     }
     if (stage == Stage.EACH_NODE) {
-      rounds.orElseThrow().onCompletion(invocation, completion.type(), recorder.nanos());
+      eachNodeRounds.orElseThrow().onCompletion(invocation, completion.type(), recorder.nanos());
     } else if (!isOk && isPastDeadline()) {
       addMissing(Generators.once(invocation));
     } else if (!isOk) {
@@ -270,7 +274,10 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     return Decision.CONTINUE;
   }
 
-  /** Example: the first read succeeds after blocking for 3 s, but the recovery limit is 1 s. */
+  /**
+   * Whether the first successful read came too late to count as a recovery. Example: it succeeds
+   * after blocking for 3 s, but the recovery limit is 1 s.
+   */
   private boolean isLateFirstRead(Completion completion) {
     boolean isFirst =
         completion.type() == Op.Type.OK && successfulReads == 0 && stage == Stage.WORKLOAD;
@@ -280,7 +287,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private static Completion asLateFailure(Completion answer) {
     Map<String, Object> extra = new HashMap<>(answer.extra());
     extra.put("error", "answered too late");
-    return new Completion(Op.Type.FAIL, null, extra);
+    return new Completion(Op.Type.FAIL, /* value= */ null, extra);
   }
 
   private void recordWorkloadRead(Invocation read, boolean isOk) {
@@ -315,7 +322,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   /** Records the remaining reads of a generator as missing. */
   private void addMissing(Generator remaining) {
-    if (stage == Stage.EACH_NODE || (stage == Stage.REST && isStopping)) {
+    if (stage == Stage.EACH_NODE || (stage == Stage.ANY_NODE && isStopping)) {
       return; // other nodes will be tried, or the user did not want to wait
     }
     missingReads.addAll(

@@ -9,7 +9,10 @@ import java.util.function.Consumer;
 import minos.cluster.StoreEvent;
 import minos.fault.schedule.StoreView;
 
-/** Collects the events of a run's store, and passes them on. Used on the run's event loop. */
+/**
+ * Collects the events of a run's store, such as writes, votes and snapshots, and tells listeners of
+ * them. Used on the run's event loop.
+ */
 final class StoreEvents {
   private final Map<StoreEvent.Kind, StoreView.SeenEvent> latest =
       new EnumMap<>(StoreEvent.Kind.class);
@@ -29,7 +32,7 @@ final class StoreEvents {
 
   /** The time of the latest event of any of these kinds; 0 if there was none. */
   long latestNanos(StoreEvent.Kind... kinds) {
-    // No stream, since this runs after each task of a simulation.
+    // A loop for speed, since this runs after each task of a simulation.
     long nanos = 0;
     for (StoreEvent.Kind kind : kinds) {
       if (latest.containsKey(kind)) {
@@ -44,7 +47,7 @@ final class StoreEvents {
   }
 
   void add(StoreEvent event, long nanos) {
-    add(event, nanos, nanos);
+    add(event, nanos, /* beganNanos= */ nanos);
   }
 
   /** Adds an event whose operation began at {@code beganNanos}; see {@link StoreView.SeenEvent}. */

@@ -75,7 +75,7 @@ public final class ReadBackLoop {
     this.queue = new GeneratorQueue(clients, time, clock, this::send);
   }
 
-  /** Reports each pause, in nanoseconds. */
+  /** Reports each pause between reads, including those before retries, in nanoseconds. */
   public void onPause(LongConsumer listener) {
     queue.onPause(listener);
   }

@@ -27,7 +27,10 @@ public final class RunTrustCheck {
   private static final double NANOS_PER_SECOND = 1e9;
 
   /** With fewer operations during a fault, all of them may have failed by chance. */
-  private static final int OPERATIONS_MIN = 10;
+  private static final int OUTAGE_OPERATIONS_MIN = 10;
+
+  /** A run without writes but with this many successes is taken to be read-only, not stuck. */
+  private static final int READ_ONLY_SUCCESSES_MIN = 10;
 
   private RunTrustCheck() {}
 
@@ -81,7 +84,7 @@ public final class RunTrustCheck {
     if (lowSuccessReason.isPresent()) {
       return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(lowSuccessReason.get()));
     }
-    // Without an acknowledged change, no fault can be observed.
+    // Without an acknowledged write, no fault can be observed, so this causes the other doubts.
     Doubt.Rank rank = hasNoAckedWrite(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
     List<Doubt> doubts =
         new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, noSuccessReasons(result).toList()));
@@ -107,7 +110,7 @@ public final class RunTrustCheck {
     String why =
         ("Minos ended the load at %s: writes kept failing although no fault was active. If the"
                 + " store needs longer to recover under load, raise 'takeover'.")
-            .formatted(formatSeconds(result.phases().getFirst().endNanos()));
+            .formatted(formatSeconds(loadEndNanos(result)));
     return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, List.of(why));
   }
 
@@ -117,7 +120,7 @@ public final class RunTrustCheck {
     }
     String why =
         "The run was stopped after %s, before it was complete."
-            .formatted(formatSeconds(result.phases().getFirst().endNanos()));
+            .formatted(formatSeconds(loadEndNanos(result)));
     return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(why));
   }
 
@@ -141,14 +144,17 @@ public final class RunTrustCheck {
         : rate.noSuccessReasons();
   }
 
-  /**
-   * Detects a short run whose clients were stuck in reads and never wrote. A read-only workload
-   * would have more successes.
-   */
+  /** Detects a short run whose clients were stuck in reads and never wrote. */
   private static boolean endedBeforeFirstWrite(RunResult result) {
     Counts total = Counts.total(result.operations().counts().values());
     long okUnderLoad = total.ok() - result.recovery().reads().succeeded();
-    return hasNoAckedWrite(result) && total.ok() < total.invoked() && okUnderLoad < OPERATIONS_MIN;
+    return hasNoAckedWrite(result)
+        && total.ok() < total.invoked()
+        && okUnderLoad < READ_ONLY_SUCCESSES_MIN;
+  }
+
+  private static long loadEndNanos(RunResult result) {
+    return result.phases().getFirst().endNanos();
   }
 
   private static boolean hasNoAckedWrite(RunResult result) {
@@ -184,7 +190,7 @@ public final class RunTrustCheck {
    */
   private static Stream<String> describeOutages(RunResult result) {
     return faultsWithOutage(result)
-        .filter(fault -> fault.availability().opsAfterFailover() >= OPERATIONS_MIN)
+        .filter(fault -> fault.availability().opsAfterFailover() >= OUTAGE_OPERATIONS_MIN)
         .map(fault ->
             ("%s left a majority intact for %s, but none of the %d operations started after"
                     + " the first %s succeeded; if the store needs longer to elect a leader, raise"

@@ -24,7 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param dataFolder the data folder, initially empty; kept across restarts
  * @param ports the listening ports, by name; unique to this node
  * @param relayPorts the ports of the TCP relay that injects network faults, through which other
- *     nodes reach this server; bound on {@code address} and 127.0.0.1
+ *     nodes reach this server; bound on {@code address} and 127.0.0.1. Equal to {@code ports} if
+ *     there is no relay
  * @param optionalPorts the names of ports that the server need not open
  * @param localhostOnlyPorts the names of ports bound only to 127.0.0.1; known after the start
  */
@@ -39,6 +40,10 @@ public record ServerLocation(
     Set<String> optionalPorts,
     Set<String> localhostOnlyPorts) {
   public static final String LOCALHOST = "127.0.0.1";
+
+  /** As a source address, lets the OS choose. */
+  private static final String ANY_SOURCE = LOCALHOST;
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   public ServerLocation(
@@ -129,8 +134,8 @@ public record ServerLocation(
    */
   private boolean isOpen(int port, boolean ownAddressOnly) {
     try {
-      String anySource = LOCALHOST;
-      Socket socket = ownAddressOnly ? connect(anySource, address, port) : connect(anySource, port);
+      Socket socket =
+          ownAddressOnly ? connect(ANY_SOURCE, address, port) : connect(ANY_SOURCE, port);
       socket.close();
       return true;
     } catch (IOException e) {
@@ -163,7 +168,7 @@ public record ServerLocation(
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
-      if (!sourceAddress.equals(LOCALHOST)) {
+      if (!sourceAddress.equals(ANY_SOURCE)) {
         socket.bind(new InetSocketAddress(sourceAddress, 0));
       }
       socket.connect(

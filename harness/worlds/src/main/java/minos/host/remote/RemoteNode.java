@@ -18,7 +18,10 @@ public class RemoteNode extends HostNode {
   private final RemoteProcess process;
   private final RemoteOutput output;
   private final Path tempFile;
+
+  /** Whether no launch files were uploaded since the last {@link #connect}. */
   private volatile boolean isNewHost;
+
   private volatile Optional<AttachedServer> attached = Optional.empty();
 
   /**
@@ -65,7 +68,8 @@ public class RemoteNode extends HostNode {
   }
 
   /**
-   * Looks up the process of an attached server again, because its operator may have restarted it.
+   * Pauses the server. For an attached one, first looks up its process again, because its operator
+   * may have restarted it.
    */
   @Override
   public void pause() throws FaultNotInjected {

@@ -12,7 +12,7 @@ import minos.text.CrashReasonFinder;
 /** The process of a server on a {@link RemoteHost}. */
 final class RemoteProcess implements ServerProcess {
   private static final int RECENT_OUTPUT_BYTES = 1_000_000;
-  private static final int LAST_WORDS_SEARCH_BYTES = 16_384;
+  private static final int CRASH_REASON_SEARCH_BYTES = 16_384;
 
   private final RemoteHost host;
   private final RemoteOutput output;
@@ -38,7 +38,7 @@ final class RemoteProcess implements ServerProcess {
         launchSpec.orElseThrow(
             () -> new FaultNotInjected(host.name() + " is attached, so Minos cannot start it"));
     // The launch script may contain passwords, so only root may read it. The exception is a pod,
-    // which has the pipe "starts": there, the server's user must be able to read the script.
+    // recognized by its named pipe "starts": there, the server's user must be able to read it.
     host.runOrFail(
         """
         { stat -c %%s %1$s/output 2>/dev/null || echo 0; } >%1$s/output-offset
@@ -65,7 +65,7 @@ final class RemoteProcess implements ServerProcess {
       // An attached server is restarted externally, and its process may be invisible to Minos.
       return launchSpec.isEmpty() ? Node.State.RUNNING : Node.State.GONE;
     }
-    boolean areAllStopped = stateCodes.matches("T+"); // one letter of proc(5) for each process
+    boolean areAllStopped = stateCodes.matches("T+"); // a proc(5) state per process; T is stopped
     return areAllStopped ? Node.State.PAUSED : Node.State.RUNNING;
   }
 
@@ -100,7 +100,7 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public String lastWords() {
-    String reason = CrashReasonFinder.reasonIn(tailSinceStart(LAST_WORDS_SEARCH_BYTES));
+    String reason = CrashReasonFinder.reasonIn(tailSinceStart(CRASH_REASON_SEARCH_BYTES));
     return reason.isEmpty() ? "none" : reason;
   }
 

@@ -36,14 +36,14 @@ final class CallListener implements AutoCloseable {
   private static final short AF_UNIX = 1;
   private static final int SOCK_DGRAM_CLOEXEC = 2 | 0x80000;
   private static final int MSG_CMSG_CLOEXEC = 0x40000000;
-  private static final int PATH_BYTES = 108;
+  private static final int SOCKET_PATH_BYTES = 108;
   private static final short POLLIN = 1;
   private static final int POLL_MILLIS = 200;
   private static final long NOTIF_RECV = 0xC0502100L;
   private static final long NOTIF_SEND = 0xC0182101L;
   private static final long NOTIF_ID_VALID = 0x40082102L;
   private static final long NOTIF_ADDFD = 0x40182103L;
-  private static final int FLAG_SETFD = 1;
+  private static final int ADDFD_FLAG_SETFD = 1;
   private static final long NOTIF_SET_FLAGS = 0x40082104L;
   private static final int FLAG_CONTINUE = 1;
   private static final int EINTR = 4;
@@ -54,17 +54,17 @@ final class CallListener implements AutoCloseable {
   private static final int NOTIFICATION_BYTES = 80;
   private static final int RESPONSE_BYTES = 24;
 
-  /** Runs caller and supervisor on the same CPU, which is much faster. Needs Linux 6.6. */
+  /** Runs the caller and this listener on the same CPU, which is much faster. Needs Linux 6.6. */
   private static final long SYNC_WAKE_UP = 1;
 
   private final Consumer<Call> handler;
   private final Memory pollFd = new Memory(POLLFD_BYTES);
-  private final Memory response = new Memory(RESPONSE_BYTES);
+  private final Memory ioctlArgument = new Memory(RESPONSE_BYTES);
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /**
-   * At first, the socket over which the launcher sends the seccomp listener fd. Then that fd.
-   * Negative once closed.
+   * The file descriptor being polled. At first it is the socket over which the launcher sends the
+   * seccomp listener; afterwards it is that listener. Negative once closed.
    */
   private int descriptor;
 
@@ -144,14 +144,14 @@ final class CallListener implements AutoCloseable {
     }
 
     /**
-     * Completes an open by installing one of Minos's descriptors in the caller. Closes Minos's
-     * descriptor.
+     * Completes a call of {@code open} by installing one of Minos's descriptors in the caller.
+     * Closes Minos's descriptor.
      *
      * @param targetFd the desired fd; if it exceeds the caller's limit, the lowest free fd is used
      * @return whether the caller got {@code targetFd}
      */
     boolean completeWithFd(int sourceDescriptor, int targetFd, int flags) {
-      int callerFd = addDescriptor(id, FLAG_SETFD, sourceDescriptor, targetFd, flags);
+      int callerFd = addDescriptor(id, ADDFD_FLAG_SETFD, sourceDescriptor, targetFd, flags);
       if (callerFd < 0) {
         callerFd = addDescriptor(id, /* addFlags= */ 0, sourceDescriptor, /* targetFd= */ 0, flags);
       }
@@ -171,12 +171,12 @@ final class CallListener implements AutoCloseable {
   CallListener(Path socketFile, Consumer<Call> handler) throws IOException {
     this.handler = handler;
     byte[] path = socketFile.toString().getBytes(StandardCharsets.UTF_8);
-    if (path.length >= PATH_BYTES) {
+    if (path.length >= SOCKET_PATH_BYTES) {
       throw new IOException("the name of the temporary folder is too long for a socket");
     }
     Files.deleteIfExists(socketFile);
     byte[] address =
-        ByteBuffer.allocate(Short.BYTES + PATH_BYTES)
+        ByteBuffer.allocate(Short.BYTES + SOCKET_PATH_BYTES)
             .order(ByteOrder.nativeOrder())
             .putShort(AF_UNIX)
             .put(path)
@@ -278,25 +278,25 @@ final class CallListener implements AutoCloseable {
 
   private synchronized void answer(long id, int result, int error, int flags) {
     // The offsets are those of struct seccomp_notif_resp.
-    response.setLong(0, id);
-    response.setLong(8, result);
-    response.setInt(16, error);
-    response.setInt(20, flags);
+    ioctlArgument.setLong(0, id);
+    ioctlArgument.setLong(8, result);
+    ioctlArgument.setInt(16, error);
+    ioctlArgument.setInt(20, flags);
     int ignored = send(NOTIF_SEND); // An error means that the thread was killed.
   }
 
   private synchronized int addDescriptor(
       long id, int addFlags, int sourceDescriptor, int targetFd, int flags) {
     // The offsets are those of struct seccomp_notif_addfd.
-    response.setLong(0, id);
-    response.write(8, new int[] {addFlags, sourceDescriptor, targetFd, flags}, 0, 4);
+    ioctlArgument.setLong(0, id);
+    ioctlArgument.write(8, new int[] {addFlags, sourceDescriptor, targetFd, flags}, 0, 4);
     return send(NOTIF_ADDFD);
   }
 
   private int send(long request) {
     int result;
     do {
-      result = descriptor < 0 ? -1 : Libc.ioctl(descriptor, request, response);
+      result = descriptor < 0 ? -1 : Libc.ioctl(descriptor, request, ioctlArgument);
     } while (descriptor >= 0 && result < 0 && Native.getLastError() == EINTR);
     return result;
   }

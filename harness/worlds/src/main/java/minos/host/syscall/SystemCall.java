@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The system calls that a {@link Supervisor} may intercept, with their x86-64 and arm64 numbers; -1
- * if arm64 lacks the call. arm64 is untested. A last argument, if any, is the {@link
+ * if arm64 lacks the call. arm64 is untested. A constant's fifth argument, if any, is the {@link
  * #targetArgument}.
  */
 enum SystemCall {
@@ -109,6 +109,7 @@ enum SystemCall {
   SystemCall(Effect effect, int x86, int arm, Target target, int targetArgument) {
     this.targetArgument = targetArgument;
     this.effect = effect;
+    // IS_ARM is not yet initialized while the constants are built.
     this.number = System.getProperty("os.arch").equals("aarch64") ? arm : x86;
     this.target = target;
   }

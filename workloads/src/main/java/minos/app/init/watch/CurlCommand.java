@@ -79,7 +79,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
         case "--data-urlencode" ->
             data.add(
                 URLEncoder.encode(rest.nextBody(argument), StandardCharsets.UTF_8)
-                    .replaceFirst("%3D", "="));
+                    .replaceFirst("%3D", "=")); // keeps the "=" of name=value
         case "--url" -> url = rest.nextValue();
         default -> addOther(argument, rest);
       }

@@ -13,13 +13,13 @@ import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 
 /**
- * An example request typed by the user. {@link RequestProbe} turns it into a template by inserting
- * placeholders.
+ * An example request that the user gave to {@code minos init}. {@link RequestProbe} turns it into a
+ * template by inserting placeholders.
  */
 sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientCommand {
   String LOCAL_HOST_REGEX = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
 
-  /** The server address in a request during the probe. */
+  /** The server address in the requests that {@link RequestProbe} sends. */
   String PROBE_ADDRESS = "127.0.0.1:{client}";
 
   /** Separates the parts of {@link #text}. */

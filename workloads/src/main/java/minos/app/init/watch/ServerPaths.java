@@ -25,6 +25,8 @@ final class ServerPaths {
 
   private final WatchedServer server;
   private final Path project;
+
+  /** Files modified after this time count as written by the server. */
   private final Instant firstWriteTime;
 
   /**
@@ -76,8 +78,8 @@ final class ServerPaths {
   }
 
   /**
-   * Rewrites data paths to use {@code {data}}. A path is data if the server wrote to it, or if no
-   * other server uses it.
+   * Rewrites data paths to use {@code {data}}, the placeholder for a node's data folder. A path is
+   * data if the server wrote to it, or if no other server uses it.
    *
    * @param otherServersTexts the other servers' versions of {@code text}
    */
@@ -99,27 +101,23 @@ final class ServerPaths {
         prefix.matches("(?is).*dir\\W+") && server.folder().endsWith(Path.of(name).normalize());
     Path path = isWorkingDirectory ? server.folder() : resolve(name);
     boolean isFolder = Files.isDirectory(path);
-    boolean isId = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
+    boolean isIdOrName = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
     boolean hasSlashOrExtension = name.matches(".*(/.+|\\.[a-z]{2,4})");
-    boolean isExclusive =
+    boolean isUsedByNoOtherServer =
         !otherServersTexts.isEmpty()
             && otherServersTexts.stream().noneMatch(other -> other.contains(name))
             && (isFolder || (hasSlashOrExtension && !Files.exists(path)));
     boolean containsServerFolder = server.folder().startsWith(path) && !isWorkingDirectory;
     boolean isData =
-        !isId
+        !isIdOrName
             && !isProgram(name)
             && !containsServerFolder
-            && (isExclusive || !filesWrittenUnder(path).isEmpty());
+            && (isUsedByNoOtherServer || !filesWrittenUnder(path).isEmpty());
     if (!isData) {
       return Matcher.quoteReplacement(name);
     }
     return dataPlaceholders.computeIfAbsent(
-        path,
-        any ->
-            isFolder && !dataPlaceholders.containsValue("{data}")
-                ? "{data}"
-                : "{data}/" + path.getFileName());
+        path, any -> isFolder && !hasDataFolder() ? "{data}" : "{data}/" + path.getFileName());
   }
 
   /**
@@ -150,11 +148,15 @@ final class ServerPaths {
    */
   boolean detectWorkingFolderData() {
     // Knowing single data files is not enough: others, such as snapshots, may appear next to them.
-    if (!dataPlaceholders.containsValue("{data}")
+    if (!hasDataFolder()
         && filesWrittenUnder(server.folder()).stream().anyMatch(ServerPaths::isDataFile)) {
       dataPlaceholders.put(server.folder(), "{data}");
     }
     return dataPlaceholders.containsKey(server.folder());
+  }
+
+  private boolean hasDataFolder() {
+    return dataPlaceholders.containsValue("{data}");
   }
 
   private static boolean isDataFile(Path file) {
@@ -178,6 +180,7 @@ final class ServerPaths {
     return dataPlaceholders.keySet().stream().flatMap(root -> filesWrittenUnder(root).stream());
   }
 
+  /** Whether the first MiB of a file has the value that {@link RequestProbe} wrote to the store. */
   static boolean containsProbeValue(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1)

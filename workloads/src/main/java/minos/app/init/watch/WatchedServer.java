@@ -35,7 +35,8 @@ record WatchedServer(
   }
 
   /**
-   * False for a router and its shards; {@code node1.py} and {@code node2.py} count as one program.
+   * Compares program names without their digits: {@code node1.py} and {@code node2.py} are the same
+   * program, while a router and its shards are not.
    */
   boolean runsSameProgramAs(WatchedServer other) {
     return program().equals(other.program());

@@ -22,17 +22,17 @@ public final class UpsertCheck {
   public static CheckFindings run(ObjectHistory history, boolean strict) {
     history.requireOnly("upsert", List.of("upsert", "read"));
     CheckFindings findings = new CheckFindings(history, strict);
-    List<Integer> upserts = history.okOperationsInCompletionOrder("upsert");
-    int firstUpsert = upserts.isEmpty() ? -1 : upserts.getFirst();
-    if (upserts.size() > 1) {
+    List<Integer> okUpserts = history.okOperationsInCompletionOrder("upsert");
+    int firstOkUpsert = okUpserts.isEmpty() ? -1 : okUpserts.getFirst();
+    if (okUpserts.size() > 1) {
       findings.addViolation(
           Reason.of("%s and %s both created the record.")
-              .formatted(history.describe(firstUpsert), history.describe(upserts.get(1))),
-          upserts.get(1),
-          firstUpsert);
+              .formatted(history.describe(firstOkUpsert), history.describe(okUpserts.get(1))),
+          okUpserts.get(1),
+          firstOkUpsert);
     }
     // If no upsert was acknowledged, the id comes from the first non-empty read.
-    Object id = firstUpsert < 0 ? null : history.result(firstUpsert);
+    Object expectedId = firstOkUpsert < 0 ? null : history.result(firstOkUpsert);
     OptionalInt firstInvocation =
         history
             .operationsNamed("upsert")
@@ -43,19 +43,20 @@ public final class UpsertCheck {
       boolean mayExist =
           firstInvocation.isPresent() && firstInvocation.getAsInt() < history.completedAt(read);
       List<?> ids = history.resultList(read).orElse(List.of());
-      if (id == null && !ids.isEmpty()) {
-        id = ids.getFirst();
+      if (expectedId == null && !ids.isEmpty()) {
+        expectedId = ids.getFirst();
       }
       boolean mustExist =
-          firstUpsert >= 0 && history.completedAt(firstUpsert) < history.invokedAt(read);
+          firstOkUpsert >= 0 && history.completedAt(firstOkUpsert) < history.invokedAt(read);
       boolean missesRecord = ids.isEmpty() && mustExist;
-      boolean findsWrongRecord = ids.size() == 1 && !(mayExist && ids.contains(id));
+      boolean findsWrongRecord = ids.size() == 1 && (!mayExist || !ids.contains(expectedId));
       Reason readText = Reason.of("%s found the records %s").formatted(history.describe(read), ids);
       if (ids.size() > 1) {
         findings.addViolation(Reason.of(readText, ", but only one may exist."), read);
       } else if (missesRecord || findsWrongRecord) {
         findings.addViolationIfStrict(
-            Reason.of(readText, ", but ", mayExist ? "the id is " + id : "none was created", "."),
+            Reason.of(
+                readText, ", but ", mayExist ? "the id is " + expectedId : "none was created", "."),
             read);
       }
     }

@@ -25,7 +25,10 @@ public final class CommitOrderCheck {
   private static final int[] NO_VALUES = {};
 
   private final Transactions transactions;
+
+  /** The reads and writes of all transactions. */
   private final StepColumns steps;
+
   private final Isolation isolation;
   private final boolean[] committed;
 
@@ -35,7 +38,7 @@ public final class CommitOrderCheck {
   private final int[] registers;
   private final int[] initialValues;
 
-  /** For read committed: every (key, value) pair committed so far. */
+  /** For read committed and cursor stability: every (key, value) pair committed so far. */
   private final Set<Long> committedValues = new HashSet<>();
 
   /** For each key, the number of the last commit that wrote it. */
@@ -57,9 +60,10 @@ public final class CommitOrderCheck {
 
   private int commitCount;
 
-  /** The last committed transaction of each process. */
+  /** For each process, its transaction that was replayed last. */
   private final Map<Integer, Integer> lastByProcess = new HashMap<>();
 
+  /** For each committed transaction, the previous committed one of its process. */
   private final int[] previousInProcess;
 
   /**
@@ -90,6 +94,7 @@ public final class CommitOrderCheck {
     isReplayed = new boolean[size];
     snapshotAt = new int[size];
     byCompletion = transactions.byCompletion();
+    // Each of these two arrays is empty unless the isolation requires its order.
     completedBefore = new int[isolation.order() == Order.REALTIME ? size : 0];
     previousInProcess = new int[isolation.order() == Order.SESSION ? size : 0];
     indexRealTime();
@@ -144,7 +149,7 @@ public final class CommitOrderCheck {
       }
     }
     boolean areAllReplayed = Arrays.equals(committed, isReplayed);
-    return areAllReplayed && (isolation.level() != Level.READ_UNCOMMITTED || areReadsInOrder());
+    return areAllReplayed && (isolation.level() != Level.READ_UNCOMMITTED || areDirtyReadsValid());
   }
 
   private boolean tryBegin(int transaction) {
@@ -171,7 +176,7 @@ public final class CommitOrderCheck {
         boolean isValid =
             transactions.hasListValues()
                 ? isListReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion)
-                : isValueReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion);
+                : isRegisterReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion);
         if (!isValid) {
           return false;
         }
@@ -207,17 +212,17 @@ public final class CommitOrderCheck {
   }
 
   /** Like {@link #isListReadValid}, for a register. */
-  private boolean isValueReadValid(int valueRead, int key, int[] ownWrites, boolean anyVersion) {
+  private boolean isRegisterReadValid(int valueRead, int key, int[] ownWrites, boolean anyVersion) {
     if (!anyVersion) {
       int current = ownWrites.length == 0 ? registers[key] : ownWrites[ownWrites.length - 1];
       return valueRead == current;
     }
     return valueRead == initialValues[key]
         || Arrays.stream(ownWrites).anyMatch(value -> value == valueRead)
-        || committedValues.contains(pair(key, valueRead));
+        || committedValues.contains(pack(key, valueRead));
   }
 
-  private static long pair(int key, int value) {
+  private static long pack(int key, int value) {
     return (long) key << 32 | value;
   }
 
@@ -288,36 +293,37 @@ public final class CommitOrderCheck {
     if (transactions.hasListValues()) {
       lists.publish(key);
     } else if (isolation.level().readsAnyVersion()) {
-      committedValues.add(pair(key, registers[key]));
+      committedValues.add(pack(key, registers[key]));
     }
   }
 
   /**
-   * For read uncommitted: whether every value read was written, and committed elements appear in
-   * order without gaps.
+   * For read uncommitted: whether every value read was written, and each list read has its
+   * committed elements in commit order, without gaps.
    */
-  private boolean areReadsInOrder() {
+  private boolean areDirtyReadsValid() {
     // Counts the writes of each (key, value), except committed appends: those are in the lists.
     Map<Long, Integer> writeCounts = new HashMap<>();
     for (int transaction = 0; transaction < committed.length; transaction++) {
       for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
         boolean isInLists = transactions.hasListValues() && committed[transaction];
         if (!steps.isRead(step) && !isInLists) {
-          writeCounts.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
+          writeCounts.merge(pack(steps.key(step), steps.value(step)), 1, Integer::sum);
         }
       }
     }
     for (int step = 0; step < steps.size(); step++) {
-      if (steps.isRead(step) && !isInOrder(steps.key(step), steps.value(step), writeCounts)) {
+      if (steps.isRead(step)
+          && !isDirtyReadValid(steps.key(step), steps.value(step), writeCounts)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean isInOrder(int key, int valueRead, Map<Long, Integer> writeCounts) {
+  private boolean isDirtyReadValid(int key, int valueRead, Map<Long, Integer> writeCounts) {
     if (!transactions.hasListValues()) {
-      return valueRead == initialValues[key] || writeCounts.containsKey(pair(key, valueRead));
+      return valueRead == initialValues[key] || writeCounts.containsKey(pack(key, valueRead));
     }
     if (lists.lengthOfList(valueRead) == 0) {
       return true;
@@ -325,7 +331,7 @@ public final class CommitOrderCheck {
     Map<Long, Integer> readCounts = new HashMap<>();
     int nextCommitted = 0;
     for (int element : transactions.values().elements(valueRead)) {
-      long keyAndElement = pair(key, element);
+      long keyAndElement = pack(key, element);
       if (nextCommitted < lists.currentSize(key) && lists.element(key, nextCommitted) == element) {
         nextCommitted++;
         continue;

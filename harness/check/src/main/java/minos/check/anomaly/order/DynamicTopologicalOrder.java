@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * are added. A backward edge reorders only the states between its endpoints (Marchetti-Spaccamela,
  * Nanni and Rohnert 1996).
  *
- * <p>A transaction's snapshot always precedes its commit.
+ * <p>At isolation levels with snapshots, a transaction has two states: its snapshot, which always
+ * comes first, and its commit. Otherwise it has one.
  */
 final class DynamicTopologicalOrder {
 
@@ -32,6 +33,7 @@ final class DynamicTopologicalOrder {
 
   private final List<Edge> addedEdges = new ArrayList<>();
 
+  // Scratch space of searchPath. A state is visited if its visitedInSearch equals searchId.
   private final int[] visitedInSearch;
   private final int[] parent;
   private final @Nullable Edge[] parentEdge;
@@ -45,7 +47,8 @@ final class DynamicTopologicalOrder {
    * Computes the initial order.
    *
    * @param view an acyclic graph
-   * @param priorities the preferred position of each transaction; auxiliary nodes have none
+   * @param priorities the preferred position of each transaction; nodes that are not transactions
+   *     have none
    */
   DynamicTopologicalOrder(FilteredDependencyGraph view, int[] priorities) {
     this.view = view;
@@ -75,7 +78,7 @@ final class DynamicTopologicalOrder {
     return addedEdges.size();
   }
 
-  /** Removes the latest added edges; the order stays valid. */
+  /** Keeps only the first {@code size} added edges; the order stays valid. */
   void truncateEdges(int size) {
     while (addedEdges.size() > size) {
       Edge edge = addedEdges.removeLast();
@@ -182,14 +185,14 @@ final class DynamicTopologicalOrder {
 
   /** Returns the new size of the stack. */
   private int pushIfUnvisited(
-      int next, int state, @Nullable Edge addedEdge, int maxPosition, int stackSize) {
+      int next, int predecessor, @Nullable Edge addedEdge, int maxPosition, int stackSize) {
     if (next == FilteredDependencyGraph.NONE
         || visitedInSearch[next] == searchId
         || positions[next] > maxPosition) {
       return stackSize;
     }
     visitedInSearch[next] = searchId;
-    parent[next] = state;
+    parent[next] = predecessor;
     parentEdge[next] = addedEdge;
     stack[stackSize] = next;
     return stackSize + 1;

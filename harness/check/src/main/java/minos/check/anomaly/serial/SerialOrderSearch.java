@@ -14,7 +14,7 @@ import minos.check.anomaly.transaction.Transactions;
  */
 public final class SerialOrderSearch {
   /** The search gives up after changing this many choices without progress. */
-  private static final int CHANGES_MAX = 1000;
+  private static final int FUTILE_CHANGES_MAX = 1000;
 
   /**
    * How many placements may be undone per committed transaction, in addition to {@link
@@ -48,7 +48,7 @@ public final class SerialOrderSearch {
   /** A stack of transactions to be placed; each blocks the one below it. */
   private int[] blockerStack = new int[64];
 
-  private int depth;
+  private int stackSize;
   private final boolean[] isOnStack;
   private long undoCount;
 
@@ -61,7 +61,7 @@ public final class SerialOrderSearch {
      * Returns a transaction that must be placed first, {@link #READY} if nothing blocks, or {@link
      * #IMPOSSIBLE} at a dead end.
      *
-     * @param now the latest event so far
+     * @param now the position in the history of the completion being processed
      */
     int blocker(int transaction, int now);
 
@@ -69,8 +69,8 @@ public final class SerialOrderSearch {
     void apply(int transaction);
 
     /**
-     * Returns a placed transaction that could move after {@code transaction} to unblock it; {@link
-     * #IMPOSSIBLE} if none.
+     * Returns an already placed transaction that could be moved behind {@code transaction} to
+     * unblock it; {@link #IMPOSSIBLE} if none.
      */
     int alternative(int transaction, int blocker);
 
@@ -105,26 +105,27 @@ public final class SerialOrderSearch {
 
   private boolean tryPlaceAll() {
     long maxUndos = BASE_UNDOS + (long) UNDOS_PER_TRANSACTION * byCompletion.length;
-    int next = 0;
+    int completionIndex = 0;
     int farthest = 0;
     int changesWithoutProgress = 0;
-    while (next < byCompletion.length) {
-      int transaction = byCompletion[next];
-      if (positions[transaction] != UNPLACED || tryPlace(transaction, next)) {
-        next++;
-        if (next > farthest) {
-          farthest = next;
+    while (completionIndex < byCompletion.length) {
+      int transaction = byCompletion[completionIndex];
+      if (positions[transaction] != UNPLACED || tryPlace(transaction, completionIndex)) {
+        completionIndex++;
+        if (completionIndex > farthest) {
+          farthest = completionIndex;
           changesWithoutProgress = 0;
         }
         continue;
       }
-      boolean hasBudget = changesWithoutProgress < CHANGES_MAX && undoCount < maxUndos;
+      boolean hasBudget = changesWithoutProgress < FUTILE_CHANGES_MAX && undoCount < maxUndos;
       if (!hasBudget || !tryBacktrack()) {
         return false;
       }
       changesWithoutProgress++;
       // Resume where the last remaining placement was made.
-      next = placedCount == 0 ? 0 : Math.min(next, completionIndices[placedCount - 1]);
+      completionIndex =
+          placedCount == 0 ? 0 : Math.min(completionIndex, completionIndices[placedCount - 1]);
     }
     return true;
   }
@@ -135,16 +136,16 @@ public final class SerialOrderSearch {
    */
   private boolean tryPlace(int completedTxn, int completionIndex) {
     int now = transactions.completedAt(completedTxn);
-    depth = 0;
+    stackSize = 0;
     push(completedTxn);
-    while (depth > 0) {
-      int transaction = blockerStack[depth - 1];
+    while (stackSize > 0) {
+      int transaction = blockerStack[stackSize - 1];
       int blocker = constraints.blocker(transaction, positions);
       if (blocker < 0) {
         blocker = store.blocker(transaction, now);
       }
       if (blocker == StoreState.READY) {
-        depth--;
+        stackSize--;
         isOnStack[transaction] = false;
         store.apply(transaction);
         positions[transaction] = placedCount;
@@ -157,7 +158,7 @@ public final class SerialOrderSearch {
             !isOnStack[blocker]
                 && transactions.invokedAt(blocker) < now
                 && !transactions.isAborted(blocker);
-        push(blocker);
+        push(blocker); // even on failure: tryBacktrack needs the whole chain
         if (!canPlaceBlocker) {
           return false;
         }
@@ -167,10 +168,10 @@ public final class SerialOrderSearch {
   }
 
   private void push(int transaction) {
-    if (depth == blockerStack.length) {
-      blockerStack = Arrays.copyOf(blockerStack, 2 * depth);
+    if (stackSize == blockerStack.length) {
+      blockerStack = Arrays.copyOf(blockerStack, 2 * stackSize);
     }
-    blockerStack[depth++] = transaction;
+    blockerStack[stackSize++] = transaction;
     isOnStack[transaction] = true;
   }
 
@@ -179,7 +180,7 @@ public final class SerialOrderSearch {
    * there was no choice.
    */
   private boolean tryBacktrack() {
-    for (int at = startOfCycle(); at < depth - 1; at++) {
+    for (int at = startOfCycle(); at < stackSize - 1; at++) {
       int alternative = store.alternative(blockerStack[at], blockerStack[at + 1]);
       constraints.propose(
           blockerStack[at],
@@ -187,8 +188,8 @@ public final class SerialOrderSearch {
           alternative,
           alternative < 0 ? UNPLACED : positions[alternative]);
     }
-    while (depth > 0) {
-      isOnStack[blockerStack[--depth]] = false;
+    while (stackSize > 0) {
+      isOnStack[blockerStack[--stackSize]] = false;
     }
     int rebuildFrom = constraints.applyProposal();
     while (rebuildFrom >= 0 && placedCount > rebuildFrom) {
@@ -202,8 +203,8 @@ public final class SerialOrderSearch {
 
   /** The index in the stack where a cycle of blockers begins; 0 if there is none. */
   private int startOfCycle() {
-    int from = Math.max(0, depth - 2);
-    while (from > 0 && blockerStack[from] != blockerStack[depth - 1]) {
+    int from = Math.max(0, stackSize - 2);
+    while (from > 0 && blockerStack[from] != blockerStack[stackSize - 1]) {
       from--;
     }
     return from;

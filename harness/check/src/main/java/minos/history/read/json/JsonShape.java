@@ -109,12 +109,12 @@ public record JsonShape(Kind kind, String containerField) {
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
       Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? readNames(json) : Set.of();
       Map<String, String> fieldByName = names.resolveFields(fields);
-      long requiredFieldCount =
+      long eventFieldCount =
           fields.stream()
               .map(fieldByName::get)
               .filter(field -> "process".equals(field) || "f".equals(field) || "type".equals(field))
               .count();
-      return requiredFieldCount >= 2;
+      return eventFieldCount >= 2;
     } catch (IOException | IllegalArgumentException e) {
       return false;
     }

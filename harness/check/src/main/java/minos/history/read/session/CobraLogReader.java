@@ -75,28 +75,28 @@ public final class CobraLogReader {
     for (int letter = in.readByte(); letter >= 0; letter = in.readByte()) {
       switch (letter) {
         case 'S' -> {
-          long unused = in.readLong(); // the transaction id
+          long unusedTransactionId = in.readLong();
           if (openTransaction != null) {
             throw malformed("a transaction begins within another");
           }
           openTransaction = new ArrayList<>();
         }
         case 'C' -> {
-          long unused = in.readLong();
+          long unusedTransactionId = in.readLong();
           transactions.add(session, currentSteps(), /* isCommitted= */ true);
           openTransaction = null;
         }
         case 'W' -> {
           long writeId = in.readLong();
           long key = in.readLong();
-          long unused = in.readLong();
+          long unusedValue = in.readLong();
           currentSteps().add(Arrays.asList("w", key, writeId));
         }
         case 'R' -> {
           long sourceTransactionId = in.readLong();
           long writeId = in.readLong();
           long key = in.readLong();
-          long unused = in.readLong();
+          long unusedValue = in.readLong();
           boolean isInitial =
               INITIAL_VALUE_IDS.contains(sourceTransactionId)
                   && INITIAL_VALUE_IDS.contains(writeId);
