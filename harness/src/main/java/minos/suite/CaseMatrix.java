@@ -86,7 +86,7 @@ public record CaseMatrix(
 
   private static List<Map<String, String>> product(Map<String, List<String>> options) {
     List<Map<String, String>> product = new ArrayList<>(List.of(Map.of()));
-    // The first option varies slowest. The seed starts there, and moves to the end afterwards.
+    // Expand the seed first, so that it varies slowest, but list it last in each combination.
     for (Map.Entry<String, List<String>> option : withSeedFirst(options).entrySet()) {
       List<Map<String, String>> extended = new ArrayList<>();
       for (Map<String, String> partial : product) {

@@ -3,7 +3,8 @@ package minos.history;
 import java.util.Arrays;
 
 /**
- * Assigns the numbers 0, 1, 2, ... to long keys, in order of first appearance. Creates no objects.
+ * Assigns the numbers 0, 1, 2, ... to long keys, in order of first appearance. Creates no object
+ * per key.
  */
 public final class DenseNumbering {
   private static final int CAPACITY_MIN = 16;

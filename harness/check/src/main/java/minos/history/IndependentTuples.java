@@ -46,11 +46,15 @@ public final class IndependentTuples {
   private static int withNestedCas(ColumnsBuilder columns, int operation, int value) {
     Values values = columns.values;
     int firstTwo = values.withoutLast(value);
-    boolean isTriple = firstTwo != Values.NONE && values.first(firstTwo) != Values.NONE;
+    boolean isTriple = firstTwo != Values.NONE && isPair(values, firstTwo);
     return isTriple && isCas(columns, operation)
         ? values.ofPair(
             values.first(firstTwo), values.ofPair(values.second(firstTwo), values.last(value)))
         : value;
+  }
+
+  private static boolean isPair(Values values, int valueId) {
+    return values.first(valueId) != Values.NONE;
   }
 
   private static boolean isCas(ColumnsBuilder columns, int operation) {
@@ -85,8 +89,7 @@ public final class IndependentTuples {
     if (keyId == Values.NONE || !isKey(values.get(keyId))) {
       return false;
     }
-    boolean isValueAPair = values.first(values.second(argument)) != Values.NONE;
-    return isValueAPair || !isCas(columns, operation);
+    return isPair(values, values.second(argument)) || !isCas(columns, operation);
   }
 
   /** Whether a value is a list of steps, such as {@code [["r", 1, nil], ["append", 2, 3]]}. */

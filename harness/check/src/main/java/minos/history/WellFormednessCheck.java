@@ -9,8 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the rules that every history must follow: indices increase, and each process has at most
- * one open operation.
+ * Checks the rules that every history must follow: indices increase, times do not decrease, and
+ * each completion matches its invocation. A process has at most one open operation, and none after
+ * an info.
  */
 public final class WellFormednessCheck {
   private final Map<Integer, Op> openInvocations = new HashMap<>();

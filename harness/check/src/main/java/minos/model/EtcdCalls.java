@@ -17,7 +17,7 @@ public final class EtcdCalls {
    * A key that a call has read.
    *
    * @param value null if the result omits it
-   * @param revision the key's mod revision
+   * @param revision the revision of the key's last change (etcd's mod revision)
    * @param unchangedUntil the last revision at which the key is known to be unchanged
    */
   public record ObservedKey(

@@ -14,8 +14,8 @@ import minos.recorded.infer.IgnoredResults;
 /**
  * Checks a history with every model that fits its operations, so that a wrong guess never hides a
  * violation. With an inferred model, the verdict is unknown if the fitting models disagree. A pass
- * also becomes unknown if the model ignored results, or had too little to check. The reason then
- * names the option that selects a model.
+ * also becomes unknown if the model ignored what operations returned, or had too little to check.
+ * The reason then names the option that selects a model.
  */
 public final class AmbiguousModelCheck {
   private AmbiguousModelCheck() {}
@@ -105,6 +105,7 @@ public final class AmbiguousModelCheck {
     };
   }
 
+  /** Doubts a violation if the inferred model ignores results, and a cas returned 0 (refused). */
   private static Optional<String> doubtAboutViolation(Result result, IgnoredResults ignored) {
     AssumedModel model = result.choice().model();
     boolean isInferred = model.source() == AssumedModel.Source.OPERATIONS;

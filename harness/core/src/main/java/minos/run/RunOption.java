@@ -36,7 +36,7 @@ public record RunOption<T>(
         /* rangeCheck= */ value -> Optional.empty());
   }
 
-  /** Sets the help text; {@code {default}} expands to the default value. */
+  /** A copy with this help text; {@code {default}} expands to the default value. */
   public RunOption<T> help(String text) {
     String filled = text.replace("{default}", defaultValue.map(this::print).orElse(""));
     return new RunOption<>(name, type, placeholder, filled, defaultValue, valueGetter, rangeCheck);

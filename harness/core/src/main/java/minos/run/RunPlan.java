@@ -19,7 +19,7 @@ import minos.run.PartSeeds.Part;
 /**
  * Everything that a run will do, derived from a test and its seed.
  *
- * @param loadDuration duration of the load
+ * @param loadDuration how long clients send operations, not counting the final reads
  */
 public record RunPlan(
     Operations operations,
@@ -92,7 +92,7 @@ public record RunPlan(
    * How the clients of a run send their operations.
    *
    * @param concurrency number of processes
-   * @param pipelineDepth number of processes that share a connection; 1 for none
+   * @param pipelineDepth number of processes that share a connection; 1 for no sharing
    * @param surgeFactor the rate multiplier around faults; 1 for a steady load
    * @param areRouted whether the run chooses the node of each operation
    * @param adaptiveLoad how the rate adapts to the store; empty for a fixed rate
@@ -108,7 +108,8 @@ public record RunPlan(
    * The settings of a load that adapts to the store's speed.
    *
    * @param rateMax operations per second; 0 for no limit
-   * @param rereads whether to reread old objects; true if objects are retired after a few writes
+   * @param rereads whether to reread old objects; true if the load moves on to a new object after a
+   *     few writes
    */
   public record AdaptiveLoad(double rateMax, boolean rereads, Seed seed) {}
 
@@ -155,7 +156,8 @@ public record RunPlan(
   }
 
   private static Optional<AdaptiveLoad> adaptiveLoad(Test test) {
-    if (!test.faults().timing().isDense()) {
+    boolean adaptsToStore = test.faults().timing().isDense();
+    if (!adaptsToStore) {
       return Optional.empty();
     }
     boolean rereads = test.clients().settings().text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
@@ -200,7 +202,7 @@ public record RunPlan(
     if (!isScripted && options.settings().readsPerNode().isPresent()) {
       reads = NodeSwitchingGenerator.atEachNode(test.roles().clientNodes(), reads);
     }
-    long pause = workload.pauseBeforeFinalReads().toNanos();
-    return pause == 0 ? reads : Generators.delay(pause, reads);
+    long pauseNanos = workload.pauseBeforeFinalReads().toNanos();
+    return pauseNanos == 0 ? reads : Generators.delay(pauseNanos, reads);
   }
 }

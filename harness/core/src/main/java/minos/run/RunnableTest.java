@@ -56,7 +56,8 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
   /**
    * The faults that the system supports in this test.
    *
-   * @param missingCapabilities capabilities that the running servers turned out to lack
+   * @param missingCapabilities capabilities that the running servers turned out to lack, each with
+   *     the reason
    */
   public FaultSupport faultSupport(Map<Capability, String> missingCapabilities) {
     return FaultSupport.of(system, test.deployment()).without(missingCapabilities);

@@ -30,43 +30,46 @@ final class NearestFaults {
    */
   static List<Reduction> candidates(FailedRun<?> run, Duration loadDuration) {
     long failedAtNanos = run.failedAtNanos();
-    List<FaultScript.Entry> ranked =
+    List<FaultScript.Entry> nearestFirst =
         run.schedule().faults().stream()
             .filter(fault -> fault.startNanos() <= failedAtNanos)
             .sorted(
                 Comparator.comparingLong(
-                    fault -> distance(fault, run, failedAtNanos) + distancePenalty(fault)))
+                    fault -> distanceNanos(fault, run, failedAtNanos) + distancePenalty(fault)))
             .map(fault -> healedNoLaterThan(failedAtNanos + MARGIN_NANOS, fault))
             .toList();
     return FAULT_COUNTS.stream()
-        .map(count -> Math.min(count, ranked.size()))
+        .map(count -> Math.min(count, nearestFirst.size()))
         .distinct()
         .map(count ->
             new Reduction(
-                count == ranked.size()
+                count == nearestFirst.size()
                     ? "all faults before the contradiction"
                     : "the %d faults nearest to the contradiction".formatted(count),
                 run.schedule()
                     .withGeneratedLoad(loadDuration)
-                    .withFaults(shortenGaps(ranked.subList(0, count)))))
+                    .withFaults(shortenGaps(nearestFirst.subList(0, count)))))
         .toList();
   }
 
-  private static FaultScript.Entry healedNoLaterThan(long nanos, FaultScript.Entry fault) {
-    long healNanos = Math.min(nanos, fault.endNanos().orElse(Long.MAX_VALUE));
+  private static FaultScript.Entry healedNoLaterThan(long limitNanos, FaultScript.Entry fault) {
+    long healNanos = Math.min(limitNanos, fault.endNanos().orElse(Long.MAX_VALUE));
     return fault.withTimes(fault.startNanos(), OptionalLong.of(healNanos));
   }
 
   /**
-   * Ranks slow packets and clock skew lower: they are active half the time, but cause fewer
-   * failures.
+   * Makes slow packets and clock skew count as farther away: they are active half the time, but
+   * cause fewer failures.
    */
   private static long distancePenalty(FaultScript.Entry fault) {
     return fault.fault().type().denseUse() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
   }
 
-  /** The time between a fault and the nearest moment of the failure; 0 if it was active then. */
-  private static long distance(FaultScript.Entry fault, FailedRun<?> run, long failedAtNanos) {
+  /**
+   * The time between a fault and the failure, or the end of a contradicting operation if that is
+   * nearer; 0 if the fault was active then.
+   */
+  private static long distanceNanos(FaultScript.Entry fault, FailedRun<?> run, long failedAtNanos) {
     long faultEnd = fault.endNanos().orElse(Long.MAX_VALUE);
     return LongStream.concat(LongStream.of(failedAtNanos), run.contradictionNanos())
         .map(moment -> Math.max(0, Math.max(fault.startNanos() - moment, moment - faultEnd)))
@@ -85,7 +88,8 @@ final class NearestFaults {
     for (FaultScript.Entry fault :
         faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::startNanos)).toList()) {
       long gapNanos = fault.startNanos() - gapStart;
-      long allowedGapNanos = gapStart == 0 ? MARGIN_NANOS : GAP_MAX_NANOS;
+      boolean isFirstFault = gapStart == 0;
+      long allowedGapNanos = isFirstFault ? MARGIN_NANOS : GAP_MAX_NANOS;
       removedNanos += Math.max(0, gapNanos - allowedGapNanos);
       gapStart = Math.max(gapStart, fault.endNanos().orElseThrow());
       long shiftNanos = removedNanos;

@@ -166,6 +166,7 @@ record InputCheck(
                 Outcome.aborted(
                     "The run was aborted before its verdict, so it is unknown whether its faults "
                         + "took effect."));
+    // Combine the new verdict on the history with the run's other findings and doubts.
     CheckResult combinedResult =
         checkResult
             .mapVerdict(verdict ->

@@ -82,9 +82,9 @@ public final class MergeCommand implements Callable<Integer> {
     reports.replaceOldReports();
     List<SuiteReport> shardReports = new ArrayList<>();
     for (Path shard : shardFolders) {
-      CiReportFolder report = new CiReportFolder(shard);
+      CiReportFolder ciFolder = new CiReportFolder(shard);
       SuiteFolder suite =
-          report.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard);
+          ciFolder.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard);
       shardReports.add(suite.read());
     }
     SuiteReport merged =
@@ -93,8 +93,9 @@ public final class MergeCommand implements Callable<Integer> {
     SuiteReport withFindings =
         findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
     for (int i = 0; i < shardReports.size(); i++) {
-      CiReportFolder report = new CiReportFolder(shardFolders.get(i));
-      copyRuns(report.exists() ? report.failedRuns() : shardFolders.get(i), shardReports.get(i));
+      CiReportFolder ciFolder = new CiReportFolder(shardFolders.get(i));
+      copyRuns(
+          ciFolder.exists() ? ciFolder.failedRuns() : shardFolders.get(i), shardReports.get(i));
     }
     return SuiteFolder.create(results.folder(), merged.request().suite(), merged.started())
         .finish(withFindings, reports, results.folder(), console);

@@ -58,11 +58,10 @@ final class StoreOverrideOptions {
         overridesSystem || !userOptions.has(RunOptions.PROGRAM),
         "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
     HostsOption.validated(userOptions);
-    // Make --in explicit if --hosts implies it.
-    userOptions =
-        userOptions.world().isPresent()
-            ? userOptions.with(RunOptions.WORLD, userOptions.world().get())
-            : userOptions;
+    // world() may be only implied by --hosts; store it as an explicit --in.
+    if (userOptions.world().isPresent()) {
+      userOptions = userOptions.with(RunOptions.WORLD, userOptions.world().get());
+    }
     if (!overridesSystem) {
       return new StoreOverride(
           toOrderedMap(userOptions),
@@ -88,6 +87,7 @@ final class StoreOverrideOptions {
     return new StoreOverride(options, worlds, fixedNodeCount(system));
   }
 
+  /** The node count, if the store fixes it; with roles, that of the first that serves clients. */
   private static Optional<String> fixedNodeCount(SystemUnderTest system) {
     if (system.roles().areNamed()) {
       return system.roles().all().stream()

@@ -11,8 +11,8 @@ import minos.suite.SuiteReport;
 import minos.suite.report.BaselineComparison;
 
 /**
- * One execution of a suite: runs the replays and cases, shrinks failures, and compares the findings
- * with earlier executions.
+ * One execution of a suite: replays the scenarios of known findings, runs the cases, shrinks
+ * failures, and compares the findings with earlier executions.
  */
 record SuiteExecution(
     SuiteRunner.Config config,

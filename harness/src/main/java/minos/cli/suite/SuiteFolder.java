@@ -106,7 +106,7 @@ record SuiteFolder(RunFolder folder) {
     try {
       return SuiteJson.read(file.toString(), folder.read(SUITE_JSON));
     } catch (UnreadableJsonException e) {
-      throw e;
+      throw e; // an IllegalArgumentException, too, but the callers handle it
     } catch (IllegalArgumentException e) {
       throw new FileAccessException(file + ": " + e.getMessage());
     }
@@ -168,7 +168,7 @@ record SuiteFolder(RunFolder folder) {
     }
   }
 
-  /** Reads the attempts in completion order. Removes an incomplete last line from the file. */
+  /** Reads the runs of cases in completion order. Cuts the file at its first unreadable line. */
   List<AttemptJson.Line> readAttempts() throws FileAccessException {
     List<AttemptJson.Line> lines = new ArrayList<>();
     StringBuilder completeLines = new StringBuilder();

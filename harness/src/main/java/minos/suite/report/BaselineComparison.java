@@ -27,16 +27,16 @@ public final class BaselineComparison {
 
   private BaselineComparison() {}
 
-  /** Returns a message for each regression beyond the tolerance. */
+  /** Returns a message for each regression beyond the tolerance, or if nothing is comparable. */
   public static List<String> regressions(
       SuiteReport current, SuiteReport baseline, Tolerance tolerance) {
     Map<String, List<CaseRunResult>> baselineGroups = passedRunsByGroup(baseline);
     List<String> messages = new ArrayList<>();
-    int compared = 0;
+    int comparedGroupCount = 0;
     for (Map.Entry<String, List<CaseRunResult>> group : passedRunsByGroup(current).entrySet()) {
       List<CaseRunResult> baselineRuns = baselineGroups.getOrDefault(group.getKey(), List.of());
       if (group.getValue().size() >= RUNS_MIN && baselineRuns.size() >= RUNS_MIN) {
-        compared++;
+        comparedGroupCount++;
         Map<String, Double> baselineMedians = medians(baselineRuns);
         medians(group.getValue())
             .forEach((metric, value) -> {
@@ -54,7 +54,7 @@ public final class BaselineComparison {
             });
       }
     }
-    return compared > 0
+    return comparedGroupCount > 0
         ? messages
         : List.of(
             "Nothing could be compared with the baseline: no test has "

@@ -6,8 +6,8 @@ import minos.cluster.Node;
 /** A node that is a real server, in any world. */
 public interface ServerNode extends Node {
   /**
-   * If true, the stopped node counts as {@link State#LOST}, so faults and healing do not restart
-   * it.
+   * While {@code down} is set, the stopped node counts as {@link State#LOST}, so faults and healing
+   * do not restart it.
    */
   void keepDown(boolean down);
 

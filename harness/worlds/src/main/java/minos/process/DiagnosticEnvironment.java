@@ -22,8 +22,8 @@ final class DiagnosticEnvironment {
     Map<String, String> added =
         new HashMap<>(Map.of("RUST_BACKTRACE", "1", "UBSAN_OPTIONS", "print_stacktrace=1"));
     added.keySet().removeAll(userVariables.keySet());
-    // Each server needs its own file, since the Antithesis SDK truncates the file at startup. So
-    // replace a value inherited from Minos' environment, but keep one set for this server.
+    // The Antithesis SDK logs assertions to a file that it truncates at startup, so each server
+    // needs its own. Replace a value inherited from Minos, but keep one set for this server.
     added.put("ANTITHESIS_SDK_LOCAL_OUTPUT", output.newAssertionFile(node).toString());
     added.keySet().removeAll(server.environment().keySet());
     added.put(

@@ -72,9 +72,9 @@ final class CounterCheck {
       } else if (isCompletion && history.isOk(operation)) {
         acknowledgedSum = acknowledgedSum.plus(delta.get());
       }
-    } else if (!isCompletion) {
+    } else if (!isCompletion) { // a read begins
       sumAtInvocation.put(operation, acknowledgedSum);
-    } else {
+    } else { // a read completes
       Sum acknowledgedAtStart = sumAtInvocation.remove(operation);
       if (acknowledgedAtStart != null && history.isOk(operation)) {
         checkRead(operation, acknowledgedAtStart);

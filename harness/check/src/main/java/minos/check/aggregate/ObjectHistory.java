@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The events of one object, or all events of a history. Operations are identified by number.
  *
- * @param events {@code 2 * operation} for an invocation, and {@code 2 * operation + 1} for a
- *     completion
+ * @param events in history order: {@code 2 * operation} for an invocation, and {@code 2 * operation
+ *     + 1} for a completion
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record ObjectHistory(Columns columns, int[] events) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import minos.check.proof.Reason;
 
 /**
- * Jepsen's {@code set} checker: compares the last completed read with all adds. The read must
+ * Jepsen's {@code check} checker: compares the last completed read with all adds. The read must
  * contain every acknowledged element, even if the add completed during or after the read. Every
  * element read needs a matching add, which may have failed.
  */
@@ -31,13 +31,13 @@ final class SetCheck {
    */
   static CheckFindings run(ObjectHistory history, boolean strict) {
     history.requireOnly("set", OPERATIONS);
-    SetCheck set = new SetCheck(history, strict);
-    history.operationsNamed("add").forEach(set.additions::recordAdd);
-    List<Integer> reads = set.findings.requireReads();
+    SetCheck check = new SetCheck(history, strict);
+    history.operationsNamed("add").forEach(check.additions::recordAdd);
+    List<Integer> reads = check.findings.requireReads();
     if (!reads.isEmpty()) {
-      set.checkReads(reads);
+      check.checkReads(reads);
     }
-    return set.findings;
+    return check.findings;
   }
 
   private void checkReads(List<Integer> reads) {

@@ -22,7 +22,7 @@ final class ObservedStrings {
   /**
    * Collects the observed strings.
    *
-   * @param calls all calls that the search may consider, later ones included
+   * @param calls all calls that the search may consider, including those that it reaches only later
    */
   ObservedStrings(Model<?> model, List<Call> calls) {
     boolean sawAppend = false;
@@ -39,7 +39,7 @@ final class ObservedStrings {
     hasAppends = sawAppend;
   }
 
-  /** Whether the state is a string that is not a prefix of any observed string. */
+  /** Whether the state is a string that is no prefix of an observed one; false without appends. */
   boolean isNeverObserved(Object state) {
     return hasAppends
         && state instanceof Optional<?> value

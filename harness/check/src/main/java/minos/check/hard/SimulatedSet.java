@@ -11,7 +11,9 @@ import java.util.SplittableRandom;
  * one element.
  */
 final class SimulatedSet extends SimulatedObject {
+  /** Saved in place of the update count if the history leaves open what a contains must return. */
   private static final long UNSURE = -1;
+
   private static final int OPERATIONS_PER_ELEMENT = 50;
 
   private final int elementCount =
@@ -23,7 +25,7 @@ final class SimulatedSet extends SimulatedObject {
     boolean isPresent;
     int openUpdates;
     boolean didLastUpdateOverlap;
-    boolean everCrashed;
+    boolean hasCrashedUpdate;
     long updateCount;
   }
 
@@ -48,14 +50,14 @@ final class SimulatedSet extends SimulatedObject {
     Element element = element(op);
     if (op.f.equals("contains")) {
       boolean isStateKnown =
-          element.openUpdates == 0 && !element.didLastUpdateOverlap && !element.everCrashed;
+          element.openUpdates == 0 && !element.didLastUpdateOverlap && !element.hasCrashedUpdate;
       op.stateAtInvocation = isStateKnown ? element.updateCount : UNSURE;
       return;
     }
     element.didLastUpdateOverlap = element.openUpdates > 0;
     element.openUpdates++;
     element.updateCount++;
-    element.everCrashed |= op.crashes;
+    element.hasCrashedUpdate |= op.crashes;
   }
 
   @Override

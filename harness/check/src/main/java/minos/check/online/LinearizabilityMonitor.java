@@ -35,7 +35,7 @@ public final class LinearizabilityMonitor {
   private static final String NAME = "linearizable";
   private static final long CHECK_INTERVAL_NANOS = 250_000_000;
 
-  /** The minimum batch size at which a specialized algorithm pays off. */
+  /** The fewest events for which an algorithm for one kind of object pays off. */
   private static final int BATCH_EVENTS_MIN = 256;
 
   /**
@@ -44,11 +44,14 @@ public final class LinearizabilityMonitor {
    */
   private static final int HEAP_DIVISOR = 8;
 
-  /** All {@link DiscardedOperationEffects} together may use this multiple of the search memory. */
+  /** The summed-up effects of all discarded operations may use this multiple of search memory. */
   private static final int EFFECT_MEMORY_FACTOR = 2;
 
   private final Model<?> model;
+
+  /** Whether an object whose state no operation observed is valid instead of unknown. */
   private final boolean acceptsUnread;
+
   private final long memoryBytes;
   private final Map<Optional<Object>, AdaptiveObjectMonitor> objects = new LinkedHashMap<>();
   private final Set<AdaptiveObjectMonitor> pendingObjects = new LinkedHashSet<>();
@@ -56,15 +59,18 @@ public final class LinearizabilityMonitor {
   private long receivedEvents;
   private long checkedEvents;
   private long discardedEffectBytes;
+
+  /** The memory of the history segments that were too hard to check so far. */
   private long postponedBytes;
+
   private long nextCheckNanos = CHECK_INTERVAL_NANOS;
   private boolean isHistoryEmpty = true;
   private Optional<LinearizabilityViolation> violation = Optional.empty();
   private volatile boolean stopped;
 
-  private LinearizabilityMonitor(Model<?> model, boolean acceptsUnreadObjects, long memoryBytes) {
+  private LinearizabilityMonitor(Model<?> model, boolean acceptsUnread, long memoryBytes) {
     this.model = model;
-    this.acceptsUnread = acceptsUnreadObjects;
+    this.acceptsUnread = acceptsUnread;
     this.memoryBytes = Math.min(memoryBytes, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
   }
 
@@ -80,7 +86,7 @@ public final class LinearizabilityMonitor {
    * @param memoryBytes memory for the search on one object
    */
   public static LinearizabilityMonitor ofRecorded(Model<?> model, long memoryBytes) {
-    return new LinearizabilityMonitor(model, /* acceptsUnreadObjects= */ true, memoryBytes);
+    return new LinearizabilityMonitor(model, /* acceptsUnread= */ true, memoryBytes);
   }
 
   /**
@@ -106,7 +112,7 @@ public final class LinearizabilityMonitor {
     }
     receivedEvents++;
     lastEventNanos = op.time();
-    boolean wasValid = violation.isEmpty();
+    boolean hadNoViolation = violation.isEmpty();
     AdaptiveObjectMonitor object =
         objects.computeIfAbsent(
             Optional.ofNullable(op.key()),
@@ -119,7 +125,7 @@ public final class LinearizabilityMonitor {
       nextCheckNanos = op.time() + CHECK_INTERVAL_NANOS;
       checkPending();
     }
-    return wasValid ? violation : Optional.empty();
+    return hadNoViolation ? violation : Optional.empty();
   }
 
   /** Checks all events that can be checked now, even if there are few. */
@@ -193,7 +199,7 @@ public final class LinearizabilityMonitor {
     return new Progress(receivedEvents, checkedEvents, objects.size(), violation.isPresent());
   }
 
-  /** Checks all remaining operations, and returns one result for each object. */
+  /** Checks all remaining operations, and returns a verdict with a part for each object. */
   public Verdict close() {
     List<Verdict> objectVerdicts = new ArrayList<>();
     objects.forEach((key, object) -> {

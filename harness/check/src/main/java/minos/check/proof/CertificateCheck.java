@@ -7,8 +7,8 @@ import minos.history.Operation;
 import minos.model.Model;
 
 /**
- * Verifies a certificate independently of the code that produced it, using only the object's
- * history and model.
+ * Verifies a certificate (the proof of a violation) independently of the code that produced it,
+ * using only the object's history and model.
  *
  * @param history all operations on the object
  */

@@ -25,13 +25,13 @@ public final class FirstContradictionFinder {
     int low = 0;
     int high = knownRank;
     for (int stride = 1; low < high; ) {
-      int probe = Math.max(low, high - stride);
-      OptionalInt failingRank = contradictionAt.apply(probe);
+      int rank = Math.max(low, high - stride);
+      OptionalInt failingRank = contradictionAt.apply(rank);
       if (failingRank.isPresent()) {
         high = failingRank.getAsInt();
         stride = Math.min(2 * stride, halfOfRange(low, high));
       } else {
-        low = probe + 1;
+        low = rank + 1;
         stride = halfOfRange(low, high);
       }
     }
@@ -45,10 +45,10 @@ public final class FirstContradictionFinder {
   /** Like {@link #find}, with a boolean test. */
   public static int firstWhere(int knownRank, IntPredicate contradicts) {
     return find(
-        knownRank, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());
+        knownRank, rank -> contradicts.test(rank) ? OptionalInt.of(rank) : OptionalInt.empty());
   }
 
-  /** The rank of the last return among the calls of the core, but no more than the limit. */
+  /** The rank of the last return among the contradicting calls, at most {@code maxRank}. */
   public static int lastReturn(Calls calls, BitSet core, int maxRank) {
     int last = core.stream().map(call -> calls.returned()[call]).max().orElseThrow();
     return Math.min(last, maxRank);

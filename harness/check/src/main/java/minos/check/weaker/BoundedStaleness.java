@@ -90,6 +90,7 @@ public record BoundedStaleness(
     }
   }
 
+  /** Prefixes the reasons in all parts of a verdict; each verdict with parts gets the name. */
   static Verdict withReasonPrefix(String name, String reasonPrefix, Verdict verdict) {
     if (!verdict.parts().isEmpty()) {
       return Verdict.of(

@@ -48,7 +48,7 @@ public final class OpStream {
    */
   public Optional<Op> next() throws IOException, MalformedHistoryException {
     byte[] bytes;
-    boolean isLastLine;
+    boolean reachedEndOfStream;
     do {
       ByteArrayOutputStream buffer = new ByteArrayOutputStream();
       int nextByte = in.read();
@@ -56,12 +56,12 @@ public final class OpStream {
         buffer.write(nextByte);
       }
       bytes = buffer.toByteArray();
-      isLastLine = nextByte < 0;
+      reachedEndOfStream = nextByte < 0;
       line++;
-    } while (!isLastLine && LineReader.isBlank(bytes, 0, bytes.length));
+    } while (!reachedEndOfStream && LineReader.isBlank(bytes, 0, bytes.length));
     return LineReader.isBlank(bytes, 0, bytes.length)
         ? Optional.empty()
-        : parseLine(bytes, isLastLine);
+        : parseLine(bytes, reachedEndOfStream);
   }
 
   /** Describes what was skipped and why. */
@@ -69,7 +69,7 @@ public final class OpStream {
     return problems.warnings();
   }
 
-  private Optional<Op> parseLine(byte[] bytes, boolean isLastLine)
+  private Optional<Op> parseLine(byte[] bytes, boolean reachedEndOfStream)
       throws IOException, MalformedHistoryException {
     try {
       Op op = parser.parse(bytes, 0, bytes.length);
@@ -80,7 +80,7 @@ public final class OpStream {
       }
       return Optional.of(op);
     } catch (JsonProcessingException e) {
-      if (isLastLine) {
+      if (reachedEndOfStream) {
         problems.warnTruncated(line);
       } else {
         JsonLinesReader.reportInvalidJson(problems, line, e, MissingEventKind.UNREADABLE);

@@ -37,7 +37,8 @@ public record Contradiction(
    * Lazily computed details for reports.
    *
    * @param explanation one sentence per step of the proof
-   * @param order the longest legal order, as a map from operation index to resulting state
+   * @param order the longest legal order of operations, as a map from operation index to resulting
+   *     state
    */
   public record Details(
       Supplier<List<String>> explanation, Supplier<SequencedMap<Long, String>> order) {}

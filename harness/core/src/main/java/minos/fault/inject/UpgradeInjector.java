@@ -17,7 +17,7 @@ import minos.generate.Seed;
 
 /**
  * A rolling upgrade to the store's next version; stops at the first failing node, as an operator
- * would. Healing restores the previous versions.
+ * would. Healing restores the previous versions, if the store can be downgraded.
  */
 final class UpgradeInjector implements TargetedFaultInjector {
 
@@ -63,7 +63,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
             throw upgrade.unsupportedError();
           }
           previousVersions.put(node.name(), versions().of(node.name()));
-          evidence.add(restart(node, version));
+          evidence.add(restartWithVersion(node, version));
         } catch (FaultNotInjected e) {
           return new FaultOutcome(
               new FaultValue.Changes(attempted), evidence, List.of(FaultOutcome.messageOf(e)));
@@ -73,7 +73,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
     return new FaultOutcome(new FaultValue.Changes(attempted), evidence, /* errors= */ List.of());
   }
 
-  private String restart(Node node, String version) throws FaultNotInjected {
+  private String restartWithVersion(Node node, String version) throws FaultNotInjected {
     String previousVersion = versions().of(node.name());
     String killNote = stop(node);
     versions().choose(node.name(), version);
@@ -126,7 +126,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
         active.nodes(Family.KILL).contains(node.name())
             || active.wipedNodes().contains(node.name());
     if (versions.canDowngrade() && !staysDown) {
-      return restart(node, previousVersion);
+      return restartWithVersion(node, previousVersion);
     }
     if (versions.canDowngrade()) {
       versions.choose(node.name(), previousVersion);

@@ -15,7 +15,7 @@ final class DenseFaults {
 
   private final List<FaultType> types;
   private final List<FaultType> untested;
-  private final List<FaultType> missedBySuite = new ArrayList<>();
+  private final List<FaultType> preferredUntilDrawn = new ArrayList<>();
   private Seed seed;
 
   DenseFaults(List<FaultType> types, List<FaultType> untested, Seed seed) {
@@ -47,7 +47,7 @@ final class DenseFaults {
     seed = seed.next();
     FaultType drawn = seed.pick(weighted);
     untested.removeIf(type -> type.family() == drawn.family());
-    missedBySuite.remove(drawn);
+    preferredUntilDrawn.remove(drawn);
     if (drawn.isNodePartition()) {
       pinPartitionType(drawn);
     }
@@ -57,13 +57,13 @@ final class DenseFaults {
   private List<FaultType> candidates(Predicate<FaultType> filter) {
     List<FaultType> pool = hasUntested(filter) ? untested : types;
     List<FaultType> matching = pool.stream().filter(filter).toList();
-    List<FaultType> missed = matching.stream().filter(missedBySuite::contains).toList();
-    return missed.isEmpty() ? matching : missed;
+    List<FaultType> preferred = matching.stream().filter(preferredUntilDrawn::contains).toList();
+    return preferred.isEmpty() ? matching : preferred;
   }
 
-  /** Prefers each of these types until it has been drawn. */
+  /** Prefers each type that the suite has not yet tested, until it has been drawn. */
   void preferOnce(List<FaultType> typesMissedBySuite) {
-    missedBySuite.addAll(typesMissedBySuite);
+    preferredUntilDrawn.addAll(typesMissedBySuite);
   }
 
   /**

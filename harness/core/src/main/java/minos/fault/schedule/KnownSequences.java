@@ -61,12 +61,14 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
         (nodes, pace, seed) -> SchedulePattern.overlappingRound(kinds, pace, seed));
   }
 
+  /** Cuts off one minority, then another; the fault hits the nodes in both majorities. */
   private static Sequence majorityShift(String switchFault) {
     return new Sequence(
         List.of(PARTITION, switchFault),
         new MajorityShift(/* background= */ Optional.empty(), fault(switchFault))::round);
   }
 
+  /** A majority shift with a background fault that spans both partitions. */
   private static Sequence majorityShift(String background, String switchFault) {
     return new Sequence(
         List.of(PARTITION, background, switchFault),
@@ -83,7 +85,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
     return ALL.stream().map(Sequence::faultNames).toList();
   }
 
-  /** The possible sequences in random order, starting with a subset that covers every fault. */
+  /** Shuffles the sequences that the selection allows; those that cover a new fault go first. */
   static KnownSequences of(List<NamedFaults> selected, int nodeCount, Pace pace, Seed seed) {
     List<Sequence> covering = new ArrayList<>();
     List<Sequence> others = new ArrayList<>();

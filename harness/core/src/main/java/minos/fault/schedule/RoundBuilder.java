@@ -16,9 +16,13 @@ import minos.fault.NodeChange;
 import minos.fault.schedule.RoundStep.Purpose;
 import minos.generate.Seed;
 
-/** Collects the steps of one round of the dense schedule, and makes its random draws. */
+/**
+ * Collects the steps of one round of the dense schedule (short, overlapping faults at the store's
+ * pace), and makes its random draws. Methods such as {@code await} only add a step, and do not
+ * block. An election time is how long the store takes to elect a leader.
+ */
 final class RoundBuilder {
-  /** The time allowed for arming a fault, since the schedule does not wait for an armed fault. */
+  /** The time to set up an armed fault, which awaits its system call as the schedule goes on. */
   private static final long ARMING_NANOS = 10_000_000;
 
   private final DenseTargets targets;
@@ -60,7 +64,7 @@ final class RoundBuilder {
   }
 
   RoundStep inject(FaultType type, RoundStep.Inject step) {
-    // Right after a heal, wait for its event, which then becomes this fault's trigger.
+    // If the previous step heals a fault, let the resulting restart or heal event trigger this one.
     if (!steps.isEmpty() && steps.getLast() instanceof RoundStep.Perform heal) {
       await(healsFamily(heal, Family.KILL) ? Kind.RESTART : Kind.HEAL, Purpose.TRIGGER);
     }

@@ -13,8 +13,8 @@ import minos.generate.Generator.Invocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ballast value, such as {@code k4000017v523-Qm3x...}. It is derived from its key and version, so
- * a run need not store what it wrote.
+ * A value of the ballast (background writes), such as {@code k4000017v523-Qm3x...}. It is derived
+ * from its key and version, so a run need not store what it wrote.
  *
  * @param version the number of the write within the run, starting at 1
  * @param bytes the length of the value; 0 for an integer-only store, which gets just the version
@@ -45,7 +45,7 @@ record BallastValue(long key, int version, int bytes) {
     return readValue != null && readValue.toString().equals(content().toString());
   }
 
-  /** Parses the version from a value; empty if it lacks a ballast prefix. */
+  /** Parses the version from a value; empty if it does not begin like a ballast value. */
   static OptionalInt versionOf(Object readValue) {
     Matcher start = VERSION.matcher(readValue.toString());
     return start.lookingAt()

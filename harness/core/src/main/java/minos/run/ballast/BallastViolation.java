@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ballast (background load) read that returned an impossible value.
  *
- * @param changes up to two changes, in time order: the write of the returned value, and the last
- *     acknowledged change
+ * @param changes up to two writes or deletes, in time order: the write of the returned value, and
+ *     the last acknowledged change
  * @param readValue the returned value, shortened by {@link BallastValue#abbreviate}
  * @param evidence the message, without the rule's name
+ * @param answers the store's answers to the last acknowledged change, if any, and to the read
  */
 record BallastViolation(
     Rule rule,
@@ -35,6 +36,7 @@ record BallastViolation(
    */
   private static final long FIRST_INDEX = 2_000_000_000;
 
+  // Made-up process numbers, under which reports show the operations.
   private static final int WRITER_PROCESS = 90_000;
   private static final int READER_PROCESS = 90_001;
 

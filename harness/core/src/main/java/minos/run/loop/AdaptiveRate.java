@@ -4,8 +4,8 @@ import minos.generate.Seed;
 
 /**
  * Paces the load by how fast the store answers, so that a slow store or a busy machine gets fewer
- * operations. Some operations begin together, since races need several at the same moment. Used on
- * the run's event loop.
+ * operations. Some operations begin together in a burst, since races need several at the same
+ * moment. Used on the run's event loop.
  */
 final class AdaptiveRate {
   /** The average number of operations in flight at a healthy store. */
@@ -13,14 +13,17 @@ final class AdaptiveRate {
 
   private static final long GAP_MAX_NANOS = 200_000_000;
   private static final int BURST_ONE_IN = 12;
-  private static final int BURST_MAX = 8;
+  private static final int BURST_EXTRA_OPERATIONS_MAX = 8;
 
   private final long gapMinNanos;
   private final MedianLatency latency = new MedianLatency();
   private Seed seed;
 
   private long dueNanos;
+
+  /** The sum of the mean gaps after the operations of a burst; the pause follows the burst. */
   private long accumulatedGapNanos;
+
   private int leftInBurst;
 
   /**
@@ -47,7 +50,7 @@ final class AdaptiveRate {
     long gapForLatency = Math.min(latency.nanos() / TARGET_IN_FLIGHT, GAP_MAX_NANOS);
     accumulatedGapNanos += Math.max(gapMinNanos, gapForLatency);
     if (leftInBurst == 0 && seed.child("burst").below(BURST_ONE_IN) == 0) {
-      leftInBurst = 1 + seed.child("size").below(BURST_MAX);
+      leftInBurst = 1 + seed.child("size").below(BURST_EXTRA_OPERATIONS_MAX);
     } else if (leftInBurst > 0) {
       leftInBurst--;
     }

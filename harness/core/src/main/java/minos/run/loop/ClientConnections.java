@@ -31,7 +31,7 @@ final class ClientConnections {
   /**
    * Creates the connection pool of a run.
    *
-   * @param pipelineDepth number of processes that share a connection; 1 for none
+   * @param pipelineDepth number of processes that share a connection; 1 for no sharing
    */
   ClientConnections(ClientSource clientSource, int pipelineDepth) {
     this.clientSource = clientSource;
@@ -47,7 +47,8 @@ final class ClientConnections {
         IntStream.range(0, plan.clients().concurrency())
             .mapToObj(slot -> open(slot, /* process= */ slot))
             .toList();
-    int stepsMax = 2; // The generator may pause before its first read.
+    // Warm up with the first of the final reads. Their generator may pause once before it.
+    int stepsMax = 2;
     List<Invocation> reads =
         Lookahead.peekOperations(
             plan.operations().finalReads(), /* startNanos= */ 0, /* process= */ any -> 0, stepsMax);
@@ -68,7 +69,8 @@ final class ClientConnections {
   /**
    * Opens the client of a process.
    *
-   * @param slot the process's slot; adjacent slots share a connection
+   * @param slot the process's index among the concurrent processes; adjacent slots share a
+   *     connection
    */
   Client open(int slot, int process) {
     if (pipelineDepth == 1) {

@@ -10,7 +10,10 @@ import minos.history.Op;
 import minos.run.OpScript;
 import minos.time.Time;
 
-/** Starts each scripted operation at its time, or as soon as its client is idle. */
+/**
+ * Starts each scripted operation at its time, or as soon as its client is idle. A slot is a
+ * client's index, which the script gives as the op's process.
+ */
 final class ScriptedOperationStarter implements OperationStarter {
   private final List<Op> script;
   private final LogicalProcesses processes;
@@ -23,6 +26,7 @@ final class ScriptedOperationStarter implements OperationStarter {
   /** The number of operations that have become due. */
   private int dueCount;
 
+  /** Added to the script's times, to keep the operations aligned with their faults. */
   private long shiftNanos;
 
   ScriptedOperationStarter(

@@ -6,7 +6,8 @@ import minos.fault.schedule.StoreView;
 
 /**
  * Marks the leader's system calls as routine, from an acknowledged write until the next fault
- * begins or ends. See {@link SystemCalls#setSteadyLeader}.
+ * begins or ends. That tells them from the rarer calls of an election, catch-up or recovery. See
+ * {@link SystemCalls#setSteadyLeader}.
  */
 final class SteadyLeaderTracker {
   private static final String NO_NODE = "";
@@ -24,7 +25,7 @@ final class SteadyLeaderTracker {
     markSteady(NO_NODE);
   }
 
-  /** If the store reports no leader, uses the node that acknowledged the write. */
+  /** Marks the leader or, if the store reports none, the node that acknowledged the write. */
   void onWrite(StoreView.SeenEvent write, Optional<String> leader) {
     if (write.beganNanos() > lastFaultChangeNanos) {
       markSteady(leader.orElse(write.node()));

@@ -19,7 +19,8 @@ import minos.run.Workload;
 
 /**
  * Checks that a cluster recovers after all faults were healed and clients are idle: first with all
- * nodes, then with only a majority of them.
+ * nodes, then with only a majority of them. Nodes have <em>settled</em> when they have a leader,
+ * the same data, and no pending requests.
  */
 public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.Options options) {
   /** Virtual time in which nodes must settle: several election timeouts and a snapshot. */
@@ -38,7 +39,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
    * The first process number unused by clients and administrators. Each attempt takes a new number,
    * since a timed-out process cannot be reused.
    */
-  private static final int UNUSED_PROCESS = 2_000_000;
+  private static final int FIRST_UNUSED_PROCESS = 2_000_000;
 
   /**
    * Checks recovery with all nodes, then kills a minority and checks again.
@@ -65,7 +66,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   }
 
   /**
-   * Checks only that the nodes settle; clients cannot see that a node lags.
+   * Checks only that the nodes settle. This finds a lagging node, which clients cannot see.
    *
    * @return the failure as a sentence; empty if the nodes settle, or if a crash or an unhealed
    *     fault may prevent settling
@@ -90,14 +91,14 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
         : cluster.unrest();
   }
 
-  /** Checks that operations other than the final reads also get a response. */
+  /** Checks that the store also answers some operation of another type than the final reads. */
   private Optional<String> checkOtherOperations() {
     Set<String> readNames = finalReadNames();
     Generator load = workload.generator(options);
     long nanos = 0;
     Optional<String> failure = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int process = UNUSED_PROCESS + attempt;
+      int process = FIRST_UNUSED_PROCESS + attempt;
       switch (load.next(new Generator.Context(nanos, process))) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
           load = rest;
@@ -124,7 +125,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private Set<String> finalReadNames() {
     Set<String> names = new HashSet<>();
     Generator finalReads = workload.finalGenerator(options);
-    var context = new Generator.Context(0, UNUSED_PROCESS);
+    var context = new Generator.Context(0, FIRST_UNUSED_PROCESS);
     while (finalReads.next(context) instanceof Next.Invoke(var read, var rest)
         && !names.contains(read.f())) {
       names.add(read.f());
@@ -143,8 +144,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   }
 
   /**
-   * Kills a minority of the current voters. Some nodes may not be voters, since a delayed removal
-   * can arrive after a node was re-added.
+   * Kills a minority of the current voters, if all of them are running. Some nodes may not be
+   * voters, since a delayed removal can arrive after a node was re-added.
    */
   private void killMinority() throws FaultNotInjected {
     List<Node> voters = voters();

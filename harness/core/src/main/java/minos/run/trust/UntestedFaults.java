@@ -27,7 +27,7 @@ record UntestedFaults(
     FaultPlan plan,
     ExcludedFaults excluded,
     Optional<DescribedStore> describedStore) {
-  /** Lists the topics known in advance to be untestable. */
+  /** Lists the topics for which the plan has no fault, so they are known to stay untested. */
   Stream<NotTested> untestable() {
     List<Fault> planned = plan.kinds().stream().flatMap(kind -> kind.faults().stream()).toList();
     return topics()
@@ -75,9 +75,10 @@ record UntestedFaults(
   }
 
   /**
-   * If Minos chose the faults, partitions and the families in the store description are required.
-   * One tested fault satisfies its whole built-in family: log damage also counts for snapshot
-   * damage, since a short run may take no snapshot.
+   * Marks the entry as required if the run should have tested its topic. If Minos chose the faults,
+   * that applies to partitions and to the fault families that the store description configures. One
+   * tested fault satisfies its whole built-in family: log damage also counts for snapshot damage,
+   * since a short run may take no snapshot.
    */
   private NotTested markIfRequired(FaultTopic topic, NotTested entry, List<Fault> testedFaults) {
     Fault.Family family = topic.family();
@@ -87,7 +88,7 @@ record UntestedFaults(
         || support.exemptFamilies().contains(family)) {
       return entry;
     }
-    boolean isDescribed =
+    boolean isConfiguredAndApplicable =
         describedStore.get().configuresFamily(family)
             && topic.types().getFirst().isSurvivable()
             && support.hasEnoughNodes(topic.types().getFirst());
@@ -95,7 +96,7 @@ record UntestedFaults(
         family != Fault.Family.CUSTOM
             && testedFaults.stream().anyMatch(fault -> fault.family() == family);
     boolean isRequired =
-        (isDescribed && !isFamilyTested) || topic.equals(BugClass.PARTITIONS.topic());
+        (isConfiguredAndApplicable && !isFamilyTested) || topic.equals(BugClass.PARTITIONS.topic());
     return isRequired && !isTestedInSuite(topic) ? entry.asRequired() : entry;
   }
 
@@ -111,36 +112,36 @@ record UntestedFaults(
 
   private NotTested whyNotSelected(FaultTopic topic) {
     if (isExcluded(topic)) {
-      return gap(topic, "left out by --faults or by a quarantine", "use --faults available");
+      return notTested(topic, "left out by --faults or by a quarantine", "use --faults available");
     }
     if (coversTopic(plan.unscheduled(), topic)) {
-      return gap(topic, "the schedule has no place for it", "use another --fault-schedule");
+      return notTested(topic, "the schedule has no place for it", "use another --fault-schedule");
     }
     if (support.exemptFamilies().contains(topic.family())) {
-      return gap(
+      return notTested(
           topic,
           "'promises' leaves it out",
           "add it to 'faults' there if the store should survive it");
     }
 
-    Optional<FaultType> usable =
+    Optional<FaultType> availableType =
         topic.types().stream().filter(type -> support.whyUnavailable(type).isEmpty()).findFirst();
-    if (usable.isEmpty()) {
-      return gap(
+    if (availableType.isEmpty()) {
+      return notTested(
           topic,
           support.whyUnavailable(topic.types().getFirst()).orElseThrow(),
           describedStore.isPresent() ? topic.remedy() : "see: minos list faults");
     }
     if (topic.types().stream().noneMatch(support::hasEnoughNodes)) {
-      return gap(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
+      return notTested(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
     }
 
-    return gap(
+    return notTested(
         topic,
         "not selected",
-        usable.get().isSurvivable()
+        availableType.get().isSurvivable()
             ? "use --faults available"
-            : "use --faults " + usable.get().label());
+            : "use --faults " + availableType.get().label());
   }
 
   private static NotTested whyNoEffect(FaultTopic topic, List<FaultRecord> faults) {
@@ -150,7 +151,7 @@ record UntestedFaults(
             .findFirst()
             .map(UntestedFaults::whyNotCounted)
             .orElse("never scheduled");
-    return gap(
+    return notTested(
         topic,
         reason,
         topic.equals(BugClass.DAMAGED_SNAPSHOTS.topic())
@@ -169,7 +170,7 @@ record UntestedFaults(
         .orElseThrow();
   }
 
-  private static NotTested gap(FaultTopic topic, String reason, String remedy) {
+  private static NotTested notTested(FaultTopic topic, String reason, String remedy) {
     return new NotTested(NotTested.Kind.FAULTS, topic.importance(), topic.name(), reason, remedy);
   }
 }

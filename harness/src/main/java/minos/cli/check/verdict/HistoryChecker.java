@@ -64,7 +64,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       return new CheckResult(verdict, nanos, checkerNote, jepsenResults, hints);
     }
 
-    /** The notes about other checkers, for the verdict line. */
+    /** The notes about Knossos and Jepsen, for the verdict line. */
     public String notes() {
       return checkerNote
           + jepsen

@@ -27,18 +27,19 @@ final class ClockShiftCode {
   private final ByteBuffer code = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private final Map<String, Long> replacementAddresses = new LinkedHashMap<>();
   private final long startAddress;
-  private final long shiftedTimeAddress;
+  private final long shiftedTimeRoutineAddress;
 
   /**
    * Assembles the code.
    *
    * @param startAddress the address at which the code will be placed
-   * @param readingAddress the address of 8 writable bytes, for the latest reading in nanoseconds
+   * @param readingAddress the address of 8 writable bytes, where the code stores its latest result
+   *     in nanoseconds
    */
   ClockShiftCode(long startAddress, long readingAddress) {
     this.startAddress = startAddress;
     code.putLong(0).putLong(MARKER); // the offset is 0 at first
-    this.shiftedTimeAddress = currentAddress();
+    this.shiftedTimeRoutineAddress = currentAddress();
     emitShiftedTime(readingAddress);
     emitClockGettime();
     emitGettimeofday();
@@ -72,7 +73,7 @@ final class ClockShiftCode {
     emit("48034608"); // add rax, [rsi+8]
     emit("48b9").putLong(startAddress); // mov rcx, address of the offset
     emit("480301"); // add rax, [rcx]
-    emit("48a3").putLong(readingAddress); // mov [reading], rax
+    emit("48a3").putLong(readingAddress); // mov [readingAddress], rax
     emit("31d2 b900ca9a3b 48f7f1"); // divide by 10^9
     emit("c3"); // ret
   }
@@ -111,7 +112,7 @@ final class ClockShiftCode {
   private void emitCallToShiftedTime() {
     emit("e8"); // call, relative to the next instruction
     long nextInstruction = currentAddress() + Integer.BYTES;
-    code.putInt(Math.toIntExact(shiftedTimeAddress - nextInstruction));
+    code.putInt(Math.toIntExact(shiftedTimeRoutineAddress - nextInstruction));
   }
 
   private long currentAddress() {

@@ -38,8 +38,8 @@ record ClusterHosts(List<HostNode> nodes) {
   }
 
   /**
-   * Returns the named nodes' addresses in other networks. Omits addresses shared by several nodes,
-   * such as Docker's bridge address, since they identify no node.
+   * Returns the named nodes' addresses besides their primary and client addresses. Omits addresses
+   * shared by several nodes, such as Docker's bridge address, since they identify no node.
    */
   Set<String> secondaryAddresses(Set<String> names) {
     Map<String, Set<String>> byNode =

@@ -14,19 +14,22 @@ import minos.cluster.SystemCalls;
 import minos.time.Polling;
 import minos.time.RealTime;
 
-/** Kills or stalls a server at a system call that its {@link Supervisor} intercepts. */
+/**
+ * Kills or stalls a server at a system call that its {@link Supervisor} intercepts, or fails that
+ * call. A {@link CallTrap} waits for the call, and blocks the calling thread.
+ */
 public final class CallFaultInjector implements SystemCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * The wait for a call with {@link CallPoint.Timing#ARMED}. Must be shorter than the timeout for
-   * injecting a fault.
+   * How long an armed fault, which stays set while later faults proceed, waits for its call. Must
+   * be shorter than the timeout for injecting a fault.
    */
   private static final Duration ARMED_TIMEOUT = Duration.ofSeconds(40);
 
   private static final Duration CANCEL_POLL_INTERVAL = Duration.ofMillis(10);
 
-  /** How long to wait for the trapped thread's next call before injecting the fault anyway. */
+  /** A fault after a call waits at most this long for the thread to block at its next call. */
   private static final Duration NEXT_CALL_TIMEOUT = Duration.ofMillis(20);
 
   private final Node node;
@@ -37,7 +40,7 @@ public final class CallFaultInjector implements SystemCalls {
   private volatile Optional<CallTrap> holdingTrap = Optional.empty();
 
   private volatile List<String> seenKinds = List.of();
-  private volatile CompletableFuture<?> pendingStart = CompletableFuture.completedFuture(true);
+  private volatile CompletableFuture<?> serverStart = CompletableFuture.completedFuture(true);
 
   /** Kills the server and discards its unsynced data, without waiting for its threads. */
   public interface PowerLoss {
@@ -59,14 +62,14 @@ public final class CallFaultInjector implements SystemCalls {
     }
     CallTrap trap = supervisor.setTrap(target);
     // Start asynchronously: start() blocks while the trap holds a server thread.
-    pendingStart =
+    serverStart =
         CompletableFuture.runAsync(() -> startIf(needsRestart), Thread::startVirtualThread);
-    Object unused = CompletableFuture.anyOf(pendingStart, trap.triggered).join();
+    Object unused = CompletableFuture.anyOf(serverStart, trap.triggered).join();
     Duration timeout = target.timing() == CallPoint.Timing.ARMED ? ARMED_TIMEOUT : CALL_TIMEOUT;
-    long deadline = RealTime.systemNanos() + timeout.toNanos();
+    long deadlineNanos = RealTime.systemNanos() + timeout.toNanos();
     while (!trap.triggered.isDone()
         && !isCancelled.getAsBoolean()
-        && RealTime.systemNanos() < deadline) {
+        && RealTime.systemNanos() < deadlineNanos) {
       waitFor(trap.triggered, CANCEL_POLL_INTERVAL);
     }
     supervisor.removeUnlessTriggered(trap);
@@ -95,7 +98,7 @@ public final class CallFaultInjector implements SystemCalls {
           // The server is dead, so its blocked calls need no answer.
           supervisor.removeTrap(trap, any -> {});
         }
-        waitFor(pendingStart, CALL_TIMEOUT);
+        waitFor(serverStart, CALL_TIMEOUT);
       }
     }
   }

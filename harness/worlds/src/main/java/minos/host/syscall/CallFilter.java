@@ -11,8 +11,8 @@ import java.util.function.Predicate;
  * A seccomp filter that hands some system calls to Minos's {@link Supervisor}, and allows all
  * others.
  *
- * @param watchesAllWrites whether to watch writes to all descriptors, not only to {@link
- *     HighDescriptors}
+ * @param watchesAllWrites whether to watch writes to all descriptors, not only to those of data
+ *     files, which get high numbers ({@link HighDescriptors})
  * @param watchesAllOpens whether to watch read-only opens, too
  */
 record CallFilter(
@@ -27,18 +27,20 @@ record CallFilter(
   private static final int IF_AT_LEAST = 0x35;
   private static final int IF_ANY_BIT = 0x45;
   private static final int RETURN = 0x06;
+
+  // The results of the filter.
   private static final int SECCOMP_RET_ALLOW = 0x7fff0000;
   private static final int SECCOMP_RET_USER_NOTIF = 0x7fc00000;
   private static final Instruction ALLOW = new Instruction(RETURN, 0, 0, SECCOMP_RET_ALLOW);
   private static final Instruction NOTIFY = new Instruction(RETURN, 0, 0, SECCOMP_RET_USER_NOTIF);
 
   /** Offsets in struct seccomp_data. */
-  private static final int NUMBER_OFFSET = 0;
+  private static final int CALL_NUMBER_OFFSET = 0;
 
   private static final int ARCHITECTURE_OFFSET = 4;
   private static final int ARGUMENTS_OFFSET = 16;
 
-  private static final Set<SystemCall> SOCKET_WRITE_CALLS =
+  private static final Set<SystemCall> FILE_OR_SOCKET_WRITES =
       Set.of(SystemCall.WRITE, SystemCall.WRITEV, SystemCall.SENDFILE, SystemCall.SPLICE);
 
   private static final int MAP_SHARED = 1;
@@ -56,7 +58,7 @@ record CallFilter(
     int architecture = SystemCall.IS_X86 ? AUDIT_ARCH_X86_64 : AUDIT_ARCH_AARCH64;
     code.add(new Instruction(IF_EQUAL, /* skipIfTrue= */ 1, /* skipIfFalse= */ 0, architecture));
     code.add(ALLOW); // the calls of any other architecture
-    code.add(load(NUMBER_OFFSET));
+    code.add(load(CALL_NUMBER_OFFSET));
     for (SystemCall call : SystemCall.values()) {
       boolean existsOnArchitecture = call.number >= 0;
       if (existsOnArchitecture && isWatched.test(call)) {
@@ -78,6 +80,7 @@ record CallFilter(
     return bytes.array();
   }
 
+  /** The instructions that return ALLOW or NOTIFY for a watched call, by its arguments. */
   private List<Instruction> decision(SystemCall call) {
     if (!watchesAllOpens && (call == SystemCall.OPEN || call == SystemCall.OPENAT)) {
       // A starting server opens thousands of files only to read them.
@@ -85,7 +88,7 @@ record CallFilter(
       return notifyIfAny(
           flagsArgument, new Comparison(IF_ANY_BIT, FileCall.O_ACCMODE | FileCall.O_CREAT));
     }
-    if (!watchesAllWrites && SOCKET_WRITE_CALLS.contains(call)) {
+    if (!watchesAllWrites && FILE_OR_SOCKET_WRITES.contains(call)) {
       // Also watch descriptors 0 to 2, because a shell redirects files onto them.
       return notifyIfAny(
           call.targetArgument,

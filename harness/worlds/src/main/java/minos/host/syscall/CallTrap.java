@@ -13,8 +13,12 @@ import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
 /**
- * Waits for a fault's target system call, and blocks the calling thread. An <em>armed</em> fault
- * keeps its trap set while later faults proceed. Guarded by the lock of the {@link Supervisor}.
+ * Waits for a fault's target system call, and blocks the calling thread. Guarded by the lock of the
+ * {@link Supervisor}.
+ *
+ * <p>A call's <em>kind</em> is its name, file pattern and preceding call: {@code fsync *.wal after
+ * write}. The target is a call of a fixed kind, the n-th call, or a random call. A fault either
+ * waits a few seconds for it, or is <em>armed</em>: its trap stays set while later faults proceed.
  */
 final class CallTrap {
   /**
@@ -40,7 +44,7 @@ final class CallTrap {
 
   private final CallPoint target;
   private final CallStatistics statistics;
-  private final RealTime clock = new RealTime();
+  private final RealTime sinceTrapSet = new RealTime();
   private final SplittableRandom random;
   private final Map<String, Integer> callsByKind = new HashMap<>();
   private final boolean skipsFirstFile;
@@ -48,7 +52,7 @@ final class CallTrap {
   private int callCount;
   private long lastCallNanos;
 
-  /** Whether the server has made no call for {@link #IDLE_NANOS} since the trap was set. */
+  /** Whether the server has ever gone {@link #IDLE_NANOS} without a call while the trap was set. */
   private boolean wasIdle;
 
   private int trappedThread;
@@ -66,7 +70,7 @@ final class CallTrap {
   }
 
   /**
-   * Returns whether the call is now held.
+   * Handles an intercepted call, and returns whether it is now held (blocked).
    *
    * @param kind empty if the call touches no data file, such as a reply to a client
    * @param proceed lets the call run
@@ -78,8 +82,9 @@ final class CallTrap {
     if (!triggered.isDone() && kind.isPresent() && shouldTrigger(kind.get())) {
       trappedThread = callerThread;
       CallPoint point = target.withKind(kind.get());
-      // Hits by number are frequent in catch-ups, and would steer crashes away from those calls.
-      if (!isNumbered()) {
+      // Random targets avoid the kinds with many hits. Faults at the n-th call often hit a node
+      // that is catching up, so counting them would steer crashes away from catch-ups.
+      if (!targetsNthCall()) {
         statistics.recordHit(point);
       }
       triggered.complete(new SystemCalls.Hit(point, file));
@@ -99,12 +104,12 @@ final class CallTrap {
   private void recordCall(String kind) {
     callCount++;
     seenKinds.add(kind);
-    wasIdle |= clock.nanos() - lastCallNanos > IDLE_NANOS;
-    lastCallNanos = clock.nanos();
+    wasIdle |= sinceTrapSet.nanos() - lastCallNanos > IDLE_NANOS;
+    lastCallNanos = sinceTrapSet.nanos();
   }
 
   private boolean shouldTrigger(String kind) {
-    if (isNumbered()) {
+    if (targetsNthCall()) {
       return target.kind().equals(CallPoint.NUMBERED_KIND_PREFIX + callCount);
     }
     boolean hasFixedKind = !target.kind().startsWith(CallPoint.ANY_KIND_PREFIX);
@@ -130,7 +135,7 @@ final class CallTrap {
       int occurrence = callsByKind.merge(kind, 1, Integer::sum);
       return statistics.armedPickProbability(kind, target, occurrence, wasIdle);
     }
-    double waitedSeconds = clock.nanos() / 1e9;
+    double waitedSeconds = sinceTrapSet.nanos() / 1e9;
     return statistics.waitingPickProbability(kind, target, waitedSeconds);
   }
 
@@ -155,7 +160,7 @@ final class CallTrap {
     failCall.run();
   }
 
-  private boolean isNumbered() {
+  private boolean targetsNthCall() {
     return target.kind().startsWith(CallPoint.NUMBERED_KIND_PREFIX);
   }
 

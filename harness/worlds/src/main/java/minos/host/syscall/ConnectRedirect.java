@@ -30,7 +30,7 @@ final class ConnectRedirect {
    * Performs the {@code connect} on the caller's behalf, if {@code portMapping} redirects its
    * address.
    *
-   * @return whether the call was answered
+   * @return whether the call was redirected, and the caller has received its result
    */
   static boolean tryRedirect(
       CallListener.Call call, Function<InetSocketAddress, OptionalInt> portMapping)
@@ -38,7 +38,8 @@ final class ConnectRedirect {
     // The call is connect(socket, address, length).
     int length = Math.max(0, Math.min((int) call.argument(2), ADDRESS_BYTES_MAX));
     ByteBuffer address =
-        ByteBuffer.wrap(Arrays.copyOf(call.readMemory(1, length), ADDRESS_BYTES_MAX));
+        ByteBuffer.wrap(
+            Arrays.copyOf(call.readMemory(/* argIndex= */ 1, length), ADDRESS_BYTES_MAX));
     int family = address.order(ByteOrder.nativeOrder()).getShort(0);
     if (family != AF_INET && family != AF_INET6) {
       return false;
@@ -75,7 +76,7 @@ final class ConnectRedirect {
         && type[0] == SOCK_STREAM;
   }
 
-  /** A copy of the caller's descriptor. */
+  /** Duplicates the caller's socket into this process, and returns the new descriptor. */
   private static int dupSocket(CallListener.Call call) throws IOException {
     String status = Files.readString(call.procFile("status"), StandardCharsets.ISO_8859_1);
     // The line "Tgid: 1234" has the pid of the calling thread's process.

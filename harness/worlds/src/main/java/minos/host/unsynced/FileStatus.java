@@ -46,8 +46,8 @@ record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   static Optional<FileStatus> of(Path file) {
     byte[] result = new byte[STATX_BYTES];
     byte[] name = NativeFiles.toCString(file);
-    if (NativeFiles.syscall(
-            SYS_STATX, /* base= */ 0, name, /* flags= */ 0, STATX_FIELD_MASK, result)
+    long directoryFd = 0; // ignored, since the name is absolute
+    if (NativeFiles.syscall(SYS_STATX, directoryFd, name, /* flags= */ 0, STATX_FIELD_MASK, result)
         != 0) {
       return Optional.empty();
     }

@@ -29,8 +29,8 @@ interface MetadataChange {
   }
 
   /**
-   * Restores the state before this change; returns false if an unobserved change makes that
-   * impossible.
+   * Restores the state before this change; returns false if a change that Minos did not see makes
+   * that impossible.
    */
   boolean undo() throws IOException;
 

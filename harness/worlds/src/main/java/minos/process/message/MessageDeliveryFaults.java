@@ -15,14 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Mishap;
 
-/** The messages between nodes that were lost, duplicated or reordered during a run. */
+/**
+ * Replays the losses, duplicates and reorderings of messages between nodes. {@link #readFromLogs}
+ * finds those of an earlier run, as one {@link Mishap} per message.
+ */
 public final class MessageDeliveryFaults {
   private static final long NANOS_PER_MICRO = 1_000;
 
   /** By link and then by the message's sequence number on it: the extra delay of each copy. */
   private final Map<String, Map<Long, List<Long>>> delaysByLink = new HashMap<>();
 
-  private final Map<String, Long> sentCounts = new HashMap<>();
+  private final Map<String, Long> sentCountByLink = new HashMap<>();
 
   /** Creates a script that replays the given message faults. */
   MessageDeliveryFaults(List<Mishap> faults) {
@@ -42,15 +45,15 @@ public final class MessageDeliveryFaults {
   /**
    * Returns what happens to the next message from one node to another.
    *
-   * @return additional delay of each copy in nanoseconds; empty if no fault is listed for the
-   *     message
+   * @return additional delay of each copy in nanoseconds, so an empty list for a lost message; no
+   *     list if no fault is listed for the message
    */
   Optional<List<Long>> nextDelays(String source, String target) {
     if (delaysByLink.isEmpty()) {
       return Optional.empty();
     }
     String link = link(source, target);
-    long sequence = sentCounts.merge(link, 1L, Long::sum);
+    long sequence = sentCountByLink.merge(link, 1L, Long::sum);
     return Optional.ofNullable(delaysByLink.getOrDefault(link, Map.of()).get(sequence));
   }
 
@@ -83,9 +86,9 @@ public final class MessageDeliveryFaults {
       long delayNanos;
       if (newest.sequence > sequence) {
         isOvertaken |= isFirstCopy;
-        long sentEarlierNanos = newest.sentNanos - sentNanos;
-        long arrivedLaterNanos = nanos - newest.firstArrivalNanos;
-        delayNanos = sentEarlierNanos + arrivedLaterNanos;
+        long sentEarlierByNanos = newest.sentNanos - sentNanos;
+        long arrivedLaterByNanos = nanos - newest.firstArrivalNanos;
+        delayNanos = sentEarlierByNanos + arrivedLaterByNanos;
       } else {
         delayNanos = isFirstCopy ? 0 : nanos - firstArrivalNanos;
       }
@@ -112,7 +115,7 @@ public final class MessageDeliveryFaults {
       return List.of();
     }
     Map<Long, SentMessage> messages = new LinkedHashMap<>();
-    Map<String, Long> sentCounts = new HashMap<>();
+    Map<String, Long> sentCountByLink = new HashMap<>();
     Map<String, SentMessage> newestArrivedByLink = new HashMap<>();
     try (BufferedReader lines = Files.newBufferedReader(logs.resolve(MessageLog.FILE))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -127,7 +130,7 @@ public final class MessageDeliveryFaults {
           long nanos = event.path("time").asLong();
           SentMessage message = messages.get(id);
           if (message == null) {
-            long sequence = sentCounts.merge(link, 1L, Long::sum);
+            long sequence = sentCountByLink.merge(link, 1L, Long::sum);
             message = new SentMessage(source, target, sequence, nanos);
             messages.put(id, message);
           }

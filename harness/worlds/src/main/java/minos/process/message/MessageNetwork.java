@@ -32,7 +32,8 @@ public final class MessageNetwork implements Network {
 
   /** A fast local network: 0.1 to 0.5 ms, one message in a hundred up to 5 ms. */
   private static final DelayDistribution LAN_LATENCY =
-      new DelayDistribution(100 * MICROSECOND, 500 * MICROSECOND, 0.01, 5 * MILLISECOND);
+      new DelayDistribution(
+          100 * MICROSECOND, 500 * MICROSECOND, /* tailProbability= */ 0.01, 5 * MILLISECOND);
 
   /** The delay of a corrupted message that is retransmitted. */
   private static final DelayDistribution RETRANSMIT_DELAY =
@@ -99,8 +100,8 @@ public final class MessageNetwork implements Network {
   public synchronized void send(String source, String target, ObjectNode message) {
     long id = nextId++;
     log.logSend(id, time.nanos(), source, target, message);
-    int from = linkIndex(source);
-    int to = linkIndex(target);
+    int from = endpointIndex(source);
+    int to = endpointIndex(target);
     boolean isBetweenNodes =
         from != PartitionPacketFilter.CLIENTS && to != PartitionPacketFilter.CLIENTS && from != to;
     if (!isBetweenNodes) {
@@ -113,6 +114,7 @@ public final class MessageNetwork implements Network {
     nodeMessageCount++;
     SplittableRandom linkRandom = linkRandom(source, target);
     long latencyNanos = drawLatency(linkRandom);
+    // An extra delay for each copy that arrives: none for a lost message, several for a duplicate.
     List<Long> copyDelays =
         scriptedFaults
             .nextDelays(source, target)
@@ -126,7 +128,7 @@ public final class MessageNetwork implements Network {
   }
 
   /** A node's index; for a client or service -1, which is {@link PartitionPacketFilter#CLIENTS}. */
-  private int linkIndex(String name) {
+  private int endpointIndex(String name) {
     return nodes.indexOf(name);
   }
 
@@ -141,8 +143,8 @@ public final class MessageNetwork implements Network {
 
   /** Delivers a message; a partition also drops messages that were already in transit. */
   private synchronized void deliver(long id, String source, String target, ObjectNode message) {
-    int from = linkIndex(source);
-    int to = linkIndex(target);
+    int from = endpointIndex(source);
+    int to = endpointIndex(target);
     Consumer<ObjectNode> receiver = receivers.get(target);
     boolean involvesService = services.contains(source) || services.contains(target);
     if (!involvesService && !links.isOpen(from, to)) {

@@ -65,6 +65,7 @@ final class LsofSockets {
 
   /** Hexadecimal with reversed address bytes: 127.0.0.1 and 80 become {@code 0100007F:0050}. */
   private static String toProcNetFormat(String host, String port) {
+    // [::1] keeps its last four bytes. Any other host without an IPv4 address, such as *, is zero.
     Matcher bytes = IPV4.matcher(host.equals("[::1]") ? "0.0.0.1" : host);
     String reversed =
         bytes.find()

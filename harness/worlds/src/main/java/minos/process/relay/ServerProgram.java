@@ -27,14 +27,14 @@ final class ServerProgram implements RunningProgram {
   private final ServerLocation location;
   private final ProcessTree processTree;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
-  private final Set<String> portsAtNodeAddress = ConcurrentHashMap.newKeySet();
+  private final Set<String> portNamesAtNodeAddress = ConcurrentHashMap.newKeySet();
   private volatile List<String> closedPorts = List.of();
 
   /**
    * Starts a server.
    *
    * @param startTimeout how long to wait until it listens
-   * @param onListening runs before it counts as ready
+   * @param onListening runs when the wait ends, even in vain, and before the server counts as ready
    */
   ServerProgram(
       ServerLocation location,
@@ -48,7 +48,7 @@ final class ServerProgram implements RunningProgram {
     this.processTree = ProcessTree.startServer(command, outputFiles, location.node());
     time.offload(
         () -> Polling.until(startTimeout, () -> ready.isDone() || pollPorts()),
-        listening -> {
+        pollResult -> {
           onListening.run();
           ready.complete(closedPorts.isEmpty());
         });
@@ -64,7 +64,7 @@ final class ServerProgram implements RunningProgram {
           .ports()
           .forEach((name, port) -> {
             if (serverPorts.accepts(location.address(), port)) {
-              portsAtNodeAddress.add(name);
+              portNamesAtNodeAddress.add(name);
             }
           });
     }
@@ -121,9 +121,9 @@ final class ServerProgram implements RunningProgram {
     }
   }
 
-  /** The node's ports on which some other process is listening. */
+  /** The names of the node's ports on which some other process is listening. */
   private List<String> foreignPorts() {
-    List<String> openPorts = location.openPorts(portsAtNodeAddress);
+    List<String> openPorts = location.openPorts(portNamesAtNodeAddress);
     Set<Integer> serverPorts =
         openPorts.isEmpty() ? Set.of() : listeningPorts().addressesByPort().keySet();
     return openPorts.stream()

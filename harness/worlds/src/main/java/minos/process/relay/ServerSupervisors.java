@@ -32,8 +32,8 @@ import minos.local.ScriptInterpreter;
 
 /**
  * The supervisors of a cluster's servers. Each intercepts one server's system calls, to inject disk
- * faults and to redirect connections to the relay. They are created only if the run's faults need
- * them.
+ * faults and to redirect connections to the TCP relay that injects network faults. They are created
+ * only if the run's faults need them.
  */
 public final class ServerSupervisors implements AutoCloseable {
   /** The faults that are injected into plain processes at their file system calls. */
@@ -63,7 +63,7 @@ public final class ServerSupervisors implements AutoCloseable {
           "(?i)snap-confine|privilege|set-?uid|capabilit|not permitted|\\b(sudo|su|doas):");
 
   private final Map<Capability, String> unavailableReasons = new EnumMap<>(Capability.class);
-  private final Map<String, ProcessSupervisor> byNode = new HashMap<>();
+  private final Map<String, ProcessSupervisor> supervisorByNode = new HashMap<>();
   private final boolean watchesFiles;
 
   ServerSupervisors(
@@ -110,7 +110,7 @@ public final class ServerSupervisors implements AutoCloseable {
                   : Optional.empty(),
               isLog,
               callStatistics);
-      byNode.put(
+      supervisorByNode.put(
           server.node(),
           new ProcessSupervisor(
               server.dataFolder(), folder.resolve(server.node() + ".calls"), options));
@@ -146,12 +146,12 @@ public final class ServerSupervisors implements AutoCloseable {
 
   /** What to try after a failed start; empty if the supervisors cannot have caused the failure. */
   Optional<Supervision> fallbackSupervision(ClusterFailed failure) {
-    if (byNode.values().stream().anyMatch(ProcessSupervisor::hasRefusedAsynchronousIo)) {
+    if (supervisorByNode.values().stream().anyMatch(ProcessSupervisor::hasRefusedAsynchronousIo)) {
       return Optional.of(Supervision.WITH_ASYNCHRONOUS_IO);
     }
     // Unless Minos runs as root, a supervised program cannot gain privileges through set-uid.
     boolean hasWithheldPrivileges =
-        !byNode.isEmpty() && !System.getProperty("user.name").equals("root");
+        !supervisorByNode.isEmpty() && !System.getProperty("user.name").equals("root");
     return hasWithheldPrivileges
             && PRIVILEGE_ERROR.matcher(String.valueOf(failure.getMessage())).find()
         ? Optional.of(Supervision.NONE)
@@ -159,7 +159,7 @@ public final class ServerSupervisors implements AutoCloseable {
   }
 
   LocalProgram prepareLaunch(String node, LocalProgram program) throws IOException {
-    ProcessSupervisor supervisor = byNode.get(node);
+    ProcessSupervisor supervisor = supervisorByNode.get(node);
     // A script whose interpreter is missing starts unsupervised, so that the error names the cause.
     return supervisor == null || ScriptInterpreter.describeMissingInterpreter(program).isPresent()
         ? program
@@ -167,15 +167,15 @@ public final class ServerSupervisors implements AutoCloseable {
   }
 
   Optional<ProcessSupervisor> fileSupervisor(String node) {
-    return watchesFiles ? Optional.ofNullable(byNode.get(node)) : Optional.empty();
+    return watchesFiles ? Optional.ofNullable(supervisorByNode.get(node)) : Optional.empty();
   }
 
   void syncAll() {
-    byNode.keySet().forEach(this::syncAll);
+    supervisorByNode.keySet().forEach(this::syncAll);
   }
 
   void syncAll(String node) {
-    ProcessSupervisor supervisor = byNode.get(node);
+    ProcessSupervisor supervisor = supervisorByNode.get(node);
     try {
       if (supervisor != null) {
         supervisor.syncAll();
@@ -187,6 +187,6 @@ public final class ServerSupervisors implements AutoCloseable {
 
   @Override
   public void close() {
-    byNode.values().forEach(ProcessSupervisor::close);
+    supervisorByNode.values().forEach(ProcessSupervisor::close);
   }
 }

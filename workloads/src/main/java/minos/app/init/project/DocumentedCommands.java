@@ -40,7 +40,7 @@ public record DocumentedCommands(Path folder) {
 
   /**
    * Returns the commands that may start servers, followed by the {@code curl} and {@code grpcurl}
-   * commands.
+   * commands. If there is a Procfile, its name replaces the start commands.
    */
   public List<String> find() throws IOException {
     List<String> lines = new ArrayList<>();
@@ -62,7 +62,7 @@ public record DocumentedCommands(Path folder) {
         .toList();
   }
 
-  /** Joins lines that end with a backslash. */
+  /** A file's stripped lines; one that ends with a backslash is joined with the next. */
   private static Stream<String> lines(Path file) throws IOException {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
         .replaceAll("\\\\\\r?\\n\\s*", " ")

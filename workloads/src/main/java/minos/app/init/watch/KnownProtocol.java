@@ -43,8 +43,8 @@ enum KnownProtocol {
   }
 
   /**
-   * Adds the client to the description. For Redis and etcd, which need no login, also writes a key
-   * to reveal the servers' log files.
+   * Adds the client to the description. For Redis and etcd, which need no login, also writes a key,
+   * so that the servers' syncs reveal their write-ahead logs.
    */
   void describe(DescriptionText text, WatchedCluster cluster, List<Integer> ports) {
     text.line("client: " + DescriptionDraft.CLIENTS_BY_PORT.get(defaultPort));
@@ -57,6 +57,7 @@ enum KnownProtocol {
     }
   }
 
+  /** A write for Redis or etcd, with the same text as key and as value. */
   private String writeRequest() {
     String value = RequestProbe.PROBE_VALUE;
     String json = "{\"key\":\"%1$s\",\"value\":\"%1$s\"}".formatted(Base64Text.encode(value));

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the dependencies between transactions, and the non-cycle anomalies.
  *
  * <p>Every edge holds in all read-committed executions that could produce this history. There are
- * O(steps * log(writers per key)) edges.
+ * O(steps * log(writers per key)) edges, where a step is a read or write. A read is external if it
+ * sees a value from before its transaction's own writes.
  */
 public abstract class DependencyFinder {
   final Transactions transactions;
@@ -95,6 +96,7 @@ public abstract class DependencyFinder {
         finder.graph.build(), finder.anomalies, finder.unorderedWrites, finder.observedWriters);
   }
 
+  /** Adds the write-write, write-read and read-write (rw) edges. */
   abstract void addDataEdges();
 
   /** Whether to add rw edges from this read to later writers of the key. */

@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The adds and reads of a grow-only set or list. Elements are identified by numbers from 0. A rank
- * is the position of an event.
+ * is the position of an invocation or return among the object's events.
  *
  * @param elementByCall the element that each call added; {@link #NONE} for a read
  * @param readResults the elements that each completed read returned, in order; empty for other
  *     calls
- * @param reads the completed reads
+ * @param reads the completed reads with a result other than nil
  * @param addsByElement for each element, the calls that added it, in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record CollectionCalls(
     Calls calls, int[] elementByCall, int[][] readResults, int[] reads, int[][] addsByElement) {
   static final int NONE = -1;
-  private static final int[] NOTHING = {};
+  private static final int[] NO_ELEMENTS = {};
 
   /** Collects the calls; empty unless each is an add, or a read of a list without duplicates. */
   static Optional<CollectionCalls> of(Calls calls, String addName) {
@@ -46,7 +46,7 @@ record CollectionCalls(
       int op = calls.op()[call];
       String f = calls.f(call);
       elementByCall[call] = NONE;
-      readResults[call] = NOTHING;
+      readResults[call] = NO_ELEMENTS;
       if (f.equals(addName) && columns.argument(op) != Values.NIL) {
         elementByCall[call] = numbers.intern(columns.argument(op));
       } else if (!f.equals("read")) {
@@ -78,7 +78,7 @@ record CollectionCalls(
     return elementNumbers;
   }
 
-  /** The reads that returned before an event, the shortest result first. */
+  /** The reads that returned by {@code lastRank}, the shortest result first. */
   int[] readsBySize(int lastRank) {
     int[] returned =
         IntStream.of(reads).filter(call -> calls.returned()[call] <= lastRank).toArray();
@@ -86,8 +86,8 @@ record CollectionCalls(
   }
 
   /**
-   * The index of the first element read whose add had not begun by {@code lastRank}, or {@link
-   * #NONE}.
+   * The index, in a read's result, of the first element whose add had not begun by {@code
+   * lastRank}, or {@link #NONE}.
    */
   int indexOfUnadded(int call, int lastRank) {
     for (int index = 0; index < readResults[call].length; index++) {
@@ -114,7 +114,7 @@ record CollectionCalls(
     return difference.nextSetBit(0);
   }
 
-  /** The reads that returned before an event, but without a result. */
+  /** The reads that returned by {@code lastRank}, but with nil. */
   int[] readsWithoutResult(int lastRank) {
     return Indices.where(
         elementByCall.length,
@@ -125,9 +125,9 @@ record CollectionCalls(
   }
 
   /**
-   * Let R be the longest read before an event. Returns the additions of R's elements, and all reads
-   * no longer than R. Later reads extend R, and all other elements are added after R, so R's result
-   * can serve as the initial state.
+   * The calls that an online check may forget. Let R be the longest read before an event. Returns
+   * the adds of R's elements, and all reads no longer than R. Later reads extend R, and all other
+   * elements are added after R, so R's result can serve as the initial state.
    *
    * @param rank the event's rank; calls that began before it have returned or never will
    */
@@ -212,11 +212,11 @@ record CollectionCalls(
           firstCall);
     }
     if (firstIsRead) {
-      BitSet core = new BitSet();
-      core.set(firstCall);
-      IntStream.of(addsByElement[elementByCall[secondCall]]).forEach(core::set);
+      BitSet contradictingCalls = new BitSet();
+      contradictingCalls.set(firstCall);
+      IntStream.of(addsByElement[elementByCall[secondCall]]).forEach(contradictingCalls::set);
       return new Contradiction(
-          core,
+          contradictingCalls,
           new Certificate.UnwrittenValue(first, second.invocation().value(), List.of(second)));
     }
     return Contradiction.of(

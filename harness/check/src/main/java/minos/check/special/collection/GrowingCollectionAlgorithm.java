@@ -20,7 +20,10 @@ import minos.report.picture.Contradiction;
  * ties does not matter. {@link RealTimeOrderCheck} compares the result with real time.
  *
  * <p>If a set element is added repeatedly, only the first-invoked add has an effect. All its adds
- * must follow the reads that lack it. A crashed add is ignored unless a read needs it.
+ * must follow the reads that lack it. An add of unknown outcome is ignored unless a read needs it.
+ *
+ * <p>A <em>position</em> is a call's place in that order; a <em>rank</em> is an event's place in
+ * real time.
  */
 public record GrowingCollectionAlgorithm(
     Calls calls, CollectionCalls collectionCalls, boolean isList) implements SpecializedAlgorithm {
@@ -70,6 +73,7 @@ public record GrowingCollectionAlgorithm(
     for (int call = 0; call < position.length; call++) {
       if (position[call] != NO_CALL) {
         realTimeCheck.recordReturn(call, position[call]);
+        // A repeated add changes nothing, so it may begin after later reads.
         if (!isRepeatedAdd(call)) {
           realTimeCheck.recordInvocation(call, position[call]);
         }
@@ -101,7 +105,7 @@ public record GrowingCollectionAlgorithm(
       }
     }
     int[] repeats = repeatedAdds.build().toArray();
-    int[] firstAdds = IntStream.of(repeats).map(this::firstAdder).toArray();
+    int[] firstAdds = IntStream.of(repeats).map(this::firstAddOfSameElement).toArray();
     int[] order = Indices.sorted(placed.build().toArray(), call -> position[call]);
     int[] withRepeatedAdds = CallSorting.insertByRealTime(calls, order, repeats, firstAdds);
     return CallSorting.insertByRealTime(
@@ -172,10 +176,10 @@ public record GrowingCollectionAlgorithm(
 
   private boolean isRepeatedAdd(int call) {
     return collectionCalls.elementByCall()[call] != CollectionCalls.NONE
-        && firstAdder(call) != call;
+        && firstAddOfSameElement(call) != call;
   }
 
-  private int firstAdder(int call) {
+  private int firstAddOfSameElement(int call) {
     return collectionCalls.addsByElement()[collectionCalls.elementByCall()[call]][0];
   }
 }

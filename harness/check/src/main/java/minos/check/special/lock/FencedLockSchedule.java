@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Linearizes the calls on a lock with fencing tokens, up to an event.
  *
  * <p>Each observed token identifies one hold (an acquire-release period), and holds occur in token
- * order. The algorithm scans the events and changes the lock only when a call must return.
+ * order. The algorithm scans the events and changes the lock only when a call must return. Events
+ * are identified by their position, or rank, as in {@code at} and {@code now}.
  *
  * <p>A release that passes no token can end any hold. These releases are used in return order,
  * crashed releases last. A call counts as crashed if it has not returned by the last event. If a
@@ -38,8 +39,9 @@ final class FencedLockSchedule {
   private final int lastRank;
 
   /**
-   * Whether any tokenless release may replace a crashed release that has a token. This may accept
-   * invalid histories, but never rejects valid ones.
+   * Whether a tokenless release may replace a crashed release with a token regardless of timing,
+   * and known holds use up no crashed acquires. This may accept invalid histories, but never
+   * rejects valid ones.
    */
   private final boolean isRelaxed;
 
@@ -52,15 +54,16 @@ final class FencedLockSchedule {
   /** Open tokenless releases, in return order. */
   private final PriorityQueue<Integer> tokenlessReleases;
 
-  private final ArrayDeque<Integer> crashedReleases = new ArrayDeque<>();
+  private final ArrayDeque<Integer> crashedTokenlessReleases = new ArrayDeque<>();
   private final ArrayDeque<Integer> crashedAcquires = new ArrayDeque<>();
 
-  /** How many acquires of unknown outcome have begun. */
+  /** How many crashed acquires have begun, including those already linearized. */
   private int crashedAcquireCount;
 
   /**
    * The crashed releases with a token that were used to end a hold; a tokenless release can take
-   * the place of one later. Maps its position in {@link #order} to the event at which it was used.
+   * the place of one later. Maps the position of each in {@link #order} to the event at which it
+   * was used.
    */
   private final TreeMap<Integer, Integer> replaceable = new TreeMap<>();
 
@@ -132,7 +135,7 @@ final class FencedLockSchedule {
       }
       case RELEASE -> {
         if (lockCalls.token()[call] == NONE) {
-          (isCrashed ? crashedReleases : tokenlessReleases).add(call);
+          (isCrashed ? crashedTokenlessReleases : tokenlessReleases).add(call);
         }
       }
       case READ -> {
@@ -198,7 +201,7 @@ final class FencedLockSchedule {
       int call = calls.callAt(at);
       if (calls.isInvocationAt(at)) {
         onInvoke(call);
-      } else if (!linearized.get(call) && !isPartOfHold(call)) {
+      } else if (!linearized.get(call) && !belongsToStartedHold(call)) {
         return false;
       }
     }
@@ -206,7 +209,7 @@ final class FencedLockSchedule {
   }
 
   /** Whether a call is an acquire or read of the current token or an earlier one. */
-  private boolean isPartOfHold(int call) {
+  private boolean belongsToStartedHold(int call) {
     int token = lockCalls.token()[call];
     return token != NONE
         && tokens.heldIndex[token] <= currentHold
@@ -220,12 +223,12 @@ final class FencedLockSchedule {
   private boolean tryReleasesEarly(int at, int to) {
     for (int later = at + 1; later <= to; later++) {
       int call = calls.callAt(later);
-      boolean mustBeUsed =
+      boolean isDueTokenlessRelease =
           calls.isReturnAt(later)
               && lockCalls.role()[call] == Role.RELEASE
               && lockCalls.token()[call] == NONE
               && !linearized.get(call);
-      if (mustBeUsed && (calls.invoked()[call] > at || !tryTokenlessRelease(call, at))) {
+      if (isDueTokenlessRelease && (calls.invoked()[call] > at || !tryTokenlessRelease(call, at))) {
         return false;
       }
     }
@@ -234,7 +237,8 @@ final class FencedLockSchedule {
 
   /** Completes all earlier holds and starts the target hold; false if that is impossible. */
   private boolean tryAdvanceToHold(int targetHold, int now) {
-    if (tokens.unacquiredCounts[targetHold] > crashedAcquireCount) {
+    int crashedAcquiresNeeded = tokens.unacquiredCounts[targetHold];
+    if (crashedAcquiresNeeded > crashedAcquireCount) {
       return false;
     }
     while (currentHold < targetHold) {
@@ -253,8 +257,8 @@ final class FencedLockSchedule {
   }
 
   /** Whether all calls with this hold's token have begun, so that the hold may end. */
-  private boolean mayHoldEnd(int index, int now) {
-    return tokens.lastInvocation[tokens.heldTokens[index]] <= now;
+  private boolean mayHoldEnd(int hold, int now) {
+    return tokens.lastInvocation[tokens.heldTokens[hold]] <= now;
   }
 
   private boolean tryAcquireNext(int now) {
@@ -287,7 +291,7 @@ final class FencedLockSchedule {
       tokenlessReleases.remove();
     }
     Integer release =
-        tokenlessReleases.isEmpty() ? crashedReleases.poll() : tokenlessReleases.remove();
+        tokenlessReleases.isEmpty() ? crashedTokenlessReleases.poll() : tokenlessReleases.remove();
     if (release != null) {
       releaseWith(release);
     }
@@ -344,8 +348,8 @@ final class FencedLockSchedule {
   }
 
   /**
-   * Whether the next known hold can start and end now. Also false if it is cheaper, in crashed
-   * acquires, to pair the release with a hold that nobody observed.
+   * Whether the next known hold can start and end now. Also false if pairing the returning
+   * tokenless release with a hold that nobody observed would use up fewer crashed acquires.
    */
   private boolean canCompleteNextHold(int now, boolean mayUseCrashedAcquire) {
     if (currentHold + 1 == tokens.heldCount || !mayHoldEnd(currentHold + 1, now)) {
@@ -359,7 +363,8 @@ final class FencedLockSchedule {
   /** The first crashed release that the given release can replace; null if none. */
   private Map.@Nullable Entry<Integer, Integer> firstReplaceable(int call) {
     for (Map.Entry<Integer, Integer> entry : replaceable.entrySet()) {
-      if (isRelaxed || entry.getValue() > calls.invoked()[call]) {
+      int usedAt = entry.getValue();
+      if (isRelaxed || usedAt > calls.invoked()[call]) {
         return entry;
       }
     }

@@ -11,10 +11,15 @@ import minos.check.special.ValueLifetimes;
  *
  * <p>A value enqueued and dequeued before a cutoff cannot affect later calls. A value that no
  * dequeue returned, although a later value has left the queue, was overtaken: it must have gone to
- * a crashed dequeue. It is discarded together with the earliest such dequeue.
+ * a crashed dequeue (one of unknown outcome). It is discarded together with the earliest such
+ * dequeue.
  *
  * <p>If crashed dequeues remain, the cutoff moves back to the enqueue of the first value they could
- * have taken. The cutoff also moves before any empty dequeue that spans it.
+ * have taken. The cutoff also moves before any dequeue that spans it and found the queue empty.
+ *
+ * @param lifetimes when each value was put (enqueued) and taken (dequeued)
+ * @param unreturnedValues the values that no dequeue returned, by the return of their enqueue
+ * @param crashedDequeues in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record DiscardableFifoCalls(

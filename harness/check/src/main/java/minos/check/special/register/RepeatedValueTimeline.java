@@ -5,7 +5,8 @@ import minos.check.special.register.RepeatedValueSchedule.Task;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events at which the tasks of a {@link RepeatedValueSchedule} become enabled and due.
+ * The events at which the tasks of a {@link RepeatedValueSchedule} become enabled (may take effect)
+ * and due (must have taken effect). An event's rank is its position among the register's events.
  *
  * <p>Each task is one call or a whole {@link ValueChain}. Let L be its first return (the latest
  * that it can start), and E its last invocation (the earliest that it can end). If L &lt; E, the
@@ -20,7 +21,7 @@ final class RepeatedValueTimeline {
   /** The task that is due at each event. */
   private final @Nullable Task[] dueTasks;
 
-  /** For each task with L &lt; E, maps L to E; 0 elsewhere. */
+  /** For each task with L &lt; E, maps L's slot to E's; 0 elsewhere. */
   private final int[] heldUntil;
 
   /**
@@ -44,7 +45,7 @@ final class RepeatedValueTimeline {
    */
   void add(Task task, int lastInvocation, int firstReturn) {
     int invocationSlot = lastInvocation + 1;
-    int returnSlot = firstReturn == Calls.NEVER ? firstReturn : firstReturn + 1;
+    int returnSlot = firstReturn == Calls.NEVER ? Calls.NEVER : firstReturn + 1;
     enabledTasks[Math.min(invocationSlot, returnSlot)] = task;
     if (returnSlot < invocationSlot) {
       heldUntil[returnSlot] = invocationSlot;
@@ -55,19 +56,19 @@ final class RepeatedValueTimeline {
 
   /** Performs all tasks in time; returns false if that is not possible. */
   boolean tryPerformAll(RepeatedValueSchedule schedule) {
-    for (int at = 0; at < enabledTasks.length; at++) {
-      int end = Math.max(at, heldUntil[at]);
-      Task task = enabledTasks[at];
-      boolean startsHeldInterval = end > at;
+    for (int slot = 0; slot < enabledTasks.length; slot++) {
+      int end = Math.max(slot, heldUntil[slot]);
+      Task task = enabledTasks[slot];
+      boolean startsHeldInterval = end > slot;
       if (startsHeldInterval && task != null) {
-        if (!tryFinishDueTasks(schedule, at + 1, end) || !schedule.tryPerformNow(task)) {
+        if (!tryFinishDueTasks(schedule, slot + 1, end) || !schedule.tryPerformNow(task)) {
           return false;
         }
-        enableTasks(schedule, at + 1, end);
-        at = end;
+        enableTasks(schedule, slot + 1, end);
+        slot = end;
       } else {
-        enableTasks(schedule, at, at);
-        if (!tryFinishDueTasks(schedule, at, at)) {
+        enableTasks(schedule, slot, slot);
+        if (!tryFinishDueTasks(schedule, slot, slot)) {
           return false;
         }
       }
@@ -76,8 +77,8 @@ final class RepeatedValueTimeline {
   }
 
   private void enableTasks(RepeatedValueSchedule schedule, int from, int to) {
-    for (int at = from; at <= to; at++) {
-      Task task = enabledTasks[at];
+    for (int slot = from; slot <= to; slot++) {
+      Task task = enabledTasks[slot];
       if (task != null) {
         schedule.enable(task);
       }
@@ -89,9 +90,9 @@ final class RepeatedValueTimeline {
    * interval starts in the range.
    */
   private boolean tryFinishDueTasks(RepeatedValueSchedule schedule, int from, int to) {
-    for (int at = from; at <= to; at++) {
-      Task task = dueTasks[at];
-      if (heldUntil[at] > 0 || (task != null && !schedule.ensureDone(task))) {
+    for (int slot = from; slot <= to; slot++) {
+      Task task = dueTasks[slot];
+      if (heldUntil[slot] > 0 || (task != null && !schedule.ensureDone(task))) {
         return false;
       }
     }

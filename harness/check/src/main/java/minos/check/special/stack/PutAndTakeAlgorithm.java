@@ -7,9 +7,10 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.ValueLifetimes;
 
 /**
- * Checks a stack or priority queue with unique values. A crashed take (pop or dequeue) may have
- * removed a value that no other take returned. Tries matchings of crashed takes to values until one
- * is linearizable.
+ * Checks a stack or priority queue with unique values. A take is a pop or dequeue. One whose
+ * outcome is unknown (a crashed, or unknown, take) may have removed a value that no other take
+ * returned. Tries matchings of crashed takes to values until one is linearizable. A rank is the
+ * position of an event.
  */
 abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private static final int ATTEMPTS_MAX = 100;
@@ -35,7 +36,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
 
   /**
    * Whether the algorithm finds an order or a contradiction; otherwise the calls are left to the
-   * search.
+   * general search.
    */
   boolean isConclusive() {
     int lastRank = calls().events().length - 1;

@@ -16,15 +16,16 @@ import minos.history.format.FieldNames;
  */
 public record CsvHeader(int rowsAbove, char separator) {
   private static final char[] SEPARATORS = {',', ';', '\t'};
-  private static final int ROWS_MAX = 20;
-  private static final Set<String> EVENT_COLUMNS = Set.of("process", "type", "f");
-  private static final Set<String> OPERATION_COLUMNS = Set.of("process", "f");
+  private static final int SEARCHED_ROWS_MAX = 20;
+  private static final Set<String> ROW_PER_EVENT_COLUMNS = Set.of("process", "type", "f");
+  private static final Set<String> ROW_PER_OPERATION_COLUMNS = Set.of("process", "f");
 
   /**
    * Finds the header in the first bytes of a file; empty if no row has the required column names.
    */
   public static Optional<CsvHeader> find(byte[] head, FieldNames names) {
-    List<String> lines = new String(head, StandardCharsets.UTF_8).lines().limit(ROWS_MAX).toList();
+    List<String> lines =
+        new String(head, StandardCharsets.UTF_8).lines().limit(SEARCHED_ROWS_MAX).toList();
     for (int row = 0; row < lines.size(); row++) {
       for (char separator : SEPARATORS) {
         List<String> cells =
@@ -43,10 +44,10 @@ public record CsvHeader(int rowsAbove, char separator) {
     try {
       Map<String, String> fieldByName = names.resolveFields(cells);
       List<String> fields = cells.stream().map(name -> fieldByName.getOrDefault(name, "")).toList();
-      return fields.containsAll(EVENT_COLUMNS)
-          || (names.hasCallTimes(cells) && fields.containsAll(OPERATION_COLUMNS));
+      return fields.containsAll(ROW_PER_EVENT_COLUMNS)
+          || (names.hasCallTimes(cells) && fields.containsAll(ROW_PER_OPERATION_COLUMNS));
     } catch (IllegalArgumentException e) {
-      // Two columns may mean the same field; the reader reports that later.
+      // A header in which two columns mean the same field; the reader reports that later.
       return true;
     }
   }

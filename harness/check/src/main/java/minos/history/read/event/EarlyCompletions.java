@@ -14,7 +14,7 @@ import minos.history.Op;
 final class EarlyCompletions {
   private EarlyCompletions() {}
 
-  /** Adds the operations to an otherwise empty history, all as concurrent. */
+  /** Fills an empty history with an invocation for each completion, and then the completions. */
   static void addTo(HistoryAssembler assembler, List<Op> completions) {
     int[] processes = assignProcesses(completions);
     for (int i = 0; i < processes.length; i++) {
@@ -28,20 +28,20 @@ final class EarlyCompletions {
   /** Assigns each operation its own process, since a process runs one operation at a time. */
   private static int[] assignProcesses(List<Op> completions) {
     int[] processes = new int[completions.size()];
-    Set<Integer> usedIds = new HashSet<>();
-    Map<Integer, Integer> lastAssigned = new HashMap<>();
-    completions.forEach(event -> usedIds.add(event.process()));
+    Set<Integer> usedProcesses = new HashSet<>();
+    Map<Integer, Integer> lastAssignedByRecorded = new HashMap<>();
+    completions.forEach(event -> usedProcesses.add(event.process()));
     for (int i = 0; i < processes.length; i++) {
       int recordedProcess = completions.get(i).process();
-      int process = lastAssigned.getOrDefault(recordedProcess, recordedProcess);
+      int process = lastAssignedByRecorded.getOrDefault(recordedProcess, recordedProcess);
       // The first operation of a process keeps the recorded number.
-      if (lastAssigned.containsKey(recordedProcess)) {
-        while (usedIds.contains(process)) {
+      if (lastAssignedByRecorded.containsKey(recordedProcess)) {
+        while (usedProcesses.contains(process)) {
           process = HistoryAssembler.nextProcessNumber(process);
         }
-        usedIds.add(process);
+        usedProcesses.add(process);
       }
-      lastAssigned.put(recordedProcess, process);
+      lastAssignedByRecorded.put(recordedProcess, process);
       processes[i] = process;
     }
     return processes;

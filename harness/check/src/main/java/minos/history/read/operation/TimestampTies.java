@@ -29,7 +29,7 @@ record TimestampTies(Map<Long, Integer> orderedClientByTime, int unorderedPairs)
   static TimestampTies of(List<TimedOperation> operations) {
     Map<Integer, List<TimedOperation>> byClient =
         operations.stream()
-            .filter(operation -> operation.request().type() != Op.Type.INFO)
+            .filter(TimestampTies::hasKnownOutcome)
             .sorted(BY_TIME)
             .collect(
                 Collectors.groupingBy(TimedOperation::process, TreeMap::new, Collectors.toList()));
@@ -61,8 +61,12 @@ record TimestampTies(Map<Long, Integer> orderedClientByTime, int unorderedPairs)
         .allMatch(at -> clientOperations.get(at - 1).end() <= clientOperations.get(at).start());
   }
 
+  private static boolean hasKnownOutcome(TimedOperation operation) {
+    return operation.request().type() != Op.Type.INFO;
+  }
+
   boolean keepsOrder(TimedOperation operation, long time) {
-    return operation.request().type() != Op.Type.INFO
+    return hasKnownOutcome(operation)
         && Objects.equals(orderedClientByTime.get(time), operation.process());
   }
 }

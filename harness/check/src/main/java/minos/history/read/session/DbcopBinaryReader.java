@@ -73,7 +73,7 @@ public final class DbcopBinaryReader {
               /* line= */ 1,
               /* column= */ reader.in.offset() + 1,
               "the file ends too early; its last transaction is left out if it is truncated"),
-          reader.transactions.size() > 0);
+          /* hasEvents= */ reader.transactions.size() > 0);
     }
     reader.transactions.treatZeroAsInitial();
     return reader.transactions.build();
@@ -97,8 +97,8 @@ public final class DbcopBinaryReader {
 
   private void readTransaction(long session) throws IOException, MalformedHistoryException {
     List<List<@Nullable Object>> steps = new ArrayList<>();
-    long eventCount = readLength();
-    for (long i = 0; i < eventCount; i++) {
+    long stepCount = readLength();
+    for (long i = 0; i < stepCount; i++) {
       boolean isWrite = in.readBoolean();
       long register = in.readLong();
       long value = in.readLong();

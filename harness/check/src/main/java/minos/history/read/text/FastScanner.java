@@ -8,7 +8,7 @@ import minos.history.Values;
 /**
  * Reads "plain" values directly from bytes: ASCII strings without escapes, and integers of up to 18
  * digits. For anything else {@link #isPlain} becomes false, and a slower parser has to read the op
- * again.
+ * again. A value id is the number that stands for a value in {@link Values}.
  */
 public final class FastScanner {
   /** Returned for a value that needs the slow parser; {@link #isPlain} is then false. */
@@ -133,6 +133,7 @@ public final class FastScanner {
     return Op.Type.FAIL;
   }
 
+  /** Expects a word such as {@code true}, and returns the given id of its value. */
   public int readLiteral(String word, int valueId) {
     isPlain &= tryConsume(word);
     return valueId;
@@ -163,7 +164,7 @@ public final class FastScanner {
     return values.ofNumber(-number);
   }
 
-  /** Begins a list; returns the mark for {@link #endList}. */
+  /** Begins a list; returns the {@code start} to pass to {@link #endList}. */
   public int beginList() {
     return elementCount;
   }

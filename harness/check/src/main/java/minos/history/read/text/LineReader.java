@@ -32,12 +32,12 @@ public final class LineReader {
   public static void forEachLine(InputStream in, String fileName, LineConsumer consumer)
       throws IOException, MalformedHistoryException {
     byte[] buffer = new byte[CHUNK_BYTES];
-    int bufferedBytes = 0;
+    int partialLineBytes = 0;
     long linesRead = 0;
     for (int read = in.read(buffer); read >= 0; ) {
-      int end = bufferedBytes + read;
+      int end = partialLineBytes + read;
       int lineStart = 0;
-      for (int newline = findNewline(buffer, bufferedBytes, end);
+      for (int newline = findNewline(buffer, partialLineBytes, end);
           newline < end;
           newline = findNewline(buffer, lineStart, end)) {
         checkLength(newline - lineStart, fileName, linesRead);
@@ -46,26 +46,26 @@ public final class LineReader {
         lineStart = newline + 1;
         linesRead++;
       }
-      bufferedBytes = end - lineStart;
-      System.arraycopy(buffer, lineStart, buffer, 0, bufferedBytes);
-      if (bufferedBytes == buffer.length) {
-        checkLength(bufferedBytes, fileName, linesRead);
+      partialLineBytes = end - lineStart;
+      System.arraycopy(buffer, lineStart, buffer, 0, partialLineBytes);
+      if (partialLineBytes == buffer.length) {
+        checkLength(partialLineBytes, fileName, linesRead);
         buffer = Arrays.copyOf(buffer, 2 * buffer.length);
       }
-      read = in.read(buffer, bufferedBytes, buffer.length - bufferedBytes);
+      read = in.read(buffer, partialLineBytes, buffer.length - partialLineBytes);
     }
-    if (bufferedBytes > 0) {
-      checkLength(bufferedBytes, fileName, linesRead);
-      int lineStart = byteOrderMarkLength(buffer, 0, bufferedBytes);
-      if (lineStart < bufferedBytes) {
-        consumer.acceptUnterminatedLine(buffer, lineStart, bufferedBytes - lineStart);
+    if (partialLineBytes > 0) {
+      checkLength(partialLineBytes, fileName, linesRead);
+      int lineStart = byteOrderMarkLength(buffer, 0, partialLineBytes);
+      if (lineStart < partialLineBytes) {
+        consumer.acceptUnterminatedLine(buffer, lineStart, partialLineBytes - lineStart);
       }
     }
   }
 
   /**
    * Returns the index of the next newline, or {@code end}. Kept separate because the JIT compiles a
-   * hot method much sooner than a long-running loop (OSR).
+   * hot method much sooner than a long-running loop, which needs on-stack replacement.
    */
   public static int findNewline(byte[] bytes, int from, int end) {
     int at = from;
