@@ -59,7 +59,7 @@ public record StoreOverride(
     fixedNodeCount.ifPresent(fixedNodes -> newOptions.put(NODES, fixedNodes));
     newOptions.putAll(options);
     if (!newOptions.getOrDefault(SuiteCase.WORLD, "").equals(SuiteCase.SIMULATED)) {
-      newOptions.remove(SuiteCase.SWARM);
+      newOptions.remove(SuiteCase.SWARM); // exists only in the simulation
     }
     boolean hasGeneratedName = testCase.name().equals(SuitePlan.caseName(testCase.options()));
     return Optional.of(

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Operations are numbered from 0 in invocation order, and events (invocations and completions)
  * in history order. Values are ids in {@link #values()}. Keys and operation names are numbered
- * separately, in order of first appearance.
+ * separately, in order of first appearance. An {@link Op} is one event, as in Jepsen; an {@link
+ * Operation} pairs an invocation with its completion.
  */
 public final class Columns {
   /** The outcomes of completed operations, as in {@link Op.Type}. */
@@ -30,6 +31,7 @@ public final class Columns {
   /** The sentinel for a missing completion. */
   public static final int NEVER = -1;
 
+  /** Owns the arrays, which are read in place instead of being copied. */
   private final ColumnsBuilder builder;
 
   /** The events in order, encoded as in {@link #event}. */
@@ -47,7 +49,7 @@ public final class Columns {
   /** Converts a history to columns. */
   public static Columns of(History history) {
     int expectedOperations = history.ops().size() / 2;
-    ColumnsBuilder builder = new ColumnsBuilder(expectedOperations + 2); // 2 is the minimum
+    ColumnsBuilder builder = new ColumnsBuilder(expectedOperations + 2); // minimum capacity: 2
     for (Op op : history.ops()) {
       builder.add(op);
     }
@@ -134,6 +136,7 @@ public final class Columns {
     return builder.outcome[operation] == FAIL;
   }
 
+  /** The value id of the invocation. */
   public int argument(int operation) {
     return builder.argument[operation];
   }
@@ -259,6 +262,7 @@ public final class Columns {
         movedEvents[movedCount++] = events[event];
       }
     }
+    // Merge the moved invocations with the other events, by time.
     int[] order = new int[isMoved.length];
     int nextMoved = 0;
     int orderSize = 0;
@@ -286,7 +290,8 @@ public final class Columns {
   /**
    * The events grouped by object, each group in real-time order.
    *
-   * @param starts each object's first index, followed by the total number of events
+   * @param starts the index in {@code events} at which each object's group starts, followed by the
+   *     total number of events
    */
   @SuppressWarnings("ArrayRecordComponent") // columns, never compared
   public record ByKey(int[] starts, int[] events) {}
@@ -303,11 +308,11 @@ public final class Columns {
     for (int key = 0; key < keys(); key++) {
       starts[key + 1] += starts[key];
     }
-    int[] ends = starts.clone();
+    int[] nextSlotByKey = starts.clone();
     int[] sorted = new int[events()];
     for (int event = 0; event < sorted.length; event++) {
       int key = builder.key[Events.operationOf(events[event])];
-      sorted[ends[key]++] = events[event];
+      sorted[nextSlotByKey[key]++] = events[event];
     }
     return new ByKey(starts, sorted);
   }

@@ -38,14 +38,15 @@ public record RecordedHistory(Columns columns, MissingEventCounts missingEvents)
       AmbiguousModelCheck.CheckerRunner<E> runner)
       throws E {
     AmbiguousModelCheck.Result result = AmbiguousModelCheck.check(runner, columns, choices);
-    boolean isAggregate = result.choice().model().source() == AssumedModel.Source.WORKLOAD;
+    boolean isInferredAggregateCheck =
+        result.choice().model().source() == AssumedModel.Source.WORKLOAD;
     Verdict verdict = HistoryTrustCheck.checkSuccessRate(result.verdict(), SuccessRate.of(columns));
     if (!result.choice().hasCustomModel()) {
       verdict = HistoryTrustCheck.checkTransactionSteps(verdict, new TransactionSteps(columns));
     }
     verdict =
         HistoryTrustCheck.checkSkippedLines(
-            missingEvents, verdict, needsCompletions || isAggregate);
+            missingEvents, verdict, needsCompletions || isInferredAggregateCheck);
     return new AmbiguousModelCheck.Result(result.choice(), verdict, result.isDecided());
   }
 

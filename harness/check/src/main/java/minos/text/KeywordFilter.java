@@ -69,10 +69,10 @@ public final class KeywordFilter implements Predicate<String> {
   private static List<String> keywords(Pattern pattern) {
     // Replace everything that is not a required literal with a dot.
     String simplified = ESCAPE.matcher(pattern.pattern()).replaceAll(".");
-    boolean hasOtherEscape = simplified.contains("\\");
+    boolean hasUnknownEscape = simplified.contains("\\");
     simplified = CHARACTER_CLASS.matcher(simplified).replaceAll(".");
-    boolean hasOtherFlag = (pattern.flags() & ~Pattern.CASE_INSENSITIVE) != 0;
-    if (hasOtherEscape || UNSUPPORTED_SYNTAX.matcher(simplified).find() || hasOtherFlag) {
+    boolean hasUnknownFlag = (pattern.flags() & ~Pattern.CASE_INSENSITIVE) != 0;
+    if (hasUnknownEscape || UNSUPPORTED_SYNTAX.matcher(simplified).find() || hasUnknownFlag) {
       return List.of("");
     }
     while (INNERMOST_GROUP.matcher(simplified).find()) {
@@ -102,18 +102,18 @@ public final class KeywordFilter implements Predicate<String> {
     }
     char previous = 0;
     for (int at = 0; at < line.length(); at++) {
-      char next = line.charAt(at);
-      if (keywordPrefixes[pairIndex(previous, next)] && hasWordAt(line, at - 1)) {
+      char current = line.charAt(at);
+      if (keywordPrefixes[pairIndex(previous, current)] && hasWordAt(line, at - 1)) {
         return true;
       }
-      previous = next;
+      previous = current;
     }
     return false;
   }
 
   private boolean hasWordAt(String line, int at) {
     for (String word : words) {
-      if (line.regionMatches(true, at, word, 0, word.length())) {
+      if (line.regionMatches(/* ignoreCase= */ true, at, word, 0, word.length())) {
         return true;
       }
     }

@@ -20,7 +20,8 @@ import minos.text.ClosestMatch;
 
 /**
  * A name in {@code --faults}, and the faults that it selects. {@code partition} selects all shapes,
- * and a shape is drawn each time; {@code partition-ring} selects one shape.
+ * and a shape is drawn each time; {@code partition-ring} selects one shape. A name can also select
+ * a family: the types that one operation heals together.
  *
  * @param faults not empty; each has an effect on the cluster
  */
@@ -47,14 +48,14 @@ public record NamedFaults(String name, List<Fault> faults) {
     return types;
   }
 
-  /** Descriptions of the partition shapes by label. All node partition types share these shapes. */
+  /** Descriptions by label of the shapes, which all types of partition between nodes share. */
   public static Map<String, String> shapeSummaries() {
     return variantSummaries(BuiltInFaultType.PARTITION);
   }
 
   /**
-   * Descriptions of the kill targets by label. All faults except node partitions share these
-   * targets.
+   * Descriptions of the targets by label, with kills as the example. All faults except node
+   * partitions share these targets.
    */
   public static Map<String, String> targetSummaries() {
     return variantSummaries(BuiltInFaultType.KILL);
@@ -112,7 +113,10 @@ public record NamedFaults(String name, List<Fault> faults) {
         : Arrays.stream(list.split(",", -1)).map(String::strip).toList();
   }
 
-  /** Finds the faults with these names, as {@link #parse} does; no name means no faults. */
+  /**
+   * Finds the faults with these names, as {@link #parse} does; an empty list means no faults. A
+   * name such as {@code -kill} excludes faults.
+   */
   public static List<NamedFaults> resolveNames(List<String> names, FaultSupport support) {
     ExcludedFaults excluded = ExcludedFaults.fromNames(names);
     if (!excluded.groups().isEmpty()) {
@@ -125,18 +129,18 @@ public record NamedFaults(String name, List<Fault> faults) {
     // "available" is a keyword unless the store has a custom fault of that name.
     boolean isAvailableKeyword = !support.customFaults().contains(AVAILABLE);
     if (names.equals(List.of(AVAILABLE)) && isAvailableKeyword) {
-      List<NamedFaults> kinds =
+      List<NamedFaults> available =
           groupByFamily(support, support::mustSurvive).stream()
               .filter(
-                  kind -> support.nodeCount() > 1 || !kind.family().has(FamilyTrait.NEEDS_PEERS))
+                  group -> support.nodeCount() > 1 || !group.family().has(FamilyTrait.NEEDS_PEERS))
               .flatMap(NamedFaults::splitCustom)
               .toList();
-      if (kinds.isEmpty()) {
+      if (available.isEmpty()) {
         throw new IllegalArgumentException(
             "no fault is available; define some in 'faults', allow some in 'promises', or use"
                 + " --faults none");
       }
-      return kinds;
+      return available;
     }
     Set<String> seen = new HashSet<>();
     for (String name : names) {
@@ -173,10 +177,11 @@ public record NamedFaults(String name, List<Fault> faults) {
                 drawableFaults(support, type -> type.family() == family && filter.test(type))
                     .filter(support::supports)
                     .toList()))
-        .filter(kind -> !kind.faults().isEmpty())
+        .filter(group -> !group.faults().isEmpty())
         .toList();
   }
 
+  /** Omits the faults of weight 0, which users must request by name. */
   private static Stream<Fault> drawableFaults(FaultSupport support, Predicate<FaultType> filter) {
     return faultsOfTypes(support, filter).filter(fault -> fault.weight() > 0);
   }
@@ -225,10 +230,10 @@ public record NamedFaults(String name, List<Fault> faults) {
     }
     // The targets cannot be compared if the fault lists its nodes, or if only the selected faults
     // are confined to a role.
-    boolean matchesByType =
+    boolean comparesOnlyTypes =
         fault.target() instanceof ExplicitTargetNodes
             || (fault.role().isEmpty() && faults.getFirst().role().isPresent());
-    return matchesByType
+    return comparesOnlyTypes
         && faults.stream()
             .filter(selected -> !targetsLeader(selected.target()))
             .anyMatch(selected -> selected.type().equals(fault.type()));
@@ -264,6 +269,7 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   /**
    * The fault with this exact label, or all faults of the named type or family with weight &gt; 0.
+   * A suffix such as {@code @storage} confines them to the nodes of that role.
    */
   private static List<Fault> selectedBy(String name, FaultSupport support) {
     Optional<Fault> exactMatch =
@@ -312,15 +318,15 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   private static String nodeCountAdvice(List<Fault> selectedFaults) {
     int nodesNeeded = 1;
-    while (!anyApplies(selectedFaults, nodesNeeded) && nodesNeeded < SUGGESTED_NODES_MAX) {
+    while (!anyAppliesToSize(selectedFaults, nodesNeeded) && nodesNeeded < SUGGESTED_NODES_MAX) {
       nodesNeeded++;
     }
-    return anyApplies(selectedFaults, nodesNeeded)
+    return anyAppliesToSize(selectedFaults, nodesNeeded)
         ? "use at least " + nodesNeeded + ", or drop it"
         : "Minos never destroys the data of a majority, which no store survives; choose a minority";
   }
 
-  private static boolean anyApplies(List<Fault> faults, int nodes) {
+  private static boolean anyAppliesToSize(List<Fault> faults, int nodes) {
     return faults.stream().anyMatch(fault -> fault.appliesToSize(nodes));
   }
 }

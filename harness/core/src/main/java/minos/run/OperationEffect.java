@@ -20,7 +20,7 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
 
   private static final OperationEffect READ =
       new OperationEffect(/* reads= */ true, /* mayWrite= */ false);
-  private static final OperationEffect CHANGE =
+  private static final OperationEffect WRITE =
       new OperationEffect(/* reads= */ false, /* mayWrite= */ true);
   private static final OperationEffect BOTH =
       new OperationEffect(/* reads= */ true, /* mayWrite= */ true);
@@ -40,10 +40,15 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
           "broadcast",
           "send",
           "send-commit" ->
-          CHANGE;
-      case "txn" -> value instanceof Map ? BOTH : ofTransaction(steps(value));
+          WRITE;
+      case "txn" -> isConditionalTxn(value) ? BOTH : ofTransaction(steps(value));
       default -> BOTH;
     };
+  }
+
+  /** A transaction of etcd is a map with if, then and else, instead of a list of steps. */
+  private static boolean isConditionalTxn(@Nullable Object value) {
+    return value instanceof Map;
   }
 
   private static OperationEffect ofTransaction(List<List<?>> steps) {
@@ -51,7 +56,7 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
     if (reads == steps.size()) {
       return READ;
     }
-    return reads == 0 ? CHANGE : BOTH;
+    return reads == 0 ? WRITE : BOTH;
   }
 
   /**
@@ -59,7 +64,7 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
    * operation, its key, or {@link #NO_KEY} if it has none.
    */
   public static List<Object> accessedKeys(Op op, boolean read) {
-    if (!op.f().equals("txn") || op.value() instanceof Map) {
+    if (!op.f().equals("txn") || isConditionalTxn(op.value())) {
       return List.of(Objects.requireNonNullElse(op.key(), NO_KEY));
     }
     return steps(op.value()).stream()

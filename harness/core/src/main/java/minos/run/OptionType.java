@@ -40,7 +40,7 @@ public record OptionType<T>(
   }
 
   /** A comma outside of double quotes: {@code a="x,y",b=2} has two parts. */
-  private static final Pattern COMMA = Pattern.compile(",(?=([^\"]*\"[^\"]*\")*[^\"]*$)");
+  private static final Pattern UNQUOTED_COMMA = Pattern.compile(",(?=([^\"]*\"[^\"]*\")*[^\"]*$)");
 
   /** The key of a node count that names no role. */
   static final String NO_ROLE = "";
@@ -60,7 +60,7 @@ public record OptionType<T>(
   static final OptionType<SchedulePattern> SCHEDULE =
       single(OptionType::parseSchedule, SchedulePattern::label);
 
-  /** As {@link StoreChoices#nodeCounts}: {@code 5}, or {@code coordinator=3,storage=5}. */
+  /** For {@link StoreChoices#nodeCounts}: {@code 5}, or {@code coordinator=3,storage=5}. */
   static final OptionType<Map<String, Integer>> NODE_COUNTS =
       single(
           OptionType::parseNodeCounts,
@@ -76,6 +76,7 @@ public record OptionType<T>(
       new OptionType<>(
           Form.COMMA_SEPARATED, OptionType::parsePairs, OptionType::formatPairs, OptionType::union);
 
+  /** Separate seeds for single parts of a run, as {@code PART=SEED} pairs. */
   static final OptionType<PartSeeds> PART_SEEDS =
       new OptionType<>(
           Form.COMMA_SEPARATED,
@@ -86,7 +87,7 @@ public record OptionType<T>(
   static OptionType<List<String>> list(Form form) {
     return new OptionType<>(
         form,
-        text -> List.of(COMMA.split(text)),
+        text -> List.of(UNQUOTED_COMMA.split(text)),
         all -> String.join(",", all),
         (first, last) -> Stream.concat(first.stream(), last.stream()).toList());
   }
@@ -151,7 +152,7 @@ public record OptionType<T>(
 
   private static Map<String, String> parsePairs(String text) {
     Map<String, String> pairs = new LinkedHashMap<>();
-    for (String pair : List.of(COMMA.split(text))) {
+    for (String pair : List.of(UNQUOTED_COMMA.split(text))) {
       int equalsIndex = pair.indexOf('=');
       if (equalsIndex < 0) {
         throw new IllegalArgumentException("'" + pair + "' has no value; write NAME=VALUE");

@@ -13,7 +13,10 @@ import minos.time.Attempt;
 
 /**
  * Runs candidate schedules in parallel, since real runs mostly wait. Reduces parallelism if the
- * machine is busy or clusters fail to start.
+ * machine is busy or clusters fail to start. A "failed" run has reproduced the failure that is
+ * being shrunk; an "aborted" one ended without a result.
+ *
+ * @param <R> the files of a run; see {@link FailedRun}
  */
 final class CandidateBatches<R> {
   private static final long POLL_NANOS = 1_000_000_000;
@@ -101,13 +104,13 @@ final class CandidateBatches<R> {
           started++;
         }
       } else {
-        pool.activeJobs().forEach(entry -> entry.run.cancel());
+        pool.activeJobs().forEach(active -> active.run.cancel());
       }
       boolean isCleanupOverdue = remainingNanos < -CLEANUP_WAIT_NANOS;
       if (pool.activeJobs().isEmpty() || isCleanupOverdue) {
         return new Batch<>(failed, started, finishedRuns - finishedBefore);
       }
-      await(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
+      awaitNextEnding(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
     }
   }
 
@@ -127,11 +130,11 @@ final class CandidateBatches<R> {
     pool.start(started, started.run::execute);
   }
 
-  private void await(long nanos, List<Failed<R>> failed) {
+  private void awaitNextEnding(long timeoutNanos, List<Failed<R>> failed) {
     try {
-      pool.awaitNext(Duration.ofNanos(nanos))
+      pool.awaitNext(Duration.ofNanos(timeoutNanos))
           .ifPresentOrElse(
-              entry -> onRunEnded(entry.job(), entry.result(), failed),
+              ended -> onRunEnded(ended.job(), ended.result(), failed),
               () -> listener.onWaiting(pool.activeJobs().size()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

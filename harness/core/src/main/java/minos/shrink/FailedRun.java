@@ -46,12 +46,12 @@ public record FailedRun<R>(
 
   /** Returns a copy that replays the recorded operations instead of generating new ones. */
   FailedRun<R> withRecordedOperations() {
-    RunSchedule fixed =
+    RunSchedule fixedOpsSchedule =
         schedule.withFixedOps(RecordedSchedules.invocations(history, schedule.clientCount()));
     return schedule.generatedLoad().isEmpty()
         ? this
         : new FailedRun<>(
-            fixed, history, contradiction, otherFindingNanos, messageFaults, recording);
+            fixedOpsSchedule, history, contradiction, otherFindingNanos, messageFaults, recording);
   }
 
   /**

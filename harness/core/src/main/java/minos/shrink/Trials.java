@@ -10,7 +10,7 @@ public interface Trials {
   /**
    * A candidate that failed.
    *
-   * @param candidateIndex the candidate's index
+   * @param candidateIndex its index in the list given to {@link Trials#findFailing}
    * @param executed the schedule as executed up to the failure
    */
   record Failure(int candidateIndex, RunSchedule executed) {}
@@ -22,7 +22,7 @@ public interface Trials {
    */
   Optional<Failure> findFailing(List<Reduction> candidates, int seeds);
 
-  /** Returns reductions that jump straight to the likely causes of the latest failure. */
+  /** Returns schedules that are cut down in one step to the likely causes of the latest failure. */
   List<Reduction> reductionsToLikelyCauses();
 
   /**

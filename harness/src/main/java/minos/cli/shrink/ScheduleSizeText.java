@@ -27,7 +27,8 @@ final class ScheduleSizeText {
     parts.add(
         schedule
             .generatedLoad()
-            .map(load -> "a round of %s, repeated for %s".formatted(length, Durations.label(load)))
+            .map(loadTime ->
+                "a round of %s, repeated for %s".formatted(length, Durations.label(loadTime)))
             .orElse(length));
     return String.join(", ", parts);
   }

@@ -22,7 +22,7 @@ import minos.suite.SuiteCase;
 public final class CaseParser {
   private final InstalledExtensions extensions;
   private final Map<Map<String, String>, ResolvedRun> runCache = new HashMap<>();
-  private final Map<List<String>, SystemUnderTest> systems = new HashMap<>();
+  private final Map<List<String>, SystemUnderTest> systemCache = new HashMap<>();
 
   CaseParser(InstalledExtensions extensions) {
     this.extensions = extensions;
@@ -45,10 +45,10 @@ public final class CaseParser {
    */
   SystemUnderTest system(String name, String program) throws BadArguments {
     List<String> key = List.of(name, program);
-    SystemUnderTest system = systems.get(key);
+    SystemUnderTest system = systemCache.get(key);
     if (system == null) {
       system = extensions.system(name, ResolvedRun.splitCommand(program));
-      systems.put(key, system);
+      systemCache.put(key, system);
     }
     return system;
   }

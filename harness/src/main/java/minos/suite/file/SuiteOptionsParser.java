@@ -19,11 +19,11 @@ import minos.yaml.YamlFields;
  * Parses the options of a suite's cases: the {@code minos run} options without dashes.
  *
  * @param names all option names, in display order
- * @param defaultValues the default values
+ * @param defaultValues each option's values for the cases that do not set it
  */
 record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultValues) {
   private static final String FAULTS = "faults";
-  private static final String SCRIPT = "fault-script";
+  private static final String FAULT_SCRIPT = "fault-script";
   private static final String EXPECT = "expect";
   private static final String ATTEMPTS = "attempts";
   private static final String IF_AVAILABLE = "if-available";
@@ -37,7 +37,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
           SuiteCase.WORKLOAD,
           SuiteCase.WORLD,
           FAULTS,
-          SCRIPT,
+          FAULT_SCRIPT,
           "fault-schedule",
           "fault-interval",
           "recovery",
@@ -67,6 +67,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     List<String> names =
         Stream.concat(LEADING_OPTIONS.stream(), options.names().stream()).distinct().toList();
     Map<String, List<String>> values = new LinkedHashMap<>();
+    // The parser shares this map, and so gets the defaults that are added below.
     SuiteOptionsParser parser = new SuiteOptionsParser(names, values);
     options.defaults().forEach((option, value) -> values.put(option, List.of(value)));
     for (YamlFields defaults : root.sections("defaults")) {
@@ -157,7 +158,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   private Map<String, List<String>> withDefaults(Map<String, List<String>> explicitOptions) {
     Map<String, List<String>> values = new LinkedHashMap<>(defaultValues);
     values.putAll(explicitOptions);
-    if (explicitOptions.containsKey(SCRIPT)) {
+    if (explicitOptions.containsKey(FAULT_SCRIPT)) {
       values.remove(FAULTS);
     }
     return inDisplayOrder(values);
@@ -185,7 +186,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
       List<String> strings = section.strings(option);
       if (option.equals(SuiteCase.SEED)) {
         explicitOptions.put(option, seeds(section, strings));
-      } else if (option.equals(SCRIPT)) {
+      } else if (option.equals(FAULT_SCRIPT)) {
         explicitOptions.put(
             option,
             strings.stream().map(file -> resolveNextToSuite(section.file(), file)).toList());

@@ -45,7 +45,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
   /**
    * The options that cases can have, without their dashes.
    *
-   * @param defaults default values
+   * @param defaults the default values by option name
    */
   public record Options(List<String> names, Map<String, String> defaults) {}
 
@@ -59,7 +59,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
     String read(String file) throws IOException;
   }
 
-  /** The cases and quarantines of one file. */
+  /** The cases and quarantines (accepted failures) of one file. */
   private record Content(
       List<SuiteCase> scenarios, List<CaseMatrix> matrices, List<Quarantine> quarantine) {}
 
@@ -94,17 +94,27 @@ public record SuiteParser(Options options, FileReader includeReader) {
         matrices,
         duration(root, "budget"),
         mustRun(root),
-        root.stringMatching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
-            .map(Integer::parseInt)
-            .orElse(DEFAULT_RETRIES),
+        retries(root),
         tolerance(root),
         contents.stream().flatMap(it -> it.quarantine.stream()).toList(),
-        /* seedsFromCommit= */ root.stringMatching(
-                "seeds", "file|commit", "expected file or commit")
-            .equals(Optional.of("commit")),
-        /* randomizesVariables= */ root.stringMatching(
-                "variables", "first|vary", "expected first or vary")
-            .equals(Optional.of("vary")));
+        seedsFromCommit(root),
+        randomizesVariables(root));
+  }
+
+  private static int retries(YamlFields root) {
+    return root.stringMatching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
+        .map(Integer::parseInt)
+        .orElse(DEFAULT_RETRIES);
+  }
+
+  private static boolean seedsFromCommit(YamlFields root) {
+    return root.stringMatching("seeds", "file|commit", "expected file or commit")
+        .equals(Optional.of("commit"));
+  }
+
+  private static boolean randomizesVariables(YamlFields root) {
+    return root.stringMatching("variables", "first|vary", "expected first or vary")
+        .equals(Optional.of("vary"));
   }
 
   private YamlFields parseRoot(String file, String text) {
@@ -159,7 +169,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
     }
   }
 
-  /** Parses a percentage such as {@code 80%}, case names, or both. */
+  /** Parses which cases have to run: a percentage such as {@code 80%}, case names, or both. */
   private static RequiredCases mustRun(YamlFields root) {
     if (!root.has(MUST_RUN)) {
       return RequiredCases.ALL;

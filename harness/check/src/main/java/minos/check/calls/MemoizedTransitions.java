@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.history.DenseNumbering;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * once. Calls are of one <em>kind</em> if the model cannot tell them apart.
  */
 final class MemoizedTransitions<S> implements StateTransitions {
-  /** Estimated memory for one entry, on a 64-bit machine. */
+  /** Estimated memory for a transition, a state and an element of a state, on a 64-bit machine. */
   private static final long TRANSITION_BYTES = 32;
 
   private static final long STATE_BYTES = 160;
@@ -46,13 +47,13 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private final boolean[] overwrites;
 
   private final ObservedStrings observedStrings;
-  private final Map<HashedState, Integer> stateIds = new HashMap<>();
+  private final Map<HashedState, Integer> numberByState = new HashMap<>();
   private final List<@Nullable S> states = new ArrayList<>();
 
   /** The state numbers that are in use. */
   private final BitSet inUse = new BitSet();
 
-  private int nextFreeId;
+  private int lastAssignedNumber;
 
   private final boolean isCustomModel;
   private final ReadLikelihood readLikelihood;
@@ -62,9 +63,9 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private int[] nextStates = new int[16];
 
   private final int initial;
-  private long bytes;
+  private long estimatedBytes;
 
-  /** The state number shared by all strings that no call observes; ILLEGAL until there is one. */
+  /** The one state number of all appended strings that no read can match; ILLEGAL if none yet. */
   private int unobservedState = ILLEGAL;
 
   private boolean hasMergedStates;
@@ -72,7 +73,8 @@ final class MemoizedTransitions<S> implements StateTransitions {
   /**
    * Creates an empty cache.
    *
-   * @param observedStrings all observed strings, including those of future calls
+   * @param observedStrings the values that calls found in an appendable string, including future
+   *     calls
    */
   MemoizedTransitions(Model<S> model, List<Call> callByKind, ObservedStrings observedStrings) {
     this.model = model;
@@ -94,8 +96,8 @@ final class MemoizedTransitions<S> implements StateTransitions {
    * registers; in other models, a write may change just part of the state.
    */
   private static boolean overwrites(Model<?> model, Call call) {
-    return model instanceof OneValue
-        && model.access(call).filter(access -> access.leaves() && !access.finds()).isPresent();
+    Predicate<Access> isBlindWrite = access -> access.leaves() && !access.finds();
+    return model instanceof OneValue && model.access(call).filter(isBlindWrite).isPresent();
   }
 
   @Override
@@ -116,7 +118,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     S after = model.step(before, callByKind.get(kind)).orElse(null);
     int next = ILLEGAL;
     if (after != null) {
-      next = after.equals(before) ? state : intern(after); // avoids hashing for most reads
+      next = after.equals(before) ? state : intern(after); // most reads skip intern()
       if (isCustomModel) {
         readLikelihood.recordLegalStep(kind, next != state);
       }
@@ -125,7 +127,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
       nextStates = Arrays.copyOf(nextStates, 2 * nextStates.length);
     }
     nextStates[transitionIds.intern(transitionKey(state, kind))] = next;
-    bytes += TRANSITION_BYTES;
+    estimatedBytes += TRANSITION_BYTES;
     return next;
   }
 
@@ -216,7 +218,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public long estimatedBytes() {
-    return bytes;
+    return estimatedBytes;
   }
 
   @Override
@@ -224,13 +226,13 @@ final class MemoizedTransitions<S> implements StateTransitions {
     inUse.and(kept);
     inUse.set(initial);
     unobservedState = ILLEGAL;
-    nextFreeId = 0;
-    stateIds.values().removeIf(number -> !inUse.get(number));
+    lastAssignedNumber = 0;
+    numberByState.values().removeIf(number -> !inUse.get(number));
     IntStream.range(0, states.size())
         .filter(number -> !inUse.get(number))
         .forEach(number -> states.set(number, null));
     transitionIds = new DenseNumbering();
-    bytes = stateIds.keySet().stream().mapToLong(MemoizedTransitions::bytesOf).sum();
+    estimatedBytes = numberByState.keySet().stream().mapToLong(MemoizedTransitions::bytesOf).sum();
   }
 
   private static long bytesOf(HashedState state) {
@@ -241,6 +243,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     return Objects.requireNonNull(states.get(number));
   }
 
+  /** Returns the number of the state, and assigns one if it is new. */
   int intern(S state) {
     if (!observedStrings.isNeverObserved(state)) {
       return internExact(state);
@@ -255,18 +258,18 @@ final class MemoizedTransitions<S> implements StateTransitions {
   }
 
   private int internExact(S state) {
-    return stateIds.computeIfAbsent(
+    return numberByState.computeIfAbsent(
         isCustomModel ? HashedState.byContent(state) : HashedState.of(state),
         hashed -> {
-          nextFreeId = inUse.nextClearBit(nextFreeId);
-          inUse.set(nextFreeId);
-          if (nextFreeId == states.size()) {
+          lastAssignedNumber = inUse.nextClearBit(lastAssignedNumber);
+          inUse.set(lastAssignedNumber);
+          if (lastAssignedNumber == states.size()) {
             states.add(state);
           } else {
-            states.set(nextFreeId, state);
+            states.set(lastAssignedNumber, state);
           }
-          bytes += bytesOf(hashed);
-          return nextFreeId;
+          estimatedBytes += bytesOf(hashed);
+          return lastAssignedNumber;
         });
   }
 }

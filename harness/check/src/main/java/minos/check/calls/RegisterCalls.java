@@ -16,7 +16,7 @@ import minos.model.OneValue.Deed;
  * @param expected the value that each call must read, or {@link RegisterTransitions#ANY}
  * @param written the value that each call writes, or {@link RegisterTransitions#ANY}
  * @param columnValueIds each value's id in the columns; {@link Values#NONE} if absent
- * @param initial the initial value
+ * @param initial the number of the initial value
  * @param initialName the initial value as messages show it
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
@@ -32,16 +32,16 @@ public record RegisterCalls(
   static Optional<RegisterCalls> of(OneValue model, List<Optional<Deed>> effects, Calls calls) {
     Columns columns = calls.columns();
     Values values = columns.values();
-    DenseNumbering numbers = new DenseNumbering();
+    DenseNumbering valueNumbers = new DenseNumbering();
     int[] expected = new int[calls.size()];
     int[] written = new int[calls.size()];
     Arrays.fill(expected, RegisterTransitions.ANY);
     Arrays.fill(written, RegisterTransitions.ANY);
-    int initial = numbers.intern(values.find(model.initial().orElse(null)));
+    int initial = valueNumbers.intern(values.find(model.initial().orElse(null)));
     for (int call = 0; call < expected.length; call++) {
       int op = calls.op()[call];
       int argument = columns.argument(op);
-      Optional<Deed> effect = effects.get(columns.f(op));
+      Optional<Deed> effect = effects.get(columns.f(op)); // one entry per operation name
       if (effect.isEmpty()) {
         return Optional.empty();
       }
@@ -49,25 +49,25 @@ public record RegisterCalls(
         case READ -> {
           int result = columns.result(op);
           boolean observesValue = result != Values.NIL || model.nilIsFound();
-          expected[call] = observesValue ? numbers.intern(result) : RegisterTransitions.ANY;
+          expected[call] = observesValue ? valueNumbers.intern(result) : RegisterTransitions.ANY;
         }
-        case WRITE -> written[call] = numbers.intern(argument);
-        case DELETE -> written[call] = numbers.intern(Values.NIL);
+        case WRITE -> written[call] = valueNumbers.intern(argument);
+        case DELETE -> written[call] = valueNumbers.intern(Values.NIL);
         case SWAP -> {
           boolean isPair = values.first(argument) != Values.NONE;
           if (!isPair) {
             return Optional.empty();
           }
-          expected[call] = numbers.intern(values.first(argument));
-          written[call] = numbers.intern(values.second(argument));
+          expected[call] = valueNumbers.intern(values.first(argument));
+          written[call] = valueNumbers.intern(values.second(argument));
         }
         case APPEND -> {
           return Optional.empty();
         }
       }
     }
-    int[] columnValueIds = new int[numbers.size()];
-    Arrays.setAll(columnValueIds, number -> (int) numbers.key(number));
+    int[] columnValueIds = new int[valueNumbers.size()];
+    Arrays.setAll(columnValueIds, number -> (int) valueNumbers.key(number));
     return Optional.of(
         new RegisterCalls(
             calls, expected, written, columnValueIds, initial, model.describe(model.initial())));

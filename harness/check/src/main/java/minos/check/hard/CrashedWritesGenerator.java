@@ -8,16 +8,16 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates short, hard histories of one register: many writes of unknown outcome, then ten writes
- * that are each read back, then a final read that may be stale.
+ * Generates short, hard histories of one register: many crashed writes (of unknown outcome), then
+ * ten writes that are each read back, then a final read that may be stale.
  */
 public final class CrashedWritesGenerator {
   private static final int FIRST_CRASHED_PROCESS = 100;
-  private static final int WRITES = 10;
+  private static final int OK_WRITES = 10;
   private static final long SHARED_VALUE = 7;
   private static final long FIRST_UNIQUE_VALUE = 1000;
-  private static final long BASE_VALUE = 5000;
-  private static final long FINAL_VALUE = 2 * BASE_VALUE;
+  private static final long FIRST_OK_VALUE = 5000;
+  private static final long FINAL_VALUE = 2 * FIRST_OK_VALUE;
 
   private final List<Op> ops = new ArrayList<>();
 
@@ -48,18 +48,20 @@ public final class CrashedWritesGenerator {
     for (int i = 0; i < crashedWrites; i++) {
       addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INVOKE, "write", crashedValue(kind, i));
     }
-    for (int i = 0; kind == Kind.OBSERVED && i < crashedWrites; i++) {
-      read(/* process= */ 0, crashedValue(kind, i));
+    if (kind == Kind.OBSERVED) {
+      for (int i = 0; i < crashedWrites; i++) {
+        read(/* process= */ 0, crashedValue(kind, i));
+      }
     }
-    for (int i = 0; i < WRITES; i++) {
-      write(/* process= */ 0, BASE_VALUE + i);
-      read(/* process= */ 1, BASE_VALUE + i);
+    for (int i = 0; i < OK_WRITES; i++) {
+      write(/* process= */ 0, FIRST_OK_VALUE + i);
+      read(/* process= */ 1, FIRST_OK_VALUE + i);
       if (kind == Kind.SAME_OBSERVED && i < crashedWrites / 2) {
         read(/* process= */ 1, SHARED_VALUE);
       }
     }
     write(/* process= */ 0, FINAL_VALUE);
-    long staleValue = BASE_VALUE + WRITES - 1;
+    long staleValue = FIRST_OK_VALUE + OK_WRITES - 1;
     read(/* process= */ 1, isValid ? FINAL_VALUE : staleValue);
     for (int i = 0; i < crashedWrites; i++) {
       addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INFO, "write", crashedValue(kind, i));

@@ -10,13 +10,14 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates a register: half of the operations are reads, a third writes, the rest compare-and-sets
- * of the current or last read value.
+ * Simulates a register: 50% of the operations are reads, 30% writes, and 20% compare-and-sets that
+ * expect the current or last read value.
  */
 final class SimulatedRegister extends SimulatedObject {
   /** Caps the old values kept for stale reads; a long history has millions. */
   private static final int REMEMBERED_MAX = 1_000;
 
+  /** For each value, the event at which its latest successful write returned. */
   private final SequencedMap<Object, Long> lastWrittenAt = new LinkedHashMap<>();
 
   /** For each value, the number of its writes that have not returned. */
@@ -88,9 +89,11 @@ final class SimulatedRegister extends SimulatedObject {
     if (!op.f.equals("read")) {
       return false;
     }
+    // When the read began, a write that was invoked at this event had already returned.
+    long overwriteInvokedAt = op.stateAtInvocation;
     for (Map.Entry<Object, Long> write : lastWrittenAt.entrySet()) {
       Object value = write.getKey();
-      boolean wasOverwritten = write.getValue() < op.stateAtInvocation;
+      boolean wasOverwritten = write.getValue() < overwriteInvokedAt;
       boolean mayBeWrittenAgain = openWrites.containsKey(value);
       if (wasOverwritten && !mayBeWrittenAgain && !value.equals(op.result)) {
         op.result = value;

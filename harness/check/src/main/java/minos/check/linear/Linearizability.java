@@ -31,8 +31,8 @@ public final class Linearizability implements Checker {
    * How each object is checked.
    *
    * @param name the verdict's name; an object's verdict appends its key
-   * @param acceptsUnread whether an object whose state no operation observed is valid instead of
-   *     unknown
+   * @param acceptsUnread whether an object counts as valid, instead of unknown, if no operation
+   *     observed its state
    * @param onlySearch whether to skip the specialized algorithms
    * @param brief whether to omit the counterexample
    */
@@ -123,15 +123,15 @@ public final class Linearizability implements Checker {
   /** Checks each object separately, and returns one result for each. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
-    boolean hasEventsButNoObjects = columns.keys() == 0 && !columns.isEmpty();
-    if (hasEventsButNoObjects && options.acceptsUnread()) {
+    boolean hasOnlyNemesisEvents = columns.keys() == 0 && !columns.isEmpty();
+    if (hasOnlyNemesisEvents && options.acceptsUnread()) {
       return Verdict.valid(name());
     }
     CallsByObject callsByObject = new CallsByObject(model, columns);
     ObjectCheckScheduler scheduler =
         new ObjectCheckScheduler(callsByObject, budget, threads, options);
     Verdict verdict = Verdict.of(name(), scheduler.check());
-    // Do not query a model that is still busy: it would block.
+    // A user's model may still be stuck in a step; asking it whether it failed would block.
     return scheduler.isModelStillBusy() && verdict.validity() == Validity.UNKNOWN
         ? verdict
         : Verdicts.unknownIfModelFailed(model, verdict);

@@ -20,6 +20,7 @@ import minos.model.Stack;
 
 /** Chooses the fastest algorithm for a model and the calls on an object. */
 public final class SpecializedAlgorithms {
+  /** A read name for queues and stacks: they have no reads, so all their calls are kept. */
   private static final String NO_READ_OPERATION = "";
 
   private SpecializedAlgorithms() {}

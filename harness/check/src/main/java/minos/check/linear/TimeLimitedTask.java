@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** Runs user code on a separate thread, so that a slow or endless step cannot block the caller. */
+/** Runs a check on its own thread, so that a slow or stuck user model cannot block the caller. */
 final class TimeLimitedTask {
   /**
    * How often the time limit is checked. After the limit, the task gets one more interval to report

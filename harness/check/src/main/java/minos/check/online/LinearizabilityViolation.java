@@ -13,7 +13,8 @@ import minos.model.Models;
  *
  * @param refused the earliest-completing operation that cannot be linearized
  * @param possibleStates describes the object's possible states at that point
- * @param detectedNanos the detection time since the run began; not before the operation returned
+ * @param detectedNanos when the violation was found, counted from the start of the run; never
+ *     before the operation returned
  * @param hasCustomModel whether the model is user-defined, so that the operation may not mean what
  *     its name suggests
  */

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import minos.history.Operation;
 
-/** Explains a certificate step by step: what each operation did, and why that is impossible. */
+/** Explains the proof of a violation: what each operation did, and why that is impossible. */
 final class CertificateExplainer {
   /** If there are very many operations, only the last ones are named. */
   private static final int LISTED_MAX = 10;
@@ -55,7 +55,7 @@ final class CertificateExplainer {
   }
 
   private static List<Reason> overwritten(Certificate.Overwritten certificate) {
-    String readName = certificate.reader().f();
+    String readerF = certificate.reader().f();
     Reason origin =
         certificate.sources().isEmpty()
             ? Reason.of("The object began with %s, and no operation restored it.")
@@ -75,7 +75,7 @@ final class CertificateExplainer {
                 moment(completedAt(certificate.intervening()))),
         Reason.of("The %s began only at %s. It must find a newer value, but still found %s.")
             .formatted(
-                readName, moment(invokedAt(certificate.reader())), value(certificate.value())));
+                readerF, moment(invokedAt(certificate.reader())), value(certificate.value())));
   }
 
   private static List<Reason> reappeared(Certificate.Reappeared certificate) {
@@ -121,11 +121,11 @@ final class CertificateExplainer {
               : Reason.of("But it was released at most %s in between: %s.")
                   .formatted(times(releases.size()), list(releases)));
     }
-    Reason sources =
+    Reason sourcesSuffix =
         Reason.of(certificate.sources().isEmpty() ? "" : ": ", list(certificate.sources()));
     return List.of(
         Reason.of("%s was there %s%s.")
-            .formatted(value(certificate.value()), times(certificate.timesAdded()), sources),
+            .formatted(value(certificate.value()), times(certificate.timesAdded()), sourcesSuffix),
         Reason.of("But %d operations took it: %s.")
             .formatted(certificate.removals().size(), list(certificate.removals())));
   }
@@ -159,7 +159,7 @@ final class CertificateExplainer {
 
   private static List<Reason> neverEmpty(Certificate.NeverEmpty certificate) {
     Operation removal = certificate.dequeue();
-    // Without a prefix, as the 9 in "between index 6 and 9".
+    // Printed without the word "index", like the 9 in "between index 6 and 9".
     Reference end = new Reference.Moment(completedAt(removal), /* prefix= */ "");
     return List.of(
         Reason.of("%s, so the %s must have been empty at some moment between %s and %s.")
@@ -291,10 +291,10 @@ final class CertificateExplainer {
   }
 
   private static List<Reason> noOrder(Certificate.NoOrder certificate) {
-    Operation fitsNoOrder = certificate.refused();
+    Operation nonLinearizable = certificate.refused();
     List<Operation> others =
         certificate.operations().stream()
-            .filter(operation -> !operation.equals(fitsNoOrder))
+            .filter(operation -> !operation.equals(nonLinearizable))
             .toList();
     int omittedCount = Math.max(0, others.size() - LISTED_MAX);
     List<Reason> lines = new ArrayList<>();
@@ -302,7 +302,7 @@ final class CertificateExplainer {
       lines.add(Reason.of("%,d earlier operations are not listed.").formatted(omittedCount));
     }
     others.subList(omittedCount, others.size()).forEach(other -> lines.add(describe(other)));
-    lines.add(describe(fitsNoOrder));
+    lines.add(describe(nonLinearizable));
     return lines;
   }
 

@@ -15,9 +15,9 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Anomalies of single objects, such as a stale read. Each constant gives a title, a certificate
- * class, an optional condition on the certificate, and the sentence that explains the anomaly. The
- * first constant that matches a certificate is reported.
+ * Anomalies of single objects, such as a stale read. Each constant gives a title, a class of
+ * certificate (the proof of a violation), an optional condition on the certificate, and the
+ * sentence that explains the anomaly. The first constant that matches a certificate is reported.
  */
 @SuppressWarnings("ImmutableEnumChecker") // its functions are pure
 enum ObjectAnomalyType {
@@ -32,6 +32,7 @@ enum ObjectAnomalyType {
                   value(it.value()),
                   OperationFormatter.verbForWrite(it),
                   OperationFormatter.processAndPosition(it.writes().getFirst()))),
+  /** A similar value of another type was written, such as "1" for 1. */
   WRONG_TYPE(
       "wrong type",
       Certificate.UnwrittenValue.class,
@@ -130,6 +131,7 @@ enum ObjectAnomalyType {
       "a lock held twice",
       Certificate.RemovedTooOften.class,
       it -> it.excessRemoval().f().equals("acquire"),
+      // timesAdded counts how often the lock was free: at the start, and after each release.
       it ->
           Reason.of("%s, but %s in between")
               .formatted(
@@ -266,7 +268,7 @@ enum ObjectAnomalyType {
   NO_SUCH_COUNT(
       "impossible count",
       Certificate.Miscounted.class,
-      it -> it.bound() < 0,
+      it -> it.bound() < 0, // -1 marks an unreachable count
       it ->
           Reason.of("%s, but no number of additions gives that count")
               .formatted(phrase(it.read()))),
@@ -355,10 +357,7 @@ enum ObjectAnomalyType {
     throw new IllegalStateException("no cause is known for " + certificate);
   }
 
-  /**
-   * The name of the anomaly in two or three words. Stored in verdicts and fingerprints, so it never
-   * changes.
-   */
+  /** The short name of the anomaly. Stored in verdicts and fingerprints, so it never changes. */
   String title() {
     return title;
   }

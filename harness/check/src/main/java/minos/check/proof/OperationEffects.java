@@ -15,7 +15,10 @@ import minos.model.Mutex;
 import minos.model.OneValue;
 import org.jspecify.annotations.Nullable;
 
-/** Uses a model to determine which values an operation added, observed or removed. */
+/**
+ * Uses a model to determine which values an operation added, observed or removed. On a register,
+ * its {@link Access} has the values that it "finds" (reads) and "leaves" (writes).
+ */
 record OperationEffects(Model<?> model) {
   private static final Set<String> ADD_NAMES = Set.of("enqueue", "push", "add", "append");
 

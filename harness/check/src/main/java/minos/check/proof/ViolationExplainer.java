@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains a violation in one sentence or step by step. */
 public final class ViolationExplainer {
+  /** The limits of trying all orders; a configuration is one state of that search. */
   private static final int OPERATIONS_MAX = 12;
+
   private static final int CONFIGURATIONS_MAX = 20_000;
 
   private ViolationExplainer() {}
@@ -86,7 +88,7 @@ public final class ViolationExplainer {
                 outcome.configurations() == 1 ? "" : "s"));
     for (List<Step> prefix : outcome.longestPrefixes()) {
       if (!prefix.isEmpty()) {
-        boolean isFirstPrefix = lines.size() == 1;
+        boolean isFirstPrefix = lines.size() == 1; // only the heading so far
         lines.add(describePrefix(prefix, operations, isFirstPrefix));
       }
     }
@@ -94,7 +96,8 @@ public final class ViolationExplainer {
   }
 
   /**
-   * Tries all orders; empty if there are too few or too many operations, or if an order is legal.
+   * Tries all orders; empty if there are too few or too many operations, if the search gives up, or
+   * if an order is legal.
    */
   private static Optional<ExhaustiveOrderSearch.Outcome> tryAllOrders(
       Model<?> model, Certificate certificate, Operation refused) {

@@ -37,8 +37,9 @@ final class ElementContradictionFinder {
   private Optional<Certificate> unwrittenValue() {
     for (Object element : observedElements()) {
       int[] adds = addsOf(element).filter(add -> add != refusedCall).toArray();
-      if (IntStream.of(adds)
-          .allMatch(add -> calls.invoked()[add] > calls.returned()[refusedCall])) {
+      boolean wasNotYetAdded =
+          IntStream.of(adds).allMatch(add -> calls.invoked()[add] > calls.returned()[refusedCall]);
+      if (wasNotYetAdded) {
         return Optional.of(
             new Certificate.UnwrittenValue(refused, element, /* writes= */ List.of()));
       }

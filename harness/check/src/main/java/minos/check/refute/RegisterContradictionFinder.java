@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for common register anomalies, such as a stale read, around the refused (non-linearizable)
- * call. {@code ANY} means that a call expects no particular value, or writes none.
+ * call. {@code ANY} means that a call expects no particular value, or writes none. "The value" is
+ * the one that the refused call read, and its "sources" are the calls that write it.
  */
 final class RegisterContradictionFinder {
-  private static final int CANDIDATES_MAX = 100;
+  private static final int DISAGREEING_READS_MAX = 100;
 
   private final Model<?> model;
   private final Calls calls;
@@ -31,7 +32,7 @@ final class RegisterContradictionFinder {
   private final BitSet core;
   private final int refusedCall;
 
-  /** The value that the refused call read, as a number of {@link #register}. */
+  /** The value that the refused call read, as {@link #register} numbers it. */
   private final int readValueId;
 
   /** The other calls that write the value read by the refused call. */
@@ -132,9 +133,7 @@ final class RegisterContradictionFinder {
     return earlier.length < timesWritten() ? Optional.empty() : Optional.of(lostUpdateBy(earlier));
   }
 
-  /**
-   * @param earlier the calls that replaced the value before the refused call
-   */
+  /** A lost update: the {@code earlier} calls replaced the value before the refused call. */
   private Certificate lostUpdateBy(int... earlier) {
     return new Certificate.RemovedTooOften(
         readValue(),
@@ -165,7 +164,7 @@ final class RegisterContradictionFinder {
                     && calls.precedes(call, refusedCall))
             .boxed()
             .findFirst()
-            .map(cas -> reappeared(cas, cas));
+            .map(cas -> reappearedCertificate(/* firstRead= */ cas, /* replacement= */ cas));
     if (replacedByCas.isPresent()) {
       return replacedByCas; // One compare-and-set both read the value and replaced it.
     }
@@ -182,10 +181,10 @@ final class RegisterContradictionFinder {
         .filter(call -> calls.precedes(call, refusedCall))
         .boxed()
         .findFirst()
-        .map(call -> reappeared(firstRead.getAsInt(), call));
+        .map(call -> reappearedCertificate(firstRead.getAsInt(), call));
   }
 
-  private Certificate reappeared(int firstRead, int replacement) {
+  private Certificate reappearedCertificate(int firstRead, int replacement) {
     return new Certificate.Reappeared(
         calls.operation(refusedCall),
         readValue(),
@@ -201,8 +200,8 @@ final class RegisterContradictionFinder {
   }
 
   /**
-   * Looks for a read that found another value, although each of the two values had been written
-   * before the other read began.
+   * Looks for a read that found another value, although each read's value had been written before
+   * the other read began.
    */
   private Optional<Certificate> disagreement() {
     if (written(refusedCall) != ANY) {
@@ -210,7 +209,7 @@ final class RegisterContradictionFinder {
     }
     return core.stream()
         .filter(call -> written(call) == ANY && showsOtherValue(call) && !calls.isCrashed(call))
-        .limit(CANDIDATES_MAX)
+        .limit(DISAGREEING_READS_MAX)
         .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, call)))
         .filter(call ->
             writersOf(expected(call), call).allMatch(source -> calls.precedes(source, refusedCall)))
@@ -233,17 +232,17 @@ final class RegisterContradictionFinder {
   private Optional<Certificate> overwritten() {
     return lastInterveningCall(call -> written(call) != ANY && written(call) != readValueId)
         .map(write ->
-            overwritten(
+            overwrittenBy(
                 write, wasNewerValueRead(write) ? Evidence.SEEN_WRITE : Evidence.UNSEEN_WRITE));
   }
 
   private Optional<Certificate> newerValueRead() {
     return lastInterveningCall(
             call -> written(call) == ANY && expected(call) != ANY && expected(call) != readValueId)
-        .map(read -> overwritten(read, Evidence.READ));
+        .map(read -> overwrittenBy(read, Evidence.READ));
   }
 
-  private Certificate overwritten(int replacement, Evidence evidence) {
+  private Certificate overwrittenBy(int replacement, Evidence evidence) {
     List<Operation> origins = operations(IntStream.of(sources).filter(core::get));
     return new Certificate.Overwritten(
         calls.operation(refusedCall), readValue(), origins, calls.operation(replacement), evidence);
@@ -261,7 +260,7 @@ final class RegisterContradictionFinder {
         .anyMatch(call -> newerValues.get(expected(call)));
   }
 
-  /** Finds a call that lies, in real time, between all writes of the value and the refused call. */
+  /** The core's last call that lies, in real time, between all sources and the refused call. */
   private Optional<Integer> lastInterveningCall(IntPredicate wanted) {
     return core.stream()
         .filter(wanted)

@@ -26,10 +26,10 @@ final class SessionOrder {
   /** For each register value, the interval that spans all writes that may have produced it. */
   private final Map<KeyAndValue, Span> writeSpans = new HashMap<>();
 
-  private final Set<Integer> decrementedCounters = new HashSet<>();
+  private final Set<Integer> decrementedKeys = new HashSet<>();
 
-  private final Set<Integer> counters = new HashSet<>();
-  private final Set<Integer> registers = new HashSet<>();
+  private final Set<Integer> counterKeys = new HashSet<>();
+  private final Set<Integer> registerKeys = new HashSet<>();
 
   private record KeyAndValue(int key, @Nullable Object value) {}
 
@@ -45,7 +45,7 @@ final class SessionOrder {
     }
   }
 
-  /** A process's current node and, for each object, its operations there from its last read on. */
+  /** A process's stay on one node; has for each key its last read and all operations since. */
   private record Session(String node, Map<Integer, List<Integer>> earlierOps) {}
 
   SessionOrder(Columns history, IntPredicate isRead, @Nullable Object initialValue) {
@@ -55,15 +55,15 @@ final class SessionOrder {
       int key = history.key(op);
       writeSpans.putIfAbsent(new KeyAndValue(key, initialValue), Span.INITIAL);
       if (f(op).equals("add")) {
-        counters.add(key);
+        counterKeys.add(key);
         if (argument(op) instanceof Long amount && amount < 0) {
-          decrementedCounters.add(key);
+          decrementedKeys.add(key);
         }
       } else if (!history.isFailed(op) && setsRegister(op)) {
-        registers.add(key);
+        registerKeys.add(key);
         int end = history.isOk(op) ? history.completed(op) : Integer.MAX_VALUE;
         writeSpans.merge(
-            new KeyAndValue(key, observedValue(op)),
+            new KeyAndValue(key, readOrWrittenValue(op)),
             new Span(history.invoked(op), end),
             Span::union);
       }
@@ -82,7 +82,7 @@ final class SessionOrder {
           sessions.merge(
               history.process(op),
               new Session(node, new HashMap<>()),
-              (old, next) -> old.node.equals(node) ? old : next);
+              (current, fresh) -> current.node.equals(node) ? current : fresh);
       List<Integer> earlierOps =
           session.earlierOps.computeIfAbsent(history.key(op), any -> new ArrayList<>());
       if (isRead.test(op)) {
@@ -100,19 +100,19 @@ final class SessionOrder {
 
   private boolean isOlderThanSeen(int earlierOp, int read) {
     int key = history.key(read);
-    Object readValue = observedValue(read);
-    if (readValue instanceof List<?> elements && !registers.contains(key)) {
+    Object readValue = readOrWrittenValue(read);
+    if (readValue instanceof List<?> elements && !registerKeys.contains(key)) {
       return lacksEarlierElement(elements, earlierOp);
     }
-    if (counters.contains(key)) {
-      return !decrementedCounters.contains(key)
+    if (counterKeys.contains(key)) {
+      return !decrementedKeys.contains(key)
           && isRead.test(earlierOp)
-          && observedValue(earlierOp) instanceof Long earlierValue
+          && readOrWrittenValue(earlierOp) instanceof Long earlierValue
           && readValue instanceof Long count
           && count < earlierValue;
     }
     Span readValueWrites = writeSpans.get(new KeyAndValue(key, readValue));
-    Span earlierValueWrites = writeSpans.get(new KeyAndValue(key, observedValue(earlierOp)));
+    Span earlierValueWrites = writeSpans.get(new KeyAndValue(key, readOrWrittenValue(earlierOp)));
     if (readValueWrites == null || earlierValueWrites == null) {
       return false;
     }
@@ -125,7 +125,7 @@ final class SessionOrder {
   /** Whether a set or list lacks an element that the earlier operation read or added. */
   private boolean lacksEarlierElement(List<?> elements, int earlierOp) {
     if (isRead.test(earlierOp)) {
-      return observedValue(earlierOp) instanceof List<?> earlierValue
+      return readOrWrittenValue(earlierOp) instanceof List<?> earlierValue
           && !new HashSet<>(elements).containsAll(earlierValue);
     }
     return Set.of("add", "append").contains(f(earlierOp))
@@ -137,7 +137,7 @@ final class SessionOrder {
   }
 
   /** The value that an operation read or wrote. */
-  private @Nullable Object observedValue(int op) {
+  private @Nullable Object readOrWrittenValue(int op) {
     if (isRead.test(op)) {
       return history.values().get(history.result(op));
     }
@@ -161,11 +161,11 @@ final class SessionOrder {
         .formatted(
             key == null ? "" : " at key " + key,
             describe(read),
-            observedValue(read),
+            readOrWrittenValue(read),
             describe(earlierOp),
             isRead.test(earlierOp) ? "found" : "the newer value",
             isRead.test(earlierOp) || setsRegister(earlierOp)
-                ? observedValue(earlierOp)
+                ? readOrWrittenValue(earlierOp)
                 : argument(earlierOp));
   }
 

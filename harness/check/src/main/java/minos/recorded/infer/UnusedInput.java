@@ -84,9 +84,9 @@ public final class UnusedInput {
                 ? !columns.isOk(operation) || "".equals(fieldValue)
                 : KNOWN_FIELDS.contains(name.toLowerCase(Locale.ROOT));
         boolean isRawAnswer = name.equals(Op.EXCHANGE) && fieldValue instanceof List<?>;
-        boolean isNew = fieldValue != null && !isExpected && !isRawAnswer && !names.contains(name);
+        boolean isUnused = fieldValue != null && !isExpected && !isRawAnswer;
         // A field that only repeats the event's value loses no information.
-        if (isNew && columns.values().find(fieldValue) != valueId) {
+        if (isUnused && !names.contains(name) && columns.values().find(fieldValue) != valueId) {
           names.add(name);
         }
       });
@@ -114,11 +114,11 @@ public final class UnusedInput {
   }
 
   private static long nilWriteCount(Columns columns) {
-    boolean[] isWrite = UpdateResults.nameMask(columns, List.of("write", "put"));
+    boolean[] isWriteByF = UpdateResults.nameMask(columns, List.of("write", "put"));
     return Indices.where(
             columns.size(),
             operation ->
-                isWrite[columns.f(operation)]
+                isWriteByF[columns.f(operation)]
                     && columns.argument(operation) == Values.NIL
                     && !columns.isFailed(operation))
         .length;

@@ -7,6 +7,7 @@ import minos.report.html.markup.MarkupWriter;
 /** Draws the longest legal order as numbered linearization points. */
 final class LinearizationPath {
   private static final double RADIUS = 7;
+  private static final double TEXT_BASELINE_OFFSET = 3.5;
 
   private LinearizationPath() {}
 
@@ -33,8 +34,8 @@ final class LinearizationPath {
     for (int i = 0; i < xs.length; i++) {
       markup.open("g").textTag("title", "step " + (i + 1) + ": state " + steps.get(i).state());
       markup.emptyTag("circle", "cx", xs[i], "cy", steps.get(i).y(), "r", RADIUS);
-      markup.textTag(
-          "text", i + 1, "x", xs[i], "y", steps.get(i).y() + 3.5, "text-anchor", "middle");
+      double textY = steps.get(i).y() + TEXT_BASELINE_OFFSET;
+      markup.textTag("text", i + 1, "x", xs[i], "y", textY, "text-anchor", "middle");
       markup.close();
     }
     markup.close();

@@ -39,7 +39,7 @@ final class DataLossLimit {
 
   /**
    * Reserves and returns the requested nodes that may be removed; {@link #markAllRejoined()}
-   * releases them.
+   * releases them. Removals are limited only once some node has lost data.
    */
   List<String> reserveRemoval(List<String> requested) {
     List<String> allowed = nodesWithLoss.isEmpty() ? requested : withinLimit(requested);
@@ -64,11 +64,10 @@ final class DataLossLimit {
         chosen.add(node);
       }
     }
-    return chosen.isEmpty()
-        ? reservedNodes.stream()
-            .filter(roles.get().roleOf(requested.getFirst()).nodes()::contains)
-            .limit(1)
-            .toList()
-        : chosen;
+    if (!chosen.isEmpty()) {
+      return chosen;
+    }
+    List<String> sameRoleNodes = roles.get().roleOf(requested.getFirst()).nodes();
+    return reservedNodes.stream().filter(sameRoleNodes::contains).limit(1).toList();
   }
 }

@@ -17,7 +17,7 @@ import minos.fault.NodeChange;
 import minos.fault.NodeChange.SimpleChange;
 import minos.generate.Seed;
 
-/** Changes cluster membership through concurrent admin requests. */
+/** Changes cluster membership through concurrent admin requests, each a {@link Wish}. */
 final class MembershipChangeInjector implements TargetedFaultInjector {
 
   private final Cluster cluster;
@@ -43,8 +43,8 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
           .orElseGet(() -> FaultOutcome.notApplicable("all spare nodes have joined"));
     }
     Map<String, NodeChange> changes = new TreeMap<>();
-    List<String> targets =
-        change == SimpleChange.TRANSFER ? nodes : lossLimit.reserveRemoval(nodes);
+    boolean onlyMovesLeadership = change == SimpleChange.TRANSFER;
+    List<String> targets = onlyMovesLeadership ? nodes : lossLimit.reserveRemoval(nodes);
     targets.forEach(node -> changes.put(node, change));
     return requestChanges(changes);
   }
@@ -60,6 +60,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
       List<String> evidence = new ArrayList<>(requester.members().ask(changeRequests(changes)));
       List<String> demoted = demotedNodes(changes);
       if (!demoted.isEmpty()) {
+        // A demotion has two steps: the removal above, and then the return as a non-voting learner.
         evidence.addAll(requester.members().ask(List.of(new Wish.Learn(demoted))));
       }
       Optional<String> voters = requester.describeVoters();
@@ -125,18 +126,18 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
             .filter(node -> !stillRemoved.contains(node))
             .sorted()
             .toList();
-    String evidence = "";
+    String lastEvidence = "";
     for (String node : expected) {
-      evidence = requester.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
+      lastEvidence = requester.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
     }
-    // Wait until the voters are exactly the expected nodes. The first of them is a voter by now,
-    // so the request is only a placeholder.
+    // Wait until the voters are exactly the expected nodes. requestUntil needs a request, so pass
+    // one that changes nothing: this node is a voter by now.
     requester.requestUntil(
         new Wish.Add(expected.getFirst()), voters -> List.copyOf(voters).equals(expected));
     needsHealing = !stillRemoved.isEmpty();
     if (stillRemoved.isEmpty()) {
       lossLimit.markAllRejoined();
     }
-    return List.of(evidence);
+    return List.of(lastEvidence);
   }
 }

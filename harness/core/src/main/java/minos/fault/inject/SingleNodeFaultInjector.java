@@ -13,7 +13,7 @@ interface SingleNodeFaultInjector {
   /**
    * Injects the fault.
    *
-   * @param change the change, newly drawn or from an earlier run
+   * @param change what to do to the node, newly drawn at random or replayed from an earlier run
    * @throws FaultNotInjected if the fault provably did not take effect
    */
   Injected inject(Node node, NodeChange change) throws FaultNotInjected;

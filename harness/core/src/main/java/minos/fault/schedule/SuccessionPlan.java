@@ -8,10 +8,12 @@ import minos.fault.Situation;
 import minos.generate.Seed;
 
 /**
- * The parameters of one {@link SuccessionRound}.
+ * The parameters of one {@link SuccessionRound}: a round of faults that decides who leads next. One
+ * follower, the successor, is isolated and catches up. Then the leader leaves, and lagging nodes,
+ * the voters, can elect only the successor.
  *
- * @param successorLag how far the successor (the next leader) falls behind
- * @param voterLag how far the nodes that elect it fall behind
+ * @param successorLag how far the successor falls behind
+ * @param voterLag how far the voters fall behind
  * @param votersLeaveFirst whether the voters leave before the successor returns; there is then no
  *     majority until it catches up
  * @param extraFaults the extra fault at each rejoin, if any
@@ -23,7 +25,7 @@ record SuccessionPlan(
     boolean votersLeaveFirst,
     Map<RejoinPoint, ExtraFault> extraFaults,
     boolean crashesInRecovery) {
-  /** Whether a node needs log entries or a snapshot to catch up. */
+  /** Whether a node needs only the missing log entries (DIFF) or a snapshot to catch up. */
   enum Lag {
     DIFF,
     SNAPSHOT
@@ -41,7 +43,7 @@ record SuccessionPlan(
 
   /** An extra fault as a node rejoins. */
   enum ExtraFault {
-    /** A crash or write error, armed before the node rejoins. */
+    /** A crash or write error at a system call, set up before the node rejoins. */
     AT_CALL,
     /** The node is killed, stopped or partitioned again soon after rejoining. */
     INTERRUPT,
@@ -53,7 +55,7 @@ record SuccessionPlan(
     ACTION
   }
 
-  /** Duplicates act as weights. */
+  /** The list to draw from; a fault that is repeated is more likely. */
   private static final List<ExtraFault> EXTRA_FAULTS =
       List.of(
           ExtraFault.AT_CALL,
@@ -70,8 +72,8 @@ record SuccessionPlan(
   private static final int EXTRA_FAULT_PERCENT = 70;
 
   /**
-   * Draws a plan. Only half of the plans target the least-covered {@link Situation}, since it may
-   * be unreachable.
+   * Draws a plan. Only half of the plans target the {@link Situation} that was reached least often,
+   * since it may be unreachable.
    *
    * @param hasBallast whether there is enough background load to force snapshots
    */

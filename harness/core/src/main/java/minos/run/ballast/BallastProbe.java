@@ -19,9 +19,9 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes which background writes a store accepts, before any fault: an integer, a delete, and
- * strings of growing size. Rejected sizes are excluded. A size that comes back corrupted is kept,
- * so the run can reproduce the corruption.
+ * Probes which ballast (background writes outside the history) a store accepts, before any fault:
+ * an integer, a delete, and strings of growing size. Rejected sizes are excluded. A size that comes
+ * back corrupted is kept, so the run can reproduce the corruption.
  */
 public final class BallastProbe {
   /** An upper bound on the probe's operations. */
@@ -54,7 +54,7 @@ public final class BallastProbe {
   /** Whether the store may have applied a write of the current size. */
   private boolean mayHaveStored;
 
-  /** The latest step's wrong read, if any. */
+  /** The read that returned a wrong value for the current size, if any. */
   private Optional<Completion> wrongRead = Optional.empty();
 
   /**
@@ -84,8 +84,9 @@ public final class BallastProbe {
   }
 
   private Result findLimits(BallastLimits requested) {
-    long deadline =
-        time.nanos() + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), 4 * cluster.takeover().toNanos());
+    long startNanos = time.nanos();
+    long failoverNanos = cluster.takeover().toNanos();
+    long deadline = startNanos + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), 4 * failoverNanos);
     Optional<String> failure = roundTrip(INTEGER_SIZE);
     while (failure.isPresent() && time.nanos() < deadline && !cluster.isExtinct()) {
       if (isStoppedDuringRetryDelay()) {
@@ -107,9 +108,10 @@ public final class BallastProbe {
       mayHaveStored = false;
       wrongRead = Optional.empty();
       failure = roundTrip(size);
-      boolean supportsStrings = acceptedBytes > 0;
+      boolean acceptedSmallerString = acceptedBytes > 0;
       boolean isCorrupted =
-          wrongRead.isPresent() && (supportsStrings || isTruncated(wrongRead.get().value(), size));
+          wrongRead.isPresent()
+              && (acceptedSmallerString || isTruncated(wrongRead.get().value(), size));
       if (isCorrupted) {
         String reason =
             "a string of %s was not read back at the start"
@@ -161,6 +163,7 @@ public final class BallastProbe {
     return changeAndVerify(value.writeRequest(), value::matches);
   }
 
+  /** Sends a write or delete, and reads its key back; returns what went wrong. */
   private Optional<String> changeAndVerify(
       Invocation request, Predicate<@Nullable Object> isExpected) {
     // Report the first error: that node accepted earlier writes, while the others may be followers.
@@ -198,7 +201,7 @@ public final class BallastProbe {
     }
   }
 
-  /** Waits for the retry delay, or until the run is stopped. */
+  /** Waits for the retry delay; returns true, at once, if the run is stopped. */
   private boolean isStoppedDuringRetryDelay() {
     return time.await(RETRY_DELAY, isStopped);
   }

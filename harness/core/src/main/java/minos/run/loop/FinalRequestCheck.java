@@ -27,14 +27,17 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
   /** Enough generator steps for each of a workload's operations to occur. */
-  private static final int STEPS_MAX = 1_000;
+  private static final int SAMPLE_STEPS_MAX = 1_000;
 
   /** A process number that no client of the run has. */
   private static final int UNUSED_PROCESS = 3_000_000;
 
+  /** Keeps the indices of these requests well above those of the history. */
+  private static final int INDEX_MARGIN = 3_000_000;
+
   /**
    * Retries each operation type that succeeded during the run and is not a final read, and records
-   * which go unanswered. Skipped if a final read failed.
+   * which go unanswered. Runs only after successful final reads, and not in scripted replays.
    *
    * @param remainingLoad supplies a fresh operation for each attempt, since a store may reject
    *     duplicates
@@ -48,13 +51,14 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     }
     Map<String, String> errorsByF = new TreeMap<>();
     // Stores may deduplicate requests by index, so the index must differ from all earlier ones.
-    long index = 2 * result.totalCounts().invoked() + UNUSED_PROCESS;
+    long clientEventCount = 2 * result.totalCounts().invoked();
+    long index = clientEventCount + INDEX_MARGIN;
     for (List<Invocation> requests : sampleRequests(result, remainingLoad).values()) {
       String error = sendUntilAnswered(requests, index, recovery.limitNanos());
       if (!error.isEmpty()) {
         errorsByF.put(requests.getFirst().f(), error);
       }
-      index += STEPS_MAX;
+      index += SAMPLE_STEPS_MAX;
     }
     return isStopped.getAsBoolean() ? result : result.withPersistentErrors(errorsByF);
   }
@@ -75,15 +79,16 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
    */
   static List<Invocation> sample(Generator generator) {
     return Lookahead.peekOperations(
-        generator, /* startNanos= */ 0, position -> UNUSED_PROCESS + position, STEPS_MAX);
+        generator, /* startNanos= */ 0, position -> UNUSED_PROCESS + position, SAMPLE_STEPS_MAX);
   }
 
   /** Sends requests until a server answers one; returns "" on an answer, or else the last error. */
   private String sendUntilAnswered(List<Invocation> requests, long index, long limitNanos) {
     long deadline = time.nanos() + limitNanos;
     String error = "";
-    for (int process = UNUSED_PROCESS; !isStopped.getAsBoolean(); process++) {
-      int requestIndex = (process - UNUSED_PROCESS) % requests.size();
+    for (int attempt = 0; !isStopped.getAsBoolean(); attempt++) {
+      int process = UNUSED_PROCESS + attempt;
+      int requestIndex = attempt % requests.size();
       Invocation request = requests.get(requestIndex);
       Optional<Completion> completion = send(request, index + requestIndex, process);
       if (completion.filter(reply -> isAnswer(request, reply)).isPresent()) {

@@ -29,7 +29,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   private final Time time;
   private final long startNanos;
   private final Consumer<Op> sink;
-  private final Map<String, Tally> tallies = new TreeMap<>();
+  private final Map<String, Tally> talliesByF = new TreeMap<>();
   private final Tally total = new Tally();
   private final FaultObserver observer;
   private final Map<String, Coverage.Successes> successesByNode = new HashMap<>();
@@ -52,7 +52,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
 
   @Override
   public long startedOps() {
-    return total.begun;
+    return total.invoked;
   }
 
   @Override
@@ -80,8 +80,8 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
    */
   Op recordInvocation(int process, Invocation invocation, String node) {
     observer.recordInvocation(node);
-    total.begun++;
-    tally(invocation.f()).begun++;
+    total.invoked++;
+    tally(invocation.f()).invoked++;
     Op op = record(invocation.op(nextIndex, nanos(), process));
     changedObjects.onInvocation(op);
     return op;
@@ -103,7 +103,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
       changedObjects.onSuccess(invocation, completion.value(), answeringNode);
       successesByNode.merge(
           answeringNode,
-          new Coverage.Successes(isWrite ? 0 : 1, isWrite ? 1 : 0),
+          new Coverage.Successes(/* reads= */ isWrite ? 0 : 1, /* changes= */ isWrite ? 1 : 0),
           Coverage.Successes::plus);
       tally.latency.recordValue(op.time() - invocation.time());
     }
@@ -129,7 +129,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   RunResult.Operations operationStats(Coverage coverage) {
     var stats =
         new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
-    tallies.forEach((f, tally) -> {
+    talliesByF.forEach((f, tally) -> {
       stats.counts().put(f, tally.counts());
       tally.firstError.ifPresent(error -> stats.errors().put(f, error));
       stats.latencies().put(f, tally.latency);
@@ -185,12 +185,12 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   private Tally tally(String f) {
-    return tallies.computeIfAbsent(f, any -> new Tally());
+    return talliesByF.computeIfAbsent(f, any -> new Tally());
   }
 
   private static final class Tally {
     private final Histogram latency = new Histogram(LATENCY_SIGNIFICANT_DIGITS);
-    private long begun;
+    private long invoked;
     private long ok;
     private long fail;
     private long info;
@@ -207,7 +207,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
     }
 
     Counts counts() {
-      return new Counts(begun, ok, fail, info);
+      return new Counts(invoked, ok, fail, info);
     }
   }
 }

@@ -46,6 +46,7 @@ final class RunSteps {
    * Starts in the load phase.
    *
    * @param afterTask runs after each task of the event loop, until the history has ended
+   * @param clock the nanoseconds since the run began
    */
   RunSteps(Time time, Runnable afterTask, LongSupplier clock, Runnable onNewPhase) {
     this.time = time;

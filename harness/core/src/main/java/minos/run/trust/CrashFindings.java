@@ -38,14 +38,14 @@ record CrashFindings(List<FaultRecord> faults) {
    */
   private static String coreStack(ServerExit exit, List<ServerExit> all) {
     return Stream.concat(
-            Stream.of(exit), all.stream().filter(other -> areSimultaneous(exit, other)))
+            Stream.of(exit), all.stream().filter(other -> areAlikeAndSimultaneous(exit, other)))
         .map(ServerExit::coreStack)
         .filter(stack -> !stack.isEmpty())
         .findFirst()
         .orElse("");
   }
 
-  private static boolean areSimultaneous(ServerExit one, ServerExit other) {
+  private static boolean areAlikeAndSimultaneous(ServerExit one, ServerExit other) {
     return one.status().equals(other.status())
         && one.nanos().isPresent()
         && other.nanos().isPresent()
@@ -69,27 +69,28 @@ record CrashFindings(List<FaultRecord> faults) {
         .with(report.signature(), Finding.Evidence.at(exit.node(), exit.nanos(), report.text()));
   }
 
-  private static String describeTiming(String node, long nanos, List<FaultRecord> earlierFaults) {
+  private static String describeTiming(
+      String node, long exitNanos, List<FaultRecord> earlierFaults) {
     Optional<FaultRecord> latest =
         earlierFaults.reversed().stream()
             .filter(fault -> fault.proven() && fault.nodes().contains(node))
             .findFirst();
     return "That was at %s, %s."
         .formatted(
-            RunTrustCheck.formatSeconds(nanos),
+            RunTrustCheck.formatSeconds(exitNanos),
             latest
-                .map(fault -> describeOffset(fault, nanos))
+                .map(fault -> describeRelativeToFault(fault, exitNanos))
                 .orElse("before any fault had hit " + node));
   }
 
-  private static String describeOffset(FaultRecord fault, long nanos) {
-    Long healed = fault.healedNanos();
-    if (healed != null && healed < nanos) {
-      return RunTrustCheck.formatSeconds(nanos - healed) + " after the end of " + fault.label();
+  private static String describeRelativeToFault(FaultRecord fault, long exitNanos) {
+    Long end = fault.healedNanos();
+    if (end != null && end < exitNanos) {
+      return RunTrustCheck.formatSeconds(exitNanos - end) + " after the end of " + fault.label();
     }
-    boolean restarts =
+    boolean isHealedByRestart =
         Set.of(Fault.Family.KILL, Fault.Family.CRASH, Fault.Family.WIPE)
             .contains(fault.fault().family());
-    return (restarts ? "in the restart after " : "during ") + fault.label();
+    return (isHealedByRestart ? "in the restart after " : "during ") + fault.label();
   }
 }

@@ -114,7 +114,7 @@ public final class CheckOptions {
     ANY
   }
 
-  /** The model for {@code --follow}, and the checker to name in the report. */
+  /** The model for a growing history ({@code --follow}), and the checker to name in reports. */
   public record StreamModel(Model<?> model, ChosenChecker choice) {}
 
   public Algorithm algorithm() {
@@ -139,7 +139,7 @@ public final class CheckOptions {
     return consistency.hasAggregateChecks();
   }
 
-  /** Rejects invalid options before any file is read. */
+  /** Rejects invalid options before any history is read. Also names an unnamed model program. */
   public void validate() throws BadArguments {
     BadArguments.unless(threads >= 1, "--threads " + threads + ": must be at least 1");
     if (modelProgram != null) {
@@ -170,7 +170,7 @@ public final class CheckOptions {
     return modelJar != null || modelProgram != null;
   }
 
-  /** Whether the options override the run's original check. */
+  /** Whether the options name a model or check, and so override the one that a run used. */
   public boolean overridesRun() {
     return modelName != null || consistency.isSet();
   }

@@ -101,8 +101,9 @@ record DiskContent(Map<Path, Checksums> files) {
   }
 
   /**
-   * The number of bytes that are missing in a later scan, or have reverted to the baseline. Other
-   * differences do not count, since the server may have overwritten a block between the scans.
+   * The number of bytes of this scan that a later scan lacks, or that have reverted to the
+   * baseline, an earlier scan. Other differences do not count, since the server may have
+   * overwritten a block between the scans.
    */
   long lostBytes(DiskContent later, DiskContent baseline) {
     return sumOverBlocks((path, block) -> {

@@ -44,10 +44,10 @@ public final class InteractiveProcess implements AutoCloseable {
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
     }
     // Not a virtual thread: reading from a process would pin its carrier.
-    Thread.ofPlatform().daemon().name("minos-remote").start(this::read);
+    Thread.ofPlatform().daemon().name("minos-remote").start(this::queueOutputLines);
   }
 
-  private void read() {
+  private void queueOutputLines() {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       reader.lines().forEach(line -> lines.add(Optional.of(line)));
     } catch (IOException | UncheckedIOException e) {
@@ -61,8 +61,8 @@ public final class InteractiveProcess implements AutoCloseable {
   }
 
   /**
-   * Writes to the program's input. If the write fails, the next {@link #readUntilLine} returns the
-   * reason.
+   * Writes to the program's input. If the write fails, the program is ended, and the next {@link
+   * #readUntilLine} returns what it has printed.
    */
   public void send(String text) {
     try {

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -120,8 +121,10 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
         RemoteNode node = node(server.node());
         Collection<Integer> ports = server.ports().values();
         AttachedServer attached = node.attach(server.address(), ports.iterator().next());
-        attached.attachForPause().ifPresent(why -> markUnavailable(why, Capability.PAUSE));
-        // Skip this check in a pod: its containers share one network, so no port is forwarded.
+        Optional<String> whyNoPause = attached.attachForPause();
+        whyNoPause.ifPresent(why -> markUnavailable(why, Capability.PAUSE));
+        // Network faults can miss a server behind a forwarded port. A pod needs no such check: its
+        // containers share one network, so no port is forwarded.
         if (!node.host().access().hasServerContainer()) {
           attached
               .whyNoNetworkFaults(ports)
@@ -133,7 +136,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
     }
   }
 
-  /** Finds out whether the kernels of the hosts can reorder packets. */
+  /** Disables the faults that need netem, such as reordering, if a host's kernel lacks it. */
   protected final void detectNetem() throws FaultNotInjected {
     List<Boolean> hasNetem =
         ParallelTasks.map(nodes, FaultNotInjected.class, node -> HostNetwork.hasNetem(node.host()));

@@ -21,7 +21,7 @@ final class JournaledMetadata implements UnsyncedMetadata {
   public void add(MetadataChange change) throws IOException {
     uncommitted.add(change);
     times.add(WallClock.now());
-    commitOldest(uncommitted.size() - CHANGES_MAX);
+    commitOldest(Math.max(0, uncommitted.size() - CHANGES_MAX));
   }
 
   @Override
@@ -72,7 +72,8 @@ final class JournaledMetadata implements UnsyncedMetadata {
     List<MetadataChange> undone = new ArrayList<>();
     int lostCount = choices.chooseLostCount(uncommitted.size());
     for (MetadataChange change : uncommitted.reversed().subList(0, lostCount)) {
-      if (!change.undo()) {
+      boolean wasUndone = change.undo();
+      if (!wasUndone) {
         break;
       }
       undone.add(change);

@@ -25,8 +25,8 @@ final class LossChoices {
   }
 
   /**
-   * Picks how many changes are lost from the journal's tail. A random loss picks 0 half of the
-   * time.
+   * Picks how many uncommitted changes are lost from the tail of the file system's journal. A
+   * random loss picks 0 half of the time.
    */
   int chooseLostCount(int uncommitted) {
     if (uncommitted == 0 || !drawIsLost()) {
@@ -60,7 +60,7 @@ final class LossChoices {
     isPosixOnly = true;
   }
 
-  /** Whether the choices so far leave a state that is impossible on ext4 and XFS. */
+  /** Whether the choices so far leave a state that POSIX allows, but ext4 and XFS do not. */
   boolean isPosixOnly() {
     return isPosixOnly;
   }

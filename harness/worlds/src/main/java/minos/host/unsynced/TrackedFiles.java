@@ -43,6 +43,7 @@ final class TrackedFiles {
     pendingCreations.removeIf(file -> file.startsWith(name));
   }
 
+  /** Starts tracking each file whose creation was pending and that exists by now. */
   private void resolvePendingCreations() {
     pendingCreations.removeIf(name -> {
       Optional<FileStatus> status = FileStatus.ofRegular(name);
@@ -106,7 +107,7 @@ final class TrackedFiles {
     }
   }
 
-  /** Forgets an exited server's unfinished calls on these files. */
+  /** Forgets an exited server's unfinished system calls on these files. */
   void afterExit(Collection<FileStatus> files) {
     files.forEach(status -> find(status).ifPresent(file -> file.afterExit(status)));
     pendingCreations.clear();

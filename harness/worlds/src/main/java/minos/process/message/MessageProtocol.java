@@ -12,7 +12,7 @@ import minos.cluster.Client;
  * loop.
  */
 public interface MessageProtocol {
-  /** How messages are transported. */
+  /** Whether messages travel as lines on stdin and stdout, or as UDP datagrams. */
   enum TransportKind {
     LINES,
     DATAGRAMS

@@ -26,8 +26,8 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
     List<String> ports = new ArrayList<>();
     boolean hasVolume = false;
     boolean startsServer = false;
-    for (String each : dockerfile.lines().toList()) {
-      Matcher instruction = INSTRUCTION.matcher(each);
+    for (String line : dockerfile.lines().toList()) {
+      Matcher instruction = INSTRUCTION.matcher(line);
       if (!instruction.matches()) {
         continue;
       }
@@ -66,6 +66,7 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
     Matcher definition =
         Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)")
             .matcher(dockerfile);
+    // Without a default this is "null", which the caller drops like any other non-number.
     String defaultValue = String.valueOf(variable.group(2));
     return definition.find() ? definition.group(1) : defaultValue;
   }

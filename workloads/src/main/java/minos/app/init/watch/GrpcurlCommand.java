@@ -27,6 +27,7 @@ import minos.store.request.TextTemplate;
  *
  * @param protos proto files and import folders, relative to the project; empty if the server
  *     supports reflection
+ * @param definition the method as the proto files define it; empty without them
  */
 record GrpcurlCommand(
     int port,
@@ -100,7 +101,7 @@ record GrpcurlCommand(
             case "-plaintext", "-emit-defaults", "-v", "-vv" ->
                 hasInlineValue ? arguments.nextValue() : "";
             case "-cacert", "-cert", "-key" ->
-                arguments.nextValue(); // accepted here, so that of() can explain the error
+                arguments.nextValue(); // accepted here, so that of() can ask for -plaintext
             default -> throw ToolArguments.unknownOption(name);
           };
       options.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
@@ -153,7 +154,7 @@ record GrpcurlCommand(
         /* body= */ parts[1]);
   }
 
-  /** Excludes JSON field names. */
+  /** The tokens of the body that may be the key or the value; JSON field names are excluded. */
   @Override
   public List<String> candidateTokens() {
     return ExampleRequest.tokenize(body.replaceAll("\"\\w+\"\\s*:", ""));

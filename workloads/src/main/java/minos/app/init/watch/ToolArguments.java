@@ -23,10 +23,12 @@ final class ToolArguments {
 
   /** Splits the command with bash, stubbing out curl and grpcurl so that nothing is sent. */
   static ToolArguments split(String command) {
+    // In unquoted URLs, replace & and \& with '&'.
     String escaped =
         UNQUOTED_URL
             .matcher(command)
             .replaceAll(url -> Matcher.quoteReplacement(url.group().replaceAll("\\\\?&", "'&'")));
+    // The stubs print their arguments, each ended by NUL. All other output is discarded.
     String script =
         """
         exec 3>&1 >/dev/null 2>&1

@@ -71,14 +71,7 @@ public final class KafkaCheck {
 
   public static CheckFindings run(ObjectHistory history) {
     KafkaCheck check = new KafkaCheck(history);
-    history.validateEach(
-        "kafka",
-        OPERATIONS,
-        operation ->
-            check
-                .steps
-                .messagesOf(operation)
-                .forEach(message -> check.logOf(message).add(message)));
+    history.validateEach("kafka", OPERATIONS, check::addMessagesToLogs);
     history.operations().filter(history::isUnknown).forEach(check::recordIfCommitted);
     history.operations().forEach(check::recordAbortedPolls);
     history.operations().filter(history::isOk).forEach(check::checkClientPosition);
@@ -89,6 +82,10 @@ public final class KafkaCheck {
     history.operations().filter(history::isOk).forEach(check::checkSentBeforePolled);
     new KafkaLossCheck(history, check.steps, check.findings).check(check.logs.values());
     return check.findings;
+  }
+
+  private void addMessagesToLogs(int operation) {
+    steps.messagesOf(operation).forEach(message -> logOf(message).add(message));
   }
 
   private KafkaLog logOf(KafkaSteps.Message message) {
@@ -168,6 +165,7 @@ public final class KafkaCheck {
     }
   }
 
+  /** Checks that a polled message was sent by another operation, which may have committed. */
   private void checkSender(KafkaSteps.Message message) {
     int poll = message.operation();
     Optional<Integer> send = logOf(message).sender(message.payload());

@@ -27,7 +27,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
           log.committedMessages().stream().filter(it -> !log.isPolled(it)).toList();
       unpolledCount += unpolled.size();
       if (finalRead.isPresent()) {
-        checkReceived(unpolled, finalRead.getAsInt());
+        reportNeverReceived(unpolled, finalRead.getAsInt());
         // The final polls wait only for the messages of successful operations. So any other
         // message counts as lost only if a later one was polled.
         reportSkipped(
@@ -51,8 +51,9 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
   }
 
   /**
-   * The operation that starts the final read of all logs. In Jepsen histories, this is a rewinding
-   * assign followed by a non-empty poll. Maelstrom 0.2.3 has no such polls.
+   * The operation that starts the final read of all logs. In Jepsen histories, this is an assign
+   * that seeks to the start of the logs, if a non-empty poll follows it. In Maelstrom 0.2.3, none
+   * follows.
    */
   private OptionalInt finalRead() {
     int lastNonEmptyPoll =
@@ -74,7 +75,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
     return history.f(operation).equals(KafkaSteps.POLL_ALL);
   }
 
-  private void checkReceived(List<Message> unpolled, int finalRead) {
+  private void reportNeverReceived(List<Message> unpolled, int finalRead) {
     List<Message> lost = unpolled.stream().filter(it -> isKnownBefore(it, finalRead)).toList();
     if (!lost.isEmpty()) {
       reportLoss("Nobody ever received " + describeMessages(lost), lost.getFirst(), finalRead);
@@ -86,7 +87,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    * reads to the end of the logs; the final polls of Jepsen may stop anywhere.
    */
   private void checkRetained(Collection<KafkaLog> logs, int finalRead) {
-    Set<List<String>> finalIds = finalPollIds(finalRead);
+    Set<List<String>> finalIds = messageIdsInFinalPolls(finalRead);
     for (KafkaLog log : logs) {
       List<Message> lost =
           log.committedMessages().stream()
@@ -108,7 +109,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    * visible.
    */
   private void checkAtomicity(int finalRead) {
-    Set<List<String>> finalIds = finalPollIds(finalRead);
+    Set<List<String>> finalIds = messageIdsInFinalPolls(finalRead);
     Set<List<String>> idsPolledEarlier = new HashSet<>();
     history
         .operations()
@@ -144,7 +145,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    * The log and the payload of each message that a {@code poll-all} returned after the load. Every
    * such poll counts, since a single server may lag behind.
    */
-  private Set<List<String>> finalPollIds(int finalRead) {
+  private Set<List<String>> messageIdsInFinalPolls(int finalRead) {
     int endOfLoad =
         history
             .operations()
@@ -161,6 +162,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
     return polled;
   }
 
+  /** Whether the message's send or poll succeeded before the final read began. */
   private boolean isKnownBefore(Message message, int finalRead) {
     return history.isOk(message.operation())
         && history.completedAt(message.operation()) < history.invokedAt(finalRead);

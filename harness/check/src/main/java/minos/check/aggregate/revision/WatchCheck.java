@@ -128,13 +128,14 @@ public final class WatchCheck {
       if (revision == null) {
         continue;
       }
-      boolean isCompletion = Events.isCompletion(event);
-      if (isCompletion) {
+      if (Events.isCompletion(event)) {
         if (history.isOk(operation) && revision > highestRevision) {
           highestOperation = operation;
         }
-      } else if (revision < highestRevision
-          || (revision == highestRevision && writers.contains(operation))) {
+        continue;
+      }
+      boolean writeReusesRevision = revision == highestRevision && writers.contains(operation);
+      if (revision < highestRevision || writeReusesRevision) {
         violations.add(
             Violations.Rule.REAL_TIME,
             Reason.of(
@@ -152,6 +153,7 @@ public final class WatchCheck {
     }
   }
 
+  /** Checks each result against the change log, unless the operations disagree about that log. */
   private void checkResults(List<Integer> txnsAndRanges, List<WatchResult> watches) {
     if (txnsAndRanges.isEmpty() || violations.isViolated(Violations.Rule.ONE_HISTORY)) {
       return;
@@ -170,15 +172,15 @@ public final class WatchCheck {
         replay.addRead(operation, EtcdCalls.readRevision(call).orElseThrow());
       }
     }
-    int unchecked = replay.run();
+    int uncheckedCount = replay.run();
     // One result is always unchecked: the first full read, which sets the state.
-    if (unchecked == txnsAndRanges.size()) {
+    if (uncheckedCount == txnsAndRanges.size()) {
       findings.addDoubt(
           "Not checked against the model: begin with a range of {}, which reads all keys.");
-    } else if (unchecked > 1) {
+    } else if (uncheckedCount > 1) {
       findings.addNote(
           "%,d of %,d results were checked only for stale values: no watch had passed their revisions."
-              .formatted(unchecked, txnsAndRanges.size()));
+              .formatted(uncheckedCount, txnsAndRanges.size()));
     }
   }
 
@@ -199,6 +201,7 @@ public final class WatchCheck {
                 lastChange.observer()));
   }
 
+  /** Checks that a read of all keys omits none that existed at its revision. */
   private void checkAbsentKeys(int read, Set<String> present) {
     long revision = Objects.requireNonNull(revisionByOp.get(read));
     log.keys().stream()

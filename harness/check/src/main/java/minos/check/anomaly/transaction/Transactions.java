@@ -15,9 +15,9 @@ import minos.history.Values;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactions of one database, stored in columns and numbered from 0 in invocation order.
- * Per-transaction objects are created only if {@link minos.check.anomaly.serial.SerialOrderSearch}
- * fails.
+ * The transactions of one database, stored in columns and numbered from 0 in invocation order. A
+ * step is one read or write within a transaction. Per-transaction objects are created only if the
+ * fast path, {@link minos.check.anomaly.serial.SerialOrderSearch}, finds no order.
  */
 public final class Transactions {
   /**
@@ -32,7 +32,7 @@ public final class Transactions {
    * The data of the transactions, apart from their steps.
    *
    * @param operations for each transaction, its operation in the columns
-   * @param keyIds maps each key id to the value id of its name
+   * @param keyIds numbers the keys, which it knows by their ids in the columns' table of values
    * @param hasReads whether any committed transaction has a read
    * @param noun the word for a transaction in messages
    */
@@ -58,7 +58,7 @@ public final class Transactions {
   /**
    * Indexes the steps by key.
    *
-   * @param values the table of the steps' value ids
+   * @param values the table that resolves the value ids in the steps
    */
   Transactions(Metadata metadata, Values values, StepColumns steps) {
     this.metadata = metadata;
@@ -111,7 +111,7 @@ public final class Transactions {
     return stepsByKey;
   }
 
-  /** The table of the steps' value ids. */
+  /** The table that resolves the value ids in the steps. */
   public Values values() {
     return values;
   }

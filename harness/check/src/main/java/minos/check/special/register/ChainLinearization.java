@@ -11,10 +11,15 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.history.Indices;
 
 /**
- * Builds a linearization for a register that passed {@link ZoneCheck}, which defines chains and
- * zones. Forward zones are ordered by time. Each backward zone is placed outside all forward zones.
+ * Builds a linearization for a register that passed {@link ZoneCheck}. A chain is a write, the
+ * compare-and-sets that follow from its value, and the reads of all these values. Its zone is the
+ * interval between its first return and its last invocation: forward if the return comes first, and
+ * otherwise backward.
+ *
+ * <p>Forward zones are ordered by time. Each backward zone is placed outside all forward zones.
  */
 final class ChainLinearization {
+
   private final Calls calls;
 
   /** For each value, the calls that only read it. */
@@ -51,6 +56,7 @@ final class ChainLinearization {
     this.calls = calls;
     IntPredicate isCompletedRead =
         call -> written[call] == RegisterTransitions.ANY && calls.returned()[call] <= lastRank;
+    // Group -1 leaves a call out.
     readers =
         Indices.grouped(
             expected.length, valueCount, call -> isCompletedRead.test(call) ? expected[call] : -1);
@@ -64,7 +70,7 @@ final class ChainLinearization {
     chains.add(new ChainCalls(firstReturn, lastInvocation, new ArrayList<>()));
   }
 
-  /** Appends a single call. */
+  /** Appends a single call to the current chain. */
   void add(int call) {
     chains.getLast().calls().add(call);
   }

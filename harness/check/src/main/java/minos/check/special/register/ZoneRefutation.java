@@ -12,8 +12,8 @@ import minos.check.search.SearchResult;
 import minos.check.special.FirstContradictionFinder;
 
 /**
- * Finds the first event at which {@link ZoneCheck} fails. Once it fails, it fails at all later
- * events.
+ * Finds the shortest prefix of a register's history that {@link ZoneCheck} rejects as not
+ * linearizable. It rejects all longer prefixes, too.
  */
 public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneCheck zones) {
   private static final int SHRINKABLE_CALLS_MAX = 64;
@@ -44,20 +44,20 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
     int firstFailingEvent =
         FirstContradictionFinder.find(
             knownFailingEvent,
-            probe ->
+            lastEvent ->
                 zones
-                    .contradiction(probe)
-                    .map(core -> lastReturn(core, probe))
+                    .contradiction(lastEvent)
+                    .map(core -> lastReturn(core, lastEvent))
                     .orElse(OptionalInt.empty()));
     BitSet core = zones.contradiction(firstFailingEvent).orElseThrow();
     int call = calls.callAt(firstFailingEvent);
-    List<String> possible =
+    List<String> possibleValues =
         zones.possibleValuesAt(call).stream()
             .limit(REPORTED_STATES_MAX)
             .mapToObj(register::describe)
             .toList();
     return new EarliestViolation(
-        new SearchResult.NotLinearizable(call, possible), shrinkCore(core, call, budget));
+        new SearchResult.NotLinearizable(call, possibleValues), shrinkCore(core, call, budget));
   }
 
   /** The event by which all calls of a contradiction have returned, but no later than the limit. */
@@ -69,13 +69,13 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
     if (core.cardinality() > SHRINKABLE_CALLS_MAX) {
       return core;
     }
-    int[] members = core.stream().toArray();
+    int[] callBySubsetIndex = core.stream().toArray();
     int violatingCallInSubset = core.get(0, violatingCall).cardinality();
     BitSet kept =
         ContradictionShrinker.findCore(
             calls.subset(core).reranked(), register, violatingCallInSubset, budget);
     BitSet smaller = new BitSet();
-    kept.stream().forEach(member -> smaller.set(members[member]));
+    kept.stream().forEach(subsetIndex -> smaller.set(callBySubsetIndex[subsetIndex]));
     return smaller;
   }
 }

@@ -4,11 +4,13 @@ import java.util.Arrays;
 
 /**
  * Orders the puts (adds) and takes (removals) of a queue or stack by the moment they take effect.
- * Within a moment, takes come first, then empty takes, then immediate put-take pairs, then puts.
+ * Within a moment, takes come first, then the calls that leave the object unchanged (empty takes
+ * and immediate put-take pairs), then puts. Within each phase, calls stay in the order in which
+ * they were added.
  */
 final class CallOrderBuilder {
   private static final int TAKE_PHASE = 0;
-  private static final int INSTANT_PHASE = 1;
+  private static final int NO_CHANGE_PHASE = 1;
   private static final int PUT_PHASE = 2;
 
   private final int[] calls;
@@ -35,13 +37,13 @@ final class CallOrderBuilder {
 
   /** Adds a take that found the object empty. */
   void addEmptyTake(int call, int moment) {
-    add(call, moment, INSTANT_PHASE);
+    add(call, moment, NO_CHANGE_PHASE);
   }
 
   /** Adds a put that is immediately followed by its take. */
   void addPutAndTake(int put, int take, int moment) {
-    add(put, moment, INSTANT_PHASE);
-    add(take, moment, INSTANT_PHASE);
+    add(put, moment, NO_CHANGE_PHASE);
+    add(take, moment, NO_CHANGE_PHASE);
   }
 
   /** Adds a put after the other puts of this moment. */

@@ -21,16 +21,20 @@ import minos.history.Operation;
  * as possible. By induction, no linearization keeps any value in the queue for less time. So the
  * history is linearizable if and only if every dequeue, empty or not, fits into this schedule.
  *
- * <p>Shared code calls an enqueue a put, and a dequeue a take. A crashed call has an unknown
- * outcome. A crashed enqueue counts only if its value was dequeued. A crashed dequeue may have
- * taken a value that no dequeue returned. That value must be gone before a greater value is
- * dequeued. {@link UnknownTakeMatcher} matches crashed dequeues with values, which reduces the
- * problem to the case above. The matching is a heuristic; inconclusive cases go to the general
- * search.
+ * <p>Shared code calls an enqueue a put, and a dequeue a take. Values and calls are numbered. A
+ * rank is the position of an event, and moment n lies between events n and n + 1.
+ *
+ * <p>A crashed call has an unknown outcome; an "unknown take" is a crashed dequeue. A crashed
+ * enqueue counts only if its value was dequeued. A crashed dequeue may have taken a value that no
+ * dequeue returned. That value must be gone before a greater value is dequeued. {@link
+ * UnknownTakeMatcher} matches crashed dequeues with values, which reduces the problem to the case
+ * above. The matching is a heuristic; inconclusive cases go to the general search.
  */
 public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
 
-  /** For each value, its priority. */
+  private static final int NO_VALUE = NO_CALL;
+
+  /** For each value number, the integer that was enqueued. */
   private final long[] priority;
 
   /** The values that were enqueued, the smallest first. */
@@ -59,7 +63,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
             priorities(valueCalls)
                 .map(priorities -> new PriorityQueueAlgorithm(valueCalls, priorities)))
         .filter(PutAndTakeAlgorithm::isConclusive)
-        .map(algorithm -> algorithm);
+        .map(SpecializedAlgorithm.class::cast);
   }
 
   private static Optional<long[]> priorities(DistinctValueCalls valueCalls) {
@@ -86,7 +90,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     }
     PriorityQueueSchedule schedule = schedule(lifetimes, /* includeUnknownTakes= */ false);
     int blockedValue = schedule.scheduleUntilBlocked();
-    if (blockedValue != NO_CALL) {
+    if (blockedValue != NO_VALUE) {
       int dequeue = lifetimes.takeCall(blockedValue);
       return Optional.of(
           blockedDequeueContradiction(
@@ -104,6 +108,8 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
+   * Creates the schedule; no value is placed yet.
+   *
    * @param includeUnknownTakes whether to include values that only a crashed dequeue could have
    *     taken
    */
@@ -128,6 +134,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   private Contradiction blockedDequeueContradiction(
       ValueLifetimes lifetimes, PriorityQueueSchedule schedule, int dequeue, int from) {
     int returned = calls().returned()[dequeue];
+    // A cover: values that together provably keep the queue non-empty for this whole time.
     int[] cover = schedule.minimalCover(from, returned);
     boolean isProvenByCover = cover.length > 0;
     BitSet involvedCalls =
@@ -135,14 +142,14 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     List<Operation> blockingOperations = calls().operations(involvedCalls);
     int value = valueCalls.valueByCall()[dequeue];
     involvedCalls.set(dequeue);
-    if (value != NO_CALL) {
+    if (value != NO_VALUE) {
       involvedCalls.set(valueCalls.putByValue()[value]);
     }
     Operation illegalDequeue = calls().operation(dequeue);
     if (isProvenByCover) {
       return new Contradiction(
           involvedCalls,
-          value == NO_CALL
+          value == NO_VALUE
               ? new Certificate.NeverEmpty(illegalDequeue, blockingOperations)
               : new Certificate.NotSmallest(illegalDequeue, blockingOperations));
     }
@@ -156,7 +163,8 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[priority.length];
-    // By earliest moment: the returns of the dequeues that found a greater value or nothing.
+    // When each dequeue returned, keyed by its earliest moment. Values are visited in descending
+    // order, so this holds only the dequeues that found a greater value or nothing.
     SuffixMinimum dequeueReturns = new SuffixMinimum(lifetimes.endMoment());
     for (int dequeue : lifetimes.emptyTakes()) {
       dequeueReturns.add(calls().invoked()[dequeue], calls().returned()[dequeue]);
@@ -182,7 +190,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
     PriorityQueueSchedule schedule = schedule(lifetimes, includeUnknownTakes);
     int blockedValue = schedule.scheduleUntilBlocked();
-    if (blockedValue != NO_CALL) {
+    if (blockedValue != NO_VALUE) {
       int returned = lifetimes.takeEnded(blockedValue);
       return OrderAttempt.failed(
           schedule.blockingValues(schedule.earliestDequeue(blockedValue), returned), returned);

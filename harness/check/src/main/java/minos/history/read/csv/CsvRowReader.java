@@ -24,7 +24,7 @@ final class CsvRowReader {
   /**
    * One cell.
    *
-   * @param column its 1-based position in the line
+   * @param column the position of its first character in the line, from 1
    * @param quoted whether it was quoted
    */
   record Cell(String text, long column, boolean quoted) {

@@ -36,11 +36,14 @@ final class FastJepsenLogParser {
     valueReader.skipBlanks();
     Op.Type type = valueReader.readType();
     valueReader.skipBlanks();
-    int f = valueReader.readName();
+    int fId = valueReader.readName();
     valueReader.skipBlanks();
-    int value = valueReader.readValue();
+    int valueId = valueReader.readValue();
     valueReader.skipBlanks();
-    if (!scanner.isPlain || scanner.position != scanner.end || process > Integer.MAX_VALUE) {
+    // The reads above clear isPlain on input that they cannot handle.
+    boolean needsSlowParser =
+        !scanner.isPlain || scanner.position != scanner.end || process > Integer.MAX_VALUE;
+    if (needsSlowParser) {
       return valueReader.finishOp(Outcome.NOT_PLAIN);
     }
     long index = assembler.numbering().nextIndex();
@@ -50,9 +53,9 @@ final class FastJepsenLogParser {
             time,
             (int) process,
             type,
-            f,
+            fId,
             /* key= */ Values.NIL,
-            value,
+            valueId,
             /* extra= */ Values.NIL));
   }
 }

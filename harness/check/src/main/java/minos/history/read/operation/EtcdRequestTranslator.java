@@ -42,7 +42,7 @@ final class EtcdRequestTranslator {
   Optional<RequestOutcome> translate(@Nullable Object input, @Nullable Object output) {
     Map<?, ?> request = asMap(input);
     Map<?, ?> response = asMap(output);
-    // With Persisted or PartialResponse, etcd's tests have no complete response to the request.
+    // etcd's tests set Persisted or PartialResponse if they have no complete response.
     boolean isOutcomeKnown =
         !response.isEmpty()
             && isBlank(response.get("Error"))
