@@ -19,8 +19,8 @@ final class AddOperationFinder {
   private final Map<Object, Integer> firstAttempt = new LinkedHashMap<>();
   private final Map<Object, Integer> firstAcknowledged = new HashMap<>();
 
-  /** The elements with at least one successful or indeterminate add. */
-  private final Set<Object> possiblyAdded = new HashSet<>();
+  /** The first successful or indeterminate add of each element. */
+  private final Map<Object, Integer> firstPossibleAdd = new HashMap<>();
 
   AddOperationFinder(ObjectHistory history) {
     this.history = history;
@@ -30,7 +30,7 @@ final class AddOperationFinder {
     Object element = history.element(operation);
     firstAttempt.putIfAbsent(element, operation);
     if (!history.isFailed(operation)) {
-      possiblyAdded.add(element);
+      firstPossibleAdd.putIfAbsent(element, operation);
     }
     if (history.isOk(operation)) {
       firstAcknowledged.merge(element, operation, history::firstCompleted);
@@ -72,12 +72,13 @@ final class AddOperationFinder {
   }
 
   private Optional<Reason> whyImpossible(@Nullable Object element, int read) {
-    Integer firstAdd = firstAttempt.get(element);
-    if (firstAdd == null) {
+    Integer attempt = firstAttempt.get(element);
+    if (attempt == null) {
       return Optional.of(Reason.of("which nobody ever added"));
     }
-    if (!possiblyAdded.contains(element)) {
-      return Optional.of(Reason.of("but its add failed: %s").formatted(history.describe(firstAdd)));
+    Integer firstAdd = firstPossibleAdd.get(element);
+    if (firstAdd == null) {
+      return Optional.of(Reason.of("but its add failed: %s").formatted(history.describe(attempt)));
     }
     return history.invokedAt(firstAdd) > history.completedAt(read)
         ? Optional.of(

@@ -165,6 +165,7 @@ class AggregateChecksTest {
           set:strict | INVALID | 0 add 1; 0 fail; 0 read; 0 ok [1]
           set:strict | INVALID | 0 add 1; 0 ok; 0 read; 0 ok [1, 1]
           set:strict | INVALID | 0 read; 0 ok [1]; 0 add 1; 0 ok; 0 read; 0 ok [1]
+          set:strict | INVALID | 0 add 1; 0 fail; 0 read; 0 ok [1]; 0 add 1; 0 ok; 0 read; 0 ok [1]
           set-full:strict | VALID   | 0 add 1; 0 ok; 0 read; 0 ok []; 0 read; 0 ok [1]
           set-full:strict | INVALID | 0 add 1; 0 ok; 0 read; 0 ok [1, 1]
           set-full:strict | INVALID | 0 add 1; 0 ok; 0 read; 0 ok [1, 9]
