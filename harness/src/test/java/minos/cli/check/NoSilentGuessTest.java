@@ -95,6 +95,19 @@ class NoSilentGuessTest {
         .assertIs(code, said);
   }
 
+  @ParameterizedTest(name = "key {0}: {1}")
+  @CsvSource({"unwritten, 0", "written, 1"})
+  void in_a_read_whose_output_is_only_a_success_flag(String key, int code) throws IOException {
+    check(
+            null,
+            """
+            {"ClientId":0,"Input":{"Op":"put","Key":"written","Value":"x"},"Call":1,"Output":{"Ok":true},"Return":2}
+            {"ClientId":0,"Input":{"Op":"get","Key":"%s"},"Call":3,"Output":{"Ok":true},"Return":4}
+            """
+                .formatted(key))
+        .assertIs(code, "2 ok");
+  }
+
   @ParameterizedTest(name = "{2}")
   @CsvSource(
       delimiter = '|',

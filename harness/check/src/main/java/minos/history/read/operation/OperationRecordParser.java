@@ -25,17 +25,6 @@ import org.jspecify.annotations.Nullable;
  * hold fields with the standard names, or the requests of etcd's tests.
  */
 public final class OperationRecordParser {
-  /** Field names for the expected and new value of a compare-and-set. */
-  private static final List<List<String>> CAS_ARGUMENT_NAMES =
-      List.of(
-          List.of("old", "new"),
-          List.of("from", "to"),
-          List.of("expected", "new"),
-          List.of("expected", "value"),
-          List.of("old", "value"),
-          List.of("oldvalue", "newvalue"),
-          List.of("arg1", "arg2"));
-
   /** Matches the errors that a read of a missing key returns; does not match "leader not found". */
   private static final Pattern KEY_NOT_FOUND =
       Pattern.compile("(?i)(err)?(no ?(such)? ?key|(key)? ?not ?found)");
@@ -170,9 +159,8 @@ public final class OperationRecordParser {
     boolean keepsRawInput =
         names.isForCustomModel() && hasExtraFields(knownFields.get("input"), extraFields);
     RecordedOutput output = RecordedOutput.of(knownFields.get("output"), outcomeFields);
-    Object argument = extractArgument(f, knownFields.get("value"), extraFields);
-    Object fallback = knownFields.containsKey("output") ? output.result() : argument;
-    Object result = knownFields.containsKey("result") ? knownFields.get("result") : fallback;
+    Object argument = RecordedArgument.extract(f, knownFields.get("value"), extraFields);
+    Object result = extractResult(f, knownFields, output, argument);
     Op.Type type = recordedType == Op.Type.OK && output.isUnknown() ? Op.Type.INFO : recordedType;
     // The versioned store of MIT 6.5840 has a version in its input and an "Err" in its output.
     boolean isVersionedStore =
@@ -226,8 +214,28 @@ public final class OperationRecordParser {
     return new RequestOutcome(f, argument, result, type);
   }
 
+  private static @Nullable Object extractResult(
+      String f,
+      Map<String, @Nullable Object> knownFields,
+      RecordedOutput output,
+      @Nullable Object argument) {
+    if (knownFields.containsKey("result")) {
+      return knownFields.get("result");
+    }
+    if (!knownFields.containsKey("output")) {
+      return argument;
+    }
+    // Go may omit an empty value, so a read with the output {"Ok": true} has found nothing.
+    boolean isEmptyRead = isRead(f) && RecordedOutput.isOnlySuccessFlag(knownFields.get("output"));
+    return isEmptyRead ? null : output.result();
+  }
+
   private static boolean isReadOfMissingKey(String f, String error) {
-    return KEY_NOT_FOUND.matcher(error).matches() && (f.equals("get") || f.equals("read"));
+    return KEY_NOT_FOUND.matcher(error).matches() && isRead(f);
+  }
+
+  private static boolean isRead(String f) {
+    return f.equals("get") || f.equals("read");
   }
 
   private static boolean hasExtraFields(
@@ -260,27 +268,6 @@ public final class OperationRecordParser {
     });
     Object soleValue = fields.size() == 1 ? fields.values().iterator().next() : null;
     return fields.size() > 1 ? fields : soleValue;
-  }
-
-  /** Returns the argument; a compare-and-set may have its argument in two fields. */
-  private static @Nullable Object extractArgument(
-      String f, @Nullable Object value, Map<String, @Nullable Object> extraFields) {
-    if (!f.equals("cas")) {
-      return value == null ? extraFields.remove("arg1") : value;
-    }
-    if (value instanceof List) {
-      return value;
-    }
-    for (List<String> namePair : CAS_ARGUMENT_NAMES) {
-      boolean usesValueField = namePair.getLast().equals("value");
-      if (extraFields.containsKey(namePair.getFirst())
-          && (usesValueField || extraFields.containsKey(namePair.getLast()))) {
-        return Arrays.asList(
-            extraFields.remove(namePair.getFirst()),
-            usesValueField ? value : extraFields.remove(namePair.getLast()));
-      }
-    }
-    return value;
   }
 
   private Op.Type outcomeType(@Nullable Object typeName, boolean hasEnd) {

@@ -46,6 +46,16 @@ record RecordedOutput(
     return SUCCESS_FIELDS.contains(field.toLowerCase(Locale.ROOT));
   }
 
+  /** Whether an output has no other field than its success flag, such as {@code {"Ok": true}}. */
+  static boolean isOnlySuccessFlag(@Nullable Object output) {
+    return output instanceof Map<?, ?> fields
+        && fields.size() == 1
+        && fields.entrySet().stream()
+            .allMatch(field ->
+                isSuccessFlag(String.valueOf(field.getKey()))
+                    && field.getValue() instanceof Boolean);
+  }
+
   /**
    * Parses an output.
    *
@@ -86,7 +96,7 @@ record RecordedOutput(
     outputFields.keySet().retainAll(output.keySet());
     fields.keySet().removeAll(outputFields.keySet());
     if (outputFields.isEmpty()) {
-      // For example, the output of a contains operation: {"Exists": true}.
+      // The output had only flags. A lone flag is also the result, as for an acquire: {"Ok": true}.
       return output.size() == 1 && output.values().iterator().next() instanceof Boolean flag
           ? flag
           : null;
