@@ -18,6 +18,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * faults, and checks the history. The settings match the options of {@code minos run}, and the
  * workload and system come from the class path. The method, which may be empty, is called after
  * each passing run.
+ *
+ * <p>Java cannot tell a default from the same value written out. To give your own store exactly the
+ * default {@link #workload()} or {@link #faults()} of this annotation, pass them in {@link
+ * #options()}.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
