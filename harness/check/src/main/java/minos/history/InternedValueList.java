@@ -44,7 +44,7 @@ final class InternedValueList extends AbstractList<@Nullable Object> implements 
     return super.equals(other);
   }
 
-  /** Must match the hash code of other List implementations. */
+  /** Unlike {@link #equals}, cannot use the numbers: it must match other List implementations. */
   @Override
   public int hashCode() {
     return super.hashCode();

@@ -31,7 +31,7 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object initialVal
             .deed(call.f())
             .orElseThrow(
                 () -> new UnknownOperationException(this, KEY_VALUE.operationNames(), call));
-    Optional<Optional<Object>> after =
+    Optional<Optional<Object>> nextState =
         kind == OneValue.Deed.READ
             ? Optional.of(state)
             : KEY_VALUE
@@ -39,7 +39,7 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object initialVal
                 .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
     boolean returnsValue = call.known() && (kind == OneValue.Deed.READ || kind == returning);
     boolean returnedWrongValue = returnsValue && !emptyStringAsNil(call.result()).equals(state);
-    return returnedWrongValue ? Optional.empty() : after;
+    return returnedWrongValue ? Optional.empty() : nextState;
   }
 
   static Optional<Object> emptyStringAsNil(@Nullable Object value) {

@@ -12,7 +12,8 @@ import minos.fault.Situation;
  *
  * @param maintenance counts of snapshots, compactions and similar events
  * @param calls the kinds of system calls that were seen, and those that faults hit
- * @param situations how often each situation occurred; no entry if never
+ * @param situations how often each hard-to-reach cluster state, such as a crash in an election,
+ *     occurred; no entry if never
  * @param verdicts the ballast and replica verdicts that did not pass
  */
 public record BackgroundResults(
@@ -38,7 +39,8 @@ public record BackgroundResults(
    * @param largestBytes size of the largest acknowledged value; 0 if all were integers
    * @param readBack how many keys were read from any node after healing
    * @param readBackAt the nodes that returned all keys
-   * @param contradiction the expected change, then the first wrong read
+   * @param contradiction the write or delete that a read should have seen, then the first wrong
+   *     read
    */
   public record Ballast(
       long changes,

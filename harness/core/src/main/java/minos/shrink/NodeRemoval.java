@@ -58,14 +58,14 @@ final class NodeRemoval {
   /** Returns the lost and delayed messages between the remaining nodes. */
   List<Mishap> remainingMessageFaults(List<Mishap> messageFaults) {
     return messageFaults.stream()
-        .filter(mishap ->
-            remainingNodes.contains(mishap.source()) && remainingNodes.contains(mishap.target()))
-        .map(mishap ->
+        .filter(fault ->
+            remainingNodes.contains(fault.source()) && remainingNodes.contains(fault.target()))
+        .map(fault ->
             new Mishap(
-                newName(mishap.source()).orElseThrow(),
-                newName(mishap.target()).orElseThrow(),
-                mishap.number(),
-                mishap.lateMicros()))
+                newName(fault.source()).orElseThrow(),
+                newName(fault.target()).orElseThrow(),
+                fault.number(),
+                fault.lateMicros()))
         .toList();
   }
 

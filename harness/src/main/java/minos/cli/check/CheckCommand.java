@@ -179,7 +179,7 @@ public final class CheckCommand implements Callable<Integer> {
     try {
       FollowOption.Outcome outcome =
           followOption.checkStream(System.in, streamModel.model(), options.limits());
-      CheckResultPrinter printer = printer(true);
+      CheckResultPrinter printer = printer(/* isSingleHistory= */ true);
       printer.warn(outcome.warnings());
       return printer.print(
           CheckInput.STDIN_NAME,
@@ -249,7 +249,7 @@ public final class CheckCommand implements Callable<Integer> {
       }
       inputs.addAll(resolved);
     }
-    printer(true).warn(skipWarnings);
+    printer(/* isSingleHistory= */ true).warn(skipWarnings);
     return inputs;
   }
 }

@@ -38,12 +38,8 @@ final class SuiteShrinker {
   private volatile @Nullable ShrinkDeadline deadline;
   private volatile boolean isStopped;
 
-  /**
-   * A finding in one attempt of a case, waiting to be shrunk.
-   *
-   * @param index the index of the case
-   */
-  private record Candidate(int index, CaseReport report, int attempt, Occurrence occurrence) {
+  /** A finding in one attempt of a case, waiting to be shrunk. */
+  private record Candidate(int caseIndex, CaseReport report, int attempt, Occurrence occurrence) {
     CaseRunResult run() {
       return report.attempts().get(attempt);
     }
@@ -54,7 +50,7 @@ final class SuiteShrinker {
     this.parser = parser;
     this.results = results;
     this.printer = printer;
-    this.isStopped = config.failFast();
+    this.isStopped = config.failFast(); // --fail-fast leaves no time for shrinking
   }
 
   /** Shrinks the findings, and returns the case reports with the resulting scenarios. */
@@ -72,14 +68,14 @@ final class SuiteShrinker {
               : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount);
       try {
         Occurrence shrunk = shrink(next, timeLimit);
-        CaseReport report = cases.get(next.index());
-        cases.set(next.index(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
+        CaseReport report = cases.get(next.caseIndex());
+        cases.set(next.caseIndex(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
         config.matcher().add(shrunk);
       } catch (FileAccessException e) {
         // Only warn, so that the suite still gets its verdict and its report.
         printer.warnNotShrunk(String.valueOf(e.getMessage()));
       }
-      // The newly found trigger may explain other failures.
+      // The faults left after shrinking (the trigger) may explain other failures, too.
       waiting.removeIf(this::isExplained);
     }
     return cases;
@@ -96,8 +92,8 @@ final class SuiteShrinker {
   }
 
   /**
-   * Returns the findings to shrink, with quarantined ones last. Ties go to the run that is easiest
-   * to shrink: fewest possible causes, then shortest.
+   * Returns the findings to shrink, with quarantined ones last. Within each of the two groups, the
+   * runs that are easiest to shrink come first: fewest possible causes, then shortest.
    */
   private List<Candidate> candidates(List<CaseReport> cases) {
     List<Candidate> all = new ArrayList<>();
@@ -134,7 +130,8 @@ final class SuiteShrinker {
     Occurrence shrunk =
         new OccurrenceShrinker(recorded, run.workload(), run.system(), runDeadline)
             .shrink(candidate.occurrence());
-    // Drop triggers of known findings: those failures were probably the known bug.
+    // Drop alternative fault groups that trigger a known finding: the runs that failed with them
+    // probably hit that known bug.
     return shrunk
         .withoutAlternativeFaultGroups(
             group -> config.matcher().isKnownTrigger(shrunk.symptom(), group))

@@ -11,7 +11,7 @@ import minos.quarantine.Quarantine;
  *
  * @param quarantine the quarantine entries of the suite and of its stores
  * @param folder the value of {@code --findings}
- * @param findings the open and newly fixed findings, with status changes first
+ * @param findings the open and newly fixed findings, first those whose status has changed
  * @param warnings messages that do not affect the verdict
  */
 public record FindingSummary(

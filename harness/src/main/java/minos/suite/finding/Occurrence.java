@@ -15,7 +15,8 @@ import minos.results.Scenario;
  * @param faultGroups the fault groups (such as kills or network faults) injected before the
  *     failure; shrinking reduces them
  * @param isMinimal whether all runs with fewer or weaker groups passed
- * @param alternativeFaultGroups alternative fault groups that each reproduce the failure alone
+ * @param alternativeFaultGroups groups other than {@code faultGroups} that each reproduce the
+ *     failure alone
  * @param scenario a fault script that replays the failure, once shrinking has made one
  */
 public record Occurrence(

@@ -34,7 +34,7 @@ public interface Host {
   /** The source address of the packets that this host receives from clients. */
   String clientAddress();
 
-  /** Runs a bash script in the server's network, with iptables, tc and perl available. */
+  /** Runs a bash script in the server's network namespace, with iptables, tc and perl available. */
   CommandResult run(String script) throws FaultNotInjected;
 
   /** Runs a program in the server's own environment, which may have few tools. */

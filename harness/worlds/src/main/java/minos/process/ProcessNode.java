@@ -30,7 +30,7 @@ final class ProcessNode implements ServerNode {
   private final String name;
   private final RunningProgram.Launcher launcher;
   private final ProgramOutput outputFiles;
-  private final OutputArrivalRecorder arrivals;
+  private final OutputArrivalRecorder outputArrivals;
 
   /** The node's protocol violations, across restarts. */
   private final ProtocolViolations violations = new ProtocolViolations();
@@ -40,9 +40,8 @@ final class ProcessNode implements ServerNode {
   private final Optional<SupervisedServer> supervisedServer;
 
   private @Nullable RunningProgram current;
-
   private boolean shouldRun;
-  private boolean mayExit;
+  private boolean mayBeKilledByFault;
   private boolean mayExitCleanly;
   private int crashCount;
 
@@ -54,8 +53,8 @@ final class ProcessNode implements ServerNode {
       String name,
       RunningProgram.Launcher launcher,
       ProgramOutput outputFiles,
-      OutputArrivalRecorder arrivals) {
-    this.arrivals = arrivals;
+      OutputArrivalRecorder outputArrivals) {
+    this.outputArrivals = outputArrivals;
     this.name = name;
     this.launcher = launcher;
     this.diagnostics = new ProcessDiagnostics(name, outputFiles);
@@ -103,7 +102,6 @@ final class ProcessNode implements ServerNode {
       RunningProgram launched = launcher.launch(name, violations);
       diagnostics.recordStart(launched.processTree(), outputStart);
       current = launched;
-
       shouldRun = true;
       return launched;
     } catch (IOException e) {
@@ -135,7 +133,6 @@ final class ProcessNode implements ServerNode {
   @Override
   public synchronized void kill() throws FaultNotInjected {
     recordAnyCrash(); // the kill would hide an earlier crash
-
     killProgram();
     requireNotServing();
   }
@@ -217,7 +214,8 @@ final class ProcessNode implements ServerNode {
     State osState = current == null ? State.GONE : current.processTree().state();
     boolean hasFinished =
         mayExitCleanly && current != null && current.processTree().exitedCleanly();
-    return osState == State.GONE && (staysDown || hasFinished) ? State.LOST : osState;
+    boolean isGoneForGood = osState == State.GONE && (staysDown || hasFinished);
+    return isGoneForGood ? State.LOST : osState;
   }
 
   @Override
@@ -246,7 +244,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized void mayEnd(boolean isAllowed) {
-    mayExit = isAllowed;
+    mayBeKilledByFault = isAllowed;
   }
 
   @Override
@@ -278,12 +276,12 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public void losePower() throws FaultNotInjected {
-    saboteur().losePower(false);
+    saboteur().losePower(/* tearsWrites= */ false);
   }
 
   @Override
   public void losePowerTearing() throws FaultNotInjected {
-    saboteur().losePower(true);
+    saboteur().losePower(/* tearsWrites= */ true);
   }
 
   @Override
@@ -298,7 +296,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public void followOutput(Consumer<String> listener) {
-    arrivals.follow(name, listener);
+    outputArrivals.follow(name, listener);
   }
 
   @Override
@@ -340,10 +338,12 @@ final class ProcessNode implements ServerNode {
     return hasDiedUnexpectedly() && !launcher.shouldRestart(name) && !hasExitedOnEintr();
   }
 
+  /** Whether the program exited because a system call that Minos intercepted got EINTR. */
   private boolean hasExitedOnEintr() {
     return supervisedServer.filter(SupervisedServer::hasExitedOnEintr).isPresent();
   }
 
+  /** Whether the program died, and no fault, interception or declared exit explains it. */
   private boolean hasCrashed() {
     return hasDiedUnexpectedly()
         && !hasExitedOnEintr()
@@ -351,7 +351,7 @@ final class ProcessNode implements ServerNode {
   }
 
   private boolean hasDiedUnexpectedly() {
-    return shouldRun && !mayExit && state() == State.GONE;
+    return shouldRun && !mayBeKilledByFault && state() == State.GONE;
   }
 
   /** Describes the program's protocol violations and any unexpected exit, in one line. */

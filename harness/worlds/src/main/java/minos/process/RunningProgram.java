@@ -49,7 +49,9 @@ public interface RunningProgram {
       throw new FaultNotInjected(node + " has no data folder");
     }
 
-    /** The supervisor, which intercepts the node's file system calls; empty if there is none. */
+    /**
+     * The supervisor, which intercepts the node's system calls on files; empty if there is none.
+     */
     default Optional<ProcessSupervisor> supervisor(String node) {
       return Optional.empty();
     }

@@ -34,7 +34,7 @@ import minos.history.Operation;
  * Checks one object: with a fast algorithm if there is one for its operations, otherwise by search.
  *
  * @param name the name of the verdict
- * @param key the number of the object
+ * @param key the object's number in {@code callsByObject}
  */
 record ObjectCheck(
     String name,
@@ -73,7 +73,7 @@ record ObjectCheck(
     };
   }
 
-  private Verdict invalid() {
+  private Verdict invalidWithoutCounterexample() {
     return Verdict.invalid(name, "No order explains it.");
   }
 
@@ -96,8 +96,8 @@ record ObjectCheck(
 
   /**
    * Checks an object with an algorithm that cannot explain violations. For a short history, the
-   * general search supplies the explanation. For a long history, bisection finds the first
-   * violating event.
+   * general search supplies the explanation. For a long history, bisection finds the rank (position
+   * among the object's events) of the first violating event.
    */
   private Verdict byOrderFinder(OrderFinder finder, SearchInput input) {
     int lastRank = finder.calls().events().length - 1;
@@ -105,13 +105,13 @@ record ObjectCheck(
       return Verdict.valid(name);
     }
     if (options.brief()) {
-      return invalid();
+      return invalidWithoutCounterexample();
     }
     if (input.calls().size() <= SHORT_HISTORY_CALLS_MAX) {
       return search(input);
     }
     int violatingRank =
-        FirstContradictionFinder.firstWhere(lastRank, probe -> finder.order(probe).isEmpty());
+        FirstContradictionFinder.firstWhere(lastRank, rank -> finder.order(rank).isEmpty());
     int op = finder.calls().op()[finder.calls().callAt(violatingRank)];
     int violatingCall = Arrays.binarySearch(input.calls().op(), op);
     SearchResult.NotLinearizable violation =
@@ -174,7 +174,7 @@ record ObjectCheck(
    */
   private Verdict explainOrFallBack(int callCount, Supplier<Counterexample> fallback) {
     if (options.brief()) {
-      return invalid();
+      return invalidWithoutCounterexample();
     }
     SearchBudget smallBudget = budget.limitedTo(BASE_CONFIGURATIONS_TO_EXPLAIN + 2L * callCount);
     Verdict searched =
@@ -185,7 +185,9 @@ record ObjectCheck(
   }
 
   /**
+   * @param refused the operation that cannot be linearized
    * @param orderSource how the order is known, as the beginning of a sentence
+   * @param core the operations that contradict each other
    */
   private static Counterexample noOrderCounterexample(
       Operation refused, String orderSource, List<Operation> core) {
@@ -199,7 +201,6 @@ record ObjectCheck(
   }
 
   private Verdict byElements(ElementwiseSetSearch search) {
-
     ElementwiseSetSearch.Result result = search.check(budget);
     if (result.counterexample().isPresent()) {
       return invalid(result.counterexample().get());
@@ -210,7 +211,6 @@ record ObjectCheck(
   }
 
   private Verdict bySpecialized(SpecializedAlgorithm algorithm) {
-
     Calls calls = algorithm.calls();
     Optional<SpecializedAlgorithm.Contradiction> contradiction =
         algorithm.contradiction(calls.events().length - 1);
@@ -218,9 +218,9 @@ record ObjectCheck(
       return Verdict.valid(name);
     }
     if (options.brief()) {
-      return invalid();
+      return invalidWithoutCounterexample();
     }
-    int violatingRank = firstViolatingEvent(calls, algorithm, contradiction.get());
+    int violatingRank = firstViolatingRank(calls, algorithm, contradiction.get());
     SpecializedAlgorithm.Contradiction earliest =
         algorithm.contradiction(violatingRank).orElseThrow();
     List<String> statesBefore =
@@ -236,13 +236,13 @@ record ObjectCheck(
    * Finds the first event that makes the history non-linearizable. The initial guess is the last
    * return among the calls of the known contradiction.
    */
-  private static int firstViolatingEvent(
+  private static int firstViolatingRank(
       Calls calls,
       SpecializedAlgorithm algorithm,
       SpecializedAlgorithm.Contradiction contradiction) {
     int lastRank = calls.events().length - 1;
     int guess = FirstContradictionFinder.lastReturn(calls, contradiction.core(), lastRank);
-    IntPredicate contradicts = probe -> algorithm.contradiction(probe).isPresent();
+    IntPredicate contradicts = rank -> algorithm.contradiction(rank).isPresent();
     return FirstContradictionFinder.firstWhere(
         contradicts.test(guess) ? guess : lastRank, contradicts);
   }
@@ -251,13 +251,14 @@ record ObjectCheck(
     return search(callsByObject.searchInput(key));
   }
 
+  /** Checks a register whose written values are unique, in linear time. */
   private Verdict byZones(RegisterCalls registerCalls, ZoneCheck zones) {
     Optional<BitSet> contradiction = zones.contradiction();
     if (contradiction.isEmpty()) {
       return Verdict.valid(name);
     }
     if (options.brief()) {
-      return invalid();
+      return invalidWithoutCounterexample();
     }
     SearchInput input = registerCalls.searchInput();
     ZoneRefutation.EarliestViolation earliest =
@@ -270,7 +271,8 @@ record ObjectCheck(
       case SearchResult.Linearizable() -> Verdict.valid(name);
       case SearchResult.OutOfBudget outOfBudget ->
           Verdict.unknown(name, outOfBudget.reason(input.calls(), budget));
-      case SearchResult.NotLinearizable violation when options.brief() -> invalid();
+      case SearchResult.NotLinearizable violation when options.brief() ->
+          invalidWithoutCounterexample();
       case SearchResult.NotLinearizable violation when input.transitions().isCustomModel() ->
           Verdict.invalid(name, new CustomModelRefutation(input, violation, budget).explain());
       case SearchResult.NotLinearizable violation ->

@@ -23,7 +23,8 @@ final class ObjectStateText {
   private ObjectStateText() {}
 
   /**
-   * Describes the state after the given calls. Supports only models with a specialized algorithm.
+   * Describes the state after the given calls. Supports only models with a specialized algorithm,
+   * such as counters, queues and stacks.
    *
    * @param order the call numbers, in linearization order
    */

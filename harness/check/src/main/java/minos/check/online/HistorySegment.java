@@ -27,7 +27,12 @@ import minos.history.Op;
 import minos.model.Model;
 import minos.model.OneValue;
 
-/** A part of the history of one object that is checked separately while later operations arrive. */
+/**
+ * A part of the history of one object that is checked separately while later operations arrive. It
+ * may start and end in several possible states. In each, <em>linearized</em> lists the open or
+ * indeterminate operations that have taken effect, and <em>settled</em> the open ones that need not
+ * take effect later.
+ */
 final class HistorySegment<S> {
   /** With more start states, one search is as fast as one {@link ZoneCheck} per state. */
   private static final int ZONE_CHECK_STARTS_MAX = 4;
@@ -41,7 +46,10 @@ final class HistorySegment<S> {
   /** For each operation of the columns, the index of its invocation. */
   private final List<Long> invocationIndices = new ArrayList<>();
 
-  /** The segment's length. The columns may also hold later completions. */
+  /**
+   * The number of the segment's events, with those carried over. The columns may also hold later
+   * completions.
+   */
   private final int eventCount;
 
   /**
@@ -49,8 +57,8 @@ final class HistorySegment<S> {
    *
    * @param carriedOver invocations from earlier segments that are still relevant, in order
    * @param events the events since the previous segment
-   * @param length the segment's length; later events only supply the outcomes of its open
-   *     operations
+   * @param length how many of these events belong to the segment; the rest only supply the outcomes
+   *     of its open operations
    */
   HistorySegment(Model<S> model, List<Op> carriedOver, List<Op> events, int length) {
     this.model = model;
@@ -89,9 +97,9 @@ final class HistorySegment<S> {
   }
 
   /**
-   * Checks the segment in linear time. Requires a register, unique written values, and no open
-   * operations at either end. Returns empty otherwise, and also on a violation, which a search must
-   * then locate.
+   * Checks the segment in linear time, with a {@link ZoneCheck}. Requires a register, unique
+   * written values, and no open operations at either end. Returns empty otherwise, and also on a
+   * violation, which a search must then locate.
    */
   private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> startStates) {
     if (!allowsZoneCheck(startStates) || !(model instanceof OneValue registerModel)) {
@@ -179,7 +187,7 @@ final class HistorySegment<S> {
           SearchResult result =
               LinearizationSearch.searchLastSegment(
                   segmentCalls.calls,
-                  segmentCalls.afterPrefix.transitions(),
+                  segmentCalls.searchInput.transitions(),
                   budget,
                   segmentCalls.resumeStates());
           return segmentCalls.toSegmentResult(
@@ -193,7 +201,7 @@ final class HistorySegment<S> {
     return segmentCalls.toSegmentResult(
         LinearizationSearch.searchSegment(
             segmentCalls.calls,
-            segmentCalls.afterPrefix.transitions(),
+            segmentCalls.searchInput.transitions(),
             budget,
             segmentCalls.resumeStates()),
         budget);
@@ -236,15 +244,15 @@ final class HistorySegment<S> {
   private final class SegmentCalls {
     private final List<SegmentBoundaryState<S>> startStates;
     private final List<S> states;
-    private final CallsAfterPrefix<S> afterPrefix;
+    private final CallsAfterPrefix<S> searchInput;
     private final Calls calls;
     private final Map<Long, Integer> callByInvocationIndex = new HashMap<>();
 
     SegmentCalls(List<SegmentBoundaryState<S>> startStates) {
       this.startStates = startStates;
       states = startStates.stream().map(SegmentBoundaryState::state).distinct().toList();
-      afterPrefix = new CallsByObject(model, columns).callsAfterPrefix(model, ONLY_OBJECT, states);
-      calls = afterPrefix.calls().upToEvent(eventCount);
+      searchInput = new CallsByObject(model, columns).callsAfterPrefix(model, ONLY_OBJECT, states);
+      calls = searchInput.calls().upToEvent(eventCount);
       for (int call = 0; call < calls.size(); call++) {
         callByInvocationIndex.put(invocationIndices.get(calls.op()[call]), call);
       }
@@ -254,7 +262,7 @@ final class HistorySegment<S> {
       return startStates.stream()
           .map(boundary ->
               new ResumeState(
-                  afterPrefix.startStates().get(states.indexOf(boundary.state())),
+                  searchInput.startStates().get(states.indexOf(boundary.state())),
                   callNumbers(boundary.settled()),
                   callNumbers(boundary.linearized())))
           .toList();
@@ -277,7 +285,7 @@ final class HistorySegment<S> {
       return switch (searchResult.result()) {
         case SearchResult.Linearizable() -> {
           boolean observesState =
-              new CallsByObject.SearchInput(calls, afterPrefix.transitions()).observesState();
+              new CallsByObject.SearchInput(calls, searchInput.transitions()).observesState();
           yield searchResult.endStates().isEmpty()
               ? passedWithoutEndStates(observesState)
               : passedResult(endStatesOf(searchResult), observesState);
@@ -300,7 +308,7 @@ final class HistorySegment<S> {
     private Set<SegmentBoundaryState<S>> endStatesOf(SegmentSearchResult searchResult) {
       Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
       for (ResumeState boundary : searchResult.endStates()) {
-        S state = afterPrefix.states().apply(boundary.state());
+        S state = searchInput.states().apply(boundary.state());
         ends.add(
             new SegmentBoundaryState<>(
                 state,

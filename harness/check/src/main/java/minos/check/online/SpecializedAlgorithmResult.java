@@ -14,12 +14,13 @@ import minos.model.Elements;
 import minos.model.OneValue;
 
 /**
- * The result of a specialized algorithm for one object's operations so far. Open operations may or
- * may not have taken effect.
+ * The result of a specialized algorithm (one for a single kind of object, such as a queue) for one
+ * object's operations so far. Open operations may or may not have taken effect.
  *
  * @param hasContradiction whether the calls are non-linearizable, regardless of later events
  * @param observesState whether some call observed the state
- * @param discardableAtRank maps an event rank to the calls that no longer matter from that event on
+ * @param discardableAtRank maps an event's rank (its position among the object's events) to the
+ *     calls that no longer matter from that event on
  */
 record SpecializedAlgorithmResult(
     Calls calls,

@@ -81,7 +81,7 @@ public sealed interface Certificate {
     Overwritten markedIfLost(List<Operation> history) {
       long writeCompletion = intervening.completion().map(Op::index).orElse(Long.MAX_VALUE);
       long readCompletion = reader.completion().map(Op::index).orElse(Long.MAX_VALUE);
-      boolean hasLaterRead = false;
+      boolean hasReadAfterStaleRead = false;
       // Whether each node's last read is stale; null if it served no read after the write.
       Map<Object, @Nullable Boolean> isStaleByNode = new HashMap<>();
       for (Operation operation : history) {
@@ -93,7 +93,7 @@ public sealed interface Certificate {
         if (isRead && operation.invocation().index() > writeCompletion) {
           isStaleByNode.put(
               node, Objects.equals(operation.completion().orElseThrow().value(), value));
-          hasLaterRead |= operation.invocation().index() > readCompletion;
+          hasReadAfterStaleRead |= operation.invocation().index() > readCompletion;
         } else {
           isStaleByNode.putIfAbsent(node, null);
         }
@@ -104,7 +104,9 @@ public sealed interface Certificate {
       // If only the leader answers, the node that accepted the write may never answer again.
       // So a read after the stale one is accepted in place of a read from every node.
       boolean isLost =
-          evidence != Evidence.READ && allLastReadsAreStale && (everyNodeWasRead || hasLaterRead);
+          evidence != Evidence.READ
+              && allLastReadsAreStale
+              && (everyNodeWasRead || hasReadAfterStaleRead);
       return isLost
           ? new Overwritten(reader, value, sources, intervening, Evidence.LOST_WRITE)
           : this;
@@ -116,7 +118,7 @@ public sealed interface Certificate {
    *
    * @param source the only possible writer; empty for the initial value
    * @param earlierRead a read of the value before {@code intervening} began, or {@code intervening}
-   *     itself
+   *     itself if it also read the value, as a compare-and-set does
    * @param intervening a write or read of another value before the stale read began
    */
   record Reappeared(

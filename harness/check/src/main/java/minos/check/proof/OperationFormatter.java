@@ -91,7 +91,7 @@ public final class OperationFormatter {
     return removal.f().equals("pop") ? "stack" : "queue";
   }
 
-  /** Describes why the object was not empty during a removal. */
+  /** Describes a removal that found the object empty, and the additions that contradict it. */
   static Reason explainNeverEmpty(Certificate.NeverEmpty certificate) {
     List<Operation> additions =
         certificate.addsAndRemovals().stream()

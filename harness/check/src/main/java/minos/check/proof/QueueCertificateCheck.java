@@ -18,9 +18,9 @@ import minos.model.PriorityQueue;
 import minos.model.Stack;
 
 /**
- * Verifies certificates about queues and stacks with unique values. Each check returns why the
- * certificate is wrong, or empty. A value is definitely present from the return of its add until
- * its earliest possible removal begins.
+ * Verifies certificates (proofs of violations) about queues and stacks with unique values. Each
+ * check returns why the certificate is wrong; empty if it holds. A value is definitely present from
+ * the return of its add until its earliest possible removal begins.
  */
 record QueueCertificateCheck(OperationEffects effects, List<Operation> history) {
   private static final Set<String> REMOVALS = Set.of("dequeue", "pop");
@@ -33,7 +33,7 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
       return Optional.of("The value may have been enqueued or dequeued by another operation.");
     }
     long dequeueCompletion = completedAt(certificate.dequeue());
-    long aheadWithoutDequeue = 0;
+    long earlierValuesWithoutDequeue = 0;
     for (Operation enqueue : Set.copyOf(certificate.earlierEnqueues())) {
       if (!isOnlyAddOfItsValue(enqueue) || !precedes(enqueue, certificate.enqueue())) {
         return Optional.of("The values ahead may not have been enqueued earlier.");
@@ -43,7 +43,7 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
         return CONFIRMED;
       }
       if (removal.isEmpty()) {
-        aheadWithoutDequeue++;
+        earlierValuesWithoutDequeue++;
       }
     }
     long indeterminateDequeues =
@@ -51,7 +51,7 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
             .filter(dequeue -> !dequeue.isOk() && invokedAt(dequeue) < dequeueCompletion)
             .count();
     return errorUnless(
-        aheadWithoutDequeue > indeterminateDequeues,
+        earlierValuesWithoutDequeue > indeterminateDequeues,
         "All values ahead may have been dequeued in time.");
   }
 

@@ -18,12 +18,14 @@ final class ValueReplacementFinder {
   private static final int ANY_WRITE = -2;
 
   private final Calls calls;
+
+  /** The value that each call writes; {@link RegisterTransitions#ANY} if it writes none. */
   private final int[] written;
 
   /** For each rank, the earliest return among the calls invoked from that rank on. */
   private final int[] firstReturn;
 
-  /** The value that the call of {@link #firstReturn} read. */
+  /** The value that the call of {@link #firstReturn} read; {@link #ANY_WRITE} if it wrote. */
   private final int[] firstReadValue;
 
   /** Like {@link #firstReturn}, among the calls with another value than {@link #firstReadValue}. */

@@ -13,13 +13,15 @@ import minos.check.search.ChoiceOrder.Style;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches depth-first for one linearization, trying choices in {@link ChoiceOrder}. Skips known
- * dead ends and the configurations that they dominate. See {@link SearchMoves} for configurations.
+ * Searches depth-first for one linearization, trying choices in {@link ChoiceOrder}. A
+ * configuration is the model's state plus which open calls have taken effect; see {@link
+ * SearchMoves}. The search skips known dead ends, and the configurations that they dominate (that
+ * leave no further options).
  *
  * <p>A wrong choice may surface hundreds of events later, and backtracking through every choice in
  * between is too slow. When the search stalls (makes no progress for many steps), it therefore goes
- * back a few events and runs breadth-first past the stall. If that fails, {@link
- * SingleValueRefutation} may prove a violation.
+ * back a few events and searches a window of events breadth-first, to just past the stall. If that
+ * fails, {@link SingleValueRefutation} may prove a violation.
  *
  * <p>The search has a step limit, since it may examine far more configurations than {@link
  * FrontierSearch}.
@@ -42,13 +44,15 @@ final class GoalDirectedSearch {
   private final SearchBudget budget;
   private final SearchMoves moves;
   private final StallLimits stallLimits;
-  private final OpenCalls open;
+  private final OpenCalls openCalls;
   private final long[] current;
   private final SearchConfigurationSet seen;
   private final BacktrackStack choicePoints;
   private final @Nullable ValueReachabilityCheck reachability;
   private final ChoiceOrder choiceOrder;
   private final SplittableRandom random = new SplittableRandom(1);
+
+  /** The index of the current event in {@code calls.events()}. */
   private int position;
 
   /** The position of the furthest return that the search has reached. */
@@ -73,7 +77,7 @@ final class GoalDirectedSearch {
    *     the stall
    */
   record StallLimits(int steps, int events) {
-    static final StallLimits DEFAULT = new StallLimits(2_000, 64);
+    static final StallLimits DEFAULT = new StallLimits(/* steps= */ 2_000, /* events= */ 64);
   }
 
   private GoalDirectedSearch(
@@ -83,7 +87,7 @@ final class GoalDirectedSearch {
     this.transitions = moves.transitions();
     this.budget = budget;
     this.moves = moves;
-    open = moves.openCalls();
+    openCalls = moves.openCalls();
     current = start;
     seen = moves.newConfigurationSet();
     choicePoints = new BacktrackStack(current.length);
@@ -163,17 +167,17 @@ final class GoalDirectedSearch {
 
   private Optional<SearchResult> run() {
     long remainingSteps = Math.max(STEP_LIMIT_MIN, (long) STEPS_PER_CALL * calls.size());
-    int furthestSoFar = furthestReturn;
+    int previousFurthestReturn = furthestReturn;
     int failedEscapes = 0;
     int stalledSteps = 0;
     advance();
     while (position < calls.events().length) {
-      if (furthestReturn > furthestSoFar) {
-        furthestSoFar = furthestReturn;
+      if (furthestReturn > previousFurthestReturn) {
+        previousFurthestReturn = furthestReturn;
         stalledSteps = 0;
         failedEscapes = 0;
       } else if (stalledSteps <= (long) stallLimits.steps() << failedEscapes) {
-        stalledSteps++;
+        stalledSteps++; // Not a stall yet. The threshold doubles with each failed escape.
       } else {
         stalledSteps = 0;
         Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << failedEscapes);
@@ -282,13 +286,14 @@ final class GoalDirectedSearch {
       moves.normalize(current);
       boolean mayReturn = moves.mayReturn(current);
       boolean canStillBeLinearized = mayReturn && moves.canLinearizeReturningWrite(current);
-      if (!mayReturn || (canStillBeLinearized && moves.isReturningWriteNeeded())) {
+      boolean offersChoice = !mayReturn || (canStillBeLinearized && moves.isReturningWriteNeeded());
+      if (offersChoice) {
         pushChoices(call);
         return;
       }
       hasPruned |= canStillBeLinearized;
       moves.applyReturn(current);
-      open.removeFirst();
+      openCalls.removeFirst();
     }
   }
 
@@ -341,14 +346,15 @@ final class GoalDirectedSearch {
     int move = BacktrackStack.move(choice);
     if (move == BacktrackStack.RETURN) {
       moves.applyReturn(current);
-      open.removeFirst();
+      openCalls.removeFirst();
       position++;
     } else {
       int state = transitions.step(SearchMoves.state(current), kind);
       if (move == BacktrackStack.CRASHED) {
         moves.linearizeCrashed(current, kind, state);
       } else {
-        moves.linearize(current, move, state);
+        int openCallIndex = move;
+        moves.linearize(current, openCallIndex, state);
       }
     }
   }

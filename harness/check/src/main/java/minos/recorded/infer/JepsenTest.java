@@ -64,7 +64,7 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
     return List.of(names).contains(workload);
   }
 
-  /** Whether the results of some checker have this field. */
+  /** Whether the results of any of Jepsen's checkers have this field. */
   boolean hasResultField(String field) {
     return results.isPresent() && results.get().fields().contains(field);
   }

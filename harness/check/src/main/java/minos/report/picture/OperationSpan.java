@@ -63,7 +63,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
 
   /** The time of the completion, or of the invocation if there is no completion. */
   public long lastKnownTime() {
-    return from() + Math.max(0, latency());
+    return invocation.time() + Math.max(0, latency());
   }
 
   /** The outcome: OK, FAIL or INFO. An operation that never completed is INFO. */
@@ -122,6 +122,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
     return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
+  /** Whether to show a result: writes just echo their argument, but a read of nil matters. */
   private boolean isInformative(@Nullable Object result) {
     boolean echoesArgument = Objects.equals(result, invocation.value());
     return !echoesArgument || Set.of("read", "get", "dequeue").contains(invocation.f());

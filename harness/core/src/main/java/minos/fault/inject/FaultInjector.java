@@ -42,7 +42,7 @@ final class FaultInjector {
   private final UpgradeInjector upgrades;
   private final CustomFaultInjector customFaults;
   private final GracefulStopInjector stops;
-  private final CallPointInjector callPoints;
+  private final CallPointInjector systemCallFaults;
 
   /** See {@link #withLinkLock}. */
   private final Object linkLock = new Object();
@@ -62,14 +62,14 @@ final class FaultInjector {
     FileCorruptor corruptor = new FileCorruptor(cluster);
     disks =
         new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster, corruptor), lossLimit);
-    callPoints = new CallPointInjector(linkLock, corruptor::hasDamagedData);
-    // A cluster crashes either at system calls or at protocol points, never both.
+    systemCallFaults = new CallPointInjector(linkLock, corruptor::hasDamagedData);
+    // Crashes are injected either at system calls or at points in the store's code, never both.
     boolean interceptsSystemCalls =
         cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
     crashes =
         new MultiNodeFaultInjector(
             cluster,
-            interceptsSystemCalls ? callPoints : new CrashPointInjector(cluster),
+            interceptsSystemCalls ? systemCallFaults : new CrashPointInjector(cluster),
             lossLimit);
     wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requester), lossLimit);
     resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), lossLimit);
@@ -84,9 +84,9 @@ final class FaultInjector {
    * @param active the other faults, which stay active
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
-    // Spares that joined later were not prepared for clock and disk faults.
-    boolean includesSpares =
-        !fault.requiredCapability().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
+    // Spares (nodes that joined during the run) were not prepared for clock and disk faults.
+    boolean needsStoreSupport = fault.requiredCapability().needsHelp();
+    boolean includesSpares = !needsStoreSupport || canHitNodeAgain(fault.family());
     Roles roles = includesSpares ? cluster.roles() : rolesAtStart;
     TargetChooser chooser = new TargetChooser(cluster, roles, active.leaders(), fault.role());
     return withLinkLock(fault.family(), () -> inject(fault, chooser, active, seed));
@@ -108,8 +108,8 @@ final class FaultInjector {
 
   private FaultOutcome inject(
       FaultType type, TargetNodes targets, TargetChooser chooser, ActiveFaults active, Seed seed) {
-    boolean canStack = type.family().has(FamilyTrait.ADDS_UP);
-    Set<String> excludedNodes = canStack ? Set.of() : active.nodes(type.family());
+    Set<String> excludedNodes =
+        canHitNodeAgain(type.family()) ? Set.of() : active.nodes(type.family());
     try {
       TargetNodes.Choice choice =
           chooser.choose(targets, seed, type.requiredState(), excludedNodes);
@@ -119,6 +119,11 @@ final class FaultInjector {
     } catch (FaultNotInjected e) {
       return FaultOutcome.failed(e);
     }
+  }
+
+  /** Whether a fault can hit a node that already has a fault of the same family. */
+  private static boolean canHitNodeAgain(Family family) {
+    return family.has(FamilyTrait.ADDS_UP);
   }
 
   /** Keeps a pending system call fault from killing its node while links change. */
@@ -131,9 +136,9 @@ final class FaultInjector {
     }
   }
 
-  /** See {@link CallPointInjector#setDisarmed}. */
+  /** If true, armed faults (which wait for a system call until they are healed) stop waiting. */
   void setDisarmed(boolean disarmed) {
-    callPoints.setDisarmed(disarmed);
+    systemCallFaults.setDisarmed(disarmed);
   }
 
   private TargetedFaultInjector killInjector(FaultType type) {
@@ -161,7 +166,8 @@ final class FaultInjector {
   }
 
   /**
-   * Heals a family's faults, except the given active faults.
+   * Heals the faults of a family (the fault types that are healed together), except the given
+   * active faults.
    *
    * @param active the faults that stay active, in all families
    * @param hasNewerFault tests whether a newer fault has since killed or paused a node

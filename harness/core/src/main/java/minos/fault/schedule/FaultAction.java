@@ -13,7 +13,7 @@ public sealed interface FaultAction {
   /** The operation that records the beginning of this action in the history. */
   Invocation operation();
 
-  /** The family of the faults that this action injects or heals. */
+  /** The family (fault types that are healed together) that this action injects or heals. */
   Family family();
 
   /**

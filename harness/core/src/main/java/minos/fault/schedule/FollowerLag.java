@@ -15,9 +15,9 @@ record FollowerLag(int level, long roundStartNanos) {
   private static final List<Duration> DURATIONS =
       List.of(Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(8));
 
-  FollowerLag next(StoreView view, long nanos) {
+  FollowerLag next(StoreView view, long nowNanos) {
     boolean causedSnapshot = view.hasSeen(StoreEvent.Kind.SNAPSHOT_INSTALL, roundStartNanos);
-    return new FollowerLag(causedSnapshot ? level : level + 1, nanos);
+    return new FollowerLag(causedSnapshot ? level : level + 1, nowNanos);
   }
 
   long nanos() {

@@ -6,14 +6,16 @@ import minos.fault.FaultRecord;
 import minos.fault.target.NamedPartitionShape;
 
 /**
- * How far a store was tested by the two rounds that open a dense run: a blackout, and a long outage
- * of the leader. For a slow store they can take half of a run.
+ * How far a store was tested by the two rounds of faults that open a run with {@code
+ * --fault-schedule dense}: a blackout, and a long outage of the leader. For a slow store they can
+ * take half of a run.
  *
  * @param hasBlackout whether all nodes lost power right after an acknowledged write
  * @param leaderOutageNanos the longest time for which a partition cut the leader off
  */
 public record OpeningCoverage(boolean hasBlackout, long leaderOutageNanos) {
-  public static final OpeningCoverage NONE = new OpeningCoverage(/* hasBlackout= */ false, 0);
+  public static final OpeningCoverage NONE =
+      new OpeningCoverage(/* hasBlackout= */ false, /* leaderOutageNanos= */ 0);
 
   /** The coverage of a finished run. Only effective and observed faults count. */
   public static OpeningCoverage of(List<FaultRecord> faults, Roles roles) {
@@ -28,7 +30,10 @@ public record OpeningCoverage(boolean hasBlackout, long leaderOutageNanos) {
             .orElse(0));
   }
 
-  /** A kill does not count, since a dead leader cannot serve requests after its lease. */
+  /**
+   * A kill does not count, since only a live leader can wrongly serve requests after its lease has
+   * expired.
+   */
   private static boolean cutsLeaderOff(FaultRecord record) {
     return record.fault().type().isNodePartition()
         && record.fault().target() == NamedPartitionShape.LEADER;

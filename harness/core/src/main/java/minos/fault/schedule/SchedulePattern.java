@@ -25,7 +25,10 @@ import minos.fault.schedule.FaultSchedule.Step;
 import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
-/** The schedules that {@code --fault-schedule} offers. */
+/**
+ * The schedules that {@code --fault-schedule} offers. A <em>kind</em> is a name in {@code
+ * --faults}, and a <em>family</em> holds the fault types that are healed together.
+ */
 public enum SchedulePattern {
   TURNS("one fault at a time, with pauses between"),
   ROTATION(
@@ -112,7 +115,7 @@ public enum SchedulePattern {
   }
 
   /**
-   * The schedule of a run; empty if no fault is selected.
+   * The schedule of a run; {@link FaultSchedule#NONE} if no fault is selected.
    *
    * @param kinds the user's selection, or {@link #fixedFaults()}
    */
@@ -198,7 +201,8 @@ public enum SchedulePattern {
 
   /**
    * Combines these faults in one round. Kills come last, since a dead process cannot be paused.
-   * In-process faults come first, since they fire only while the node serves requests.
+   * Faults inside the process and membership changes come first, since they take effect only while
+   * the node serves requests.
    */
   private static Round combinedRound(List<NamedFaults> kinds, Pace pace, Seed seed) {
     List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(kinds));
@@ -226,14 +230,14 @@ public enum SchedulePattern {
   /** Starts the faults in sequence, so that all overlap for a while; their families must differ. */
   static Round overlappingRound(List<NamedFaults> kinds, Pace pace, Seed seed) {
     long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());
-    long gap = duration / (2L * kinds.size());
+    long startGapNanos = duration / (2L * kinds.size());
     List<Step> steps = new ArrayList<>();
     Seed subSeed = seed.child("faults");
     for (int i = 0; i < kinds.size(); i++) {
       Fault fault = kinds.get(i).draw(subSeed);
       subSeed = subSeed.next();
-      steps.add(Step.inject(i * gap, fault));
-      steps.add(Step.heal(duration + i * gap, fault.family()));
+      steps.add(Step.inject(i * startGapNanos, fault));
+      steps.add(Step.heal(duration + i * startGapNanos, fault.family()));
     }
     return Round.withPause(steps, pace, seed);
   }
@@ -241,16 +245,16 @@ public enum SchedulePattern {
   private static Round burst(List<NamedFaults> kinds, Pace pace, Seed seed) {
     List<Step> steps = new ArrayList<>();
     Seed subSeed = seed.child("faults");
-    long now = 0;
+    long offsetNanos = 0;
     for (NamedFaults kind : seed.shuffle(kinds)) {
       Fault fault = kind.draw(subSeed);
       long duration = subSeed.child("lasts").between(pace.durationMin() / 2, pace.durationMin());
-      steps.add(Step.inject(now, fault));
-      steps.add(Step.heal(now + duration, fault.family()));
-      now += duration + subSeed.child("quiet").between(0, pace.quietMin() / 4);
+      steps.add(Step.inject(offsetNanos, fault));
+      steps.add(Step.heal(offsetNanos + duration, fault.family()));
+      offsetNanos += duration + subSeed.child("quiet").between(0, pace.quietMin() / 4);
       subSeed = subSeed.next();
     }
-    return new Round(steps, now + 2 * pace.quietMax());
+    return new Round(steps, offsetNanos + 2 * pace.quietMax());
   }
 
   /**
@@ -294,13 +298,13 @@ public enum SchedulePattern {
 
   private static Round restartRound(List<String> nodes, Pace pace) {
     List<Step> steps = new ArrayList<>();
-    long now = 0;
+    long offsetNanos = 0;
     for (String node : nodes) {
       Fault kill = Fault.onNodes(BuiltInFaultType.KILL, List.of(node));
-      steps.add(Step.inject(now, kill));
-      steps.add(Step.heal(now + pace.durationMin() / 4, kill.family()));
-      now += pace.durationMin() / 2;
+      steps.add(Step.inject(offsetNanos, kill));
+      steps.add(Step.heal(offsetNanos + pace.durationMin() / 4, kill.family()));
+      offsetNanos += pace.durationMin() / 2;
     }
-    return new Round(steps, now + pace.quietMax());
+    return new Round(steps, offsetNanos + pace.quietMax());
   }
 }

@@ -19,10 +19,10 @@ import minos.fault.schedule.SuccessionPlan.RejoinPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the steps of a round that decides who leads next. One follower, the successor, lags and
- * catches up. Then the old leader leaves, and the successor forms a majority with nodes that lag,
- * the voters. Only the successor can win that election, so whatever its catch-up got wrong becomes
- * the state of the store.
+ * Draws the steps of a round of faults that decides who leads next. One follower, the successor,
+ * lags and catches up. Then the old leader leaves, and the successor forms a majority with nodes
+ * that lag, the voters. Only the successor can win that election, so whatever its catch-up got
+ * wrong becomes the state of the store.
  *
  * <p>With five nodes, where {@code -} is isolated and {@code *} is an extra fault:
  *
@@ -37,16 +37,17 @@ import org.jspecify.annotations.Nullable;
 final class SuccessionRound {
 
   /**
-   * Time for a slow store to retry a failed write; a buggy node may continue as if it had
-   * succeeded.
+   * Time for a slow store (one with long failovers) to retry a failed write; a buggy node may
+   * continue as if it had succeeded.
    */
   private static final long RETRY_NANOS = 2_000_000_000L;
 
+  /** The chance that the successor's data is damaged before the election. */
   private static final int DAMAGE_PERCENT = 20;
 
   /**
    * The chance that another system call fault hits the node in its next catch-up. Only slow stores
-   * get this, since it saves them an election.
+   * get this, since another round would cost them an election.
    */
   private static final int REPEAT_SYSCALL_FAULT_PERCENT = 45;
 
@@ -98,7 +99,7 @@ final class SuccessionRound {
    */
   List<RoundStep> draw(SuccessionPlan plan, long snapshotLagNanos) {
     List<RoundStep> voterHeals = new ArrayList<>();
-    List<String> lastVoter = voters().subList(0, 1);
+    List<String> lastVoterToLeave = voters().subList(0, 1);
     if (voters().size() > 1) {
       voterHeals.add(isolate(voters().subList(1, voters().size())));
       buildUpLag(Lag.DIFF, /* snapshotLagNanos= */ 0);
@@ -106,7 +107,7 @@ final class SuccessionRound {
     RoundStep successorHeal = isolate(List.of(successor()));
     buildUpLag(plan.successorLag(), snapshotLagNanos);
     if (plan.votersLeaveFirst()) {
-      voterHeals.add(isolate(lastVoter));
+      voterHeals.add(isolate(lastVoterToLeave));
     }
     rejoin(
         List.of(successorHeal),
@@ -118,7 +119,7 @@ final class SuccessionRound {
     }
     if (!plan.votersLeaveFirst()) {
       steps.runLoadUpToElectionTimes(1);
-      voterHeals.add(isolate(lastVoter));
+      voterHeals.add(isolate(lastVoterToLeave));
     }
     buildUpLag(plan.voterLag(), snapshotLagNanos);
     replaceLeader(voterHeals, plan.extraFaults());
@@ -178,6 +179,7 @@ final class SuccessionRound {
     steps.add(restore);
   }
 
+  /** Lets isolated nodes fall behind: by some log entries (DIFF), or enough for a snapshot. */
   private void buildUpLag(Lag lag, long snapshotLagNanos) {
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     if (lag == Lag.DIFF) {
@@ -214,7 +216,9 @@ final class SuccessionRound {
     steps.addAll(heals);
     if (extraFault == ExtraFault.RESTART_MAJORITY && faults.has(isKill)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
-      steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes));
+      RoundStep restart =
+          steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes);
+      steps.add(restart);
     } else if (extraFault == ExtraFault.ACTION && maintenance.hasCustomFault()) {
       steps.sleepUpToMillis(500);
       boolean isInterrupted = maintenance.canInterrupt() && steps.nextSeed().flip();
@@ -248,6 +252,7 @@ final class SuccessionRound {
             steps.add(steps.injectAtCall(type, successor(), CallPoint.Timing.AFTER_RESTART)));
   }
 
+  /** Adds a fault that cuts the nodes off, and returns the step that heals it. */
   private RoundStep isolate(List<String> nodes) {
     return isolate(nodes, causesLag);
   }

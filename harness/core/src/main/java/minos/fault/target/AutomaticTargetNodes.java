@@ -6,7 +6,8 @@ import java.util.Locale;
 import minos.generate.Seed;
 
 /**
- * Nodes chosen by count or leadership when the fault begins. The numbers are the {@link #weight}s.
+ * Nodes chosen by count or leadership when the fault begins. Each constant's number is its {@link
+ * #weight}: how often it is drawn relative to the others, or 0 if users must request it by name.
  */
 public enum AutomaticTargetNodes implements TargetNodes {
   ONE(1, "one node"),
@@ -63,8 +64,7 @@ public enum AutomaticTargetNodes implements TargetNodes {
   }
 
   /**
-   * The number of nodes that are hit in a cluster of this size; the minimum if that number is
-   * random.
+   * The number of nodes that are hit in a cluster of this size; the minimum if that number varies.
    */
   public int targetCount(int nodeCount) {
     return switch (this) {

@@ -16,8 +16,9 @@ import minos.cluster.Grudge;
 import minos.generate.Seed;
 
 /**
- * The partition shapes that users select by name, such as {@code partition-ring}. The numbers are
- * the smallest cluster size and the {@link #weight}.
+ * The partition shapes that users select by name, such as {@code partition-ring}. Each constant's
+ * numbers are the smallest cluster size, and the {@link #weight}: how often it is drawn relative to
+ * the others, or 0 if users must request it by name.
  */
 public enum NamedPartitionShape implements PartitionShape {
   ONE(2, 1, "isolates one node"),
@@ -100,6 +101,7 @@ public enum NamedPartitionShape implements PartitionShape {
       case ONE -> split(shuffled, 1);
       case HALVES -> split(shuffled, half);
       case RING -> ring(shuffled, /* radius= */ majority / 2);
+      // The node at index half is the bridge: it is in neither group, so it reaches both.
       case BRIDGE ->
           PartitionShape.separateGroups(
               shuffled.subList(0, half), shuffled.subList(half + 1, nodes.size()));

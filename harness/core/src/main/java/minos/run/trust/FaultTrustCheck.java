@@ -12,14 +12,16 @@ import minos.run.RunResult;
 
 /**
  * Decides whether a run's faults tested what was requested. Every fault must be proven and healed.
- * Each selected kind needs one fault that was effective and visible to clients; late faults may go
- * unseen. If Minos chose the kinds, one kind is enough, since a slow store cannot fit them all.
+ * Each selected kind (a name in {@code --faults}) needs one fault that was effective (hit its
+ * intended target) and observed (visible to clients). Not all must be, since faults late in a run
+ * may go unseen. If Minos chose the kinds, one kind is enough, since the run of a slow store has no
+ * time for all.
  */
 record FaultTrustCheck(RunResult result) {
 
   /** Returns a one-sentence doubt for each unmet condition. */
   List<Doubt> doubts() {
-    // A fault cannot hit or restart a server that has crashed.
+    // A fault cannot hit or restart a crashed server, so these doubts may just follow from a crash.
     Doubt.Rank rank =
         result.servers().exits().isEmpty() ? Doubt.Rank.INDEPENDENT : Doubt.Rank.CONSEQUENCE;
     List<String> unproven =
@@ -30,7 +32,7 @@ record FaultTrustCheck(RunResult result) {
     return doubts;
   }
 
-  /** Explains why a server that did not restart has no finding. */
+  /** Describes the nodes with unhealed file damage, whose refusal to restart is not a finding. */
   private List<String> describeDamagedNodes() {
     return FaultRecord.unhealedDamagedNodes(result.faults()).stream()
         .map(node ->
@@ -44,6 +46,7 @@ record FaultTrustCheck(RunResult result) {
     if (!result.faultPlan().isUserSelected() && hasTestedKind()) {
       return List.of();
     }
+    // Only an exact script can be compared with the run: the nodes and times of a scenario vary.
     Stream<String> notInjected =
         result
             .faultPlan()

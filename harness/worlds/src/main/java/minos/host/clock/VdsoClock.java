@@ -18,8 +18,9 @@ import minos.time.Polling;
 import minos.time.WallClock;
 
 /**
- * Shifts a local server's wall clock by patching its {@link ProcessVdso}. Works even for programs
- * that cannot load libfaketime, such as Go programs. Cannot change the clock rate.
+ * Shifts a local server's wall clock by patching its vDSO, the kernel code in each process that
+ * answers {@code clock_gettime}. Works even for programs that cannot load libfaketime, such as Go
+ * programs. Cannot change the clock rate.
  */
 public final class VdsoClock implements NodeClock {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -67,8 +68,8 @@ public final class VdsoClock implements NodeClock {
    * timers.
    */
   public void selfTest() throws FaultNotInjected {
-    shift(0);
-    long unused = awaitReading();
+    shift(0); // patches the vDSO, so that it records readings
+    long unused = awaitReadingMillis();
     boolean usesWallClockTimers =
         Polling.until(
             DEADLINE_SAMPLING_TIME,
@@ -85,8 +86,8 @@ public final class VdsoClock implements NodeClock {
   private static boolean hasWallClockDeadline(long pid) {
     try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
       for (Path thread : threads.toList()) {
-        String[] call = Files.readString(thread.resolve("syscall")).split(" ", -1);
-        if (isFutexWithWallClockDeadline(call)) {
+        String[] syscall = Files.readString(thread.resolve("syscall")).split(" ", -1);
+        if (isFutexWithWallClockDeadline(syscall)) {
           return true;
         }
       }
@@ -97,12 +98,12 @@ public final class VdsoClock implements NodeClock {
   }
 
   /** Takes the number of a system call, followed by its arguments in hexadecimal. */
-  private static boolean isFutexWithWallClockDeadline(String[] call) {
-    if (!call[0].equals(FUTEX_SYSCALL_NUMBER)) {
+  private static boolean isFutexWithWallClockDeadline(String[] syscall) {
+    if (!syscall[0].equals(FUTEX_SYSCALL_NUMBER)) {
       return false;
     }
-    long futexOp = Long.parseUnsignedLong(call[2].substring("0x".length()), 16);
-    String timeoutPointer = call[4];
+    long futexOp = Long.parseUnsignedLong(syscall[2].substring("0x".length()), 16);
+    String timeoutPointer = syscall[4];
     return (futexOp & FUTEX_CLOCK_REALTIME) != 0 && !timeoutPointer.equals("0x0");
   }
 
@@ -135,9 +136,9 @@ public final class VdsoClock implements NodeClock {
 
   private String shiftAndVerify(long shiftMillis) throws FaultNotInjected {
     shift(shiftMillis);
-    long before = now();
-    long reading = awaitReading();
-    long after = now();
+    long before = trueTimeMillis();
+    long reading = awaitReadingMillis();
+    long after = trueTimeMillis();
     long unshifted = reading - shiftMillis;
     if (unshifted < before - TOLERANCE_MILLIS || unshifted > after + TOLERANCE_MILLIS) {
       throw new FaultNotInjected(
@@ -155,7 +156,7 @@ public final class VdsoClock implements NodeClock {
 
   @Override
   public long offsetMillis() throws FaultNotInjected {
-    return isPatched() ? awaitReading() - now() : 0;
+    return isPatched() ? awaitReadingMillis() - trueTimeMillis() : 0;
   }
 
   /**
@@ -176,14 +177,14 @@ public final class VdsoClock implements NodeClock {
   }
 
   /** Waits until the server reads its wall clock, and returns that reading in milliseconds. */
-  private long awaitReading() throws FaultNotInjected {
-    long ignored = consumeReading(); // discards an earlier reading
+  private long awaitReadingMillis() throws FaultNotInjected {
+    long ignored = consumeReadingNanos(); // discards an earlier reading
     AtomicLong nanos = new AtomicLong();
     boolean hasReading =
         Polling.until(
             READ_TIMEOUT,
             () -> {
-              nanos.set(consumeReading());
+              nanos.set(consumeReadingNanos());
               return nanos.get() != 0;
             });
     if (!hasReading) {
@@ -194,7 +195,8 @@ public final class VdsoClock implements NodeClock {
     return nanos.get() / NANOS_PER_MILLI;
   }
 
-  private long consumeReading() throws FaultNotInjected {
+  /** The latest clock reading of any server process since the last call; 0 if there is none. */
+  private long consumeReadingNanos() throws FaultNotInjected {
     long latest = 0;
     for (long pid : processes.pids()) {
       try (ProcessVdso vdso = new ProcessVdso(pid)) {
@@ -228,7 +230,7 @@ public final class VdsoClock implements NodeClock {
     lastErrorSuffix = "; last error: " + error.getMessage();
   }
 
-  private static long now() {
+  private static long trueTimeMillis() {
     return WallClock.now().toEpochMilli();
   }
 }

@@ -20,13 +20,14 @@ import minos.cluster.Grudge.Manner;
  * single packet can therefore verify a link direction, without waiting for a timeout.
  */
 public final class PartitionScripts {
+  /** The chain that counts or drops the packets that a node receives. */
   static final String CHAIN_IN = "MINOS-IN";
 
   /**
    * Matches {@code -A MINOS-IN -s 10.213.0.3/32 -c 12 840 -j DROP}: 12 packets of 840 bytes in
    * total.
    */
-  private static final Pattern COUNTER =
+  private static final Pattern INBOUND_COUNTER =
       Pattern.compile(
           "-A "
               + CHAIN_IN
@@ -42,7 +43,10 @@ public final class PartitionScripts {
   private static final Pattern OUTBOUND_DROP_COUNTER =
       Pattern.compile("-A " + CHAIN_OUT + " -d [0-9.]+(?:/32)? -c (\\d+) \\d+ -j DROP");
 
-  /** The port for probes: the discard port, where no program listens and the kernel responds. */
+  /**
+   * The port for probes, the test packets that verify a link. It is the discard port, where no
+   * program listens and the kernel responds.
+   */
   static final int PROBE_PORT = 9;
 
   /** Advice appended to the error for a lost probe. */
@@ -116,7 +120,7 @@ public final class PartitionScripts {
    * Replaces all of a node's rules, atomically per IP version, so that no packet sees a partial
    * rule set.
    *
-   * @param peers addresses of all other nodes, and of clients if the grudge includes them
+   * @param peers addresses of all other nodes, and of clients if the partition includes them
    * @param droppedSources the peers whose packets are dropped
    * @param droppedTargets destinations for which outgoing packets are dropped
    * @param controlPort see {@link minos.host.Host#controlPort}
@@ -133,22 +137,22 @@ public final class PartitionScripts {
                 "-A %s -p tcp --dport %d -j RETURN\n-A %s -p tcp --sport %2$d -j RETURN\n"
                     .formatted(CHAIN_IN, port, CHAIN_OUT))
             .collect(Collectors.joining());
-    Function<Predicate<String>, String> rulesForFamily =
-        isInFamily ->
+    Function<Predicate<String>, String> rulesForIpVersion =
+        hasIpVersion ->
             Stream.concat(
                     peers.stream()
-                        .filter(isInFamily)
+                        .filter(hasIpVersion)
                         .map(peer ->
                             droppedSources.contains(peer)
                                 ? dropRules(peer, manner)
                                 : countOnlyRule(peer)),
                     droppedTargets.stream()
-                        .filter(isInFamily)
+                        .filter(hasIpVersion)
                         .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n"))
                 .collect(Collectors.joining());
-    String ipv6Rules = rulesForFamily.apply(IS_IPV6);
+    String ipv6Rules = rulesForIpVersion.apply(IS_IPV6);
     String ipv4Script =
-        replaceRules("iptables", controlRules + rulesForFamily.apply(IS_IPV6.negate()));
+        replaceRules("iptables", controlRules + rulesForIpVersion.apply(IS_IPV6.negate()));
     if (ipv6Rules.isEmpty()) {
       return ipv4Script;
     }
@@ -234,7 +238,7 @@ public final class PartitionScripts {
   /** Parses the output of {@link #readCounters()}: the counters for each peer, by its address. */
   static Map<String, Counter> parseCounters(String output) {
     Map<String, Counter> counters = new LinkedHashMap<>();
-    Matcher line = COUNTER.matcher(output);
+    Matcher line = INBOUND_COUNTER.matcher(output);
     while (line.find()) {
       long packets = Long.parseLong(line.group("packets"));
       String target = line.group("target");

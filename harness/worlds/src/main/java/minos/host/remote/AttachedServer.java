@@ -23,7 +23,7 @@ import minos.local.CommandResult;
  */
 record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   /** Programs that only reserve a container's published port; the kernel forwards the traffic. */
-  private static final Set<String> FORWARDERS = Set.of("docker-proxy", "dockerd", "conmon");
+  private static final Set<String> PORT_RESERVERS = Set.of("docker-proxy", "dockerd", "conmon");
 
   /** Programs that proxy the connections of a rootless container. */
   private static final Pattern PROXIES = Pattern.compile("rootless.*|slirp4netns|pas(ta|st).*");
@@ -43,14 +43,14 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
               .formatted(port, host.name()));
     }
     String program = listener.get().program();
-    return FORWARDERS.contains(program) || PROXIES.matcher(program).matches()
+    return PORT_RESERVERS.contains(program) || PROXIES.matcher(program).matches()
         ? Optional.of(forwardedPortMessage(port, "belongs to " + program))
         : Optional.empty();
   }
 
   /**
-   * Returns why the server's packets would bypass the rules and queues of Minos; empty if they
-   * would not.
+   * Returns why the server's packets would bypass Minos's iptables rules and tc queues; empty if
+   * they would not.
    */
   Optional<String> whyNoNetworkFaults(Collection<Integer> ports) throws FaultNotInjected {
     String rules = host.run("iptables -w -t nat -S").output();
@@ -64,7 +64,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
       return Optional.of(forwardedPortMessage(port, "belongs to no process there"));
     }
     String program = listener.get().program();
-    return FORWARDERS.contains(program)
+    return PORT_RESERVERS.contains(program)
         ? Optional.of(forwardedPortMessage(port, "belongs to " + program))
         : Optional.empty();
   }
@@ -85,6 +85,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
         .formatted(forwardedPort, host.name(), reason);
   }
 
+  /** Finds the process that listens on the port, and makes it the target of future signals. */
   private Optional<Listener> attachToListener() throws FaultNotInjected {
     String sockets =
         candidateHexAddresses().stream()

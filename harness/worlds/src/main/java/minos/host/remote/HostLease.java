@@ -21,7 +21,7 @@ final class HostLease {
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
   private static final Duration GUARD_TIMEOUT = Duration.ofSeconds(40);
 
-  private final String name = "lease-" + UniqueNumber.next();
+  private final String pidFileName = "lease-" + UniqueNumber.next();
   private final String folder;
   private final InteractiveProcess guard;
   private volatile boolean hasEnded;
@@ -69,7 +69,7 @@ final class HostLease {
             ShellText.quote(BundledText.read(HostLease.class, "node.sh")),
             ShellText.quote(HostNetwork.removalScript()),
             keepsData ? "same-run" : "new-run",
-            name,
+            pidFileName,
             HEARTBEAT_TIMEOUT.toSeconds(),
             UniqueNumber.next());
   }
@@ -96,7 +96,7 @@ final class HostLease {
 
   /** The file with the process id of the guard. */
   String pidFile() {
-    return folder + "/" + name;
+    return folder + "/" + pidFileName;
   }
 
   /** Ends the lease, so that the guard heals the host; returns a message if faults may remain. */

@@ -12,9 +12,9 @@ import minos.host.syscall.SystemCall.Effect;
 import minos.time.RealTime;
 
 /**
- * Caches each thread's recent writes and syncs by descriptor. While no fault is active, repeated
- * calls skip the {@code /proc} lookups, which dominate the cost of a call. Guarded by the lock of
- * the {@link Supervisor}.
+ * Caches each thread's recently intercepted write and sync system calls, by file descriptor. While
+ * no fault is active, repeated calls skip the {@code /proc} lookups, which dominate the cost of
+ * intercepting one. Guarded by the lock of the {@link Supervisor}.
  */
 final class RepeatedCalls {
   /**
@@ -82,7 +82,7 @@ final class RepeatedCalls {
       // descriptor for a folder, and Minos must not miss the sync of a folder.
       handlersByCall.put(
           key(call),
-          any -> {
+          ignoredByteCount -> {
             boolean isFirstCachedSync = syncedFiles.add(file);
             if (isFirstCachedSync) {
               CompletableFuture.delayedExecutor(LIFETIME_NANOS, TimeUnit.NANOSECONDS)

@@ -25,7 +25,9 @@ import minos.cluster.PowerLossRule;
  * Callers must report every sync, name change and size change just before it happens. Reporting
  * writes is optional. When in doubt, data counts as durable.
  *
- * <p>A <i>handle</i> is a path that survives a rename or unlink, such as {@code /proc/7/fd/3}.
+ * <p>A <i>handle</i> is a path that survives a rename or unlink, such as {@code /proc/7/fd/3}. A
+ * <i>name</i> is an ordinary path. The <i>journal</i> is that of ext4 or XFS: under {@link
+ * PowerLossRule#LINUX}, committing it makes all earlier name and size changes durable.
  */
 public final class UnsyncedData {
   private static final int COPIED_BYTES_MAX = 128 << 20;
@@ -62,7 +64,8 @@ public final class UnsyncedData {
    * Starts tracking a folder whose content is durable.
    *
    * @param backupFolder a separate folder that preserves removed files
-   * @param isLog matches non-data files, which a power loss leaves intact
+   * @param isLog matches files that hold no data, such as the server's text logs, which a power
+   *     loss leaves intact
    */
   public UnsyncedData(Path folder, Path backupFolder, PowerLossRule rule, Predicate<Path> isLog) {
     this.folder = folder;
@@ -133,7 +136,6 @@ public final class UnsyncedData {
   private void trackMove(Path from, Path to) throws IOException {
     FileStatus.of(from).flatMap(files::find).ifPresent(UnsyncedFile::markRenamed);
     // Outside the data folder, Minos sees a file's syncs but not its writes.
-
     if (!isInFolder(from)) {
       FileStatus.filesUnder(from).values().forEach(files::beforeMoveIn);
     } else if (!isInFolder(to)) {
@@ -170,7 +172,7 @@ public final class UnsyncedData {
             if (change.isPresent()) {
               metadata.add(change.get());
             } else {
-              metadata.commitJournal();
+              metadata.commitJournal(); // The truncated part is too large to keep for an undo.
             }
           }
         });
@@ -195,7 +197,8 @@ public final class UnsyncedData {
         (file, status) -> {
           syncWritesByThread.put(write.thread(), file);
           long from = write.position().orElse(status.size());
-          syncRange(file, status, from, file.beginSynchronousWrite(write, from));
+          long to = file.beginSynchronousWrite(write, from);
+          syncRange(file, status, from, to);
         });
   }
 
@@ -337,7 +340,7 @@ public final class UnsyncedData {
   /**
    * Discards unsynced data; the server must be down.
    *
-   * @param random decides which part is lost; empty for all
+   * @param random decides which part is lost; if empty, all of it is
    */
   public Loss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
     afterExit();

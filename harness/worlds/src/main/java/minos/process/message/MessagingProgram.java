@@ -37,7 +37,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   private final MessagingLauncher launcher;
   private final ProtocolViolations violations;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
-  private final Semaphore capacity = new Semaphore(MAX_PENDING_BYTES);
+  private final Semaphore freeBytes = new Semaphore(MAX_PENDING_BYTES);
   private final FloodDetector floodDetector;
   private final AtomicBoolean hasEnded = new AtomicBoolean();
   private final ProcessTree processTree;
@@ -122,7 +122,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
       onFatalError("sent messages without pause, faster than Minos can deliver them");
       return;
     }
-    capacity.acquireUninterruptibly(costBytes);
+    freeBytes.acquireUninterruptibly(costBytes);
     try {
       if (JSON.readTree(message) instanceof ObjectNode object) {
         launcher
@@ -130,7 +130,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
             .after(
                 /* delayNanos= */ 0,
                 () -> {
-                  capacity.release(costBytes);
+                  freeBytes.release(costBytes);
                   handleMessage(object);
                 });
         return;
@@ -138,7 +138,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     } catch (IOException e) {
       // Reported below, with the message.
     }
-    capacity.release(costBytes);
+    freeBytes.release(costBytes);
     boolean usesStdout = launcher.protocol().transport() == MessageProtocol.TransportKind.LINES;
     String hint = usesStdout ? " (write logs to standard error)" : "";
     onViolation("sent something that is not a JSON object%s: %s".formatted(hint, excerpt(message)));
@@ -191,7 +191,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     transport.close();
     ready.complete(false);
     hasEnded.set(true);
-    capacity.release(MAX_PENDING_BYTES); // Wakes a reader that is blocked in onMessage.
+    freeBytes.release(MAX_PENDING_BYTES); // Wakes a reader that is blocked in onMessage.
   }
 
   static byte[] toJsonBytes(JsonNode message) {

@@ -23,6 +23,7 @@ import minos.process.relay.SocketTable.Endpoint;
  * lsof.
  */
 public final class ConnectionOwners {
+  /** The owner of a connection that some other process opened, such as a client. */
   static final String NOT_A_NODE = "";
 
   /** Stands in for a node name where only the processes matter. */
@@ -97,7 +98,7 @@ public final class ConnectionOwners {
     Optional<Long> pid =
         HAS_PROC
             ? descriptors.findOwner(inode, List.copyOf(nodeByPid.keySet()))
-            : Optional.of(Long.parseLong(inode));
+            : Optional.of(Long.parseLong(inode)); // from lsof, so it is the pid
     return pid.map(nodeByPid::get);
   }
 

@@ -61,7 +61,7 @@ final class SocketDiagnostics {
     this.socket = libc.socket(AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG);
   }
 
-  /** Empty unless a lookup finds a test connection. */
+  /** Opens the netlink socket, and tries it on a loopback connection; empty if that fails. */
   private static Optional<SocketDiagnostics> open() {
     try (ServerSocket server =
             new ServerSocket(/* port= */ 0, /* backlog= */ 1, InetAddress.getLoopbackAddress());
@@ -112,8 +112,10 @@ final class SocketDiagnostics {
       InetSocketAddress local, InetSocketAddress remote) {
     ByteBuffer request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());
     // A struct nlmsghdr, followed by a struct inet_diag_req_v2.
-    request.putInt(REQUEST_BYTES).putShort(SOCK_DIAG_BY_FAMILY).putShort(NLM_F_REQUEST).putLong(0);
-    request.put(AF_INET).put(IPPROTO_TCP).putShort((short) 0).putInt(-1); // in any state
+    request.putInt(REQUEST_BYTES).putShort(SOCK_DIAG_BY_FAMILY).putShort(NLM_F_REQUEST);
+    request.putLong(0); // sequence number and port id
+    request.put(AF_INET).put(IPPROTO_TCP).putShort((short) 0); // no extensions, and padding
+    request.putInt(-1); // in any state
     request
         .order(ByteOrder.BIG_ENDIAN)
         .putShort((short) local.getPort())

@@ -37,7 +37,7 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
     return Optional.empty();
   }
 
-  /** The group that clients most likely talk to: the largest of the best-ranked kind. */
+  /** The group that clients most likely talk to: by kind (gateways first), then the largest. */
   ServiceGroup clientFacingGroup() {
     return Collections.min(
         groups,

@@ -18,6 +18,8 @@ import minos.store.request.Placeholders;
 final class PlaceholderFinder {
   private static final Pattern TOKEN = Pattern.compile("(?s)\\d+|[A-Za-z]+|.");
 
+  private static final int OPTION_NAME_LOOKBACK_CHARS = 20;
+
   /** The server index of a string that belongs to no particular server. */
   private static final int NO_SERVER = -1;
 
@@ -50,7 +52,8 @@ final class PlaceholderFinder {
    * Returns as few templates as possible: one for all servers, two (the first server and the rest),
    * or one per server.
    *
-   * @param mayRename whether names such as a, b and c may become {@code {id}}
+   * @param mayRename whether names such as a, b and c may become {@code {id}}, which expands to n1,
+   *     n2 and n3
    */
   List<String> generalize(List<String> observed, boolean mayRename) {
     List<String> normalized = observed.stream().map(this::withLoopback).toList();
@@ -103,6 +106,7 @@ final class PlaceholderFinder {
    * cannot cut connections.
    */
   private String withLoopback(String text) {
+    // An empty host is a ":" at the start of the text, or after white space or a delimiter.
     return text.replaceAll(
         "(?:localhost|(?<![^\\s=,;'/@])):(" + anyPortRegex + ")", "127.0.0.1:$1");
   }
@@ -174,28 +178,29 @@ final class PlaceholderFinder {
    */
   private Optional<String> commonTemplate(
       List<String> texts, List<Integer> servers, boolean mayRename) {
-    List<List<String>> rows =
+    List<List<String>> tokensByServer =
         texts.stream()
             .map(text -> TOKEN.matcher(text).results().map(MatchResult::group).toList())
             .toList();
-    if (rows.size() != servers.size() || rows.stream().map(List::size).distinct().count() != 1) {
+    if (tokensByServer.size() != servers.size()
+        || tokensByServer.stream().map(List::size).distinct().count() != 1) {
       return Optional.empty();
     }
     StringBuilder template = new StringBuilder();
-    for (int i = 0; i < rows.getFirst().size(); i++) {
+    for (int i = 0; i < tokensByServer.getFirst().size(); i++) {
       int tokenIndex = i;
-      List<String> column = rows.stream().map(row -> row.get(tokenIndex)).toList();
+      List<String> tokens = tokensByServer.stream().map(row -> row.get(tokenIndex)).toList();
       // A timeout of 5000 is not the port 5000.
       boolean isQuantity =
           template
-              .substring(Math.max(0, template.length() - 20))
+              .substring(Math.max(0, template.length() - OPTION_NAME_LOOKBACK_CHARS))
               .matches("(?is).*(timeout|ms|interval|size|count)\\W+");
       Optional<String> token =
-          isQuantity && Set.copyOf(column).size() == 1
-              ? Optional.of(column.getFirst())
-              : generalizeToken(column, servers, mayRename);
+          isQuantity && Set.copyOf(tokens).size() == 1
+              ? Optional.of(tokens.getFirst())
+              : generalizeToken(tokens, servers, mayRename);
       if (token.isEmpty()) {
-        return token;
+        return Optional.empty();
       }
       template.append(token.get());
     }
@@ -204,30 +209,31 @@ final class PlaceholderFinder {
 
   /** Merges the tokens that the servers have at one position into a placeholder or a literal. */
   private Optional<String> generalizeToken(
-      List<String> column, List<Integer> servers, boolean mayRename) {
+      List<String> tokens, List<Integer> servers, boolean mayRename) {
     Set<String> portNames = servers.getFirst() == NO_SERVER ? Set.of() : ports.getFirst().keySet();
     for (String name : portNames) {
       List<String> ownPorts =
           servers.stream().map(i -> String.valueOf(ports.get(i).get(name))).toList();
-      if (column.equals(ownPorts)) {
+      if (tokens.equals(ownPorts)) {
         return Optional.of("{" + name + "}");
       }
     }
-    String first = column.getFirst();
-    if (Set.copyOf(column).size() == 1) {
+    String first = tokens.getFirst();
+    if (Set.copyOf(tokens).size() == 1) {
       return Optional.of(nodePortPlaceholder(first).orElse(first));
     }
-    if (column.stream().allMatch(it -> it.matches("\\d{1,5}") && !it.matches(anyPortRegex))) {
+    if (tokens.stream().allMatch(it -> it.matches("\\d{1,5}") && !it.matches(anyPortRegex))) {
       return offsetPlaceholder(
           "number",
-          column.stream().map(Integer::valueOf).toList(),
+          tokens.stream().map(Integer::valueOf).toList(),
           servers.stream().map(i -> i + 1).toList());
     }
     boolean areDistinctNames =
-        Set.copyOf(column).size() == column.size() && first.matches("[A-Za-z]+");
+        Set.copyOf(tokens).size() == tokens.size() && first.matches("[A-Za-z]+");
     return mayRename && areDistinctNames ? Optional.of("{id}") : Optional.empty();
   }
 
+  /** A placeholder such as {@code {n2.client}}, if the token is one server's port. */
   private Optional<String> nodePortPlaceholder(String token) {
     for (int i = 0; i < ports.size(); i++) {
       for (Map.Entry<String, Integer> port : ports.get(i).entrySet()) {

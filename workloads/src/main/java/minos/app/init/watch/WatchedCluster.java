@@ -47,7 +47,7 @@ final class WatchedCluster implements AutoCloseable {
   private static final String IGNORED_VARIABLES =
       "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|MFLAGS|NODE|INIT_CWD|COLOR|EDITOR)=.*";
 
-  /** Also matches the empty name of a process that has just exited. */
+  /** Shells and their tools. The empty alternative matches a process that has just exited. */
   private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -59,8 +59,8 @@ final class WatchedCluster implements AutoCloseable {
    */
   static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
-  /** The time for a join to take effect after its command has ended. */
-  private static final Duration PAUSE_AFTER_STEP = Duration.ofMillis(500);
+  /** The time for a finished command, such as one that adds a member, to take effect. */
+  private static final Duration PAUSE_AFTER_COMMAND = Duration.ofMillis(500);
 
   private final Path tempFolder = Folders.createTemporary("minos-init");
   private final List<StartedCommand> commands = new ArrayList<>();
@@ -69,10 +69,11 @@ final class WatchedCluster implements AutoCloseable {
   /**
    * A started command.
    *
-   * @param label an environment marker that identifies its processes, including daemons; also its
-   *     temp file prefix
+   * @param guard the shell that runs {@link #GUARD_SCRIPT}
+   * @param marker the value of MINOS_WATCHED in the environment of its processes, including
+   *     daemons; also the path prefix of its temporary files
    */
-  private record StartedCommand(String command, Process guard, String label) {}
+  private record StartedCommand(String command, Process guard, String marker) {}
 
   /** Runs a command, and returns when its servers listen, or when it has ended. */
   void start(String command, Path folder) throws IOException, BadArguments {
@@ -81,33 +82,31 @@ final class WatchedCluster implements AutoCloseable {
         "--start needs Linux; write the description by hand");
     boolean unused =
         Files.writeString(tempFolder.resolve("curl"), CURL_WRAPPER).toFile().setExecutable(true);
-    String label = tempFolder.resolve(String.valueOf(commands.size())).toString();
-    Path exitFile = Path.of(label + ".exit");
-    File log = new File(label + ".log");
+    String marker = tempFolder.resolve(String.valueOf(commands.size())).toString();
+    Path exitFile = Path.of(marker + ".exit");
+    File log = new File(marker + ".log");
     String path = System.getenv().getOrDefault("PATH", "");
     List<String> commandLine = List.of("sh", "-c", GUARD_SCRIPT, command, exitFile.toString());
     if (FileCallRecorder.canWatch(command)) {
-      recorders.add(new FileCallRecorder(Path.of(label + ".calls")));
+      recorders.add(new FileCallRecorder(Path.of(marker + ".calls")));
       commandLine = recorders.getLast().wrap(commandLine);
     }
     Process guard =
         new LocalProgram(commandLine, folder, Map.of())
             .detached()
             .withEnvironment(
-                Map.of("MINOS_WATCHED", label, "MINOS_PATH", path, "PATH", tempFolder + ":" + path))
+                Map.of(
+                    "MINOS_WATCHED", marker, "MINOS_PATH", path, "PATH", tempFolder + ":" + path))
             .withEnvironment(OrphanProcessKiller.markerVariables())
             .builder()
             .redirectErrorStream(true)
             .redirectOutput(log)
             .start();
-    StartedCommand started = new StartedCommand(command, guard, label);
+    StartedCommand started = new StartedCommand(command, guard, marker);
     commands.add(started);
     unused =
         Polling.until(
-            START_TIMEOUT,
-            () ->
-                !servers(started).isEmpty()
-                    || (Files.exists(exitFile) && processes(started).isEmpty()));
+            START_TIMEOUT, () -> !servers(started).isEmpty() || hasEnded(started, exitFile));
     unused = Polling.until(START_TIMEOUT, () -> isSettledAfterPause(started));
     String exitCode = Files.exists(exitFile) ? Files.readString(exitFile).strip() : "0";
     BadArguments.unless(
@@ -116,11 +115,15 @@ final class WatchedCluster implements AutoCloseable {
             .formatted(command, exitCode, CrashReasonFinder.reasonIn(readOrEmpty(log.toPath()))));
   }
 
+  private static boolean hasEnded(StartedCommand started, Path exitFile) {
+    return Files.exists(exitFile) && processes(started).isEmpty();
+  }
+
   /** Pauses, and returns whether the servers are unchanged and no script of the command sleeps. */
   private boolean isSettledAfterPause(StartedCommand started) throws IOException {
     List<WatchedServer> before = servers(started);
     boolean expectsNoMorePorts = processes(started).isEmpty() || hasOpenedAllPorts(started);
-    Polling.pause(expectsNoMorePorts ? PAUSE_AFTER_STEP : QUIET_PERIOD);
+    Polling.pause(expectsNoMorePorts ? PAUSE_AFTER_COMMAND : QUIET_PERIOD);
     return before.equals(servers(started))
         && processes(started).stream().noneMatch(it -> readProcFile(it, "comm").equals("sleep\n"));
   }
@@ -128,7 +131,7 @@ final class WatchedCluster implements AutoCloseable {
   /**
    * Whether a later command has opened as many ports as the first command. If so, the quiet period
    * is skipped, because some stores elect a leader only if their servers start close together, as
-   * in a run.
+   * they do when Minos starts them.
    */
   private boolean hasOpenedAllPorts(StartedCommand started) throws IOException {
     StartedCommand first = commands.getFirst();
@@ -245,7 +248,7 @@ final class WatchedCluster implements AutoCloseable {
   /** The arguments of each curl that the commands have run. */
   List<List<String>> curlCalls() {
     return commands.stream()
-        .flatMap(it -> Stream.of(readOrEmpty(Path.of(it.label() + ".curl")).split("\1")))
+        .flatMap(it -> Stream.of(readOrEmpty(Path.of(it.marker() + ".curl")).split("\1")))
         .map(call -> List.of(call.split("\0")))
         .distinct()
         .toList();
@@ -257,7 +260,7 @@ final class WatchedCluster implements AutoCloseable {
    */
   List<String> setupCommands() {
     return commands.stream()
-        .filter(it -> processes(it).isEmpty() && !Files.exists(Path.of(it.label() + ".curl")))
+        .filter(it -> processes(it).isEmpty() && !Files.exists(Path.of(it.marker() + ".curl")))
         .map(StartedCommand::command)
         .toList();
   }
@@ -283,7 +286,7 @@ final class WatchedCluster implements AutoCloseable {
         commands.stream().flatMap(it -> processes(it).stream()).map(ProcessHandle::pid).toList());
   }
 
-  /** The processes that are in a command's session or have its label. */
+  /** The processes that are in a command's session or have its marker. */
   private static List<ProcessHandle> processes(StartedCommand started) {
     long session = started.guard().pid();
     // /proc/PID/stat reads "pid (name) state parent group session ..."; state Z is a zombie.
@@ -292,7 +295,7 @@ final class WatchedCluster implements AutoCloseable {
         .filter(it -> it.pid() != session)
         .filter(it ->
             readProcFile(it, "stat").matches(aliveInSessionRegex)
-                || readProcFile(it, "environ").contains("MINOS_WATCHED=" + started.label() + "\0"))
+                || readProcFile(it, "environ").contains("MINOS_WATCHED=" + started.marker() + "\0"))
         .sorted()
         .toList();
   }

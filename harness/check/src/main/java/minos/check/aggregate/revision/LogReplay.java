@@ -17,8 +17,8 @@ import minos.model.EtcdStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays the change log on the {@link EtcdStore} model, and checks each result at its revision. No
- * search is needed, since the revisions give the order.
+ * Replays the changes that clients of etcd observed on the {@link EtcdStore} model, and checks each
+ * result at its revision. No search is needed, since the revisions give the order.
  *
  * <p>If no watch covers a gap between observed revisions, an operation of unknown outcome may have
  * taken effect there. The state is then unknown until a read returns all keys.
@@ -63,14 +63,15 @@ final class LogReplay {
   int run() {
     NavigableSet<Long> revisions = new TreeSet<>(log.revisions());
     revisions.addAll(readsByRevision.keySet());
-    long previous = 0;
+    long previousRevision = 0;
     for (long revision : revisions) {
       boolean areAllChangesKnown =
           !log.changesAt(revision).isEmpty() && log.transactionAt(revision).isPresent();
+      // The gap: the revisions after the previous one whose changes only a watch can show.
       long gapEnd = areAllChangesKnown ? revision - 1 : revision;
-      Map.Entry<Long, Long> watchedRange = watchedRanges.floorEntry(previous + 1);
+      Map.Entry<Long, Long> watchedRange = watchedRanges.floorEntry(previousRevision + 1);
       boolean isGapWatched = watchedRange != null && watchedRange.getValue() >= gapEnd;
-      if (gapEnd > previous && !isGapWatched) {
+      if (gapEnd > previousRevision && !isGapWatched) {
         entries = null;
       }
       log.transactionAt(revision).ifPresent(txn -> checkResult(txn, revision - 1));
@@ -78,7 +79,7 @@ final class LogReplay {
       readsByRevision
           .getOrDefault(revision, List.of())
           .forEach(read -> checkResult(read, revision));
-      previous = revision;
+      previousRevision = revision;
     }
     return uncheckedCount;
   }

@@ -56,7 +56,7 @@ final class UniqueValueHistoryChecker {
 
   static IsolationResult check(
       Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
-    if (isStrictlySerializable(transactions, isolation)) {
+    if (hasEasySerialOrder(transactions, isolation)) {
       return new IsolationResult.Valid();
     }
     if (isolation.level().isOfVisibility()) {
@@ -72,7 +72,7 @@ final class UniqueValueHistoryChecker {
    * Fast path: whether a strictly serializable order is easy to find, as for most ordinary
    * databases.
    */
-  private static boolean isStrictlySerializable(Transactions transactions, Isolation isolation) {
+  private static boolean hasEasySerialOrder(Transactions transactions, Isolation isolation) {
     Optional<int[]> order = SerialOrderSearch.search(transactions);
     if (order.isEmpty()) {
       return false;
@@ -102,9 +102,10 @@ final class UniqueValueHistoryChecker {
     if (isCyclic || isTimedOut.getAsBoolean()) {
       return new IsolationResult.Undecided(TIMEOUT_REASON);
     }
-    Optional<int[]> strongerOrder =
+    // A stronger level leaves fewer choices, so its order is often faster to find.
+    Optional<int[]> orderAtStrongerLevel =
         CommitOrder.searchStronger(transactions, isolation, dependencies, isTimedOut);
-    if (strongerOrder.isPresent() && passesCommitTest(strongerOrder.get())) {
+    if (orderAtStrongerLevel.isPresent() && passesCommitTest(orderAtStrongerLevel.get())) {
       return new IsolationResult.Valid();
     }
     CommitOrder order = search(isolation);
@@ -119,7 +120,10 @@ final class UniqueValueHistoryChecker {
         : new IsolationResult.Undecided(UNCONFIRMED_ORDER_REASON);
   }
 
-  /** Finds dependency cycles, starting with the fewest edge kinds: ww, then wr, then rw. */
+  /**
+   * Finds dependency cycles, starting with the fewest edge kinds: ww, then wr, then rw. Repeats
+   * this for each {@link Order} (such as real time) up to the required one.
+   */
   private List<FoundAnomaly> findCycleAnomalies() {
     AnomalyText anomalyText = new AnomalyText(transactions);
     DependencyGraph graph = cyclicSubgraph();
@@ -131,8 +135,8 @@ final class UniqueValueHistoryChecker {
       }
       Function<Level, FilteredDependencyGraph> graphAtLevel =
           level -> FilteredDependencyGraph.of(graph, new Isolation(level, order));
-      boolean hasOwnRwAnomaly = levelSpecificKind().isPresent();
-      Level rwLevel = hasOwnRwAnomaly ? isolation.level() : Level.SNAPSHOT_ISOLATION;
+      boolean hasLevelSpecificKind = levelSpecificKind().isPresent();
+      Level rwLevel = hasLevelSpecificKind ? isolation.level() : Level.SNAPSHOT_ISOLATION;
       List<CycleSearch> searches =
           List.of(
               new CycleSearch(graphAtLevel.apply(Level.READ_UNCOMMITTED), DependencyGraph.WW),
@@ -140,7 +144,7 @@ final class UniqueValueHistoryChecker {
               new CycleSearch(graphAtLevel.apply(rwLevel), DependencyGraph.RW),
               new CycleSearch(graphAtLevel.apply(Level.SERIALIZABLE), DependencyGraph.RW));
       List<CycleSearch> withoutSerializable = searches.subList(0, searches.size() - 1);
-      for (CycleSearch search : hasOwnRwAnomaly ? withoutSerializable : searches) {
+      for (CycleSearch search : hasLevelSpecificKind ? withoutSerializable : searches) {
         if (isTimedOut.getAsBoolean()) {
           return anomalies;
         }
@@ -214,13 +218,17 @@ final class UniqueValueHistoryChecker {
         : transactions.lastToEnd(List.of(conflict.writer(), conflict.otherWriter()));
   }
 
-  private CommitOrder search(Isolation model) {
+  private CommitOrder search(Isolation tested) {
     DependencyFinder.Result levelDependencies =
-        model.order() == isolation.order()
+        tested.order() == isolation.order()
             ? dependencies
-            : DependencyFinder.find(transactions, model);
+            : DependencyFinder.find(transactions, tested);
     return CommitOrder.search(
-        transactions, model, levelDependencies, /* maxBacktracks= */ Integer.MAX_VALUE, isTimedOut);
+        transactions,
+        tested,
+        levelDependencies,
+        /* maxBacktracks= */ Integer.MAX_VALUE,
+        isTimedOut);
   }
 
   private boolean passesCommitTest(int[] events) {
@@ -228,7 +236,7 @@ final class UniqueValueHistoryChecker {
         .accepts(events);
   }
 
-  /** Finds the weakest models that have no valid commit order, and returns an anomaly for each. */
+  /** Returns an anomaly for each of the weakest isolation levels without a valid commit order. */
   private List<FoundAnomaly> noOrderAnomalies(OrderSearch.Contradiction contradiction) {
     List<FoundAnomaly> anomalies = new ArrayList<>();
     for (Isolation weaker : Isolation.all()) {
@@ -246,9 +254,9 @@ final class UniqueValueHistoryChecker {
   }
 
   private void addUnlessSubsumed(
-      List<FoundAnomaly> anomalies, Isolation model, OrderSearch.Contradiction contradiction) {
+      List<FoundAnomaly> anomalies, Isolation tested, OrderSearch.Contradiction contradiction) {
     AnomalyType.Kind kind =
-        switch (model.level()) {
+        switch (tested.level()) {
           case CURSOR_STABILITY -> AnomalyType.Kind.NO_CURSOR_ORDER;
           case PREFIX -> AnomalyType.Kind.NO_PREFIX_ORDER;
           case SNAPSHOT_ISOLATION -> AnomalyType.Kind.NO_SNAPSHOT_ORDER;
@@ -260,7 +268,7 @@ final class UniqueValueHistoryChecker {
               SERIALIZABLE ->
               AnomalyType.Kind.NO_SERIAL_ORDER;
         };
-    AnomalyType anomaly = new AnomalyType(kind, model.order());
+    AnomalyType anomaly = new AnomalyType(kind, tested.order());
     if (anomalies.stream().noneMatch(reported -> reported.type().subsumes(anomaly))) {
       anomalies.add(
           new FoundAnomaly(

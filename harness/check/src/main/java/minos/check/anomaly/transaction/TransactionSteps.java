@@ -71,7 +71,8 @@ public final class TransactionSteps {
       if (isRead(invoked) == isRead(step)
           && keyOf(invoked) == keyOf(step)
           && (isRead(invoked) || values.last(invoked) == values.last(step))) {
-        completed[at] = completed[fromIndex]; // The next call starts after fromIndex.
+        // Replace the match with the step at fromIndex, which the next search would skip.
+        completed[at] = completed[fromIndex];
         return true;
       }
     }
@@ -90,7 +91,7 @@ public final class TransactionSteps {
     return steps;
   }
 
-  /** The pair of a step's name and key; {@link Values#NONE} if it has none. */
+  /** A step without its value, such as {@code ["r", "x"]}; {@link Values#NONE} if malformed. */
   private int nameAndKey(int step) {
     int withoutValue = isPair(step) ? step : values.withoutLast(step);
     return withoutValue != Values.NONE && isPair(withoutValue) ? withoutValue : Values.NONE;
@@ -112,7 +113,7 @@ public final class TransactionSteps {
     return isAmong(values.first(nameAndKey(step)), readNames);
   }
 
-  /** Requires two or three names. */
+  /** An unrolled {@code contains}, for an array of two or three names. */
   private static boolean isAmong(int name, int[] names) {
     return name == names[0] || name == names[1] || name == names[names.length - 1];
   }

@@ -7,7 +7,8 @@ import minos.check.special.SpecializedAlgorithm;
 
 /**
  * Checks FIFO queues with unique values in near-linear time (Henzinger, Sezgin and Vafeiadis,
- * Aspect-Oriented Linearizability Proofs, 2013; extended to crashed calls).
+ * Aspect-Oriented Linearizability Proofs, 2013; extended to crashed calls, whose outcome is
+ * unknown).
  *
  * <p>A value is certainly present from its enqueue's return to its dequeue's invocation. The calls
  * are linearizable unless:
@@ -33,7 +34,7 @@ import minos.check.special.SpecializedAlgorithm;
  *       a value must leave before it is overtaken, and older values are overtaken first.
  * </ul>
  *
- * @param fullMatch the match for all events
+ * @param fullMatch the matching of enqueues with dequeues over the whole history
  */
 public record FifoQueueAlgorithm(FifoMatch fullMatch) implements SpecializedAlgorithm {
   /**

@@ -14,12 +14,15 @@ import minos.check.special.register.RepeatedValueSchedule.Task;
  * Checks registers where only one value repeats, such as nil after deletes, or the initial value.
  * Takes near-linear time.
  *
- * <p>The unique values form chains of adjacent calls, as in {@link ZoneCheck}. {@link
- * RepeatedValueSchedule} then matches each read of the repeated value with a write.
+ * <p>As in {@link ZoneCheck}, compare-and-set links the unique values into chains, and a chain's
+ * calls are adjacent in any linearization. {@link RepeatedValueSchedule} then matches each read of
+ * the repeated value with a write. An event's rank is its position among the register's events.
  */
 public final class RepeatedValueAlgorithm implements OrderFinder {
+  /** In place of a value: the call expects no particular value, or writes none. */
   private static final int ANY = RegisterTransitions.ANY;
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+
+  private static final int NO_CALL = SpecializedAlgorithm.NO_CALL;
 
   private final RegisterCalls registerCalls;
   private final Calls calls;
@@ -27,7 +30,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
 
   /**
    * The calls with the repeated value removed, for building chains. A compare-and-set to that value
-   * writes a fresh value instead.
+   * writes a fresh value (one that no other call uses) instead.
    */
   private final ReadsFromRelation readsFrom;
 
@@ -125,7 +128,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     }
     RepeatedValueSchedule schedule = new RepeatedValueSchedule(registerCalls.initial() == repeated);
     return timeline.tryPerformAll(schedule)
-        ? Optional.of(order(schedule.order()))
+        ? Optional.of(expandToCalls(schedule.order()))
         : Optional.empty();
   }
 
@@ -135,7 +138,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       return; // This chain holds only the fresh stand-in for the initial value.
     }
     int writer = readsFrom.writerByValue[chain.head()];
-    boolean needsRepeated = writer != NONE && registerCalls.expected()[writer] == repeated;
+    boolean needsRepeated = writer != NO_CALL && registerCalls.expected()[writer] == repeated;
     // A fresh value at the tail stands for the repeated value.
     boolean endsWithRepeated = chain.tail() >= registerCalls.valueCount();
     int deadline = chain.firstReturn();
@@ -163,9 +166,11 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
   }
 
   /**
+   * Converts an order of tasks to an order of calls.
+   *
    * @param tasks each is a call number, or {@code calls.size() + chainIndex}
    */
-  private int[] order(int[] tasks) {
+  private int[] expandToCalls(int[] tasks) {
     ChainLinearization linearization =
         new ChainLinearization(
             calls,
@@ -174,7 +179,8 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
             readsFrom.writerByValue.length,
             readsFrom.lastRank);
     for (int position = 0; position < tasks.length; position++) {
-      // The tasks are in order already, so the position serves as both ends of the chain's zone.
+      // Chains are sorted by their time intervals. The tasks are in order already, so the
+      // position serves as both ends of the interval.
       linearization.startChain(position, position);
       if (tasks[position] < calls.size()) {
         linearization.add(tasks[position]);

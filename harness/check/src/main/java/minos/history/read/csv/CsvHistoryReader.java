@@ -60,8 +60,8 @@ public final class CsvHistoryReader {
   private List<Cell> header = List.of();
   private long headerLine;
   private boolean allQuoted;
-  private boolean hasCallTimes;
-  private boolean hasRows;
+  private boolean hasOperationPerRow;
+  private boolean hasParsedRow;
 
   private CsvHistoryReader(
       InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
@@ -84,7 +84,7 @@ public final class CsvHistoryReader {
     for (boolean more = true; more; ) {
       more = reader.readRow();
     }
-    if (reader.hasCallTimes) {
+    if (reader.hasOperationPerRow) {
       reader.recordParser.finish(problems);
       return reader.operationBuilder.build();
     }
@@ -109,7 +109,7 @@ public final class CsvHistoryReader {
             problems.file(), headerLine, cell.column(), "column " + name + " occurs twice");
       }
     }
-    hasCallTimes = fields.hasCallTimes(columnNames);
+    hasOperationPerRow = fields.hasCallTimes(columnNames);
     fastParser =
         fields.customNames().isEmpty()
             ? new FastCsvParser(assembler, columnNames)
@@ -122,7 +122,7 @@ public final class CsvHistoryReader {
     try {
       row = rows.next();
     } catch (MalformedHistoryException e) {
-      if (hasRows && rows.isTruncated()) {
+      if (hasParsedRow && rows.isTruncated()) {
         problems.warnTruncated(rows.line());
         return false;
       }
@@ -152,12 +152,12 @@ public final class CsvHistoryReader {
       switch (fastParser.parse(row)) {
         case ADDED -> {}
         case OUT_OF_PLACE -> problems.reportRejectedEvent(rows.line(), /* column= */ 1, assembler);
-        case NOT_PLAIN -> add(row);
+        case NOT_PLAIN -> parseAndAdd(row);
       }
       if (mayBeTruncated() && !row.getLast().quoted()) {
         problems.warnPossiblyTruncated(rows.line());
       }
-      hasRows = true;
+      hasParsedRow = true;
     } catch (MalformedFieldException e) {
       int cellIndex = columnNames.indexOf(e.field);
       if (mayBeTruncated() && cellIndex == row.size() - 1) {
@@ -176,7 +176,7 @@ public final class CsvHistoryReader {
 
   /** Whether the file ends in this row without a newline, and an earlier row was complete. */
   private boolean mayBeTruncated() {
-    return hasRows && rows.lastRowLacksNewline();
+    return hasParsedRow && rows.lastRowLacksNewline();
   }
 
   /**
@@ -189,7 +189,8 @@ public final class CsvHistoryReader {
             .allMatch(at -> row.get(at).text().equals(header.get(at).text()));
   }
 
-  private void add(List<Cell> row) throws MalformedHistoryException {
+  /** The general path, for rows that {@link #fastParser} does not handle. */
+  private void parseAndAdd(List<Cell> row) throws MalformedHistoryException {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (int index = 0; index < row.size(); index++) {
       String name = columnNames.get(index);
@@ -204,7 +205,7 @@ public final class CsvHistoryReader {
         fields.put(name, value);
       }
     }
-    if (hasCallTimes) {
+    if (hasOperationPerRow) {
       recordParser.add(fields);
       return;
     }
@@ -243,7 +244,7 @@ public final class CsvHistoryReader {
     }
   }
 
-  /** Guesses which kind of event a skipped row held, from its cells written as EDN keywords. */
+  /** Guesses a skipped row's kind of event. The guess looks for keywords, so ok becomes :ok. */
   private static MissingEventKind guessMissingEventKind(List<Cell> row) {
     return row.size() == 1
         ? MissingEventKind.of(row.getFirst().text())

@@ -9,8 +9,9 @@ import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the sessions of dbcop: an array for each session, with transactions such as {@code
- * {"events": [{"Write": {"variable": 0, "version": 1}}, ["r", 0, null]], "committed": true}}.
+ * Reads the histories of dbcop, a checker of transaction isolation: an array for each session, with
+ * transactions such as {@code {"events": [{"Write": {"variable": 0, "version": 1}}, ["r", 0,
+ * null]], "committed": true}}.
  */
 public final class SessionJsonReader {
   private final SessionHistoryBuilder transactions;
