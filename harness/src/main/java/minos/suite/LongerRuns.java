@@ -7,7 +7,8 @@ import minos.time.Durations;
 
 /**
  * Merges cases into fewer, longer runs if the store is slow to start. Example: with 30 s of
- * overhead per run, one 120 s run replaces four 30 s runs that differ only in seed.
+ * overhead (setup and final checks) per run, one 120 s run replaces four 30 s runs that differ only
+ * in seed.
  *
  * @param required the must-run cases, which are never replaced
  */
@@ -20,27 +21,28 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   private static final int LOAD_PER_OVERHEAD = 8;
 
   /** Below this overhead, more seeds are better than longer runs. */
-  private static final Duration SLOW_OVERHEAD = Duration.ofSeconds(12);
+  private static final Duration OVERHEAD_MIN = Duration.ofSeconds(12);
 
   /** Limits the cases per run, since longer runs are harder to shrink. */
-  private static final int CASES_MAX = 4;
+  private static final int CASES_PER_RUN_MAX = 4;
 
   /** How many other cases the run of this case should replace. */
   public int casesToReplace(SuiteCase testCase) {
     Duration overhead = forecast.minOverhead(testCase);
-    if (!canExtend(testCase) || overhead.compareTo(SLOW_OVERHEAD) < 0) {
+    if (!canExtend(testCase) || overhead.compareTo(OVERHEAD_MIN) < 0) {
       return 0;
     }
     long targetLoadNanos = LOAD_PER_OVERHEAD * overhead.toNanos();
     int casesPerRun =
-        Math.clamp(Math.ceilDiv(targetLoadNanos, time(testCase).toNanos()), 1, CASES_MAX);
+        Math.clamp(
+            Math.ceilDiv(targetLoadNanos, loadTime(testCase).toNanos()), 1, CASES_PER_RUN_MAX);
     return casesPerRun - 1;
   }
 
   /**
    * The remaining budget needed to start this case. A case that can be extended gets an optimistic
-   * estimate, and risks being cut off. The cautious estimate follows the slowest recent run, such
-   * as the first one, and could leave much of the budget unused.
+   * estimate, and risks being cut off. The usual, cautious estimate is based on the slowest recent
+   * run, such as the first one, and could leave much of the budget unused.
    */
   public Duration timeNeeded(SuiteCase testCase) {
     Duration overhead = forecast.minOverhead(testCase);
@@ -49,7 +51,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
       return cautious;
     }
     Duration overheadWithMargin = overhead.multipliedBy(3).dividedBy(2);
-    Duration optimistic = time(testCase).plus(overheadWithMargin);
+    Duration optimistic = loadTime(testCase).plus(overheadWithMargin);
     return optimistic.compareTo(cautious) < 0 ? optimistic : cautious;
   }
 
@@ -64,7 +66,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
     return replacedCases == 0
         ? testCase
         : testCase.with(
-            SuiteCase.TIME, Durations.label(time(testCase).multipliedBy(1L + replacedCases)));
+            SuiteCase.TIME, Durations.label(loadTime(testCase).multipliedBy(1L + replacedCases)));
   }
 
   private boolean canExtend(SuiteCase testCase) {
@@ -82,7 +84,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
     return options;
   }
 
-  private static Duration time(SuiteCase testCase) {
+  private static Duration loadTime(SuiteCase testCase) {
     return Durations.parse(testCase.option(SuiteCase.TIME));
   }
 }

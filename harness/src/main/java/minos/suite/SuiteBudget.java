@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param total the total budget; empty for no limit
  */
 public record SuiteBudget(Optional<Duration> total) {
-  private static final Duration SHRINK_MIN = Duration.ofMinutes(2);
+  private static final Duration COMPLETE_SHRINK_MIN = Duration.ofMinutes(2);
   private static final Duration SHRINK_MAX = Duration.ofMinutes(10);
 
-  /** Any less would be spent just starting clusters. */
+  /** A shorter shrink would spend all its time starting clusters. */
   private static final Duration USEFUL_SHRINK_MIN = Duration.ofSeconds(10);
 
   /**
@@ -42,15 +42,15 @@ public record SuiteBudget(Optional<Duration> total) {
 
   /**
    * Returns the time for shrinking the next pending finding. The remaining time is divided among
-   * only as many findings as can get {@link #SHRINK_MIN} each, since one complete shrink is better
-   * than two half-finished ones.
+   * only as many findings as can get {@link #COMPLETE_SHRINK_MIN} each, since one complete shrink
+   * is better than two half-finished ones.
    */
   public Duration shrinkTime(Duration elapsed, int pendingShrinks) {
     if (total.isEmpty()) {
       return defaultShrinkTime();
     }
     Duration remaining = total.get().minus(elapsed);
-    int affordableShrinks = Math.clamp(remaining.dividedBy(SHRINK_MIN), 1, pendingShrinks);
+    int affordableShrinks = Math.clamp(remaining.dividedBy(COMPLETE_SHRINK_MIN), 1, pendingShrinks);
     Duration share = remaining.dividedBy(affordableShrinks);
     return remaining.compareTo(USEFUL_SHRINK_MIN) < 0
         ? Duration.ZERO
@@ -60,7 +60,7 @@ public record SuiteBudget(Optional<Duration> total) {
   private Duration defaultShrinkTime() {
     long sixthOfBudget = total.orElse(Duration.ZERO).dividedBy(6).toSeconds();
     return Duration.ofSeconds(
-        Math.clamp(sixthOfBudget, SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
+        Math.clamp(sixthOfBudget, COMPLETE_SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
   }
 
   private static Duration min(Duration one, Duration other) {

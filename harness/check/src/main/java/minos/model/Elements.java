@@ -31,20 +31,22 @@ public record Elements() implements Model<Set<Object>> {
     }
     Object element = CollectionModelFunctions.requireElement(this, call);
     boolean isPresent = set.contains(element);
-    Optional<Boolean> reported =
+    Optional<Boolean> returnedFlag =
         call.known() ? truth(call.f(), element, call.result()) : Optional.empty();
     return switch (call.f()) {
-      case "add" -> stateIfConsistent(reported, !isPresent, isPresent ? set : with(set, element));
+      case "add" ->
+          stateIfConsistent(
+              returnedFlag, /* expected= */ !isPresent, isPresent ? set : with(set, element));
       case "remove" ->
-          stateIfConsistent(reported, isPresent, isPresent ? without(set, element) : set);
-      case "contains" -> stateIfConsistent(reported, isPresent, set);
+          stateIfConsistent(returnedFlag, isPresent, isPresent ? without(set, element) : set);
+      case "contains" -> stateIfConsistent(returnedFlag, isPresent, set);
       default -> throw new UnknownOperationException(this, "add, remove, contains and read", call);
     };
   }
 
   private static Optional<Set<Object>> stateIfConsistent(
-      Optional<Boolean> reported, boolean expected, Set<Object> after) {
-    return reported.isPresent() && reported.get() != expected
+      Optional<Boolean> returnedFlag, boolean expected, Set<Object> after) {
+    return returnedFlag.isPresent() && returnedFlag.get() != expected
         ? Optional.empty()
         : Optional.of(after);
   }

@@ -26,7 +26,8 @@ public record CustomFaultType(String label) implements FaultType {
 
   /**
    * Why this name is invalid for a custom fault, as the end of a sentence; empty if it is valid. A
-   * name must not end like a label such as {@code kill-leader}, or labels would be ambiguous.
+   * fault's label is its name plus its target, as in {@code kill-leader}, so a name that ended with
+   * a target would be ambiguous.
    */
   public static Optional<String> whyInvalid(String name) {
     if (!NAME_PATTERN.matcher(name).matches()) {

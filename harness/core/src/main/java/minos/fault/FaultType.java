@@ -61,7 +61,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().packetFault;
   }
 
-  /** Whether the family name and {@code all} also select this type. */
+  /** Whether {@code --faults} with the family's name or {@code all} selects this type. */
   default boolean isSelectedWithFamily() {
     return definition().isSelectedWithFamily;
   }
@@ -74,7 +74,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().isSurvivable;
   }
 
-  /** The type's role in the rounds of {@code --fault-schedule dense}. */
+  /** The type's use in {@code --fault-schedule dense}. */
   default DenseUse denseUse() {
     return definition().denseUse;
   }
@@ -105,7 +105,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
         .apply(seed);
   }
 
-  /** How partitions of this type treat packets. */
+  /** What partitions of this type do with packets on cut links, such as drop or reject them. */
   default Manner dropMode() {
     return definition().dropMode.orElse(Manner.DROP);
   }
@@ -134,14 +134,14 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
    * This type's selectable faults. Some types omit the variants that hit a majority or all nodes.
    */
   default List<Fault> faults() {
-    return namedVariants()
+    return faultsWithBuiltInTargets()
         .filter(fault -> definition().targetFilter.test(fault.variant()))
         .toList();
   }
 
   /**
    * Finds the fault of this type with these targets: {@code leader}, {@code n1+n3}, {@code
-   * leader@storage}.
+   * leader@storage} (the leader among the nodes of the role storage).
    */
   default Optional<Fault> findByTarget(String targetLabel) {
     Optional<RolePair> pair = RolePair.parse(targetLabel);
@@ -152,13 +152,13 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     if (parts.length == 2) {
       String target = parts[0];
       String role = parts[1];
-      return namedVariants()
+      return faultsWithBuiltInTargets()
           .filter(fault -> fault.variant().equals(target))
           .findFirst()
           .map(fault -> new Fault.InRole(fault, role));
     }
     return Stream.concat(
-            namedVariants().filter(fault -> fault.variant().equals(targetLabel)),
+            faultsWithBuiltInTargets().filter(fault -> fault.variant().equals(targetLabel)),
             ExplicitTargetNodes.parse(targetLabel).stream().map(this::onListedNodes))
         .findFirst();
   }
@@ -171,7 +171,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
         : Optional.empty();
   }
 
-  private Stream<Fault> namedVariants() {
+  private Stream<Fault> faultsWithBuiltInTargets() {
     return isNodePartition()
         ? Arrays.stream(NamedPartitionShape.values()).map(shape -> new Fault.Partition(this, shape))
         : Arrays.stream(AutomaticTargetNodes.values())
@@ -182,7 +182,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return isNodePartition() ? new Fault.Partition(this, nodes) : new Fault.OnNodes(this, nodes);
   }
 
-  /** Whether this type cuts the power immediately, without waiting for a system call. */
+  /** Whether this type cuts the power immediately, rather than at a server's system call. */
   default boolean losesPower() {
     return this == BuiltInFaultType.POWER_LOSS || this == BuiltInFaultType.POWER_LOSS_TORN;
   }

@@ -66,7 +66,7 @@ public sealed interface FaultValue {
   /** The links that a partition cuts; the fault type decides how packets are dropped. */
   record CutLinks(Grudge grudge) implements FaultValue {
     public CutLinks {
-      grudge = grudge.in(Grudge.Manner.DROP);
+      grudge = grudge.in(Grudge.Manner.DROP); // so that equal links give equal values
     }
 
     @Override
@@ -96,7 +96,7 @@ public sealed interface FaultValue {
     }
   }
 
-  /** The change to each node, for all remaining fault families. */
+  /** The change to each node, such as a clock jump, for all other fault families. */
   record Changes(Map<String, NodeChange> byNode) implements FaultValue {
     @Override
     public Set<String> nodes() {
@@ -158,11 +158,11 @@ public sealed interface FaultValue {
   }
 
   private static <T> Map<String, T> parseByNode(
-      Object stored, Class<T> valueType, String expected) {
+      Object stored, Class<T> valueType, String expectationMessage) {
     if (!(stored instanceof Map<?, ?> map)
         || map.isEmpty()
         || !map.values().stream().allMatch(valueType::isInstance)) {
-      throw new IllegalArgumentException(expected + ", not " + stored);
+      throw new IllegalArgumentException(expectationMessage + ", not " + stored);
     }
     Map<String, T> values = new TreeMap<>();
     map.forEach((node, value) -> values.put(String.valueOf(node), valueType.cast(value)));

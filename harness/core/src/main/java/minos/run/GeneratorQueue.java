@@ -23,7 +23,7 @@ public final class GeneratorQueue {
    * The maximum number of operations to start in one task of the event loop, so that other tasks
    * get their turn.
    */
-  private static final int STEPS_PER_TASK_MAX = 64;
+  private static final int POLLS_PER_TASK_MAX = 64;
 
   /** The minimum sleep in real time; operations due within one tick start together. */
   private static final long TICK_NANOS = 1_000_000;
@@ -35,7 +35,7 @@ public final class GeneratorQueue {
   private final ArrayDeque<Generator> generators = new ArrayDeque<>();
   private LongUnaryOperator delayFunction = now -> 0;
   private LongConsumer onPause = nanos -> {};
-  private Time.@Nullable Timer timer;
+  private Time.@Nullable Timer wakeUpTimer;
   private boolean isDispatching;
 
   /**
@@ -114,9 +114,9 @@ public final class GeneratorQueue {
   }
 
   private void cancelTimer() {
-    if (timer != null) {
-      timer.cancel();
-      timer = null;
+    if (wakeUpTimer != null) {
+      wakeUpTimer.cancel();
+      wakeUpTimer = null;
     }
   }
 
@@ -131,22 +131,22 @@ public final class GeneratorQueue {
     }
     isDispatching = true;
     try {
-      for (int left = STEPS_PER_TASK_MAX; left > 0 && canStep(); left--) {
-        step();
+      for (int left = POLLS_PER_TASK_MAX; left > 0 && canPollGenerator(); left--) {
+        pollGenerator();
       }
     } finally {
       isDispatching = false;
     }
-    if (canStep()) {
+    if (canPollGenerator()) {
       wakeIn(0); // continue in a new task
     }
   }
 
-  private boolean canStep() {
-    return timer == null && !generators.isEmpty() && clients.nextIdleProcess() != null;
+  private boolean canPollGenerator() {
+    return wakeUpTimer == null && !generators.isEmpty() && clients.nextIdleProcess() != null;
   }
 
-  private void step() {
+  private void pollGenerator() {
     Integer process = clients.nextIdleProcess();
     if (process == null) {
       return;
@@ -173,11 +173,11 @@ public final class GeneratorQueue {
   }
 
   private void wakeIn(long nanos) {
-    timer =
+    wakeUpTimer =
         time.after(
             nanos,
             () -> {
-              timer = null;
+              wakeUpTimer = null;
               dispatch();
             });
   }

@@ -8,7 +8,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Trials in the simulation, where a schedule that fails with a seed always fails with that seed.
+ * Runs the shrinker's candidates in the simulation, where a schedule that fails with a seed always
+ * fails with that seed.
  */
 public final class SimulatedTrials implements Trials {
   private final Predicate<RunSchedule> fails;
@@ -19,7 +20,8 @@ public final class SimulatedTrials implements Trials {
   /**
    * Creates the trials.
    *
-   * @param fails whether a schedule fails in the same way; called on several threads
+   * @param fails whether a schedule fails in the same way as the original run; called on several
+   *     threads
    * @param isTimeUp whether time is up; the smallest schedule so far is then the result
    */
   public SimulatedTrials(Predicate<RunSchedule> fails, BooleanSupplier isTimeUp, int threads) {

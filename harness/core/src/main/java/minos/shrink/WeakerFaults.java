@@ -58,7 +58,7 @@ public final class WeakerFaults {
       Fault weakFault = Fault.onNodes(weak, nodes);
       FaultValue weakValue =
           weak == BuiltInFaultType.CRASH_AT_CALL
-              ? asKillsAtCall(value)
+              ? asKillsAtSystemCall(value)
               : new FaultValue.Nodes(nodes);
       return entry.withFault(new Fault.Resolved(weakFault, weakValue));
     }
@@ -66,8 +66,8 @@ public final class WeakerFaults {
 
   private WeakerFaults() {}
 
-  private static FaultValue asKillsAtCall(FaultValue calls) {
-    Map<String, NodeChange> changes = new TreeMap<>(calls.changes());
+  private static FaultValue asKillsAtSystemCall(FaultValue atSystemCalls) {
+    Map<String, NodeChange> changes = new TreeMap<>(atSystemCalls.changes());
     changes.replaceAll((node, change) ->
         change instanceof NodeChange.AtCall(CallPoint point)
             ? new NodeChange.AtCall(
@@ -121,8 +121,9 @@ public final class WeakerFaults {
 
   /**
    * If the schedule has only network faults, only pauses or only kills, returns a variant for each
-   * of the other two groups, labeled with that group. A variant has only the longest fault, changed
-   * to its group. Network faults never become pauses, since a pause is the stronger fault.
+   * of the other two groups, labeled with that group. A variant keeps only the longest fault, and
+   * replaces it with a fault of the new group on one node. Network faults never become pauses,
+   * since a pause is the stronger fault.
    */
   static List<Reduction> lagVariants(RunSchedule schedule) {
     List<String> originalGroups = groupsOf(schedule.faults());
@@ -139,8 +140,8 @@ public final class WeakerFaults {
     List<Reduction> variants = new ArrayList<>();
     for (FaultType type : LAG_FAULT_TYPES) {
       String group = FaultGroups.of(type);
-      boolean subsumesOriginal = FaultGroups.selfAndWeaker(group).containsAll(originalGroups);
-      if (!subsumesOriginal) {
+      boolean isSameOrStronger = FaultGroups.selfAndWeaker(group).containsAll(originalGroups);
+      if (!isSameOrStronger) {
         Fault onOneNode = type.findByTarget(ONE_NODE_TARGET).orElseThrow();
         FaultScript.Entry swapped = longest.withFault(onOneNode).withLeader(Optional.empty());
         variants.add(new Reduction(group, schedule.withFaults(List.of(swapped))));

@@ -71,14 +71,14 @@ public final class TraceCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     long startNanos = from == null ? 0 : from.toNanos();
-    OptionalLong chosenEnd = to == null ? OptionalLong.empty() : OptionalLong.of(to.toNanos());
+    OptionalLong chosenEndNanos = to == null ? OptionalLong.empty() : OptionalLong.of(to.toNanos());
     BadArguments.unless(
-        chosenEnd.orElse(Long.MAX_VALUE) > startNanos, "--to must be later than --from");
+        chosenEndNanos.orElse(Long.MAX_VALUE) > startNanos, "--to must be later than --from");
     RecordedRun recorded = RecordedRun.read(RunFolder.open(results.folder(), run));
-    TraceWindow window = TraceWriter.selectWindow(recorded, startNanos, chosenEnd);
+    TraceWindow window = TraceWriter.selectWindow(recorded, startNanos, chosenEndNanos);
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunTrace trace = buildTrace(recorded, window, status);
-    long end = chosenEnd.orElse(trace.end());
+    long end = chosenEndNanos.orElse(trace.end());
     BadArguments.unless(end > startNanos, "--from must be before the end of the run");
     int omittedLines = TraceWriter.write(recorded, trace, startNanos, end);
     status.clear();

@@ -64,13 +64,13 @@ final class SuiteLoader {
       throw new BadArguments("--night %d: must be from 0 to %d".formatted(night, NIGHT_MAX));
     }
     SuiteSource source = SuiteSource.find(fileOrName);
-    SuiteParser reader =
+    SuiteParser parser =
         new SuiteParser(
             new SuiteParser.Options(CaseParser.optionNames(), defaultOptions()),
             source.includeReader());
 
     try {
-      Suite suite = reader.read(source.file(), source.text());
+      Suite suite = parser.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);
       boolean expectsSkips = suite.requiredCases().minFraction() < 1;
       requireRunnable(plan, expectsSkips, override, caseParser);
@@ -84,21 +84,24 @@ final class SuiteLoader {
               ? CurrentCommit.find(System.getenv(), Path.of(""))
               : Optional.empty();
       Suite seededSuite = suite.forNight(commit.map(CurrentCommit::night).orElse(night));
-      SuitePlan overridden =
+      SuitePlan withOverride =
           withStoreNames(SuitePlan.of(seededSuite).withStore(override), caseParser);
       return new LoadedSuite(
           source.file(),
           seededSuite,
-          suite.randomizesVariables() ? withRandomVariables(overridden, caseParser) : overridden,
+          suite.randomizesVariables()
+              ? withRandomVariables(withOverride, caseParser)
+              : withOverride,
           commit.map(CurrentCommit::describeSeeds),
-          quarantine(suite, overridden, caseParser));
+          quarantine(suite, withOverride, caseParser));
     } catch (MalformedYamlException | SuitePlan.DuplicateCase e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
   }
 
   /**
-   * Rejects invalid cases. Tolerates errors caused only by the store override.
+   * Rejects invalid cases. Tolerates a case that is invalid only with the user's store ({@code
+   * override}), as long as some other case can run.
    *
    * @param expectsSkips whether stores may lack some of the suite's workloads
    */
@@ -108,9 +111,9 @@ final class SuiteLoader {
     Optional<BadArguments> firstError = Optional.empty();
     boolean hasRunnableCase = false;
     for (SuiteCase original : plan.cases()) {
-      Optional<SuiteCase> overridden = override.applyTo(original);
+      Optional<SuiteCase> withOverride = override.applyTo(original);
       Optional<BadArguments> error =
-          overridden.flatMap(testCase -> parseError(testCase, caseParser));
+          withOverride.flatMap(testCase -> parseError(testCase, caseParser));
       if (error.isPresent()) {
         boolean isExpectedSkip = expectsSkips && caseParser.lacksWorkload(original);
         boolean isTolerated =
@@ -119,7 +122,7 @@ final class SuiteLoader {
           throw error.get();
         }
       }
-      hasRunnableCase |= overridden.isPresent() && error.isEmpty();
+      hasRunnableCase |= withOverride.isPresent() && error.isEmpty();
       firstError = firstError.or(() -> error);
     }
     if (!hasRunnableCase) {
@@ -174,9 +177,9 @@ final class SuiteLoader {
   }
 
   private static void rejectUnmatchedPatterns(
-      String file, Suite suite, SuitePlan original, SuitePlan overridden) throws BadArguments {
+      String file, Suite suite, SuitePlan original, SuitePlan withOverride) throws BadArguments {
     List<SuiteCase> cases =
-        Stream.concat(original.cases().stream(), overridden.cases().stream()).toList();
+        Stream.concat(original.cases().stream(), withOverride.cases().stream()).toList();
     for (String namePattern : suite.requiredCases().patterns()) {
       if (cases.stream().noneMatch(testCase -> testCase.matchesName(namePattern))) {
         throw new BadArguments(
@@ -194,7 +197,7 @@ final class SuiteLoader {
     }
   }
 
-  /** Default options of cases: the same for every store, simulated and with seed 1. */
+  /** The default options of cases, whatever the store: a simulated run with seed 1. */
   private static Map<String, String> defaultOptions() {
     RunDescription defaultOptions =
         RunDescription.EMPTY.with(RunOptions.WORLD, World.SIM).with(RunOptions.SEED, 1L);

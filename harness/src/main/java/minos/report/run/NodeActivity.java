@@ -49,25 +49,26 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
                 node.withCrashes(run.outcome().findingsOf(RunCheck.NODES), run.spans(), run.end()))
             .toList();
     if (run.outcome().validity() == Validity.VALID) {
-      return new NodeActivity(nodes, List.of(), 0);
+      return new NodeActivity(nodes, /* log= */ List.of(), /* omittedLines= */ 0);
     }
-    OptionalLong failureNanos = StoreFailureTrace.startNanos(run);
+    OptionalLong storeFailureNanos = StoreFailureTrace.startNanos(run);
     long detectedNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.end());
-    long storyStartNanos = run.contradiction().map(Story::startNanos).orElse(run.end());
+    long leadUpStartNanos = run.contradiction().map(Story::startNanos).orElse(run.end());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
-        failureNanos.isPresent()
-            ? logs.linesBetween(failureNanos.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
+        storeFailureNanos.isPresent()
+            ? logs.linesBetween(
+                storeFailureNanos.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
             : logs.linesBetween(
-                Math.max(storyStartNanos - MARGIN_NANOS, detectedNanos - LOOKBACK_MAX_NANOS),
+                Math.max(leadUpStartNanos - MARGIN_NANOS, detectedNanos - LOOKBACK_MAX_NANOS),
                 detectedNanos + MARGIN_NANOS);
     List<Long> anchorTimes =
-        failureNanos.isPresent()
-            ? List.of(failureNanos.getAsLong())
+        storeFailureNanos.isPresent()
+            ? List.of(storeFailureNanos.getAsLong())
             : anchorTimes(
                 finished.faults(),
                 run.contradiction().map(Contradiction::operations).orElse(List.of()),
-                storyStartNanos,
+                leadUpStartNanos,
                 detectedNanos);
     List<NodeLogs.Line> shown = nearestLines(lines, anchorTimes);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
@@ -90,7 +91,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
         .toList();
   }
 
-  /** Selects about the same number of lines around each given time. */
+  /** Limits the number of lines, keeping about equally many around each anchor time. */
   public static List<NodeLogs.Line> nearestLines(
       List<NodeLogs.Line> lines, List<Long> anchorTimes) {
     int[] anchorIndexes =

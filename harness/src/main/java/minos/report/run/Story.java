@@ -24,7 +24,7 @@ import minos.report.picture.OperationSpan;
  */
 public record Story(
     List<String> nodes, List<Event> events, int omittedCount, List<String> powerLossNotes) {
-  /** How long after healing a fault's damage may still appear, for example at the next election. */
+  /** Damage may appear this long after its fault was healed, as at the next election. */
   private static final long DAMAGE_DELAY_NANOS = 3_000_000_000L;
 
   private static final int OPERATIONS_MAX = 6;

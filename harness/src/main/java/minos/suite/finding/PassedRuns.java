@@ -9,7 +9,8 @@ import minos.fault.FaultGroups;
  * The valid runs of a store in one suite run. Used to find the last good commit when a bug appears
  * later.
  *
- * @param countsByFaultGroup the number of runs with each fault group or a stronger one
+ * @param countsByFaultGroup for each {@linkplain FaultGroups fault group}, the number of runs with
+ *     it or a stronger one; a power loss also counts as a kill
  * @param countsBySituation how often the runs reached each {@link minos.fault.Situation}, by its
  *     label
  */
@@ -40,7 +41,7 @@ public record PassedRuns(
     return new PassedRuns(night, store, total, countsByFaultGroup, counts);
   }
 
-  /** The minimum run count over the given fault groups; the total if there are none. */
+  /** The number of runs with the rarest of these fault groups; the total for an empty list. */
   public int countWithFaults(List<String> groups) {
     return groups.stream()
         .mapToInt(group -> countsByFaultGroup.getOrDefault(group, 0))

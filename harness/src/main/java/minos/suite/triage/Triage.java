@@ -29,6 +29,9 @@ import minos.suite.finding.TrackedFinding.Span;
 /**
  * Classifies findings after a night (one suite run) as new, known, gone or returned. Uses only the
  * report, so merged shards give the same result as an unsharded suite.
+ *
+ * <p>A finding's key is its symptom plus its <em>trigger</em>, the fault groups that reproduce it.
+ * A key that still lacks its trigger is <em>provisional</em>, until shrinking finds one.
  */
 public final class Triage {
   private final SuiteReport report;
@@ -74,10 +77,10 @@ public final class Triage {
     failuresByKey.forEach(
         (key, matchingFailures) -> tonightsFindings.add(trackSeen(key, matchingFailures)));
     for (TrackedFinding known : previousMemory.findings()) {
-      boolean isTrackedAbove =
-          failuresByKey.containsKey(known.key()) || successorOf(known).isPresent();
+      boolean wasSeenTonight =
+          failuresByKey.containsKey(known.key()) || keyAfterShrinking(known).isPresent();
       // The history is empty if only an earlier pass over this same night saw the finding.
-      if (isTrackedAbove || known.history().nights().isEmpty()) {
+      if (wasSeenTonight || known.history().nights().isEmpty()) {
         continue;
       }
       if (known.isOpen() && report.stores().contains(known.store())) {
@@ -109,21 +112,21 @@ public final class Triage {
 
   private TrackedFinding trackSeen(FindingKey key, List<Failure> matchingFailures) {
     // The same bug may be stored under a provisional key, from before it was shrunk.
-    Optional<TrackedFinding> predecessor =
+    Optional<TrackedFinding> provisionalFinding =
         previousMemory.findings().stream()
-            .filter(it -> successorOf(it).equals(Optional.of(key)))
+            .filter(it -> keyAfterShrinking(it).equals(Optional.of(key)))
             .findFirst();
-    Optional<TrackedFinding> known = previousMemory.find(key).or(() -> predecessor);
+    Optional<TrackedFinding> known = previousMemory.find(key).or(() -> provisionalFinding);
     FindingHistory history = known.map(TrackedFinding::history).orElse(FindingHistory.EMPTY);
     FindingStatus status = history.statusIfSeen();
-    Span span =
+    Span spanSoFar =
         known.isEmpty() || status.isNewOrReturned()
             ? new Span(
                 /* lastGoodCommit= */ Optional.empty(), /* first= */ tonight, /* last= */ tonight)
             : known.get().span();
     Occurrence example = chooseExample(key, matchingFailures);
     Optional<String> formerFingerprint =
-        predecessor
+        provisionalFinding
             .map(TrackedFinding::fingerprint)
             .or(() -> known.flatMap(TrackedFinding::formerFingerprint));
     TrackedFinding finding =
@@ -131,7 +134,7 @@ public final class Triage {
             matcher.fingerprint(key),
             formerFingerprint,
             example,
-            span,
+            spanSoFar,
             history.plus(nightEntry(example, status, matchingFailures)),
             matcher
                 .quarantineOf(key)
@@ -139,14 +142,14 @@ public final class Triage {
                 .map(Quarantine::description));
     // Keep the old last-seen date if another of tonight's findings could explain this failure.
     // That finding would make this one look present even after a fix.
-    boolean isMasked =
+    boolean mayHaveOtherCause =
         failuresByKey.keySet().stream()
             .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
     return finding.with(
         new Span(
             previousMemory.lastGoodCommit(finding),
-            span.first(),
-            isMasked ? span.last() : tonight));
+            spanSoFar.first(),
+            mayHaveOtherCause ? spanSoFar.last() : tonight));
   }
 
   private TrackedFinding trackNotSeen(TrackedFinding known) {
@@ -168,11 +171,10 @@ public final class Triage {
   }
 
   /**
-   * Returns tonight's shrunk finding that replaces a provisional one, whose trigger was unknown.
-   * The provisional finding must have failed in its latest night; otherwise it is probably a
-   * different, rarer bug.
+   * The key under which a provisional finding continues, if it was shrunk tonight. The provisional
+   * finding must have failed in its latest night; otherwise it is probably a different, rarer bug.
    */
-  private Optional<FindingKey> successorOf(TrackedFinding known) {
+  private Optional<FindingKey> keyAfterShrinking(TrackedFinding known) {
     if (!known.key().isProvisional()
         || !failedInLatestNight(known)
         || failuresByKey.containsKey(known.key())) {
@@ -212,7 +214,7 @@ public final class Triage {
         key.symptom(),
         best.explanation(),
         key.trigger().orElse(best.faultGroups()),
-        key.trigger().isPresent(),
+        /* isMinimal= */ key.trigger().isPresent(),
         /* alternativeFaultGroups= */ List.of(),
         best.scenario());
   }
@@ -305,7 +307,7 @@ public final class Triage {
   private CaseReport reevaluate(CaseReport caseReport, FindingSummary summary) {
     SuiteCase testCase = caseReport.testCase();
     // A failure that looked quarantined at the time was retried, but may now turn out not to be
-    // quarantined. The last attempt decides, so sort such attempts to the end.
+    // quarantined. The last attempt decides, so sort unquarantined failures to the end.
     List<CaseRunResult> attempts =
         caseReport.attempts().stream()
             .sorted(Comparator.comparing(run -> hasUnquarantinedFailure(testCase, run)))

@@ -15,10 +15,10 @@ final class UniqueIdsCheck {
   static CheckFindings run(ObjectHistory history) {
     history.requireOnly("unique-ids", List.of("generate"));
     CheckFindings findings = new CheckFindings(history);
-    Map<@Nullable Object, Integer> firstById = new HashMap<>();
+    Map<@Nullable Object, Integer> firstOperationById = new HashMap<>();
     int duplicates = 0;
     for (int operation : history.operations().filter(history::isOk).toArray()) {
-      Integer firstUse = firstById.putIfAbsent(history.result(operation), operation);
+      Integer firstUse = firstOperationById.putIfAbsent(history.result(operation), operation);
       if (firstUse == null) {
         continue;
       }
@@ -37,9 +37,9 @@ final class UniqueIdsCheck {
     if (duplicates > SHOWN_MAX) {
       findings.addViolation(
           "%,d results repeat an id; there are %,d different ids."
-              .formatted(duplicates, firstById.size()));
+              .formatted(duplicates, firstOperationById.size()));
     }
-    if (firstById.isEmpty()) {
+    if (firstOperationById.isEmpty()) {
       findings.addDoubt("Not checked: no id was generated.");
     }
     return findings;

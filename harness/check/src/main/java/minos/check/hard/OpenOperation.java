@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 final class OpenOperation {
   final int worker;
   final int process;
+
+  /** Whether its outcome will be unknown. */
   final boolean crashes;
 
   /** The index of the event at which the operation was invoked. */

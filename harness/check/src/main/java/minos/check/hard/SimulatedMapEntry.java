@@ -1,7 +1,6 @@
 package minos.check.hard;
 
 import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +10,13 @@ final class SimulatedMapEntry extends SimulatedObject {
 
   private @Nullable Object content;
 
-  /** The value and completion event of each recent put, oldest first. */
-  private final ArrayDeque<Map.Entry<Object, Long>> completedPuts = new ArrayDeque<>();
+  /** The recent puts, oldest first. */
+  private final ArrayDeque<CompletedPut> completedPuts = new ArrayDeque<>();
 
   /** The latest invocation among all puts and deletes that have returned. */
   private long lastWriteInvocation = -1;
+
+  private record CompletedPut(Object value, long returnedAt) {}
 
   SimulatedMapEntry(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
@@ -50,7 +51,7 @@ final class SimulatedMapEntry extends SimulatedObject {
     }
     lastWriteInvocation = Math.max(lastWriteInvocation, op.invokedAt);
     if (op.argument != null) {
-      completedPuts.add(Map.entry(op.argument, event));
+      completedPuts.add(new CompletedPut(op.argument, event));
       if (completedPuts.size() > REMEMBERED_MAX) {
         completedPuts.removeFirst();
       }
@@ -60,12 +61,12 @@ final class SimulatedMapEntry extends SimulatedObject {
   /** Makes a get return a value that was overwritten before the get began. */
   @Override
   boolean falsify(OpenOperation op) {
-    Map.Entry<Object, Long> oldest = completedPuts.peekFirst();
+    CompletedPut oldest = completedPuts.peekFirst();
     long overwriteInvokedAt = op.stateAtInvocation;
-    if (!op.f.equals("get") || oldest == null || oldest.getValue() >= overwriteInvokedAt) {
+    if (!op.f.equals("get") || oldest == null || oldest.returnedAt() >= overwriteInvokedAt) {
       return false;
     }
-    op.result = oldest.getKey();
+    op.result = oldest.value();
     return true;
   }
 }

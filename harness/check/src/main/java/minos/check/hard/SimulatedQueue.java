@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * removals.
  */
 final class SimulatedQueue extends SimulatedObject {
-  /** An odd factor, so that different numbers give different priorities. */
+  /** Scrambles values into priorities. It is odd, so different values get different priorities. */
   private static final long PRIORITY_MULTIPLIER = 2_654_435_761L;
 
   private static final long PRIORITY_COUNT = 1L << 32;
@@ -87,7 +87,8 @@ final class SimulatedQueue extends SimulatedObject {
   @Override
   void end(OpenOperation op, long event) {
     Item item = itemByOperation.remove(op);
-    if (item != null && op.argument != null) {
+    boolean isAddition = op.argument != null;
+    if (item != null && isAddition) {
       item.addReturnedAt = event;
     } else if (item != null) {
       lastRemoved = op.result;
@@ -96,24 +97,27 @@ final class SimulatedQueue extends SimulatedObject {
 
   /**
    * Makes a removal return a value that is provably out of order. No such proof exists in a short
-   * queue, or in a non-FIFO queue after a crash. The removal then returns a duplicate instead.
+   * queue, or in a non-FIFO queue after an operation with an unknown outcome. The removal then
+   * returns a duplicate instead.
    */
   @Override
   boolean falsify(OpenOperation op) {
     Item removed = itemByOperation.get(op);
-    if (op.argument != null || removed == null) {
+    boolean isAddition = op.argument != null;
+    if (isAddition || removed == null) {
       return false;
     }
     boolean isFifo = !isStack && !hasPriorities;
     boolean isShort = content.size() <= 2 * shape.processes();
     if (isShort || (anyCrashed && !isFifo)) {
-      boolean canDuplicate = shape.distinctValues() == 0 && lastRemoved != null;
+      boolean areValuesUnique = shape.distinctValues() == 0;
+      boolean canDuplicate = areValuesUnique && lastRemoved != null;
       if (canDuplicate) {
         op.result = lastRemoved;
       }
       return canDuplicate;
     }
-    Item later = isFifo ? muchLaterItem(removed) : lastItem(op);
+    Item later = isFifo ? provablyLaterItem(removed) : provablyBlockedLastItem(op);
     if (later != null) {
       op.result = later.value;
       later.value = removed.value; // Swap the values, so that each is still removed only once.
@@ -125,7 +129,7 @@ final class SimulatedQueue extends SimulatedObject {
    * A value far behind in the queue, if it was certainly enqueued after the given value; otherwise
    * null.
    */
-  private @Nullable Item muchLaterItem(Item removed) {
+  private @Nullable Item provablyLaterItem(Item removed) {
     Item candidate =
         content.values().stream().skip(2L * shape.processes()).findFirst().orElseThrow();
     return removed.addReturnedAt < candidate.addInvokedAt && candidate.addReturnedAt != NEVER
@@ -134,7 +138,7 @@ final class SimulatedQueue extends SimulatedObject {
   }
 
   /** The item to be removed last; null unless another item provably precedes it. */
-  private @Nullable Item lastItem(OpenOperation removal) {
+  private @Nullable Item provablyBlockedLastItem(OpenOperation removal) {
     Map.Entry<Long, Item> last = content.lastEntry();
     Item secondLast = content.lowerEntry(last.getKey()).getValue();
     boolean wasAddedFirst = last.getValue().addReturnedAt < secondLast.addInvokedAt;

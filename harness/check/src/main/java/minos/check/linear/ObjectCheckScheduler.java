@@ -61,7 +61,9 @@ final class ObjectCheckScheduler {
     if (Models.isBuiltIn(callsByObject.model())) {
       checkAll();
     } else {
-      isModelStillBusy = !TimeLimitedTask.run(this::checkAll, () -> remainingNanos() == 0);
+      // A step of a user's model may never return.
+      boolean hasFinished = TimeLimitedTask.run(this::checkAll, () -> remainingNanos() == 0);
+      isModelStillBusy = !hasFinished;
     }
     return IntStream.range(0, verdicts.length())
         .mapToObj(object ->
@@ -118,12 +120,12 @@ final class ObjectCheckScheduler {
     return Math.max(0, budget.time().toNanos() - (budget.nanoClock().getAsLong() - startNanos));
   }
 
-  private void check(int object, long nanos, long bytes) {
+  private void check(int object, long timeLimitNanos, long memoryLimitBytes) {
     if (isModelStillBusy) {
       return;
     }
     String name = verdictName(object);
-    SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
+    SearchBudget searchBudget = new SearchBudget(timeLimitNanos, budget, memoryLimitBytes);
     try {
       Verdict verdict = new ObjectCheck(name, callsByObject, object, searchBudget, options).check();
       verdicts.set(object, verdict);

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the likely origin of a value that was read before it was written. Candidates are a failed
- * write, a later write, or a write of a similar value, such as "1" for 1, in this order.
+ * write, a later write, or a write of a value that looks the same, such as "1" for 1, in this
+ * order.
  */
 public final class ValueOriginFinder {
   private static final Set<String> WRITE_NAMES =
@@ -24,13 +25,13 @@ public final class ValueOriginFinder {
 
   private final Columns columns;
   private final Certificate.UnwrittenValue certificate;
-  private final long readCompletion;
+  private final long readCompletionIndex;
   private final Map<Integer, Boolean> looksAlikeByValueId = new HashMap<>();
 
   private ValueOriginFinder(Columns columns, Certificate.UnwrittenValue certificate) {
     this.columns = columns;
     this.certificate = certificate;
-    readCompletion = certificate.reader().completion().orElseThrow().index();
+    readCompletionIndex = certificate.reader().completion().orElseThrow().index();
   }
 
   /**
@@ -80,7 +81,7 @@ public final class ValueOriginFinder {
   }
 
   private boolean beganBeforeReadEnded(int operation) {
-    return columns.operation(operation).invocation().index() < readCompletion;
+    return columns.operation(operation).invocation().index() < readCompletionIndex;
   }
 
   private boolean looksLikeReadValue(int writtenValueId) {

@@ -10,12 +10,13 @@ import minos.check.calls.StateTransitions;
 
 /**
  * Searches for a linearization under a user-defined model. Unlike {@link GoalDirectedSearch}, it
- * has no register values to guide it. See {@link SearchMoves} for configurations.
+ * has no register values to guide it. A <em>configuration</em> is a model state plus the calls that
+ * have taken effect, and identical calls form a <em>kind</em>; see {@link SearchMoves}.
  *
  * <p>Crashed calls (unknown outcome) stay available to the end, so plain DFS would try all their
  * subsets at each dead end. This search instead expands the configuration with the best score: its
- * position minus a penalty per crashed call used. At a dead end, it first reorders the last few
- * calls, then tries one crashed call, then two.
+ * position in the history minus a penalty per crashed call used. At a dead end, it first reorders
+ * the last few calls, then tries one crashed call, then two.
  */
 final class BestFirstSearch {
   /**
@@ -122,7 +123,7 @@ final class BestFirstSearch {
     int firstReturn = nextReturn(0);
     for (long[] start : startConfigurations) {
       System.arraycopy(start, 0, current, 0, current.length);
-      if (advance(firstReturn, /* crashPenalty= */ 0, /* reorderCost= */ 0)) {
+      if (tryAdvanceToEnd(firstReturn, /* crashPenalty= */ 0, /* reorderCost= */ 0)) {
         return new SearchResult.Linearizable();
       }
     }
@@ -137,9 +138,9 @@ final class BestFirstSearch {
       if (!seen.isLive(task.entry())) {
         continue; // A better configuration has replaced this one.
       }
-      boolean hasMoved = tryNextChoice(task);
+      boolean hasLinearizedCall = tryNextChoice(task);
       int crashPenalty = task.position() - task.score();
-      if (hasMoved && advance(position, crashPenalty, task.reorderCost())) {
+      if (hasLinearizedCall && tryAdvanceToEnd(position, crashPenalty, task.reorderCost())) {
         return new SearchResult.Linearizable();
       }
     }
@@ -157,7 +158,7 @@ final class BestFirstSearch {
    * Advances over returns as far as possible, and queues a task wherever there is a choice. Returns
    * true at the end of the history.
    */
-  private boolean advance(int from, int crashPenalty, int reorderCost) {
+  private boolean tryAdvanceToEnd(int from, int crashPenalty, int reorderCost) {
     for (int at = from; at < calls.events().length; at = nextReturn(at + 1)) {
       goTo(at);
       moves.normalize(current);
@@ -219,7 +220,8 @@ final class BestFirstSearch {
     if (callGroup != CallGroup.LONG_CRASHED && moves.crashedCalls().candidateCount() > 0) {
       CallGroup next =
           callGroup == CallGroup.OPEN ? CallGroup.RECENTLY_CRASHED : CallGroup.LONG_CRASHED;
-      int score = task.score() + callGroup.penalty - next.penalty;
+      int scoreBeforeChoice = task.score() + callGroup.penalty;
+      int score = scoreBeforeChoice - next.penalty;
       tasks.add(
           new Task(
               task.entry(),

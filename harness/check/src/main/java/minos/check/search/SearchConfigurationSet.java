@@ -5,16 +5,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A set of search configurations (see {@link SearchMoves}) that drops dominated entries. A
- * dominates B if A can make every move that B can:
+ * A set of search configurations that drops dominated entries. A configuration is a model state
+ * plus the calls that have taken effect (see {@link SearchMoves}). Configuration A dominates B if A
+ * can make every move that B can:
  *
  * <ul>
  *   <li>both have the same state and the same linearized read-modify-write calls;
  *   <li>every call that may return in B may return in A;
- *   <li>every write or crashed call used in A is used in B.
+ *   <li>every write or crashed call used (linearized) in A is used in B.
  * </ul>
  *
  * <p>Each configuration takes {@code stride} longs. The first is the state, or {@link #REMOVED}.
+ * Then follow the "may return" bits of open calls, the "used" bits, and words that are not
+ * compared.
  */
 final class SearchConfigurationSet {
   /** What {@link #add} returns if an existing entry dominates the new configuration. */
@@ -139,8 +142,8 @@ final class SearchConfigurationSet {
   }
 
   /**
-   * Like {@link #add}, for a set that spans many events; stores the position in the upper half of
-   * the state's long.
+   * Like {@link #add}, for a set that spans many events; stores the event's position in the upper
+   * half of the state's long.
    */
   int addAt(long[] configuration, int position) {
     long state = configuration[0];
@@ -165,15 +168,15 @@ final class SearchConfigurationSet {
     return true;
   }
 
-  private boolean dominates(long[] one, int oneBase, long[] other, int otherBase) {
-    // One must have every "may return" bit of the other, and no "used" bit that the other lacks.
+  private boolean dominates(long[] a, int aBase, long[] b, int bBase) {
+    // A must have every "may return" bit of B, and no "used" bit that B lacks.
     for (int word = 1; word < usedOffset; word++) {
-      if ((other[otherBase + word] & ~one[oneBase + word]) != 0) {
+      if ((b[bBase + word] & ~a[aBase + word]) != 0) {
         return false;
       }
     }
     for (int word = usedOffset; word < comparedWords; word++) {
-      if ((one[oneBase + word] & ~other[otherBase + word]) != 0) {
+      if ((a[aBase + word] & ~b[bBase + word]) != 0) {
         return false;
       }
     }

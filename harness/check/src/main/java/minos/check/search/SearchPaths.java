@@ -6,8 +6,8 @@ import java.util.function.IntPredicate;
 import minos.check.calls.Calls;
 
 /**
- * Records the calls that led to each configuration, as paths in a tree. Used only if the caller
- * needs the linearization.
+ * Records the calls that led to each configuration of the linearizability search, as paths in a
+ * tree. Used only if the caller needs the linearization.
  */
 final class SearchPaths {
   /** The node of the tree before the first call. */
@@ -19,7 +19,7 @@ final class SearchPaths {
   private int[] call = new int[INITIAL_CAPACITY];
 
   /** For each node, the event position of the first return after its call was linearized. */
-  private int[] rank = new int[INITIAL_CAPACITY];
+  private int[] nextReturnAt = new int[INITIAL_CAPACITY];
 
   private int size = 1;
 
@@ -28,11 +28,11 @@ final class SearchPaths {
     if (size == parent.length) {
       parent = Arrays.copyOf(parent, 2 * size);
       call = Arrays.copyOf(call, 2 * size);
-      rank = Arrays.copyOf(rank, 2 * size);
+      nextReturnAt = Arrays.copyOf(nextReturnAt, 2 * size);
     }
     parent[size] = (int) node;
     call[size] = linearizedCall;
-    rank[size] = atRank;
+    nextReturnAt[size] = atRank;
     return size++;
   }
 
@@ -54,15 +54,15 @@ final class SearchPaths {
     int[] path = Arrays.copyOfRange(nodes, first, nodes.length);
     int[] order = new int[calls.size()];
     int count = 0;
-    int candidate = 0;
+    int nextCall = 0;
     for (int pathNode : path) {
       if (isWrite.test(call[pathNode])) {
-        while (candidate < calls.size() && calls.invoked()[candidate] < rank[pathNode]) {
-          boolean returnedUnlinearized = !onPath.get(candidate) && !calls.isCrashed(candidate);
-          if (returnedUnlinearized && isWrite.test(candidate)) {
-            order[count++] = candidate;
+        while (nextCall < calls.size() && calls.invoked()[nextCall] < nextReturnAt[pathNode]) {
+          boolean returnedUnlinearized = !onPath.get(nextCall) && !calls.isCrashed(nextCall);
+          if (returnedUnlinearized && isWrite.test(nextCall)) {
+            order[count++] = nextCall;
           }
-          candidate++;
+          nextCall++;
         }
       }
       order[count++] = call[pathNode];
@@ -71,6 +71,6 @@ final class SearchPaths {
   }
 
   long bytes() {
-    return Integer.BYTES * ((long) parent.length + call.length + rank.length);
+    return Integer.BYTES * ((long) parent.length + call.length + nextReturnAt.length);
   }
 }

@@ -7,15 +7,15 @@ import minos.check.calls.RegisterTransitions;
 import minos.history.Indices;
 
 /**
- * Detects dead ends early, by checking that each open register call can still see its expected
- * value. The value must be current or have an available writer. That writer may be open, crashed,
- * or invoked before the reader returns.
+ * Detects dead ends of the linearizability search early, by checking that each open register call
+ * can still see its expected value. The value must be current or have an available writer. That
+ * writer may be open, crashed (of unknown outcome), or invoked later but before the reader returns.
  */
 final class ValueReachabilityCheck {
   private final RegisterTransitions register;
   private final SearchMoves moves;
 
-  /** The invocation ranks of all writes, grouped by value. */
+  /** The event positions at which writes were invoked, grouped by value. */
   private final int[] writeInvocations;
 
   /** For each value, where its group starts in {@link #writeInvocations}. */
@@ -64,14 +64,14 @@ final class ValueReachabilityCheck {
       if (expected != RegisterTransitions.ANY
           && availableInRound[expected] != round
           && moves.isPending(configuration, i)
-          && !hasWriteBetween(expected, rank, open.returned(i))) {
+          && !isWriteInvokedBetween(expected, rank, open.returned(i))) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean hasWriteBetween(int value, int after, int before) {
+  private boolean isWriteInvokedBetween(int value, int after, int before) {
     int at =
         Arrays.binarySearch(writeInvocations, groupStarts[value], groupStarts[value + 1], after);
     int firstWriteAfter = at >= 0 ? at : -at - 1;

@@ -63,7 +63,8 @@ public interface SpecializedAlgorithm {
   /**
    * Calls that an online check can discard, since no later call depends on them.
    *
-   * @param resultingState the new initial state, in the form of a read result; empty if unchanged
+   * @param resultingState the state after the discarded calls, in the form of a read result; empty
+   *     if unchanged
    */
   record Discardable(BitSet calls, Optional<Object> resultingState) {
     public static final Discardable NONE = new Discardable(new BitSet(), Optional.empty());

@@ -54,7 +54,7 @@ final class OperationsByProcess<S> {
       if (columns.isFailed(operation)) {
         continue;
       }
-      classify(operation);
+      recordCall(operation);
       if (isOk(operation) || !onlyReads[operation]) {
         byProcess
             .computeIfAbsent(columns.process(operation), unused -> new ArrayList<>())
@@ -69,7 +69,7 @@ final class OperationsByProcess<S> {
             sequence -> sequences.add(sequence.stream().mapToInt(Integer::intValue).toArray()));
   }
 
-  private void classify(int operation) {
+  private void recordCall(int operation) {
     Call call = CallsByObject.call(model, columns, operation);
     onlyReads[operation] = CallsByObject.onlyReads(model, call, columns, operation);
     calls[operation] = call;
@@ -117,6 +117,7 @@ final class OperationsByProcess<S> {
     return areRegisters;
   }
 
+  /** The value that an operation reads ("finds") and the one that it writes ("leaves"). */
   Optional<Access> access(int operation) {
     return areRegisters ? model.access(calls[operation]) : Optional.empty();
   }

@@ -50,13 +50,14 @@ final class RegistersAsTransactions {
       String name, OperationsByProcess<?> byProcess, Columns history, Budget budget) {
     if (!byProcess.areRegisters()
         || !(byProcess.model() instanceof OneValue model)
-        || !areWritesUnique(byProcess, model)) {
+        || !hasUniquePlainValues(byProcess, model)) {
       return Optional.empty();
     }
     Columns columns = transactions(byProcess, history);
     InitialValues initial = new InitialValues(model.initial().orElse(null), NilReads.ABSENT);
     Transactions transactions =
-        TransactionParser.parse(columns, IntStream.range(0, columns.size()), initial, "operation");
+        TransactionParser.parse(
+            columns, IntStream.range(0, columns.size()), initial, /* noun= */ "operation");
     BooleanSupplier isTimedOut = budget.startTimer();
     if (!transactions.hasReads() || isTimedOut.getAsBoolean()) {
       return Optional.empty();
@@ -79,15 +80,15 @@ final class RegistersAsTransactions {
     return byProcess.sequences().stream().flatMapToInt(Arrays::stream);
   }
 
-  private static boolean areWritesUnique(OperationsByProcess<?> byProcess, OneValue model) {
+  private static boolean hasUniquePlainValues(OperationsByProcess<?> byProcess, OneValue model) {
     if (model.initial().orElse(null) instanceof Map) {
-      return false;
+      return false; // InitialValues would take it for a value per register.
     }
     Set<List<Object>> written = new HashSet<>();
     for (int operation : operations(byProcess).toArray()) {
       Access access = byProcess.access(operation).orElseThrow();
       if (access.found() instanceof List) {
-        return false;
+        return false; // It would look like the read of a list of appends.
       }
       if (access.leaves()) {
         boolean writesInitial = Optional.ofNullable(access.left()).equals(model.initial());
@@ -100,8 +101,8 @@ final class RegistersAsTransactions {
   }
 
   /**
-   * The ok operations, plus the crashed writes that they read from, directly or through a chain of
-   * crashed compare-and-sets. Other crashed writes can be ignored.
+   * The ok operations, plus the crashed writes (those of unknown outcome) that they read from,
+   * directly or through a chain of crashed compare-and-sets. Other crashed writes can be ignored.
    */
   private static BitSet effectiveOps(OperationsByProcess<?> byProcess) {
     Map<List<Object>, Integer> crashedWrites = new HashMap<>();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnossosObjectWriter {
   private static final String NIL_KEYWORD = ":nil";
-  private static final String WILDCARD = "nil";
+  private static final String NO_VALUE = "nil";
 
   private final Columns columns;
   private final int[] events;
@@ -84,7 +84,7 @@ final class KnossosObjectWriter {
     Object argument = invocation.value();
     return switch (op.f()) {
       case "read", "get" ->
-          line(op.time(), op.process(), type, "read", isInvocation ? WILDCARD : toEdn(op.value()));
+          line(op.time(), op.process(), type, "read", isInvocation ? NO_VALUE : toEdn(op.value()));
       case "write", "put" -> {
         if (!isInvocation && returnsVersion(argument, op.value())) {
           throw new NotRepresentableException(op, "knossos.cli has no registers with versions");
@@ -100,7 +100,7 @@ final class KnossosObjectWriter {
         String values = "[" + toEdn(pair.getFirst()) + " " + toEdn(pair.getLast()) + "]";
         yield line(op.time(), op.process(), type, "cas", values);
       }
-      case "acquire", "release" -> line(op.time(), op.process(), type, op.f(), WILDCARD);
+      case "acquire", "release" -> line(op.time(), op.process(), type, op.f(), NO_VALUE);
       default ->
           throw new NotRepresentableException(
               op, "knossos.cli supports read, write, cas, acquire and release, not " + op.f());

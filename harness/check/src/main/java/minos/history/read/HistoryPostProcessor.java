@@ -35,6 +35,7 @@ public final class HistoryPostProcessor {
       InvalidInputHandler problems,
       FieldNames names,
       List<String> notes) {
+    // The builder changes these columns in place.
     Columns recorded = finishUnconverted(assembler, problems);
     MisplacedValues.repair(assembler.builder()).ifPresent(problems::warn);
     boolean wasSplit = !assembler.hasKeyField() && IndependentTuples.trySplit(assembler.builder());
@@ -57,7 +58,7 @@ public final class HistoryPostProcessor {
     if (falseId == Values.NONE) {
       return;
     }
-    Map<String, Integer> counts = new TreeMap<>();
+    Map<String, Integer> refusalsByName = new TreeMap<>();
     int trueId = columns.values().find(true);
     Set<String> namesReturningTrue =
         IntStream.range(0, columns.size())
@@ -73,10 +74,10 @@ public final class HistoryPostProcessor {
           && !mayEchoArgument
           && (f.equals("cas") || namesReturningTrue.contains(f))) {
         builder.markFailed(operation);
-        counts.merge(f, 1, Integer::sum);
+        refusalsByName.merge(f, 1, Integer::sum);
       }
     }
-    counts.forEach((f, count) ->
+    refusalsByName.forEach((f, count) ->
         warnings.accept(
             "%s %s that is ok and returned false counts as failed (%,d of them)"
                 .formatted(f.matches("[aeiou].*") ? "an" : "a", f, count)));

@@ -14,8 +14,9 @@ import minos.history.Values;
  * Classifies the results of a history's updates. Most models ignore these results, which is safe
  * only if an update echoes its argument or returns a mere acknowledgement.
  *
- * @param informativeUpdates the updates whose result is neither an echo nor an acknowledgement
- * @param areOldValues whether every result could be the replaced value
+ * @param informativeUpdates the operation numbers of the updates whose result is neither an echo
+ *     nor an acknowledgement
+ * @param areOldValues whether every result could be the value that its update replaced
  * @param hasEmptyResult whether some update returned nil or "", like the old value of a new key
  */
 record UpdateResults(
@@ -45,7 +46,7 @@ record UpdateResults(
     if (nonEchoUpdates.length > 0) {
       for (int operation = 0; operation < columns.size(); operation++) {
         writtenValueIds.set(columns.argument(operation));
-        // A cas writes the second element of [old, new]; the id is negative for other arguments.
+        // A cas writes the second element of [old, new]; other arguments count as writing nil.
         int casNewValueId = values.second(columns.argument(operation));
         writtenValueIds.set(Math.max(Values.NIL, casNewValueId));
       }
@@ -106,7 +107,7 @@ record UpdateResults(
 
   /**
    * Whether the result can be the string before the append. Some stores return the string after the
-   * append instead.
+   * append instead, which ends with the argument.
    */
   private static boolean returnsOldString(Columns columns, int append) {
     return columns.values().get(columns.result(append)) instanceof String text

@@ -35,7 +35,10 @@ public record ContradictionChart(
   private static final int LANES_MAX = 40;
   private static final double LANE_HEIGHT = 28;
   private static final double BAR_HEIGHT = 19;
-  private static final double TOP = 32;
+  private static final double LANES_TOP = 32;
+  private static final double FAULT_BANDS_TOP = LANES_TOP - 14;
+  private static final int TEXT_INDENT = 4;
+  private static final int BASELINE_BELOW_CENTER = 4;
   private static final double CHARACTER_WIDTH = 6.3;
   private static final int TOP_LABEL_CHARS_MAX = 30;
   private static final double AXIS_LABELS_HEIGHT = 22;
@@ -106,7 +109,7 @@ public record ContradictionChart(
   }
 
   private static double bottom(Map<Integer, Integer> laneByProcess) {
-    return TOP + laneByProcess.size() * LANE_HEIGHT;
+    return LANES_TOP + laneByProcess.size() * LANE_HEIGHT;
   }
 
   private void drawLanes(
@@ -115,11 +118,12 @@ public record ContradictionChart(
       List<OperationSpan> visibleSpans,
       Map<Integer, Integer> laneByProcess) {
     double bottom = bottom(laneByProcess);
-    ChartFrame.drawBands(markup, axis, faults, TOP - 14, bottom);
-    ChartFrame.drawAxis(markup, axis, TOP, bottom);
+    ChartFrame.drawBands(markup, axis, faults, FAULT_BANDS_TOP, bottom);
+    ChartFrame.drawAxis(markup, axis, LANES_TOP, bottom);
     LabelSpace labels = new LabelSpace();
     laneByProcess.forEach((process, lane) -> {
-      markup.textTag("text", "process " + process, "class", "lane", "x", 4, "y", centerY(lane) + 4);
+      markup.textTag(
+          "text", "process " + process, "class", "lane", "x", TEXT_INDENT, "y", baselineY(lane));
       List<OperationSpan> laneSpans =
           visibleSpans.stream().filter(span -> span.process() == process).toList();
       // Labels compete for space, so the illegal operation is drawn first.
@@ -210,7 +214,11 @@ public record ContradictionChart(
   }
 
   private static double centerY(int lane) {
-    return TOP + lane * LANE_HEIGHT + LANE_HEIGHT / 2;
+    return LANES_TOP + lane * LANE_HEIGHT + LANE_HEIGHT / 2;
+  }
+
+  private static double baselineY(int lane) {
+    return centerY(lane) + BASELINE_BELOW_CENTER;
   }
 
   private void drawBar(
@@ -230,7 +238,7 @@ public record ContradictionChart(
     String label = label(span);
     boolean fitsInBar = label.length() * CHARACTER_WIDTH < width;
     if (fitsInBar) {
-      markup.textTag("text", label, "x", left + 4, "y", centerY(lane) + 4);
+      markup.textTag("text", label, "x", left + TEXT_INDENT, "y", baselineY(lane));
     } else if (isInContradiction(span)) {
       String topLabel = BarLabel.ofOperation(label, TOP_LABEL_CHARS_MAX);
       double labelWidth = topLabel.length() * CHARACTER_WIDTH;

@@ -15,7 +15,7 @@ import minos.fault.FaultValue;
 final class GracefulStopInjector implements TargetedFaultInjector {
   private final ProcessFaultInjector processes;
 
-  /** The first failed stop; after it, all stops use SIGKILL. */
+  /** The error of the first failed stop; after it, all stops use SIGKILL. */
   private Optional<String> stopFailure = Optional.empty();
 
   GracefulStopInjector(ProcessFaultInjector processes) {

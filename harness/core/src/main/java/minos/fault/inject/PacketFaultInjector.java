@@ -27,7 +27,7 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
     return FaultOutcome.attempt(
         new FaultValue.PacketFaultAmounts(added.amounts()),
         combined,
-        it -> cluster.network().disturb(it).observations());
+        disturbance -> cluster.network().disturb(disturbance).observations());
   }
 
   /** The network has only one packet fault setting, so healing reapplies the remaining faults. */

@@ -29,7 +29,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   /** The source name of a shrunk script, which has no file. */
   public static final String SHRUNK_SOURCE = "shrunk";
 
-  private static final String LEADER = "leader";
+  private static final String LEADER_TARGET = "leader";
 
   /**
    * A recorded fault may end this long after the load without extending the replay. The reason: a
@@ -58,11 +58,12 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   /**
    * One fault; times are nanoseconds since the run began.
    *
-   * @param fault either resolved, or with targets chosen at injection, such as the leader
+   * @param fault either a {@link Fault.Resolved}, whose nodes are fixed, or one whose targets are
+   *     chosen at injection, such as the leader
    * @param endNanos when to heal it; empty for the end of the run
-   * @param trigger the event that it waits for; later faults shift with it
-   * @param leader the recorded leader; if present, {@link NodeMapping} remaps node names to match
-   *     the actual leader
+   * @param trigger the event that it waits for; the wait also delays all later faults
+   * @param leader the node that led in the recorded run; if present, {@link NodeMapping} remaps
+   *     node names to match the actual leader
    */
   public record Entry(
       Fault fault,
@@ -139,7 +140,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     public Entry retargetLeader() {
       return fault instanceof Fault.Resolved(Fault original, FaultValue value)
               && leader.isEmpty()
-              && original.target().label().equals(LEADER)
+              && original.target().label().equals(LEADER_TARGET)
           ? withFault(original)
           : this;
     }
@@ -219,12 +220,12 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     return new FaultScript(source, kept, repeats);
   }
 
-  /** The run time for recorded faults: the default, extended if they do not fit. */
+  /** The duration of the load for recorded faults: the default, extended if they do not fit. */
   public Duration runTime(Duration defaultTime) {
     return runTime(defaultTime, HEALING_GRACE);
   }
 
-  /** The run time for a user-written script, whose faults must all end within it. */
+  /** The duration of the load for a user-written script, whose faults must all end within it. */
   public Duration strictRunTime(Duration defaultTime) {
     return runTime(defaultTime, Duration.ZERO);
   }
@@ -236,13 +237,15 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
                 .allMatch(entry ->
                     entry.startNanos() < defaultTime.toNanos()
                         && entry.endNanos().orElse(0) <= defaultTime.plus(grace).toNanos());
-    long lastStepNanos =
+    long lastStartOrEndNanos =
         entries.stream()
             .flatMapToLong(entry ->
                 LongStream.concat(LongStream.of(entry.startNanos()), entry.endNanos().stream()))
             .max()
             .orElse(0);
-    return fits ? defaultTime : Duration.ofSeconds(Duration.ofNanos(lastStepNanos).toSeconds() + 1);
+    return fits
+        ? defaultTime
+        : Duration.ofSeconds(Duration.ofNanos(lastStartOrEndNanos).toSeconds() + 1);
   }
 
   /** Creates the schedule that injects these faults. */

@@ -12,6 +12,7 @@ import minos.generate.Seed;
  * Rounds that each have a quiet period and then one fault. A cycle injects every selected fault
  * once, in random order.
  *
+ * @param kinds the selected faults
  * @param cycle the faults left in the current cycle
  * @param isFirstCycle whether this is the first cycle, which always completes and shortens its
  *     quiet periods if needed
@@ -104,7 +105,8 @@ record TurnRounds(
     if (position.steps().stream().anyMatch(TurnRounds::isInjection)) {
       return isFirstCycle;
     }
-    // A late fault counts as pending, so that clients get time to notice it.
+    // A fault that was injected after the latest planned start counts as pending until it is
+    // healed, so that clients get time to notice it.
     boolean isLate = !position.steps().isEmpty() && position.lastActionNanos() > pace.lastStart();
     return isLate || (isFirstCycle && !cycle.isEmpty());
   }

@@ -1,8 +1,8 @@
 package minos.run.loop;
 
 /**
- * Tracks the median latency of successful operations. A mean would be skewed by the few operations
- * that a fault delays.
+ * Estimates the median latency of successful operations. A mean would be skewed by the few
+ * operations that a fault delays.
  */
 final class MedianLatency {
   /** Each sample moves the estimate up or down by 1/16. */
@@ -11,18 +11,18 @@ final class MedianLatency {
   /** An operation that takes this multiple of the median probably hangs. */
   private static final int OVERDUE_FACTOR = 4;
 
-  private long nanos = 20_000_000;
+  private long estimateNanos = 20_000_000;
 
   void add(long latencyNanos) {
-    long step = 1 + nanos / STEP_DIVISOR;
-    nanos += latencyNanos > nanos ? step : -step;
+    long step = 1 + estimateNanos / STEP_DIVISOR;
+    estimateNanos += latencyNanos > estimateNanos ? step : -step;
   }
 
   long nanos() {
-    return nanos;
+    return estimateNanos;
   }
 
   boolean isOverdue(long waitedNanos) {
-    return waitedNanos > OVERDUE_FACTOR * nanos;
+    return waitedNanos > OVERDUE_FACTOR * estimateNanos;
   }
 }

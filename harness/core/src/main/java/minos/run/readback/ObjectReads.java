@@ -16,7 +16,7 @@ import minos.run.OperationEffect;
  * list only their initial objects, and need not track their writes.
  */
 public final class ObjectReads {
-  /** The template for each kind of object; empty if its final reads differ in their {@code f}. */
+  /** By kind of object, such as list; empty if its final reads differ in their {@code f}. */
   private final Map<String, Optional<Invocation>> templates = new HashMap<>();
 
   /** Remembers a final read of the workload. */
@@ -56,12 +56,14 @@ public final class ObjectReads {
    */
   private static Invocation fromTemplate(Invocation template, long key) {
     if (!(template.value() instanceof List<?> steps)) {
-      return new Invocation(template.f(), key, null, template.extra());
+      return new Invocation(template.f(), key, /* value= */ null, template.extra());
     }
-    int size = Math.max(1, steps.size());
-    long first = key - Math.floorMod(key, size);
+    int blockSize = Math.max(1, steps.size());
+    long firstKey = key - Math.floorMod(key, blockSize);
     List<?> readSteps =
-        LongStream.range(first, first + size).mapToObj(it -> Arrays.asList("r", it, null)).toList();
+        LongStream.range(firstKey, firstKey + blockSize)
+            .mapToObj(it -> Arrays.asList("r", it, null))
+            .toList();
     return new Invocation(template.f(), /* key= */ null, readSteps, template.extra());
   }
 }

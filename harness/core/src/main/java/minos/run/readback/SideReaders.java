@@ -15,7 +15,7 @@ import minos.run.UnrecordedClient;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link ReadBackLoop} on clients outside the history. Each read must name its node. */
+/** Sends final reads that the history does not record. Each read must name its node. */
 public final class SideReaders implements ClientPool, AutoCloseable {
   private static final long RETRY_NANOS = 100_000_000;
 

@@ -33,7 +33,7 @@ public record ClientRecoveryCheck(
 
   private static final int LISTED_READS_MAX = 5;
 
-  /** A stall of the machine explains a hang up to this many times as long. */
+  /** A stall of the test machine for time t may explain a hang of up to this factor times t. */
   private static final int HANG_TO_STALL_RATIO = 30;
 
   /**
@@ -85,9 +85,9 @@ public record ClientRecoveryCheck(
   /** The machine's overload; empty if there was none, or too little to explain the store's hang. */
   static Optional<RunResult.Overload> relevantOverload(RunResult result) {
     // A slow store has little time to spare, so any stall may explain its late recovery.
-    boolean isSlow = result.servers().failoverNanos() >= StoreView.SLOW_FAILOVER_NANOS;
+    boolean hasSlowFailover = result.servers().failoverNanos() >= StoreView.SLOW_FAILOVER_NANOS;
     Optional<RunResult.Overload> overload = result.servers().overload();
-    if (isSlow || !of(result).isStoreOrNodeHung()) {
+    if (hasSlowFailover || !of(result).isStoreOrNodeHung()) {
       return overload;
     }
     long stallNanosMin = result.recovery().limitNanos() / HANG_TO_STALL_RATIO;
@@ -95,11 +95,12 @@ public record ClientRecoveryCheck(
   }
 
   /**
-   * True if the store served clients earlier, all faults are healed, and requests still fail. A
-   * stopped run counts only if all servers exited.
+   * True if the store served clients earlier, all faults are healed, and requests still fail. A run
+   * that was stopped early counts only if all servers exited.
    */
   private boolean isStoreToBlame() {
-    boolean wasServing = result.totalCounts().ok() > reads.succeeded();
+    long okBesidesFinalReads = result.totalCounts().ok() - reads.succeeded();
+    boolean wasServing = okBesidesFinalReads > 0;
     boolean areFaultsHealed =
         result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNoNode());
     return wasServing
@@ -127,9 +128,13 @@ public record ClientRecoveryCheck(
       return List.of();
     }
     return coverage.background().replicas().silent().stream()
-        .filter(node -> !coverage.nodes().getOrDefault(node, Successes.NONE).equals(Successes.NONE))
+        .filter(node -> hasServedClients(coverage, node))
         .filter(node -> Objects.equals(coverage.readBack().byNode().get(node), 0L))
         .toList();
+  }
+
+  private static boolean hasServedClients(Coverage coverage, String node) {
+    return !coverage.nodes().getOrDefault(node, Successes.NONE).equals(Successes.NONE);
   }
 
   /** Whether all servers are down, and at least one crashed on its own. */

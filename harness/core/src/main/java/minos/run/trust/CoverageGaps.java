@@ -53,6 +53,7 @@ record CoverageGaps(
     return result.operations().coverage().background();
   }
 
+  /** The data that power losses kept ("spared"), since Minos could not safely discard it. */
   private Stream<NotTested> dataAssumedDurable() {
     return background().calls().spared().stream()
         .sorted()
@@ -77,6 +78,7 @@ record CoverageGaps(
         : Stream.empty();
   }
 
+  /** The cluster states that take several faults in the right order, and were not reached. */
   private Stream<NotTested> situationGaps() {
     if (!result.faultPlan().isDense() || nodeCount < 3 || !result.servers().reportsLeader()) {
       return Stream.empty();
@@ -86,7 +88,7 @@ record CoverageGaps(
     return Stream.of(Situation.values())
         .filter(it -> !background().situations().containsKey(it))
         .filter(it -> hasSystemCallFaults || !it.needsSystemCallFault())
-        // A missing snapshot install has its own entry.
+        // If no snapshot was installed at all, maintenanceGaps reports that instead.
         .filter(it ->
             it != Situation.LED_AFTER_SNAPSHOT
                 || background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0)
@@ -142,8 +144,8 @@ record CoverageGaps(
   }
 
   private static NotTested missingBallastGap(BallastLimits limits) {
-    boolean hasProbeSucceeded = limits.valueBytes().isPresent();
-    if (hasProbeSucceeded) {
+    boolean acceptsBallast = limits.valueBytes().isPresent();
+    if (acceptsBallast) {
       return objectGap(
           Importance.HIGH, Subjects.BALLAST, "no write of ballast succeeded", "raise --time");
     }
@@ -156,7 +158,9 @@ record CoverageGaps(
   }
 
   private Stream<NotTested> maintenanceGaps() {
-    if (!result.faultPlan().schedule().reactsToStore() && plan.ballast().valueBytes().isEmpty()) {
+    boolean watchesMaintenance =
+        result.faultPlan().schedule().reactsToStore() || plan.ballast().valueBytes().isPresent();
+    if (!watchesMaintenance) {
       String reason = "Minos looks for them only with ballast or dense faults";
       String remedy = "use --fault-schedule dense";
       return Stream.of(
@@ -218,6 +222,7 @@ record CoverageGaps(
             Importance.HIGH, Subjects.LONG_COLLECTIONS, reason, "add a workload of your own"));
   }
 
+  /** Outages longer than the run's longest are always untested. */
   private Stream<NotTested> outageGaps() {
     return result.faults().stream()
         .filter(fault ->

@@ -92,7 +92,10 @@ final class ConsistencyOptions {
     return !isTransactional() && !hasOnlyAggregateChecks;
   }
 
-  /** Whether the check depends on the real-time order of operations across processes. */
+  /**
+   * Whether {@code --consistency} is given, and names a non-transactional model or an isolation
+   * level that depends on the real-time order across processes.
+   */
   boolean needsRealTime() {
     if (consistency == null || consistency.startsWith("strong-session-")) {
       return false;
@@ -102,6 +105,7 @@ final class ConsistencyOptions {
         || !isTransactional();
   }
 
+  /** Whether {@code --consistency} must be an isolation level, since it names no other model. */
   private boolean isTransactional() {
     return consistency != null
         && !consistency.equals(InstalledExtensions.LINEARIZABLE)

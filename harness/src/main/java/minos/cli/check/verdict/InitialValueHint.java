@@ -36,7 +36,9 @@ import minos.run.TimedCheck;
  * history, starting from a value that was read but never written.
  */
 record InitialValueHint(Columns columns, Checker checker, Limits limits) {
+  /** A micro-op is one step of a transaction: [type, register, value]. */
   private static final int MICRO_OP_LENGTH = 3;
+
   private static final int LISTED_REGISTERS_MAX = 10;
 
   /** The anomaly of reading a value that no transaction wrote. */
@@ -51,14 +53,14 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /** The suggestion for a violation, if there is one. */
   Optional<Hint> suggestFor(Verdict verdict) {
-    Optional<Hint> sharedValueHint =
+    Optional<Hint> singleValueHint =
         mostFrequentInCounterexamples(verdict)
             .or(this::mostFrequentUnwrittenRead)
             .flatMap(value -> tryInitialValue(value, verdict));
-    if (sharedValueHint.isPresent() && sharedValueHint.get().makesValid()) {
-      return sharedValueHint;
+    if (singleValueHint.isPresent() && singleValueHint.get().makesValid()) {
+      return singleValueHint;
     }
-    return perRegisterHint(verdict).or(() -> sharedValueHint);
+    return perRegisterHint(verdict).or(() -> singleValueHint);
   }
 
   /**
@@ -66,7 +68,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
    * before that read.
    */
   private Optional<Hint> perRegisterHint(Verdict verdict) {
-    if (!hasRegisters()) {
+    if (!mayHaveNamedRegisters()) {
       return Optional.empty();
     }
     Map<String, Object> initialValues = new TreeMap<>();
@@ -98,7 +100,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   }
 
   /** Whether the operations may be transactions on named registers. */
-  private boolean hasRegisters() {
+  private boolean mayHaveNamedRegisters() {
     return !(checker instanceof Linearizability linear) || linear.model() instanceof MultiRegister;
   }
 
@@ -111,7 +113,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /** The most common value among reads with no matching write to their register. */
   private Optional<Object> mostFrequentUnwrittenRead() {
-    if (!hasRegisters()) {
+    if (!mayHaveNamedRegisters()) {
       return Optional.empty();
     }
     Set<Object> written = new HashSet<>();
@@ -148,9 +150,10 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /** The value that was read although no write explains it, if the certificate reports one. */
   private static Optional<Object> unexplainedValue(Certificate certificate) {
-    if (certificate instanceof Certificate.UnwrittenValue unfounded) {
-      return Optional.ofNullable(unfounded.value());
+    if (certificate instanceof Certificate.UnwrittenValue unwritten) {
+      return Optional.ofNullable(unwritten.value());
     }
+    // A counter read that no addition explains may have returned the initial count.
     if (certificate instanceof Certificate.Miscounted miscounted
         && miscounted.isTooHigh()
         && miscounted.bound() <= 0) {
@@ -168,7 +171,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     if (trialChecker.isEmpty()) {
       return Optional.empty();
     }
-    boolean canBePassedAsOption = value.equals(CheckerChoice.parseInitial(text, hasRegisters()));
+    boolean canBePassedAsOption =
+        value.equals(CheckerChoice.parseInitial(text, mayHaveNamedRegisters()));
     if (!canBePassedAsOption) {
       return Optional.empty();
     }

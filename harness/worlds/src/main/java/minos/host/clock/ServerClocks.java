@@ -56,7 +56,7 @@ public final class ServerClocks implements NodeClock {
   private static final long TOLERANCE_MILLIS = 100;
 
   private static final double RATE_TOLERANCE = 0.1;
-  private static final long PROBE_MILLIS = 200;
+  private static final long TEST_TIMER_MILLIS = 200;
   private static final int MEASUREMENT_ATTEMPTS = 5;
 
   /** A broken clock fails every attempt, while a merely busy machine passes at least once. */
@@ -76,7 +76,9 @@ public final class ServerClocks implements NodeClock {
 
   /** Wraps the command of a server so that its clocks can be set. */
   public static List<String> withFaketime(List<String> command) {
-    List<String> argv = new ArrayList<>(List.of("/bin/bash", "-c", INLINE_LAUNCH_SCRIPT, "minos"));
+    String scriptName = "minos";
+    List<String> argv =
+        new ArrayList<>(List.of("/bin/bash", "-c", INLINE_LAUNCH_SCRIPT, scriptName));
     argv.addAll(command);
     return argv;
   }
@@ -94,15 +96,15 @@ public final class ServerClocks implements NodeClock {
     strobe = Optional.empty();
     return switch (setting) {
       case ClockSetting.Right() -> {
-        jump(0);
+        jumpToOffset(0);
         yield verifyOffset(0);
       }
       case ClockSetting.Jump(long millis) -> {
-        jump(millis);
+        jumpToOffset(millis);
         yield verifyOffset(millis);
       }
       case ClockSetting.Strobe wanted -> {
-        jump(wanted.millis());
+        jumpToOffset(wanted.millis());
         Evidence evidence = verifyOffset(wanted.millis());
         strobe =
             Optional.of(
@@ -130,7 +132,7 @@ public final class ServerClocks implements NodeClock {
   }
 
   /** Sets the wall clock. A node that runs at a changed rate cannot jump, so it is restarted. */
-  private void jump(long millis) throws FaultNotInjected {
+  private void jumpToOffset(long millis) throws FaultNotInjected {
     if (hasChangedRate) {
       restartWithSetting(formatOffset(millis));
       hasChangedRate = false;
@@ -180,7 +182,7 @@ public final class ServerClocks implements NodeClock {
     return probe.read(/* waitMillis= */ 0).offsetMillis();
   }
 
-  /** Verifies the clocks, and retries because a late response distorts the measurement. */
+  /** Verifies offset and timers; retries because a late response distorts the measurement. */
   private Evidence verifyOffset(long wantedMillis) throws FaultNotInjected {
     long offset = offsetMillis();
     for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongOffset(offset, wantedMillis); i++) {
@@ -204,10 +206,10 @@ public final class ServerClocks implements NodeClock {
   }
 
   private void requireAccurateTimers(double rate) throws FaultNotInjected {
-    double expectedMillis = PROBE_MILLIS / rate;
+    double expectedMillis = TEST_TIMER_MILLIS / rate;
     double shortestMillis = Double.MAX_VALUE;
     for (int i = 0; i < TIMER_ATTEMPTS; i++) {
-      double waited = probe.read(PROBE_MILLIS).waitedMillis();
+      double waited = probe.read(TEST_TIMER_MILLIS).waitedMillis();
       shortestMillis = Math.min(shortestMillis, waited);
       if (waited >= expectedMillis * (1 - RATE_TOLERANCE)
           && waited <= expectedMillis + TOLERANCE_MILLIS) {
@@ -216,13 +218,13 @@ public final class ServerClocks implements NodeClock {
     }
     throw new FaultNotInjected(
         "%s: this clock would break the node's timers: a %d ms timer fires after %.0f ms instead of %.0f ms"
-            .formatted(node.name(), PROBE_MILLIS, shortestMillis, expectedMillis));
+            .formatted(node.name(), TEST_TIMER_MILLIS, shortestMillis, expectedMillis));
   }
 
   private Evidence verifyRate(double wantedRate) throws FaultNotInjected {
-    double rate = probe.read(PROBE_MILLIS).rate();
+    double rate = probe.read(TEST_TIMER_MILLIS).rate();
     for (int i = 1; i < MEASUREMENT_ATTEMPTS && isWrongRate(rate, wantedRate); i++) {
-      rate = probe.read(PROBE_MILLIS).rate();
+      rate = probe.read(TEST_TIMER_MILLIS).rate();
     }
     if (isWrongRate(rate, wantedRate)) {
       throw new FaultNotInjected(

@@ -9,7 +9,8 @@ import java.util.OptionalInt;
  *
  * @param optional whether a server may open the port late or never
  * @param number the fixed port, or the offset from {@code base}; if empty, Minos picks a free port
- * @param base an earlier port's name, or {@link #NODE_NUMBER_BASE}; empty for no base
+ * @param base the name of a port declared before this one, or {@link #NODE_NUMBER_BASE}; empty for
+ *     no base
  * @param numbersByNode explicit ports in node order, which override {@code number}; may be empty
  */
 public record ServerPort(
@@ -33,7 +34,7 @@ public record ServerPort(
   /**
    * The port's number on a node; empty if Minos may choose it.
    *
-   * @param earlierPorts the numbers of the node's earlier ports, by name
+   * @param earlierPorts the numbers of the node's ports declared before this one, by name
    */
   public OptionalInt numberAt(int nodeNumber, Map<String, Integer> earlierPorts) {
     if (nodeNumber <= numbersByNode.size()) {

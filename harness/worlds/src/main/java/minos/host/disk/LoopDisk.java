@@ -19,7 +19,7 @@ import minos.time.Polling;
  * it down to lose all unsynced writes. Neither needs server support. Docker mounts it only while
  * the node's container runs.
  *
- * @param folder mount point
+ * @param folder the mount point on the Docker host
  */
 public record LoopDisk(Path folder) {
   /** The name suffix of the volume that holds the disk image. */
@@ -68,7 +68,7 @@ public record LoopDisk(Path folder) {
     return runOrFail("losetup", "--find", "--show", image).strip();
   }
 
-  /** Whether this is the filler or the probe file of Minos. */
+  /** Whether Minos wrote this file, to fill the disk or to test a write. */
   static boolean isMinosFile(Path file) {
     return file.endsWith(FILLER_FILE) || file.endsWith(PROBE_FILE);
   }

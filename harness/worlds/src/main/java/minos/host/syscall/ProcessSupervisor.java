@@ -37,13 +37,14 @@ public final class ProcessSupervisor extends Supervisor {
   private DiskRule diskRule = DiskRule.HEALTHY;
 
   /**
-   * Whether the running server's filter intercepts every write. This is slower, but needs no {@link
-   * HighDescriptors}.
+   * Whether the running server's seccomp filter intercepts every write, which is slower. Otherwise
+   * Minos gives data files {@link HighDescriptors high descriptor numbers}, and misses all writes
+   * to low ones.
    */
-  private boolean seesAllWrites;
+  private boolean interceptsAllWrites;
 
   /** Whether to intercept every write after the server's next start. */
-  private boolean needsAllWrites;
+  private boolean needsAllWritesAtNextStart;
 
   private volatile boolean hasRefusedAsynchronousIo;
   private boolean expectsPowerLoss;
@@ -53,7 +54,7 @@ public final class ProcessSupervisor extends Supervisor {
   /**
    * The settings of a run's supervisors.
    *
-   * @param calls the file calls to watch
+   * @param calls the system calls on files to watch
    * @param allowsAsynchronousIo whether the server may use io_uring and AIO, whose syncs bypass
    *     seccomp
    * @param redirects maps a peer's address to the port of the TCP relay that injects network
@@ -89,6 +90,7 @@ public final class ProcessSupervisor extends Supervisor {
   /**
    * Creates a supervisor that does not listen yet.
    *
+   * @param folder the server's data folder
    * @param workFolder a new working folder for the supervisor, on the same file system as the data
    */
   public ProcessSupervisor(Path folder, Path workFolder, WatchOptions options) throws IOException {
@@ -102,11 +104,11 @@ public final class ProcessSupervisor extends Supervisor {
                 dataFolder, workFolder, options.powerLoss(), options.isDiagnosticLog()),
             options.isDiagnosticLog(),
             statistics);
-    this.needsAllWrites =
+    this.needsAllWritesAtNextStart =
         !HighDescriptors.ARE_SUPPORTED || options.calls() == WatchedCalls.ALL_WRITES;
   }
 
-  /** The command that runs a program under this supervisor. */
+  /** Starts listening, and wraps a program in a Perl launcher that installs the seccomp filter. */
   public synchronized LocalProgram prepareLaunch(LocalProgram program) throws IOException {
     String name = program.commandLine().getFirst();
     Optional<Path> candidate =
@@ -124,11 +126,12 @@ public final class ProcessSupervisor extends Supervisor {
     // If Minos has seen no writes so far, the server may be writing through low, duplicated
     // descriptors.
     boolean isRestart = listener().isPresent();
-    needsAllWrites |= isRestart && writtenBytes() == 0;
-    seesAllWrites = needsAllWrites;
+    needsAllWritesAtNextStart |= isRestart && writtenBytes() == 0;
+    interceptsAllWrites = needsAllWritesAtNextStart;
     listenAt(socket);
     byte[] filter =
-        new CallFilter(options::watches, seesAllWrites, /* watchesAllOpens= */ false).program();
+        new CallFilter(options::watches, interceptsAllWrites, /* watchesAllOpens= */ false)
+            .program();
     String perl = LocalProgram.find("perl").orElseThrow().toString();
     return new LocalProgram(List.of(perl), program.folder(), program.environment())
         .withEnvironment(PERL_BADLANG, "0")
@@ -157,7 +160,7 @@ public final class ProcessSupervisor extends Supervisor {
         answerUnlessTrapped(call, fileCall, answer);
       }
     } catch (IOException | RuntimeException e) {
-      passUndecodedCall(call, e);
+      handleUndecodedCall(call, e);
     }
   }
 
@@ -182,7 +185,7 @@ public final class ProcessSupervisor extends Supervisor {
    * Handles a call that Minos cannot decode. If it could be a sync, conservatively treats all data
    * as synced; while syncs are stalled, leaves it blocked instead.
    */
-  private synchronized void passUndecodedCall(CallListener.Call call, Exception cause) {
+  private synchronized void handleUndecodedCall(CallListener.Call call, Exception cause) {
     boolean isStandardStreamWrite =
         call.syscall.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
     if (call.syscall == SystemCall.CONNECT || isStandardStreamWrite || !call.isWaiting()) {
@@ -221,8 +224,8 @@ public final class ProcessSupervisor extends Supervisor {
   private synchronized void recordAndProceed(CallListener.Call call, FileCall fileCall) {
     try {
       watchedData.record(call, fileCall);
-      if (!seesAllWrites && fileCall.opensForWriting()) {
-        openForServer(call, fileCall);
+      if (!interceptsAllWrites && fileCall.opensForWriting()) {
+        openWithHighDescriptor(call, fileCall);
         return;
       }
       if (fileCall.effect() == Effect.DUPLICATE
@@ -232,7 +235,7 @@ public final class ProcessSupervisor extends Supervisor {
       }
       call.proceed();
     } catch (IOException | RuntimeException e) {
-      passUndecodedCall(call, e);
+      handleUndecodedCall(call, e);
     }
   }
 
@@ -241,12 +244,13 @@ public final class ProcessSupervisor extends Supervisor {
         && (int) call.argument(1) <= STANDARD_ERROR;
   }
 
-  private void openForServer(CallListener.Call call, FileCall openCall) throws IOException {
+  private void openWithHighDescriptor(CallListener.Call call, FileCall openCall)
+      throws IOException {
     boolean gotHighDescriptor = false;
     if (HighDescriptors.canOpenFor(call)) {
       gotHighDescriptor = HighDescriptors.openFor(call, openCall);
     } else {
-      needsAllWrites = true;
+      needsAllWritesAtNextStart = true;
       call.proceed();
     }
     if (!gotHighDescriptor && openCall.hasOpenFlag(FileCall.O_DSYNC) && canSucceed(openCall)) {
@@ -263,9 +267,9 @@ public final class ProcessSupervisor extends Supervisor {
    * a sync, which Minos misses unless it intercepts every write.
    */
   private void onLowDsyncDescriptor() {
-    if (!seesAllWrites) {
+    if (!interceptsAllWrites) {
       watchedData.markUntrackable(Spared.UNSEEN_SYNCHRONOUS_WRITES);
-      needsAllWrites = true;
+      needsAllWritesAtNextStart = true;
     }
   }
 
@@ -307,7 +311,7 @@ public final class ProcessSupervisor extends Supervisor {
     return writtenBytes() > 0 ? writtenBytes() : watchedData.writableBytes();
   }
 
-  /** Disables the call cache, which would count writes just after a sync as durable. */
+  /** Disables the {@link RepeatedCalls} cache, which counts writes just after a sync as durable. */
   synchronized void expectPowerLoss() {
     flushCallCache();
     expectsPowerLoss = true;
@@ -323,7 +327,7 @@ public final class ProcessSupervisor extends Supervisor {
     return diskRule.equals(DiskRule.STALLED);
   }
 
-  /** See {@link UnsyncedData#dropUnsynced}. */
+  /** Simulates a power loss; see {@link UnsyncedData#dropUnsynced}. */
   WatchedData.PowerLoss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
     listener().ifPresent(CallListener::awaitEnd);
     synchronized (this) {

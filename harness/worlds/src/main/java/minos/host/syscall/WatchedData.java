@@ -43,6 +43,7 @@ final class WatchedData {
   /** Whether {@link #copyFilesInUse} had to skip a file because of its size. */
   private boolean isCopyIncomplete;
 
+  /** Whether Minos itself may have changed the files; a power loss must not undo that. */
   private boolean expectsExternalChanges;
 
   /**
@@ -70,6 +71,7 @@ final class WatchedData {
       return;
     }
     Path name = fileCall.file();
+    // The new name in a rename or link; for a call on a descriptor, its path in /proc.
     Path secondPath = fileCall.secondPath();
     switch (fileCall.effect()) {
       case OPEN -> recordOpen(fileCall);
@@ -82,7 +84,8 @@ final class WatchedData {
       case MAP -> recordMmap(call, secondPath);
       case TRUNCATE -> unsynced.beforeTruncate(name, secondPath, fileCall.sizeOrFlags());
       case ALLOCATE -> recordFallocate(call, fileCall);
-      case FSYNC -> unsynced.sync(name, secondPath, call.syscall == SystemCall.FDATASYNC);
+      case FSYNC ->
+          unsynced.sync(name, secondPath, /* isDataOnly= */ call.syscall == SystemCall.FDATASYNC);
       case SYNC_RANGE -> recordMsync(call);
       case SYNC_ALL -> unsynced.syncAll();
       case RENAME -> recordRename(name, secondPath);
@@ -108,9 +111,9 @@ final class WatchedData {
     }
   }
 
-  private void recordMmap(CallListener.Call call, Path handle) throws IOException {
+  private void recordMmap(CallListener.Call call, Path descriptorPath) throws IOException {
     if (OpenDescriptor.of(call).isWritable()) {
-      unsynced.beforeMapShared(handle);
+      unsynced.beforeMapShared(descriptorPath);
     }
   }
 
@@ -207,7 +210,7 @@ final class WatchedData {
     return unsynced.writableBytes();
   }
 
-  /** See {@link UnsyncedData#dropUnsynced}. */
+  /** Simulates a power loss; see {@link UnsyncedData#dropUnsynced}. */
   PowerLoss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
     Optional<Spared> sparedReason =
         untrackableReason.isPresent() ? untrackableReason : reasonToSpareFiles();

@@ -6,8 +6,8 @@ import minos.check.aggregate.CheckFindings;
 import minos.check.proof.Reason;
 
 /**
- * Reports only the first violation of each rule, since many later operations repeat the same
- * violation.
+ * Collects the violations of a store with revisions and watches, such as etcd. Reports only the
+ * first violation of each rule, since many later operations repeat the same violation.
  */
 final class Violations {
   enum Rule {

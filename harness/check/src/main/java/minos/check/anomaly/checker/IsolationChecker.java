@@ -60,7 +60,10 @@ public final class IsolationChecker implements Checker {
     return new IsolationChecker(isolation, value, initialValues.nilReads());
   }
 
-  /** Treats each operation key as a separate database, and checks each database on its own. */
+  /**
+   * Checks the transactions of each operation key (as in Jepsen's independent tests) as a separate
+   * database. The registers within a transaction have keys of their own.
+   */
   @Override
   public Verdict check(Columns columns, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();

@@ -19,7 +19,10 @@ import minos.check.anomaly.transaction.Transactions.Write;
 import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers the writes of repeated values, and finds the writes that a read may have seen. */
+/**
+ * Makes values that are written to a key more than once unique, by giving each write a serial
+ * number. Finds the writes that a read may have seen.
+ */
 final class RepeatedValueNumbering {
   private final Transactions transactions;
   private final Isolation isolation;
@@ -53,18 +56,18 @@ final class RepeatedValueNumbering {
 
   private void numberWrites(RecordedTransaction transaction) {
     List<MicroOp> numberedSteps = new ArrayList<>(transaction.steps());
-    for (int at = 0; at < numberedSteps.size(); at++) {
-      MicroOp step = numberedSteps.get(at);
+    for (int stepIndex = 0; stepIndex < numberedSteps.size(); stepIndex++) {
+      MicroOp step = numberedSteps.get(stepIndex);
       if (!step.isRead() && transactions.isRepeated(step.key(), step.value())) {
         NumberedValue numberedValue = new NumberedValue(step.value(), nextNumber++);
         boolean isLastWrite =
-            numberedSteps.subList(at + 1, numberedSteps.size()).stream()
+            numberedSteps.subList(stepIndex + 1, numberedSteps.size()).stream()
                 .noneMatch(laterStep -> laterStep.writes(step.key()));
         writesByKey
             .get(step.key())
             .computeIfAbsent(step.value(), none -> new ArrayList<>())
             .add(new NumberedWrite(numberedValue, transaction, isLastWrite));
-        numberedSteps.set(at, step.withValue(numberedValue));
+        numberedSteps.set(stepIndex, step.withValue(numberedValue));
       }
     }
     stepsByTransaction.add(numberedSteps);
@@ -85,8 +88,8 @@ final class RepeatedValueNumbering {
   }
 
   /**
-   * Whether {@code element} may directly follow {@code before} in a list. A transaction's appends
-   * must be adjacent and in order.
+   * Whether {@code element} may directly follow {@code previousElement} in a list. A transaction's
+   * appends must be adjacent and in order.
    *
    * @param previousElement null at the start of the list
    */
@@ -106,8 +109,8 @@ final class RepeatedValueNumbering {
    * arbitrary one, so that the checker reports the anomaly. The initial value is returned as it is,
    * without a number.
    */
-  List<@Nullable Object> candidateWrites(RecordedTransaction reader, int at) {
-    MicroOp read = reader.steps().get(at);
+  List<@Nullable Object> candidateWrites(RecordedTransaction reader, int stepIndex) {
+    MicroOp read = reader.steps().get(stepIndex);
     List<NumberedWrite> writes = writesByKey.get(read.key()).getOrDefault(read.value(), List.of());
     boolean isInitial = transactions.isInitial(read.key(), read.value());
     Object fallback =
@@ -116,7 +119,7 @@ final class RepeatedValueNumbering {
       return singletonList(fallback);
     }
     List<@Nullable Object> ownWrites =
-        stepsByTransaction.get(reader.number()).subList(0, at).stream()
+        stepsByTransaction.get(reader.number()).subList(0, stepIndex).stream()
             .filter(step -> step.writes(read.key()))
             .<@Nullable Object>map(MicroOp::value)
             .toList();
@@ -167,8 +170,8 @@ final class RepeatedValueNumbering {
    */
   private static int age(RecordedTransaction writer, RecordedTransaction reader) {
     int age = reader.completedAt() - writer.invokedAt();
-    int afterAllAges = Integer.MAX_VALUE / 2;
-    return age >= 0 ? age : afterAllAges + Math.abs(age);
+    int greaterThanAnyAge = Integer.MAX_VALUE / 2;
+    return age >= 0 ? age : greaterThanAnyAge + Math.abs(age);
   }
 
   Reason ambiguityReason(int key, @Nullable Object value) {

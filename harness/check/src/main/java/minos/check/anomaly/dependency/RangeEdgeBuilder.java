@@ -34,27 +34,28 @@ final class RangeEdgeBuilder {
     }
   }
 
-  /** Adds edges from the source to {@code targets[from..]}, skipping the source itself. */
-  void addEdges(int source, int fromIndex, int kinds, int key) {
+  /** Adds edges from the source to {@code targets[fromIndex..]}, skipping the source itself. */
+  void addEdges(int source, int fromIndex, int dependencyKinds, int key) {
     int sourceIndex = Arrays.binarySearch(targets, fromIndex, targets.length, source);
     if (sourceIndex < 0) {
-      addEdgesToRange(source, fromIndex, targets.length, kinds, key);
+      addEdgesToRange(source, fromIndex, targets.length, dependencyKinds, key);
     } else {
-      addEdgesToRange(source, fromIndex, sourceIndex, kinds, key);
-      addEdgesToRange(source, sourceIndex + 1, targets.length, kinds, key);
+      addEdgesToRange(source, fromIndex, sourceIndex, dependencyKinds, key);
+      addEdgesToRange(source, sourceIndex + 1, targets.length, dependencyKinds, key);
     }
   }
 
   /** Climbs from the leaves, and links each node at the range's ends whose sibling is outside. */
-  private void addEdgesToRange(int source, int fromIndex, int toIndex, int kinds, int key) {
+  private void addEdgesToRange(
+      int source, int fromIndex, int toIndex, int dependencyKinds, int key) {
     int low = fromIndex + targets.length;
     int high = toIndex + targets.length;
     while (low < high) {
       if ((low & 1) == 1) {
-        graph.addEdge(source, tree[low++], kinds, key);
+        graph.addEdge(source, tree[low++], dependencyKinds, key);
       }
       if ((high & 1) == 1) {
-        graph.addEdge(source, tree[--high], kinds, key);
+        graph.addEdge(source, tree[--high], dependencyKinds, key);
       }
       low >>= 1;
       high >>= 1;

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Example: R read from W1, but W2 lies between them. An edge from R to W2 fixes that, and so
  * does one from W2 to W1. If one edge would close a cycle, the other is forced. Otherwise the
  * search guesses. On a contradiction, it backjumps to the latest guess involved.
+ *
+ * <p>The search orders <em>states</em>: the start and the commit of each transaction. At isolation
+ * levels without snapshots, the two are the same state.
  */
 public final class OrderSearch {
   private static final int NO_READER = -1;
@@ -116,20 +119,20 @@ public final class OrderSearch {
   }
 
   CommitOrder search() {
-    ArrayDeque<Integer> undecidedKeys = new ArrayDeque<>();
+    ArrayDeque<Integer> keysNeedingGuess = new ArrayDeque<>();
     while (true) {
       if (isTimedOut.getAsBoolean()) {
         return CommitOrder.NOT_FOUND;
       }
       mayGuess = pendingKeys.isEmpty(); // Add all forced edges before guessing.
-      Integer key = mayGuess ? undecidedKeys.poll() : pendingKeys.poll();
+      Integer key = mayGuess ? keysNeedingGuess.poll() : pendingKeys.poll();
       if (key == null) {
         return CommitOrder.fromStates(view, order.states());
       }
       if (!mayGuess) {
         isPending.clear(key);
       }
-      Optional<DependencyReason> failure = resolveConflicts(key, undecidedKeys);
+      Optional<DependencyReason> failure = resolveConflicts(key, keysNeedingGuess);
       if (failure.isPresent()) {
         enqueue(key);
         if (!tryBacktrack(failure.get())) {
@@ -150,7 +153,7 @@ public final class OrderSearch {
     }
   }
 
-  private void onMoved(int state) {
+  private void enqueueKeysOf(int state) {
     int node = view.node(state);
     if (node < keysByTransaction.length && keysByTransaction[node] != null) {
       for (int key : keysByTransaction[node]) {
@@ -163,7 +166,8 @@ public final class OrderSearch {
    * Resolves one key's conflicts, guessing only if {@code mayGuess} is set. If a conflict is
    * unresolvable, returns the reason.
    */
-  private Optional<DependencyReason> resolveConflicts(int key, ArrayDeque<Integer> undecidedKeys) {
+  private Optional<DependencyReason> resolveConflicts(
+      int key, ArrayDeque<Integer> keysNeedingGuess) {
     boolean hasUnresolved = false;
     for (Choice conflict : conflicts(writesByKey.get(key))) {
       // Prefer the edge that reorders fewer states.
@@ -172,7 +176,7 @@ public final class OrderSearch {
               ? conflict.flipped()
               : conflict;
       if (backwardDistance(choice) < 0) {
-        continue; // resolved by an earlier move
+        continue; // An edge added earlier has resolved this conflict.
       }
       if (order.wouldCloseCycle(choice.source, choice.target)) {
         DependencyReason firstReason = order.cycleReason(choice.source);
@@ -181,14 +185,14 @@ public final class OrderSearch {
           lastConflict = choice.conflict;
           return Optional.of(firstReason.and(secondReason));
         }
-        order.addEdge(choice.otherSource, choice.otherTarget, firstReason, this::onMoved);
+        order.addEdge(choice.otherSource, choice.otherTarget, firstReason, this::enqueueKeysOf);
       } else if (order.wouldCloseCycle(choice.otherSource, choice.otherTarget)) {
         DependencyReason secondReason = order.cycleReason(choice.otherSource);
-        order.addEdge(choice.source, choice.target, secondReason, this::onMoved);
+        order.addEdge(choice.source, choice.target, secondReason, this::enqueueKeysOf);
       } else if (mayGuess) {
         guesses.add(new Guess(choice, order.addedEdgeCount()));
         DependencyReason guess = DependencyReason.guess(guesses.size() - 1);
-        order.addEdge(choice.source, choice.target, guess, this::onMoved);
+        order.addEdge(choice.source, choice.target, guess, this::enqueueKeysOf);
       } else {
         hasUnresolved = true;
         continue;
@@ -196,7 +200,7 @@ public final class OrderSearch {
       enqueue(key);
     }
     if (hasUnresolved) {
-      undecidedKeys.add(key);
+      keysNeedingGuess.add(key);
     }
     return Optional.empty();
   }
@@ -217,7 +221,7 @@ public final class OrderSearch {
       reason = reason.withoutGuess(lastGuess);
       Choice flipped = guess.choice.flipped();
       if (!order.wouldCloseCycle(flipped.source, flipped.target)) {
-        order.addEdge(flipped.source, flipped.target, reason, this::onMoved);
+        order.addEdge(flipped.source, flipped.target, reason, this::enqueueKeysOf);
         return true;
       }
       reason = reason.and(order.cycleReason(flipped.source));
@@ -243,8 +247,8 @@ public final class OrderSearch {
     if (view.hasSnapshots() && !view.allowsWriteConflicts()) {
       // Two writers of a key must not overlap.
       for (int at = 1; at < size; at++) {
-        int earlierWriter = writes.writers()[(int) byCommit[at - 1]];
-        int otherWriter = writes.writers()[(int) byCommit[at]];
+        int earlierWriter = writerAt(writes, byCommit, at - 1);
+        int otherWriter = writerAt(writes, byCommit, at);
         if (order.position(view.startState(otherWriter))
             < order.position(view.commitState(earlierWriter))) {
           OrderConflict conflict =
@@ -261,10 +265,10 @@ public final class OrderSearch {
     }
     // No other writer may commit between a write and its reader.
     for (int at = 0; at < size; at++) {
-      int writer = writes.writers()[(int) byCommit[at]];
+      int writer = writerAt(writes, byCommit, at);
       for (int reader : writes.readers()[(int) byCommit[at]]) {
-        int lastWriterIndex = lastBefore(byCommit, order.position(view.startState(reader)));
-        int otherWriter = writes.writers()[(int) byCommit[lastWriterIndex]];
+        int lastWriterIndex = lastCommitBefore(byCommit, order.position(view.startState(reader)));
+        int otherWriter = writerAt(writes, byCommit, lastWriterIndex);
         if (lastWriterIndex != at) {
           choices.add(
               new Choice(
@@ -281,11 +285,16 @@ public final class OrderSearch {
     return choices;
   }
 
+  private static int writerAt(UnorderedWrites writes, long[] byCommit, int at) {
+    int writerIndex = (int) byCommit[at];
+    return writes.writers()[writerIndex];
+  }
+
   /**
    * Finds the last writer before a reader's position. It always exists, since a reader follows the
    * writer it read from.
    */
-  private static int lastBefore(long[] byCommit, int position) {
+  private static int lastCommitBefore(long[] byCommit, int position) {
     int at = Arrays.binarySearch(byCommit, (long) position << 32);
     int insertionPoint = at < 0 ? -at - 1 : at;
     return insertionPoint - 1;

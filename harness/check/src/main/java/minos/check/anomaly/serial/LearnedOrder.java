@@ -11,9 +11,9 @@ import java.util.SplittableRandom;
 /**
  * Ordering constraints that {@link SerialOrderSearch} learns from dead ends. That search builds an
  * order by <em>placing</em> (appending) one transaction at a time. At a dead end, it proposes
- * reversing each choice involved. This class picks the latest untried reversal, or a random
- * proposal if none is left. Few transactions are involved, so the random walk quickly finds an
- * order if any exists.
+ * reversing each choice involved. This class picks the untried reversal that is latest in the
+ * order, or a random one if all were tried. Few transactions are involved, so these random picks
+ * quickly find an order if any exists.
  */
 final class LearnedOrder {
   /** What {@link #applyProposal} returns if nothing was proposed. */
@@ -91,7 +91,8 @@ final class LearnedOrder {
     }
     proposals.clear();
     Precedence constraint = chosen.constraint;
-    if (chosen.position == NO_POSITION) {
+    boolean isRemoval = chosen.position == NO_POSITION;
+    if (isRemoval) {
       predecessorsOf(constraint.second).remove(constraint.first);
     } else {
       triedConstraints.add(constraint);

@@ -3,9 +3,9 @@ package minos.check.anomaly.serial;
 import java.util.Arrays;
 
 /**
- * Linked lists of the steps of the transactions that {@link SerialOrderSearch} has not yet put in
- * its order. Each step is in at most one list. Removing a step and undoing the removal take
- * constant time (Knuth's dancing links).
+ * Linked lists of the steps (reads and writes) of the transactions that {@link SerialOrderSearch}
+ * has not yet put in its order. Each step is in at most one list. Removing a step and undoing the
+ * removal take constant time (Knuth's dancing links).
  */
 final class OpenSteps {
   private final int stepCount;

@@ -8,12 +8,14 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * Finds the register calls that an online check can discard. A {@link ValueChain} is discardable
- * once its calls have returned and no call can extend it. {@link ZoneCheck} must have found no
- * contradiction.
+ * Finds the register calls that an online check can discard. A {@link ValueChain} (a write, the
+ * compare-and-sets that build on it, and the reads of their values) is discardable once its calls
+ * have returned and no call can extend it. {@link ZoneCheck} must have found no contradiction.
  */
 record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder chains) {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_CHAIN = SpecializedAlgorithm.NO_CALL;
+
+  /** As an expected value: the call expects none. As a written value: the call writes none. */
   private static final int ANY = RegisterTransitions.ANY;
 
   /**
@@ -24,11 +26,11 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
   BitSet findBefore(int rank) {
     Calls calls = readsFrom.calls;
     int[] chainOf = chainOfEachCall();
-    boolean[] isChainEnded = overwrittenChains(rank);
+    boolean[] isChainDiscardable = overwrittenChains(rank);
     for (int call = 0; call < calls.size(); call++) {
       boolean returnsLater = !calls.isCrashed(call) && calls.returned()[call] >= rank;
-      if (chainOf[call] != NONE && returnsLater) {
-        isChainEnded[chainOf[call]] = false;
+      if (chainOf[call] != NO_CHAIN && returnsLater) {
+        isChainDiscardable[chainOf[call]] = false;
       }
     }
     BitSet discardable = new BitSet();
@@ -36,9 +38,9 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
       boolean isNoOp = readsFrom.expected[call] == ANY && readsFrom.written[call] == ANY;
       discardable.set(
           call,
-          chainOf[call] == NONE
+          chainOf[call] == NO_CHAIN
               ? isNoOp && calls.returned()[call] < rank
-              : isChainEnded[chainOf[call]]);
+              : isChainDiscardable[chainOf[call]]);
     }
     return discardable;
   }
@@ -56,18 +58,18 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
             .filter(chain -> chain.firstReturn() < rank)
             .mapToInt(ValueChain::lastInvocation)
             .reduce(ValueChain.BEFORE_ALL, Math::max);
-    boolean[] isChainEnded = new boolean[all.size()];
-    for (int i = 0; i < isChainEnded.length; i++) {
+    boolean[] isOverwritten = new boolean[all.size()];
+    for (int i = 0; i < isOverwritten.length; i++) {
       boolean isLatestChain = all.get(i).lastInvocation() == latestInvocation;
-      isChainEnded[i] = !isLatestChain && all.get(i).firstReturn() < latestInvocation;
+      isOverwritten[i] = !isLatestChain && all.get(i).firstReturn() < latestInvocation;
     }
-    return isChainEnded;
+    return isOverwritten;
   }
 
   /** The chain of each call. An unapplied CAS maps to the chain of its expected value. */
   private int[] chainOfEachCall() {
     int[] chainByValue = new int[readsFrom.writerByValue.length];
-    Arrays.fill(chainByValue, NONE);
+    Arrays.fill(chainByValue, NO_CHAIN);
     for (int i = 0; i < chains.all().size(); i++) {
       int chainIndex = i;
       chainByValue[chains.all().get(i).head()] = chainIndex;
@@ -78,9 +80,9 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
     int[] chainByCall = new int[readsFrom.calls.size()];
     for (int call = 0; call < chainByCall.length; call++) {
       int written = readsFrom.written[call];
-      boolean wasWriteApplied = written != ANY && chainByValue[written] != NONE;
+      boolean wasWriteApplied = written != ANY && chainByValue[written] != NO_CHAIN;
       int value = wasWriteApplied ? written : readsFrom.expected[call];
-      chainByCall[call] = value == ANY ? NONE : chainByValue[value];
+      chainByCall[call] = value == ANY ? NO_CHAIN : chainByValue[value];
     }
     return chainByCall;
   }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * which only one value is written repeatedly. Each task has an earliest moment and a deadline.
  *
  * <p>Each write can restore the repeated value only once. The value is therefore restored only when
- * a due task needs it, using the write with the earliest deadline. Overwriting it is also delayed
- * as long as possible. Harmless tasks run immediately: reads while the value is present, and
- * overwrites while it is absent. By an exchange argument, if this schedule fails, every schedule
- * fails.
+ * a task that needs it reaches its deadline, using the write with the earliest deadline.
+ * Overwriting it is also delayed as long as possible. Harmless tasks run immediately: reads while
+ * the value is present, and overwrites while it is absent. By an exchange argument, if this
+ * schedule fails, every schedule fails.
  */
 final class RepeatedValueSchedule {
 
@@ -34,14 +34,14 @@ final class RepeatedValueSchedule {
   private final BitSet enabled = new BitSet();
   private final BitSet done = new BitSet();
   private int[] order = new int[64];
-  private int size;
+  private int orderLength;
   private boolean isValuePresent;
 
-  /** Open tasks that need the value and keep it. */
+  /** Open (enabled, but not done) tasks that need the repeated value and keep it. */
   private final List<Task> reads = new ArrayList<>();
 
   /** Open tasks that do not need the value, and replace it. */
-  private final List<Task> writes = new ArrayList<>();
+  private final List<Task> overwrites = new ArrayList<>();
 
   /** Open tasks that need the value and replace it. */
   private final PriorityQueue<Task> consumers = new PriorityQueue<>(Task.BY_DEADLINE);
@@ -68,7 +68,7 @@ final class RepeatedValueSchedule {
     } else if (task.needsRepeated() == isValuePresent) {
       perform(task); // Harmless: a read of the present value, or an overwrite while it is absent.
     } else {
-      (task.needsRepeated() ? reads : writes).add(task);
+      (task.needsRepeated() ? reads : overwrites).add(task);
     }
   }
 
@@ -89,7 +89,7 @@ final class RepeatedValueSchedule {
     if (!done.get(task.number())) {
       perform(task);
     }
-    setPresent(task.endsWithRepeated());
+    setPresentAndRunHarmless(task.endsWithRepeated());
     return true;
   }
 
@@ -99,7 +99,7 @@ final class RepeatedValueSchedule {
       return false;
     }
     perform(task);
-    setPresent(true);
+    setPresentAndRunHarmless(true);
     return true;
   }
 
@@ -109,12 +109,12 @@ final class RepeatedValueSchedule {
     if (task != null) {
       perform(task);
     }
-    setPresent(false);
+    setPresentAndRunHarmless(false);
   }
 
-  private void setPresent(boolean present) {
+  private void setPresentAndRunHarmless(boolean present) {
     isValuePresent = present;
-    List<Task> harmless = present ? reads : writes;
+    List<Task> harmless = present ? reads : overwrites;
     harmless.stream().filter(task -> !done.get(task.number())).forEach(this::perform);
     harmless.clear();
   }
@@ -132,14 +132,14 @@ final class RepeatedValueSchedule {
 
   private void perform(Task task) {
     done.set(task.number());
-    if (size == order.length) {
-      order = Arrays.copyOf(order, 2 * size);
+    if (orderLength == order.length) {
+      order = Arrays.copyOf(order, 2 * orderLength);
     }
-    order[size++] = task.number();
+    order[orderLength++] = task.number();
   }
 
   /** The numbers of all tasks that were done, in order. */
   int[] order() {
-    return Arrays.copyOf(order, size);
+    return Arrays.copyOf(order, orderLength);
   }
 }

@@ -91,7 +91,8 @@ public final class EdnHistoryReader {
       throws IOException, MalformedHistoryException {
     if (!skipToNextForm()) {
       problems.reportUnexpectedEof(
-          in.malformed("the file ends, expected " + closingBracket), !assembler.isEmpty());
+          in.malformed("the file ends, expected " + closingBracket),
+          /* hasEvents= */ !assembler.isEmpty());
       return true;
     }
     return edn.tryClose(closingBracket);
@@ -179,6 +180,7 @@ public final class EdnHistoryReader {
     return renamed;
   }
 
+  /** Which kind of event the history loses if this invalid form is skipped. */
   private static MissingEventKind missingEventKind(@Nullable Object form) {
     if (!(form instanceof Map<?, ?> map) || !map.containsKey(new Word("process"))) {
       return MissingEventKind.NOTHING;
@@ -203,8 +205,8 @@ public final class EdnHistoryReader {
         extra.put(name, converted);
       }
     });
-    Word key = new Word("key");
-    assembler.noteKeyField(map.containsKey(key));
+    Word keyField = new Word("key");
+    assembler.noteKeyField(map.containsKey(keyField));
     Object value = map.get(new Word("value"));
     Object converted =
         isClientOp && !isErrorObject(type, value)
@@ -217,8 +219,8 @@ public final class EdnHistoryReader {
         type,
         operationName(map, converted),
         isClientOp
-            ? converter.convertStrictly(map.get(key))
-            : converter.convertLeniently(map.get(key)),
+            ? converter.convertStrictly(map.get(keyField))
+            : converter.convertLeniently(map.get(keyField)),
         converted,
         extra);
   }

@@ -85,9 +85,7 @@ public final class FastEdnValueReader {
     return readValue(FastScanner.DEPTH_MAX);
   }
 
-  /**
-   * @param depthLeft how deep lists may be nested
-   */
+  /** Reads a value in which lists may be nested {@code depthLeft} deep. */
   private int readValue(int depthLeft) {
     if (in.position >= in.end) {
       in.isPlain = false;

@@ -10,7 +10,7 @@ import minos.history.read.json.JsonOpParser;
 
 /** Converts Jepsen's {@code --logging-json} output to the plain log format, line by line. */
 public final class JsonLogConverter extends InputStream {
-  private static final String DAMAGED_EVENT = "jepsen.util: 0 :damaged";
+  private static final String MALFORMED_EVENT = "jepsen.util: 0 :damaged";
 
   private final InputStream in;
   private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
@@ -65,7 +65,7 @@ public final class JsonLogConverter extends InputStream {
       return json + lineEnding;
     } catch (IOException e) {
       // The line may have been an event. Emit a malformed event, so that the reader reports it.
-      return DAMAGED_EVENT + lineEnding;
+      return MALFORMED_EVENT + lineEnding;
     }
   }
 }

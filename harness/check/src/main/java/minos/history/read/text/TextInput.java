@@ -19,11 +19,11 @@ public final class TextInput {
   private final String file;
   private byte[] buffer;
   private int limit;
-  private int at;
+  private int position;
   private boolean atEof;
 
   /** File offset of the buffer's first byte. */
-  private long offset;
+  private long bufferOffset;
 
   private long line = 1;
 
@@ -32,7 +32,7 @@ public final class TextInput {
 
   private byte[] token = new byte[64];
   private int tokenLength;
-  private boolean isAscii = true;
+  private boolean isTokenAscii = true;
 
   /**
    * Creates an input that reads a stream.
@@ -50,11 +50,11 @@ public final class TextInput {
     this.in = InputStream.nullInputStream();
     this.file = file;
     this.buffer = line;
-    this.at = from;
+    this.position = from;
     this.limit = from + length;
     this.atEof = true;
     this.line = lineNumber;
-    this.lineStart = from + 1 - column;
+    this.lineStart = from + 1 - column; // so that column() starts at the given column
   }
 
   /** The current line, from 1. */
@@ -64,7 +64,7 @@ public final class TextInput {
 
   /** The current column, from 1. */
   public long column() {
-    return offset + at - lineStart + 1;
+    return bufferOffset + position - lineStart + 1;
   }
 
   /** Creates an error with the current position. */
@@ -81,7 +81,7 @@ public final class TextInput {
   /** Begins an empty token. */
   public void beginToken() {
     tokenLength = 0;
-    isAscii = true;
+    isTokenAscii = true;
   }
 
   /**
@@ -96,7 +96,7 @@ public final class TextInput {
     if (tokenLength == token.length) {
       token = Arrays.copyOf(token, 2 * tokenLength);
     }
-    isAscii &= c < 0x80;
+    isTokenAscii &= c < 0x80;
     token[tokenLength++] = (byte) c;
   }
 
@@ -108,7 +108,7 @@ public final class TextInput {
   }
 
   public String token() throws MalformedHistoryException {
-    if (isAscii) {
+    if (isTokenAscii) {
       return new String(token, 0, tokenLength, StandardCharsets.ISO_8859_1);
     }
     try {
@@ -120,24 +120,24 @@ public final class TextInput {
   }
 
   public int peek() throws IOException {
-    boolean isAvailable = at < limit || fill();
-    return isAvailable ? buffer[at] & 0xff : END;
+    boolean isAvailable = position < limit || fill();
+    return isAvailable ? buffer[position] & 0xff : END;
   }
 
   public int peekSecond() throws IOException {
-    if (at + 1 >= limit) {
+    if (position + 1 >= limit) {
       fill();
     }
-    return at + 1 < limit ? buffer[at + 1] & 0xff : END;
+    return position + 1 < limit ? buffer[position + 1] & 0xff : END;
   }
 
   public int read() throws IOException {
     int c = peek();
     if (c != END) {
-      at++;
+      position++;
       if (c == '\n') {
         line++;
-        lineStart = offset + at;
+        lineStart = bufferOffset + position;
       } else if (isUtf8Continuation(c)) {
         lineStart++; // A character is one column, however many bytes it has.
       }
@@ -155,12 +155,12 @@ public final class TextInput {
    */
   public boolean skipByteOrderMark() throws IOException {
     boolean beginsLikeMark = peek() == 0xef && peekSecond() == 0xbb;
-    boolean mayBeMark = beginsLikeMark && (at + 2 < limit || fill());
+    boolean mayBeMark = beginsLikeMark && (position + 2 < limit || fill());
     if (!mayBeMark) {
       return false;
     }
-    int length = LineReader.byteOrderMarkLength(buffer, at, limit);
-    at += length;
+    int length = LineReader.byteOrderMarkLength(buffer, position, limit);
+    position += length;
     lineStart += length;
     return length > 0;
   }
@@ -183,30 +183,30 @@ public final class TextInput {
     return peek();
   }
 
-  /** Reads the remaining text. */
+  /** Reads the rest of the buffer; meant for an input that holds a single line. */
   public String readRest() {
-    String text = new String(buffer, at, limit - at, StandardCharsets.UTF_8);
-    at = limit;
+    String text = new String(buffer, position, limit - position, StandardCharsets.UTF_8);
+    position = limit;
     return text;
   }
 
   /** Lets a fast scanner read the buffered bytes. */
   public void exposeBufferTo(FastScanner scanner) throws IOException {
-    if (limit - at < LOOKAHEAD_BYTES) {
+    if (limit - position < LOOKAHEAD_BYTES) {
       fill();
     }
-    scanner.reset(buffer, at, limit);
+    scanner.reset(buffer, position, limit);
   }
 
   /** Continues at the position where the fast scanner stopped. */
   public void advanceTo(int end) {
-    for (int i = at; i < end; i++) {
+    for (int i = position; i < end; i++) {
       if (buffer[i] == '\n') {
         line++;
-        lineStart = offset + i + 1;
+        lineStart = bufferOffset + i + 1;
       }
     }
-    at = end;
+    position = end;
   }
 
   /** Reads more bytes; false if there are none. */
@@ -214,10 +214,10 @@ public final class TextInput {
     if (atEof) {
       return false;
     }
-    System.arraycopy(buffer, at, buffer, 0, limit - at);
-    limit -= at;
-    offset += at;
-    at = 0;
+    System.arraycopy(buffer, position, buffer, 0, limit - position);
+    limit -= position;
+    bufferOffset += position;
+    position = 0;
     int read = in.read(buffer, limit, buffer.length - limit);
     atEof = read < 0;
     limit += Math.max(0, read);
