@@ -6,10 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Creates columns event by event; rejects events that violate {@link WellFormednessCheck}. */
+/**
+ * Builds {@link Columns}, a history in parallel arrays, event by event; rejects events that violate
+ * {@link WellFormednessCheck}.
+ */
 public final class ColumnsBuilder {
-  private static final int CAPACITY_MIN = 1024;
+  private static final int DEFAULT_CAPACITY = 1024;
   private static final int IDLE = 0;
+
+  /** The state of a process after an info; it may not be used again. */
   private static final int CRASHED = -1;
 
   final Values values = new Values();
@@ -50,7 +55,7 @@ public final class ColumnsBuilder {
   boolean hasRealTime = true;
 
   public ColumnsBuilder() {
-    this(CAPACITY_MIN);
+    this(DEFAULT_CAPACITY);
   }
 
   /**
@@ -196,6 +201,7 @@ public final class ColumnsBuilder {
   /** Reserves a process number for later events; returns false if it is in use. */
   public boolean tryReserveProcess(int processId) {
     int countBefore = processes.size();
+    // A new process is registered by this lookup, and gets the next index.
     return indexOfProcess(processId) == countBefore;
   }
 
@@ -256,7 +262,8 @@ public final class ColumnsBuilder {
     completed[size] = Columns.NEVER;
     outcome[size] = Columns.OPEN;
     append(Events.invocationOf(size));
-    processStates[processIndex] = ++size;
+    processStates[processIndex] = size + 1;
+    size++;
   }
 
   private void complete(int processIndex, int processState, Op.Type type, int value) {

@@ -35,6 +35,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   /** The observed mod revision of each (key, value) pair. */
   private final Map<Map.Entry<String, Object>, Long> observedPutRevisions = new HashMap<>();
 
+  /** How often each (key, value) pair may have been put. */
   private final Map<Map.Entry<String, Object>, Integer> putCounts = new HashMap<>();
 
   /**
@@ -117,9 +118,9 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
       return true;
     }
     Map.Entry<String, Object> put = Map.entry(key, newEntry.value());
+    boolean hasSeveralWriters = putCounts.getOrDefault(put, 0) > 1;
     // If only one call puts this value, a read of the value shows the revision of that put.
-    return putCounts.getOrDefault(put, 0) > 1
-        || observedPutRevisions.getOrDefault(put, revision) == revision;
+    return hasSeveralWriters || observedPutRevisions.getOrDefault(put, revision) == revision;
   }
 
   @Override

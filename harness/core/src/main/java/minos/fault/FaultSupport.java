@@ -29,8 +29,9 @@ import minos.text.ClosestMatch;
  * @param missingCapabilities the system's missing capabilities, with reasons
  * @param customFaults names of the system's custom faults
  * @param exemptFamilies fault families that the system's guarantees exclude
- * @param variants the roles and their missing capabilities
- * @param survivesEmptyDisk see {@link minos.cluster.StoreProfile}
+ * @param variants the roles of the store's nodes, such as coordinator and storage, and the
+ *     capabilities that each role lacks
+ * @param survivesEmptyDisk whether the store promises that a node may rejoin without its files
  */
 public record FaultSupport(
     int nodeCount,
@@ -47,7 +48,7 @@ public record FaultSupport(
         missingCapabilities,
         customFaults,
         /* exemptFamilies= */ Set.of(),
-        new StoreVariants() {},
+        new StoreVariants() {}, // no roles
         /* survivesEmptyDisk= */ false);
   }
 
@@ -117,6 +118,7 @@ public record FaultSupport(
         fault.target() == AutomaticTargetNodes.ALL
             && fault.family() == Fault.Family.KILL
             && variants.roles().faultTargets().size() > 1;
+    // A kill of all nodes also stays as it is, so that it can hit all roles at once.
     return killsAllRoles ? Stream.concat(Stream.of(fault), perRole) : perRole;
   }
 

@@ -23,7 +23,10 @@ public record Coverage(
     ReadBack readBack,
     BackgroundResults background,
     List<NotTested> notTested) {
-  /** With fewer acknowledged writes, most faults of the dense schedule have nothing to destroy. */
+  /**
+   * With fewer acknowledged writes, most faults of {@code --fault-schedule dense} have nothing to
+   * destroy.
+   */
   public static final int ACKED_WRITES_MIN = 100;
 
   public static final Coverage NONE =

@@ -75,6 +75,7 @@ public final class RunChecker {
   }
 
   private static Checker forReadGuarantee(Linearizability base, WorkloadSettings settings) {
+    // A run that keeps replacing its keys has too many to read them all.
     boolean retiresKeys = settings.text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
     Linearizability linearizability = retiresKeys ? base.acceptingUnread() : base;
     return switch (settings.reads()) {

@@ -19,7 +19,10 @@ final class SuspectFaults {
   /** Each type is credited with this many clean runs, so that none is ever ruled out. */
   private static final double CREDITED_RUNS = 1;
 
-  /** Less credit for a fatal type, since it is unlikely to be blamed by chance. */
+  /**
+   * Less credit for a fatal type (see {@link #addFailedRun}), since it is unlikely to be blamed by
+   * chance.
+   */
   private static final double CREDITED_RUNS_IF_FATAL = 0.2;
 
   private final Map<String, Integer> runsByGroup = new HashMap<>();
@@ -31,7 +34,7 @@ final class SuspectFaults {
   }
 
   /**
-   * Blames the fatal types, or all types of the run if none of those can be skipped.
+   * Blames the fatal types, or all types of the run if no fatal type can be skipped.
    *
    * @param fatal the types after which a server did not restart, or the store did not recover
    */
@@ -48,7 +51,8 @@ final class SuspectFaults {
 
   /**
    * Draws the types to skip, each about as often as it was blamed in its runs. Example: after two
-   * failures in two runs, a type is skipped in 2 of 3 runs, and a fatal type in 2 of 2.2.
+   * failures in two runs, a type is skipped with probability 2 / (2 + 1), and a fatal type with 2 /
+   * (2 + 0.2).
    *
    * @param tested a type is skipped only if it, or another type of its group, is among these
    */
@@ -71,12 +75,18 @@ final class SuspectFaults {
     return types.stream().map(SuspectFaults::group).collect(Collectors.toSet());
   }
 
-  /** All types of power loss are skipped together, since they reveal the same bugs. */
+  /**
+   * Names the group of types that are counted and skipped together. All power losses form one,
+   * since they reveal the same bugs; any other type is its own group.
+   */
   private static String group(FaultType type) {
     return discardsUnsyncedData(type) ? "power loss" : type.label();
   }
 
-  /** The dense schedule is built from partitions, kills and pauses, so those are never skipped. */
+  /**
+   * {@code --fault-schedule dense} is built from partitions, kills and pauses, so those are never
+   * skipped.
+   */
   private static boolean isSkippable(FaultType type) {
     return type.denseUse() == DenseUse.ALONE
         || type.denseUse() == DenseUse.DAMAGE

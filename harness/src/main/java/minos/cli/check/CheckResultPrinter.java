@@ -65,7 +65,7 @@ record CheckResultPrinter(
             checkResult.verdictWithHints(),
             checkResult.nanos());
     if (resultLine) {
-      console.print(resultLine(summary, choice.model(), checkResult));
+      console.print(jsonLine(summary, choice.model(), checkResult));
     } else {
       Paint paint = console.paint();
       console.print(CheckReportText.verdictLine(summary, paint));
@@ -81,12 +81,12 @@ record CheckResultPrinter(
     if (htmlFile != null && columns.isPresent()) {
       String html = HistoryReport.of(summary, columns.get()).toHtml();
       FileAccessException.writeUserFileOrThrow(htmlFile, file -> Files.writeString(file, html));
-      console.complain(htmlFile + ": page for a browser");
+      console.complain(htmlFile + ": page for a browser"); // not an error, but belongs on stderr
     }
     return ExitCode.of(verdict.validity());
   }
 
-  private static String resultLine(
+  private static String jsonLine(
       CheckReportText.Summary summary, AssumedModel model, CheckResult checkResult) {
     VerdictJson.CheckedFile checkedFile =
         new VerdictJson.CheckedFile(
@@ -100,7 +100,7 @@ record CheckResultPrinter(
     return VerdictJson.resultLine(checkedFile, checkResult.verdictWithHints(), checkResult.nanos());
   }
 
-  /** Prints why a history could not be checked. */
+  /** Prints why a history could not be checked, and returns the given exit code. */
   int printFailure(String name, Exception failure, int code) {
     String why = String.valueOf(failure.getMessage());
     console.complain(why);

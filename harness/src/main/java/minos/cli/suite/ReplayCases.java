@@ -37,7 +37,7 @@ import minos.suite.finding.TrackedFinding;
  */
 record ReplayCases(
     SuitePlan plan, List<Quarantine> quarantine, CaseParser parser, SuiteFolder folder) {
-  private static final int RUNS_MAX = 100;
+  private static final int REPLAYS_MAX = 100;
 
   /** The number of runs for a scenario that has never reproduced, where a pass proves little. */
   private static final int UNCONFIRMED_RUNS = 2;
@@ -51,8 +51,8 @@ record ReplayCases(
           RunOptions.HOSTS);
 
   /**
-   * Returns the replay cases, open findings first. Ties go to the finding with the fewest replays
-   * in its latest nightly run.
+   * Returns the replay cases, open findings (those not yet gone) first. Ties go to the finding with
+   * the fewest replays in its latest nightly run.
    */
   List<SuiteCase> create(FindingMemory memory, Optional<SuiteShard> shard)
       throws BadArguments, FileAccessException {
@@ -74,7 +74,7 @@ record ReplayCases(
   private List<SuiteCase> create(TrackedFinding finding) throws BadArguments, FileAccessException {
     Scenario scenario = finding.sampleOccurrence().scenario().orElseThrow();
     Deployment recorded = scenario.test().deployment();
-    // The replay inherits options from a case in the same world, preferably with the same flaws.
+    // The replay inherits options from a case in the same world, preferably with the same --flaw.
     SuiteCase templateCase =
         regularCasesOfStore(finding)
             .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(recorded.world().label()))
@@ -87,8 +87,8 @@ record ReplayCases(
     cases.add(
         asCase(finding, scenario, templateCase, /* isWeakened= */ false)
             .withAttemptLimit(replayCount(finding)));
-    // Also replay with plain kills. That distinguishes a missing fsync from a store that loses all
-    // its data on restart.
+    // Also replay with plain kills in place of faults such as power losses. That distinguishes a
+    // missing fsync from a store that loses all its data on restart.
     Scenario weaker = withPlainKills(scenario);
     boolean hasKnownTrigger = finding.key().trigger().isPresent();
     if (finding.isOpen()
@@ -121,7 +121,7 @@ record ReplayCases(
       return 1;
     }
     return finding.isReproducible()
-        ? Math.clamp(finding.replaysUntilGone(), 1, RUNS_MAX)
+        ? Math.clamp(finding.replaysUntilGone(), 1, REPLAYS_MAX)
         : UNCONFIRMED_RUNS;
   }
 
@@ -130,7 +130,7 @@ record ReplayCases(
       throws BadArguments, FileAccessException {
     Test test = scenario.test();
     Deployment recorded = test.deployment();
-    Deployment stripped =
+    Deployment withoutStoredProgram =
         new Deployment(
                 recorded.system(),
                 recorded.world(),
@@ -143,7 +143,7 @@ record ReplayCases(
             .with(recorded.roles(), /* values= */ Map.of());
     String name = "scenario of " + finding.fingerprint() + (isWeakened ? " with plain kills" : "");
     String file = name.replace(' ', '-') + ".json";
-    folder.folder().write(file, scenario.withTest(test.with(stripped)).toJson());
+    folder.folder().write(file, scenario.withTest(test.with(withoutStoredProgram)).toJson());
     RunDescription run =
         RunDescription.EMPTY
             .with(RunOptions.FAULT_SCRIPT, folder.path().resolve(file))
@@ -159,6 +159,7 @@ record ReplayCases(
           RunOptions.CHECK_NODES.name(),
           templateCase.options().getOrDefault(RunOptions.CHECK_NODES.name(), "false"));
     }
+    // Each passed replay changes the seed, since the same timing may miss the bug again.
     return new SuiteCase(
             plan.suite(),
             name + " [seed " + test.seed() + "]",
@@ -179,15 +180,16 @@ record ReplayCases(
   private Map<String, String> variables(
       TrackedFinding finding, Deployment recorded, SuiteCase templateCase) throws BadArguments {
     Map<String, String> sharedByAllCases = new HashMap<>(templateCase.variables());
-    Map<String, List<String>> varied = parser.suiteSettings(templateCase).variedVariables();
-    sharedByAllCases.keySet().removeAll(varied.keySet());
+    Map<String, List<String>> offeredValuesByName =
+        parser.suiteSettings(templateCase).variedVariables();
+    sharedByAllCases.keySet().removeAll(offeredValuesByName.keySet());
     regularCasesOfStore(finding)
         .forEach(
             testCase -> sharedByAllCases.entrySet().retainAll(testCase.variables().entrySet()));
     Map<String, String> values = new TreeMap<>(recorded.variables());
     values.keySet().retainAll(parser.system(templateCase).variables().keySet());
     // Replace values that the store no longer offers, so that removing a buggy one counts as a fix.
-    varied.forEach((name, offered) ->
+    offeredValuesByName.forEach((name, offered) ->
         values.computeIfPresent(
             name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));
     values.putAll(sharedByAllCases);

@@ -36,6 +36,7 @@ final class LongForkCheck {
     this.findings = new CheckFindings(history, strict);
   }
 
+  /** One read or write within a transaction; Jepsen calls it a micro-op. */
   private record Step(boolean isRead, Object key, @Nullable Object value) {}
 
   private record Write(int operation, @Nullable Object value) {}
@@ -97,12 +98,12 @@ final class LongForkCheck {
         .computeIfAbsent(keys, newKeys -> new ArrayList<>())
         .add(new Read(operation, valuesByKey));
     valuesByKey.entrySet().stream()
-        .filter(step -> !isWritten(step.getKey(), step.getValue()))
+        .filter(seen -> !isWritten(seen.getKey(), seen.getValue()))
         .findFirst()
-        .ifPresent(step ->
+        .ifPresent(seen ->
             findings.addViolationIfStrict(
                 Reason.of("%s read %s as %s, which nobody wrote.")
-                    .formatted(history.describe(operation), step.getKey(), step.getValue()),
+                    .formatted(history.describe(operation), seen.getKey(), seen.getValue()),
                 operation));
   }
 

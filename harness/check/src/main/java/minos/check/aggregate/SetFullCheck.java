@@ -14,7 +14,7 @@ import minos.check.proof.Reason;
 import minos.history.Events;
 
 /**
- * Jepsen's {@code set-full} checker: checks that added elements appear in later reads. An element
+ * Jepsen's {@code check-full} checker: checks that added elements appear in later reads. An element
  * is <em>known</em> once its add succeeds or a read returns it. Among the reads that overlap or
  * follow the add, the one invoked last classifies the element: it is <em>stable</em> if that read
  * has it, <em>lost</em> if the read lacks it although it was already known, and otherwise
@@ -43,7 +43,7 @@ final class SetFullCheck {
    * The reads by the position of their completion. Omits a read if another read was both invoked
    * and completed later.
    */
-  private final TreeMap<Integer, Integer> readsByCompletion = new TreeMap<>();
+  private final TreeMap<Integer, Integer> latestReadsByCompletion = new TreeMap<>();
 
   private final List<ElementTrace> lost = new ArrayList<>();
   private final List<ElementTrace> stale = new ArrayList<>();
@@ -69,7 +69,7 @@ final class SetFullCheck {
     /** The first completed operation that proves the element was in the set. */
     private int provenBy = NEVER;
 
-    /** Invocation of the last read that found the element. */
+    /** The event position of the invocation of the last read that found the element. */
     private int lastFoundAt = NEVER;
 
     /** Number of reads that found the element and began after it was known. */
@@ -89,15 +89,16 @@ final class SetFullCheck {
    */
   static CheckFindings run(ObjectHistory history, boolean linearizable, boolean strict) {
     history.requireOnly("set-full", OPERATIONS);
-    SetFullCheck set = new SetFullCheck(history, strict);
+    SetFullCheck check = new SetFullCheck(history, strict);
     for (int event : history.events()) {
-      set.onEvent(Events.operationOf(event), Events.isCompletion(event));
+      check.onEvent(Events.operationOf(event), Events.isCompletion(event));
     }
-    set.reads.forEach(read -> set.additions.checkRead(read, set.elementsRead(read), set.findings));
-    set.indexLatestReads();
-    set.traces.values().forEach(set::classify);
-    set.reportFindings(linearizable);
-    return set.findings;
+    check.reads.forEach(
+        read -> check.additions.checkRead(read, check.elementsRead(read), check.findings));
+    check.indexLatestReads();
+    check.traces.values().forEach(check::classify);
+    check.reportFindings(linearizable);
+    return check.findings;
   }
 
   private List<?> elementsRead(int read) {
@@ -140,14 +141,14 @@ final class SetFullCheck {
     for (int read : reads.reversed()) {
       if (history.completedAt(read) > latestCompletion) {
         latestCompletion = history.completedAt(read);
-        readsByCompletion.put(latestCompletion, read);
+        latestReadsByCompletion.put(latestCompletion, read);
       }
     }
   }
 
   /** The last-invoked read among those that completed after the element's add began. */
   private Optional<Integer> lastRead(ElementTrace trace) {
-    return Optional.ofNullable(readsByCompletion.higherEntry(trace.addInvokedAt))
+    return Optional.ofNullable(latestReadsByCompletion.higherEntry(trace.addInvokedAt))
         .map(Map.Entry::getValue);
   }
 

@@ -79,9 +79,10 @@ final class TransfersCheck {
         && (inRealTime || invocationNanos(read) - invocationNanos(lastTransfer) >= LAG_NANOS);
   }
 
+  /** Checks that each read includes the deposits that were acknowledged before it began. */
   private void checkEachRead(Set<Long> receiveOnly) {
     Map<Long, Long> acknowledgedByAccount = new TreeMap<>();
-    Map<Long, Integer> lastDeposit = new TreeMap<>();
+    Map<Long, Integer> lastDepositByAccount = new TreeMap<>();
     for (int event : history.events()) {
       int operation = Events.operationOf(event);
       boolean isCompletion = Events.isCompletion(event);
@@ -95,7 +96,7 @@ final class TransfersCheck {
         long account = field(operation, "to");
         if (receiveOnly.contains(account)) {
           acknowledgedByAccount.merge(account, field(operation, "amount"), Long::sum);
-          lastDeposit.put(account, operation);
+          lastDepositByAccount.put(account, operation);
         }
         continue;
       }
@@ -113,7 +114,7 @@ final class TransfersCheck {
                       lowerBound.getKey(),
                       lowerBound.getValue()),
               operation,
-              lastDeposit.getOrDefault(lowerBound.getKey(), operation));
+              lastDepositByAccount.getOrDefault(lowerBound.getKey(), operation));
           return;
         }
       }

@@ -37,11 +37,13 @@ public record AnomalyType(Kind kind, Order order) {
     G1A("G1a", Level.READ_COMMITTED),
     /** Intermediate read: a transaction reads a value that its writer then overwrote. */
     G1B("G1b", Level.READ_COMMITTED),
+    /** A committed transaction appends to a list after an element whose writer aborted. */
     DIRTY_UPDATE("dirty-update", Level.READ_COMMITTED),
     /** A transaction reads a value that it writes only later. */
     FUTURE_READ("future-read", Level.READ_COMMITTED),
     /** A cycle of ww and wr dependencies. */
     G1C("G1c", Level.READ_COMMITTED),
+    /** A read contradicts the earlier reads or writes of its own transaction. */
     INTERNAL("internal", Level.READ_ATOMIC),
     LOST_UPDATE("lost-update", Level.CURSOR_STABILITY),
     /** A cycle in which each anti-dependency is on a key that the reader then wrote. */

@@ -55,6 +55,7 @@ final class HashedState {
     return elementCount;
   }
 
+  /** Hashes a part of the state, and adds its size to {@link #elementCount}. */
   private long hashOf(@Nullable Object part, int remainingDepth) {
     if (part == null) {
       return 0;

@@ -4,8 +4,9 @@ import java.util.SplittableRandom;
 
 /**
  * Simulates a lock with fencing tokens. The holder releases the lock; if the holder crashed, any
- * process may. A release fails if the lock has changed hands in the meantime. For kind NAMED_LOCK,
- * a release passes the token if known. A crashed acquire's token becomes known only through a read.
+ * process may. A release fails if the lock has changed hands in the meantime. In a {@code
+ * NAMED_LOCK} history, a release has the token as its argument, if some process knows it. A crashed
+ * acquire's token becomes known only through a read.
  */
 final class SimulatedLock extends SimulatedObject {
   private static final int NO_HOLDER = -1;
@@ -33,13 +34,13 @@ final class SimulatedLock extends SimulatedObject {
     isAbandoned |= isHolder && op.crashes;
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
       op.f = "release";
-      op.stateAtInvocation = token;
+      op.stateAtInvocation = token; // lets apply() see whether the lock has changed hands
       boolean isTokenKnown = maxKnownToken == token;
       op.argument = releasesPassToken && isTokenKnown ? token : null;
     } else {
       boolean reads = isHolder || (holder != NO_HOLDER && random.nextBoolean());
       op.f = reads ? "read" : "acquire";
-      op.stateAtInvocation = maxAcquiredToken;
+      op.stateAtInvocation = maxAcquiredToken; // the token that falsify() repeats
     }
   }
 

@@ -13,8 +13,8 @@ import minos.model.ListAppend;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies certificates about sets and lists. Each check returns why the certificate is wrong, or
- * empty.
+ * Verifies certificates (proofs of a violation) about sets and lists. Each check returns why the
+ * certificate is wrong, or empty.
  */
 record CollectionCertificateCheck(OperationEffects effects, List<Operation> history) {
 

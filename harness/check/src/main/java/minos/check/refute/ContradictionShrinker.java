@@ -85,7 +85,7 @@ public final class ContradictionShrinker {
     // Keep only the last preceding write of another value, and the writers of the value read.
     BitSet kept = new BitSet();
     core.stream()
-        .filter(call -> register.written(calls.kind()[call]) != RegisterTransitions.ANY)
+        .filter(call -> isWriter(register, call))
         .filter(call ->
             register.written(calls.kind()[call]) != readValue && calls.precedes(call, refusedCall))
         .boxed()
@@ -95,6 +95,10 @@ public final class ContradictionShrinker {
       IntStream.of(writersByValue[readValue]).forEach(kept::set);
     }
     tryWithout(core.stream().filter(call -> !kept.get(call)).toArray());
+  }
+
+  private boolean isWriter(RegisterTransitions register, int call) {
+    return register.written(calls.kind()[call]) != RegisterTransitions.ANY;
   }
 
   private boolean removeChunks(int chunkSize) {
@@ -145,8 +149,8 @@ public final class ContradictionShrinker {
       ValueReplacementFinder replacements = new ValueReplacementFinder(calls, register, candidate);
       for (int call = candidate.nextSetBit(0); call >= 0; call = candidate.nextSetBit(call + 1)) {
         int readValue = register.expected(calls.kind()[call]);
-        if (readValue != RegisterTransitions.ANY
-            && !areWritersKept(call, readValue, candidate, replacements, register)) {
+        boolean isReader = readValue != RegisterTransitions.ANY;
+        if (isReader && !areWritersKept(call, readValue, candidate, replacements, register)) {
           candidate.clear(call);
           dropped = true;
         }
@@ -174,6 +178,7 @@ public final class ContradictionShrinker {
         }
       }
     }
+    // A value that nobody wrote in time is a true contradiction, so its reader may stay.
     return hasKeptSource || !hasAnyWriter;
   }
 }

@@ -30,6 +30,7 @@ final class WindowOrderSearch {
   private final Set<Integer> statesAtRefusal = new LinkedHashSet<>();
   private List<OrderedCall> longestOrder = List.of();
 
+  /** A point of the search; {@code placed} holds indices into {@link #members}. */
   private record Configuration(BitSet placed, int state) {}
 
   /** A call in an order, with the state after it. */
@@ -83,7 +84,8 @@ final class WindowOrderSearch {
   }
 
   /**
-   * A legal order of the calls that returned before the refused call. Prefers fewer crashed calls.
+   * A legal order of the calls that returned before the refused call. Of several such orders, the
+   * one with the fewest calls of unknown outcome.
    */
   List<OrderedCall> longestOrder() {
     return longestOrder;
@@ -94,27 +96,29 @@ final class WindowOrderSearch {
     if (!tried.add(new Configuration(placed, state))) {
       return false;
     }
-    int deadline = earliestUnplacedReturn(placed);
-    boolean isComplete = deadline > calls.returned()[refusedCall];
+    int nextReturn = earliestUnplacedReturn(placed);
+    boolean isComplete = nextReturn > calls.returned()[refusedCall];
     if (isComplete || tried.size() > CONFIGURATIONS_MAX || budget.timeIsUp()) {
       return true;
     }
     visitedStates.set(state);
-    if (deadline == calls.returned()[refusedCall]) {
+    boolean isRefusedCallDue = nextReturn == calls.returned()[refusedCall];
+    if (isRefusedCallDue) {
       if (statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longestOrder)) {
         longestOrder = List.copyOf(order);
       }
       statesAtRefusal.add(state);
     }
     for (int i = placed.nextClearBit(0);
-        i < members.length && calls.invoked()[members[i]] < deadline;
+        i < members.length && calls.invoked()[members[i]] < nextReturn;
         i = placed.nextClearBit(i + 1)) {
       int call = members[i];
       BitSet nextPlaced = (BitSet) placed.clone();
       nextPlaced.set(i);
-      // A settled call may have taken effect before the window, without changing the state.
+      // A settled call may have taken effect before the window, such as a write that was then
+      // overwritten. So when it returns, also try placing it without changing the state.
       if (start.settled().get(call)
-          && calls.returned()[call] == deadline
+          && calls.returned()[call] == nextReturn
           && mayComplete(start, nextPlaced, state)) {
         return true;
       }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the state;
  *   <li>a bit per open call that is <em>settled</em> (allowed to return);
  *   <li>a bit per open write that is <em>used</em> (linearized);
- *   <li>a bit per used crashed call.
+ *   <li>a bit per used <em>crashed</em> call (one of unknown outcome);
+ *   <li>if paths are recorded, its node in {@link SearchPaths}.
  * </ul>
  *
  * <p>Linearizing a write settles all other open writes, since each could have taken effect just
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * but not in state 2.
  *
  * <p>Identical calls form a <em>kind</em>. A parameter {@code i} is an index into {@link
- * OpenCalls}. This file is long because it hides the bit layout.
+ * OpenCalls}. An event's <em>rank</em> is its position. This file is long because it hides the bit
+ * layout.
  */
 final class SearchMoves {
   /** The word offset of the bits of settled calls. */
@@ -55,7 +57,7 @@ final class SearchMoves {
   private final boolean[] mayApplyAfterSettling;
 
   /** For each value, the last event rank at which a call may read it. */
-  private final int[] lastNeeded;
+  private final int[] lastReadRankByValue;
 
   private final @Nullable SearchPaths paths;
 
@@ -93,7 +95,7 @@ final class SearchMoves {
     isWriteKind = new boolean[calls.kindCount()];
     mayApplyAfterSettling = new boolean[calls.kindCount()];
     boolean needsUsedBits = false;
-    lastNeeded =
+    lastReadRankByValue =
         transitions instanceof RegisterTransitions register
             ? register.lastNeededRanks(calls)
             : new int[0];
@@ -103,6 +105,7 @@ final class SearchMoves {
           isWriteKind[kind] || (transitions.isCustomModel() && !transitions.onlyReads(kind));
       needsUsedBits |= mayApplyAfterSettling[kind];
     }
+    // One configuration dominates another only if they agree on all calls of these kinds.
     boolean[] needsExactMatch = new boolean[isWriteKind.length];
     for (int kind = 0; kind < needsExactMatch.length; kind++) {
       needsExactMatch[kind] = !mayApplyAfterSettling[kind] && !transitions.onlyReads(kind);
@@ -115,10 +118,10 @@ final class SearchMoves {
   }
 
   SearchConfigurationSet newConfigurationSet() {
-    int extraWords = paths == null ? 0 : 1;
+    int pathWords = paths == null ? 0 : 1;
     return optimizations.dominance()
-        ? new SearchConfigurationSet(open.exactMask(), wordCount - usedWritesOffset, extraWords)
-        : new SearchConfigurationSet(allOnes(wordCount - 1), /* usedWords= */ 0, extraWords);
+        ? new SearchConfigurationSet(open.exactMask(), wordCount - usedWritesOffset, pathWords)
+        : new SearchConfigurationSet(allOnes(wordCount - 1), /* usedWords= */ 0, pathWords);
   }
 
   boolean isWrite(int call) {
@@ -301,7 +304,7 @@ final class SearchMoves {
   /** Whether a later call may read the returning write's value. */
   boolean isReturningWriteNeeded() {
     return !(transitions instanceof RegisterTransitions register)
-        || lastNeeded[register.written(open.kind(OpenCalls.RETURNING))] > rank;
+        || lastReadRankByValue[register.written(open.kind(OpenCalls.RETURNING))] > rank;
   }
 
   /** Clears the returning call's bits, which frees its slot. */

@@ -44,6 +44,7 @@ public final class JsonLines {
 
   /** Formats an op as a line, without the newline. */
   public static String line(Op op) {
+    // print() leaves the line in the printer's buffer, so its output can be discarded.
     return printToString(printer -> printer.print(op, OutputStream.nullOutputStream()))
         .stripTrailing();
   }

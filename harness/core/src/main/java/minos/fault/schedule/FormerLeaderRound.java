@@ -13,8 +13,8 @@ import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
- * Draws a short round in which a deposed leader gets a chance to lead again. The diagrams have
- * three nodes; {@code -} is partitioned, {@code E} is elected, and {@code *} restarts.
+ * Draws a short round of faults in which a deposed leader gets a chance to lead again. The diagrams
+ * have three nodes; {@code -} is partitioned, {@code E} is elected, and {@code *} restarts.
  */
 final class FormerLeaderRound {
   private final DenseFaults faults;
@@ -35,7 +35,10 @@ final class FormerLeaderRound {
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
   }
 
-  /** The store must report its leader: the first write under a new one would be too late. */
+  /**
+   * The store must report its leader, since the new leader has to be cut off before its first write
+   * reveals it.
+   */
   boolean isPossible() {
     return targets.view().leader().isPresent()
         && targets.followers().size() > 1
@@ -69,7 +72,9 @@ final class FormerLeaderRound {
     RoundStep formerLeaderHeal = cutOffLeader();
     steps.awaitElection();
     RoundStep newLeaderHeal = cutOffLeader();
-    steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes));
+    RoundStep voterRestart =
+        steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes);
+    steps.add(voterRestart);
     steps.add(formerLeaderHeal);
     delayHeal.ifPresent(steps::add);
     steps.await(Kind.WRITE, Purpose.TRIGGER);
@@ -93,7 +98,8 @@ final class FormerLeaderRound {
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     // Let clients read that write at the former leader.
     steps.add(new RoundStep.RunLoad(/* electionTimes= */ 0.25));
-    steps.add(inject(isKill, chooser -> List.of(formerLeader)));
+    RoundStep formerLeaderRestart = inject(isKill, chooser -> List.of(formerLeader));
+    steps.add(formerLeaderRestart);
     steps.add(formerLeaderHeal);
     RoundStep voterHeal =
         inject(isPartition, chooser -> minorityWithoutFormerLeader(chooser.followers()));

@@ -13,10 +13,11 @@ import minos.fault.schedule.RoundStep.Purpose;
 
 /**
  * Draws a round that targets a store's file handling, with system call faults and custom faults
- * such as a compaction.
+ * such as a compaction. If nodes have different roles, "leader" and "followers" refer to the main
+ * role, and "other roles" to the rest.
  */
 final class MaintenanceRound {
-  private static final int EVEN_ODDS = 50;
+  private static final int EVEN_ODDS_PERCENT = 50;
 
   /** A single server needs no elections, so more faults fit in a round. */
   private static final int SINGLE_SERVER_FAULTS_PER_ROUND = 16;
@@ -69,11 +70,12 @@ final class MaintenanceRound {
     boolean isSingleServer =
         targets.roles().faultTargets().size() == 1 && targets.followers().isEmpty();
     List<String> followers = targets.followers();
-    boolean hitsLeader = followers.isEmpty() || steps.percentChance(EVEN_ODDS);
+    boolean hitsLeader = followers.isEmpty() || steps.percentChance(EVEN_ODDS_PERCENT);
     String node = hitsLeader ? targets.leader() : followers.getFirst();
     int faultCount = isSingleServer ? SINGLE_SERVER_FAULTS_PER_ROUND : FAULTS_PER_ROUND;
     for (int i = 0; i < faultCount; i++) {
-      // Mix in ordinary crashes. A power loss also discards overwrites; a kill keeps unsynced data.
+      // Without followers, mix in crashes that wait for no system call. Of these, a power loss
+      // also discards unsynced overwrites, while a kill keeps unsynced data.
       boolean usesKill = followers.isEmpty() && faults.has(isKill) && steps.percentChance(25);
       injectAndHeal(usesKill ? isKill : isSyscallFault, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
@@ -103,7 +105,7 @@ final class MaintenanceRound {
     List<RoundStep> heals = new ArrayList<>(List.of(heal));
     if (type == BuiltInFaultType.STALL_AT_CALL) {
       FaultType partition = faults.draw(FaultType::isNodePartition).orElse(null);
-      if (partition != null && steps.percentChance(EVEN_ODDS)) {
+      if (partition != null && steps.percentChance(EVEN_ODDS_PERCENT)) {
         heals.add(steps.inject(partition, (chooser, it) -> chooser.onNodes(it, List.of(node))));
       }
       steps.sleepUpToMillis(3_000);

@@ -12,10 +12,10 @@ import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**
- * Demotes a minority, and partitions the cluster mid-change. One side has the leader and a majority
- * of the new voters; the second side has a majority of the old voters. Without joint consensus,
- * both sides can have a leader. With three nodes or an even number, the second side lacks a
- * majority, so the partition only disturbs the change.
+ * Demotes a minority of the nodes to non-voters, and partitions the cluster mid-change. One side
+ * has the leader and a majority of the new voters; the second side has a majority of the old
+ * voters. Without joint consensus, both sides can have a leader. With three nodes, or an even
+ * number of nodes, the second side lacks a majority, so the partition only disturbs the change.
  *
  * <p>The second side's messages are delayed, so it briefly knows of the change but not of its
  * completion.
@@ -33,14 +33,14 @@ final class MembershipSplit {
   private MembershipSplit() {}
 
   static Round round(List<String> nodes, Pace pace, Seed seed) {
-    List<String> order = seed.child("order").shuffle(nodes);
+    List<String> shuffledNodes = seed.child("order").shuffle(nodes);
     int newVoterCount = nodes.size() / 2 + 1;
     int leaderSideSize = newVoterCount / 2 + 1;
     long delayMillis = seed.child("delay").between(DELAY_MIN_MILLIS, DELAY_MAX_MILLIS);
-    List<String> newLeader = order.subList(0, 1);
-    List<String> leaderSide = order.subList(0, leaderSideSize);
-    List<String> secondSide = order.subList(leaderSideSize, nodes.size());
-    List<String> demoted = order.subList(newVoterCount, nodes.size());
+    List<String> newLeader = shuffledNodes.subList(0, 1);
+    List<String> leaderSide = shuffledNodes.subList(0, leaderSideSize);
+    List<String> secondSide = shuffledNodes.subList(leaderSideSize, nodes.size());
+    List<String> demoted = shuffledNodes.subList(newVoterCount, nodes.size());
     Map<String, Long> delays =
         secondSide.stream().collect(Collectors.toMap(Function.identity(), node -> delayMillis));
 
@@ -49,13 +49,13 @@ final class MembershipSplit {
     // The change takes a round trip to the second side, plus one more message.
     long splitAt =
         changeAt + seed.child("split").between(delayMillis, 4 * delayMillis) * MILLISECOND;
-    long end = splitAt + seed.child("lasts").between(pace.durationMin(), pace.durationMax());
+    long healAt = splitAt + seed.child("lasts").between(pace.durationMin(), pace.durationMax());
     List<Step> steps =
         List.of(
             Step.inject(
                 0,
                 new Fault.Resolved(
-                    Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, order),
+                    Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, shuffledNodes),
                     new FaultValue.PacketFaultAmounts(delays))),
             Step.inject(transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
             new Step(
@@ -63,9 +63,9 @@ final class MembershipSplit {
                 new FaultAction.Inject(Fault.onNodes(BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
                 /* waitsForCompletion= */ false),
             Step.inject(splitAt, MajorityShift.partitionOff(leaderSide)),
-            Step.heal(end, Fault.Family.PARTITION),
-            Step.heal(end, Fault.Family.PACKETS),
-            Step.heal(end, Fault.Family.MEMBERS));
+            Step.heal(healAt, Fault.Family.PARTITION),
+            Step.heal(healAt, Fault.Family.PACKETS),
+            Step.heal(healAt, Fault.Family.MEMBERS));
     return Round.withPause(steps, pace, seed);
   }
 }

@@ -20,8 +20,8 @@ record NodeMapping(Map<String, String> actualNames) {
 
   /**
    * A copy that swaps two nodes, so that the scripted leader maps to the actual leader. Skips the
-   * swap if an active fault puts them on different sides. Example: a just-partitioned leader keeps
-   * its scripted name.
+   * swap if an active fault puts them on different sides. Example: a leader that a partition has
+   * just cut off keeps its scripted name, even if the majority elects another.
    */
   NodeMapping withLeader(String scriptedLeader, String actualLeader, List<FaultRecord> active) {
     String mappedLeader = resolve(scriptedLeader);

@@ -11,9 +11,13 @@ import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
- * Draws a round in which one node leaves and returns, and a system call fault hits a node that has
- * to handle this. Unlike a {@link SuccessionRound}, it keeps a majority where it can: losing the
- * majority resets a store's election and replication state, which hides bugs in that state.
+ * Draws a round of faults in which one node is cut off and returns, while a node that takes part in
+ * the election or catch-up crashes or stalls at a system call. Such a fault is <em>armed</em> if it
+ * awaits its system call while the round goes on.
+ *
+ * <p>Unlike a {@link SuccessionRound}, which forces a chosen follower to lead, this round keeps a
+ * majority where it can: losing the majority resets a store's election and replication state, which
+ * hides bugs in that state.
  */
 final class OutageRound {
   /** Some correct servers exit if their disk hangs for much longer. */
@@ -50,9 +54,9 @@ final class OutageRound {
   }
 
   List<RoundStep> draw() {
-
-    boolean canStallSecondNode = survivesTwoFaults() && canStall();
-    if (steps.percentChance(survivesTwoFaults() ? 20 : 75)) {
+    boolean canStallSecondNode = keepsMajorityWithoutTwoNodes() && canStall();
+    int leaderCrashPercent = keepsMajorityWithoutTwoNodes() ? 20 : 75;
+    if (steps.percentChance(leaderCrashPercent)) {
       crashReturningLeader();
     } else if (!canStallSecondNode || steps.percentChance(20)) {
       crashVoter();
@@ -64,7 +68,7 @@ final class OutageRound {
     return steps.finish();
   }
 
-  private boolean survivesTwoFaults() {
+  private boolean keepsMajorityWithoutTwoNodes() {
     return targets.minoritySize() > 1;
   }
 
@@ -72,9 +76,10 @@ final class OutageRound {
   private void crashReturningLeader() {
     RoundStep heal = isolate(targets.leader(), isPartition);
     steps.awaitElection();
-    steps.add(
+    RoundStep restart =
         rejoinWithSyscallFault(
-            List.of(heal), targets.leader(), faults.draw(isCrashAtSyscall).orElseThrow()));
+            List.of(heal), targets.leader(), faults.draw(isCrashAtSyscall).orElseThrow());
+    steps.add(restart);
   }
 
   private void crashVoter() {
@@ -85,7 +90,7 @@ final class OutageRound {
             targets.followers().getFirst(),
             CallPoint.Timing.ARMED);
     steps.add(new RoundStep.AwaitArmedFault());
-    if (survivesTwoFaults()) {
+    if (keepsMajorityWithoutTwoNodes()) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
     steps.add(restart);
@@ -147,6 +152,7 @@ final class OutageRound {
     return restart;
   }
 
+  /** Adds a fault of a matching type on the node, and returns the step that heals it. */
   private RoundStep isolate(String node, Predicate<FaultType> filter) {
     return steps.inject(
         faults.draw(filter).orElseThrow(), (chooser, type) -> chooser.onNodes(type, List.of(node)));

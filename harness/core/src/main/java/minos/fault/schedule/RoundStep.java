@@ -4,7 +4,10 @@ import java.util.function.BiFunction;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 
-/** A step of a round: an action, or a wait for a time or an event. */
+/**
+ * A step in a round of faults: an action, or a wait for a time or an event. The election time is
+ * how long the store takes to elect a leader.
+ */
 sealed interface RoundStep {
   /** What a wait is for, which decides its timeout. */
   enum Purpose {
@@ -23,8 +26,8 @@ sealed interface RoundStep {
   record Await(StoreEvent.Kind event, Purpose purpose) implements RoundStep {}
 
   /**
-   * Waits until the armed fault fires at its system call, or until the election or catch-up is
-   * probably over.
+   * Waits until the armed fault (one that awaits a system call in the background) fires, or until
+   * the election or catch-up is probably over.
    */
   record AwaitArmedFault() implements RoundStep {}
 
@@ -47,12 +50,18 @@ sealed interface RoundStep {
   /**
    * Injects a fault whose nodes are chosen when the step is reached.
    *
-   * @param faultFactory built from the view and the election time in nanoseconds
+   * @param faultFactory builds the fault from the store's current state and the election time in
+   *     nanoseconds
    * @param awaited whether the next step waits until the fault takes effect
    */
   record Inject(BiFunction<StoreView, Long, Fault> faultFactory, boolean awaited)
       implements RoundStep {}
 
-  /** Performs an action that is known in advance; see {@link FaultSchedule.Next.Begin}. */
+  /**
+   * * Performs an action that is known in advance.
+   *
+   * @param awaited whether the next step waits until the action completes
+   * @param deferrable whether it may be delayed until clients have observed earlier faults
+   */
   record Perform(FaultAction action, boolean awaited, boolean deferrable) implements RoundStep {}
 }

@@ -22,6 +22,7 @@ final class BallastLedger {
   /** Far above workload keys, but inside the key range that a run uses on an existing store. */
   static final long FIRST_KEY = 4_000_000;
 
+  /** Stands in for the call of a change until it completes. */
   private static final BallastCall IN_FLIGHT =
       new BallastCall("", 0, 0, Op.Type.INVOKE, Optional.empty());
 
@@ -55,7 +56,7 @@ final class BallastLedger {
       call = finishedCall;
       if (finishedCall.outcome() == Op.Type.OK) {
         if (key.lastAcked != null && !key.hadWrongRead) {
-          // Saves memory: a long run overwrites a million values.
+          // Drop the raw request and reply to save memory: a long run overwrites a million values.
           key.lastAcked.call = key.lastAcked.call.withoutExchange();
         }
         key.lastAcked = this;
@@ -69,7 +70,7 @@ final class BallastLedger {
       return value.map(it -> it.matches(readValue)).orElse(readValue == null);
     }
 
-    private BackgroundResults.BallastOperation toAnswer() {
+    private BackgroundResults.BallastOperation toReportedOperation() {
       return new BackgroundResults.BallastOperation(
           call.endNanos(), request().f() + " of ballast at " + call.node() + ": ok");
     }
@@ -166,16 +167,16 @@ final class BallastLedger {
             BallastValue.describe(readValue),
             origin,
             expected);
-    List<BackgroundResults.BallastOperation> answers = new ArrayList<>();
+    List<BackgroundResults.BallastOperation> reportedOperations = new ArrayList<>();
     if (lastAcknowledged != null) {
-      answers.add(lastAcknowledged.toAnswer());
+      reportedOperations.add(lastAcknowledged.toReportedOperation());
     }
-    answers.add(
+    reportedOperations.add(
         new BackgroundResults.BallastOperation(
             read.endNanos(),
             "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
     Rule rule = violatedRule(sourceWrite, readValue);
-    // Unlike the history, ballast keeps no later reads that could tell these two apart.
+    // Unlike the history, ballast keeps no later reads that could tell a loss from a stale read.
     String evidence =
         rule == Rule.LOST ? sentence + " That change was lost, or the read was stale." : sentence;
     List<Change> changes =
@@ -190,7 +191,7 @@ final class BallastLedger {
             read,
             BallastValue.abbreviate(readValue),
             evidence,
-            answers));
+            reportedOperations));
   }
 
   private static boolean isPossibleValue(Key key, @Nullable Object readValue) {

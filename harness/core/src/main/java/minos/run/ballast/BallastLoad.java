@@ -39,6 +39,8 @@ public final class BallastLoad implements AutoCloseable {
   /** How many keys are read from a node in a burst after it has come back or become leader. */
   private static final int BURST_KEYS = 100;
 
+  private static final int NEWEST_KEY_COUNT = 100;
+
   private final LoadContext context;
   private final BallastLedger ledger = new BallastLedger();
   private final BallastChanges changeGenerator;
@@ -95,8 +97,8 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   /**
-   * Replaces all writers, since they may be stuck at the old leader. Old writers exit after their
-   * pending change.
+   * Starts new writers in place of any old ones, which may be stuck at a former leader. Old writers
+   * exit after their pending change.
    */
   private void startWriters() {
     writers.clear();
@@ -127,8 +129,8 @@ public final class BallastLoad implements AutoCloseable {
 
   /**
    * Sends a few extra writes to a leader that a partition has just cut off. That leader has to
-   * truncate them from its log later. Many bytes, perhaps across log files, exercise more of its
-   * truncation code than a few.
+   * truncate them from its log later. Truncating many bytes, perhaps across log files, exercises
+   * more of its code than truncating a few.
    */
   public void onLeaderCutOff(String node) {
     if (isStopped
@@ -157,7 +159,7 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   private void write(UnrecordedClient client) {
-    if (isStopped || !changeGenerator.hasMore() || !writers.contains(client)) {
+    if (isStopped || !changeGenerator.hasMore() || isReplacedWriter(client)) {
       client.close();
       return;
     }
@@ -172,11 +174,16 @@ public final class BallastLoad implements AutoCloseable {
           if (isAcknowledged) {
             pause = backoffNanos(elapsedNanos() - startNanos);
           } else if (node.equals(writeNode)) {
+            // Try the next node, unless writes have already moved on from this one.
             List<String> nodes = context.nodes();
             writeNode = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
           }
           context.time().after(pause, () -> write(client));
         });
+  }
+
+  private boolean isReplacedWriter(UnrecordedClient client) {
+    return !writers.contains(client);
   }
 
   private void send(
@@ -275,7 +282,7 @@ public final class BallastLoad implements AutoCloseable {
     List<BallastLedger.Key> keys = ledger.keys();
     seed = seed.next();
     boolean isFromNewest = seed.child("latest").flip();
-    int windowSize = isFromNewest ? Math.min(keys.size(), BURST_KEYS) : keys.size();
+    int windowSize = isFromNewest ? Math.min(keys.size(), NEWEST_KEY_COUNT) : keys.size();
     BallastLedger.Key key = keys.get(keys.size() - 1 - seed.below(windowSize));
     return key.mayBeRead() ? Optional.of(key) : Optional.empty();
   }

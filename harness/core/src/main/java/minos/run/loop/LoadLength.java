@@ -9,10 +9,11 @@ import minos.run.RunTimeouts;
 
 /**
  * Decides when the load ends: as planned, later if a slow store has had too few faults or
- * acknowledged writes, or earlier if the store can take no more dense faults.
+ * acknowledged writes, or earlier if the store breaks down under the dense schedule (short,
+ * overlapping faults at the store's pace).
  */
 final class LoadLength {
-  private static final long OVERTIME_NANOS = 60_000_000_000L;
+  private static final long BASE_OVERTIME_NANOS = 60_000_000_000L;
 
   /** The overtime of a slow store has room for this many failovers or restarts. */
   private static final int OVERTIME_OUTAGES = 15;
@@ -37,7 +38,7 @@ final class LoadLength {
     this.cluster = cluster;
     this.nemesis = nemesis;
     this.recorder = recorder;
-    // A short --recovery is a promise for an idle store, and does not apply under load.
+    // Allow at least the default: a shorter --recovery is a promise for an idle store only.
     this.stuckLimitNanos =
         Math.max(
             plan.timeouts().recovery(cluster.takeover()).toNanos(),
@@ -57,8 +58,8 @@ final class LoadLength {
   }
 
   boolean isLoadOver() {
-    long planned = plan.loadDuration().toNanos();
-    long overtime = recorder.nanos() - planned;
+    long plannedNanos = plan.loadDuration().toNanos();
+    long overtimeNanos = recorder.nanos() - plannedNanos;
     // Later rounds would wait in vain for a majority that needs the failed server.
     if (plan.faults().isDense() && hasCrashedAtRestart()) {
       return true;
@@ -67,23 +68,24 @@ final class LoadLength {
       hasEndedStuck = true;
       return true;
     }
-    if (overtime < 0) {
+    if (overtimeNanos < 0) {
       return false;
     }
     boolean needsMore =
-        nemesis.needsMoreLoad(planned, overtime)
-            || (overtime < OVERTIME_NANOS && needsMoreWrites());
-    return overtime >= overtimeMaxNanos() || !needsMore;
+        nemesis.needsMoreLoad(plannedNanos, overtimeNanos)
+            || (overtimeNanos < BASE_OVERTIME_NANOS && needsMoreWrites());
+    return overtimeNanos >= overtimeMaxNanos() || !needsMore;
   }
 
   private long overtimeMaxNanos() {
     if (!plan.faults().isDense()) {
-      return OVERTIME_NANOS;
+      return BASE_OVERTIME_NANOS;
     }
-    // Slow restarts extend only a run that could not pass otherwise.
+    // Slow restarts count only while a kind of fault that the run needs to pass is untested.
     long restartNanos = nemesis.lacksRequiredKind() ? nemesis.slowestRestartNanos() : 0;
-    long outageNanos = Math.max(cluster.takeover().toNanos(), restartNanos);
-    return Math.max(OVERTIME_NANOS, OVERTIME_OUTAGES * outageNanos);
+    long failoverNanos = cluster.takeover().toNanos();
+    long outageNanos = Math.max(failoverNanos, restartNanos);
+    return Math.max(BASE_OVERTIME_NANOS, OVERTIME_OUTAGES * outageNanos);
   }
 
   boolean hasEndedStuck() {
@@ -97,7 +99,9 @@ final class LoadLength {
   private boolean isStoreStuck() {
     StoreEvents events = recorder.observer().events();
     long lastFailureNanos = events.latestNanos(Kind.FAILED_WRITE);
-    if (firstFailureNanos <= events.latestNanos(Kind.WRITE, Kind.HEAL, Kind.RESTART)) {
+    boolean hasSeriesEnded =
+        firstFailureNanos <= events.latestNanos(Kind.WRITE, Kind.HEAL, Kind.RESTART);
+    if (hasSeriesEnded) {
       firstFailureNanos = lastFailureNanos;
     }
     long failingNanos = lastFailureNanos - firstFailureNanos;

@@ -17,7 +17,7 @@ final class LoadSurges {
   /** Caps a surge during a slow nemesis action, such as a restart that takes many seconds. */
   private static final long SURGE_NANOS_MAX = 500_000_000;
 
-  private static final int NO_SURGE = 1;
+  private static final int STEADY_FACTOR = 1;
 
   private final OperationStarter load;
   private final int factor;
@@ -41,7 +41,7 @@ final class LoadSurges {
    * before.
    */
   void expectActionIn(long nanos) {
-    if (factor == NO_SURGE) {
+    if (factor == STEADY_FACTOR) {
       return;
     }
     if (startTimer != null) {
@@ -61,7 +61,7 @@ final class LoadSurges {
   }
 
   private void surgeFor(long nanos) {
-    if (factor == NO_SURGE) {
+    if (factor == STEADY_FACTOR) {
       return;
     }
     if (endTimer == null) {
@@ -74,6 +74,6 @@ final class LoadSurges {
 
   private void endSurge() {
     endTimer = null;
-    load.surge(NO_SURGE);
+    load.surge(STEADY_FACTOR);
   }
 }

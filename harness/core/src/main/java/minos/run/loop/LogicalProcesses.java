@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * of unknown outcome, a new process with a new client replaces the old one.
  */
 final class LogicalProcesses implements ClientPool, AutoCloseable {
-  /** Reads have no effect, so a timed-out read counts as failed. */
   private static final String READ = "read";
 
   private final ClientConnections connections;
@@ -173,8 +172,12 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       this.client = client;
     }
 
+    private int index() {
+      return process % slots.size();
+    }
+
     void begin(Invocation invocation, Consumer<Completion> onCompletion) {
-      int connection = connections.connectionNumber(process % slots.size());
+      int connection = connections.connectionNumber(index());
       Optional<ClientRouter.RoutedOperation> routedOp =
           router.map(it -> it.begin(connection, invocation));
       Invocation sent = routedOp.map(it -> routeToNode(it.node(), invocation)).orElse(invocation);
@@ -188,7 +191,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       } catch (RuntimeException e) {
         recorder.throwIfFailed();
         if (operation.answered) {
-          throw e;
+          throw e; // It has completed, so the exception cannot become its outcome.
         }
         if (e instanceof ClientContractViolationException violation) {
           throw recorder.markFailed(violation);
@@ -234,6 +237,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
 
     private void abandon(Pending operation, String why) {
       operation.isAbandoned = true;
+      // Reads have no effect, so an abandoned read counts as failed.
       Op.Type type = operation.op.f().equals(READ) ? Op.Type.FAIL : Op.Type.INFO;
       Map<String, Object> extra = new TreeMap<>(Map.of("error", why));
       operation.routedOp.ifPresent(routedOp -> extra.put("node", routedOp.node()));
@@ -251,7 +255,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       if (needsNewProcess) {
         client.close();
         process += slots.size();
-        client = connections.open(process % slots.size(), process);
+        client = connections.open(index(), process);
       }
       idleSlots.add(this);
       operation.onCompletion.accept(completion);

@@ -20,12 +20,15 @@ final class OverwriteGuard {
   private static final Set<String> OVERWRITES = Set.of("write", "put", "delete");
 
   private final long limitNanos;
+
+  /** For each key, an earlier successful read, to send in place of a write. */
   private final Map<Object, Invocation> readByKey = new HashMap<>();
+
   private @Nullable Object lastChangedKey;
   private @Nullable Object guardedKey;
 
   /** When the healing ended; {@code Long.MAX_VALUE} while it is in progress. */
-  private long healedNanos;
+  private long healedAtNanos;
 
   /**
    * Creates a guard.
@@ -40,11 +43,11 @@ final class OverwriteGuard {
     if (guardedKey == null) {
       guardedKey = lastChangedKey;
     }
-    healedNanos = Long.MAX_VALUE;
+    healedAtNanos = Long.MAX_VALUE;
   }
 
   void onHealEnd(long nanos) {
-    healedNanos = nanos;
+    healedAtNanos = nanos;
   }
 
   void onSuccess(Op invocation) {
@@ -59,7 +62,7 @@ final class OverwriteGuard {
       readByKey.computeIfAbsent(
           key, any -> NodeSwitchingGenerator.routeAnywhere(OpScript.invocation(invocation)));
     }
-    if (effect.reads() && key.equals(guardedKey) && invocation.time() >= healedNanos) {
+    if (effect.reads() && key.equals(guardedKey) && invocation.time() >= healedAtNanos) {
       guardedKey = null;
     }
   }
@@ -70,7 +73,8 @@ final class OverwriteGuard {
     if (key == null) {
       return next;
     }
-    boolean hasGuardExpired = nanos - limitNanos > healedNanos;
+    // Subtract the limit, since adding it to Long.MAX_VALUE would overflow.
+    boolean hasGuardExpired = nanos - limitNanos > healedAtNanos;
     if (hasGuardExpired) {
       guardedKey = null;
       return next;

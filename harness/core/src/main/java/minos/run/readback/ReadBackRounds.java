@@ -23,7 +23,7 @@ import minos.run.NodeSwitchingGenerator;
  */
 public final class ReadBackRounds {
   /** Small enough that a node which begins to hang costs only a few timeouts. */
-  private static final int READS_PER_NODE = 60;
+  private static final int READS_PER_NODE_AND_ROUND = 60;
 
   /** How long to wait for other nodes if only one node seems to answer. */
   private static final long SHORT_WAIT_NANOS = 500_000_000;
@@ -42,6 +42,8 @@ public final class ReadBackRounds {
    * Queues the reads for each node.
    *
    * @param answeringNodes the nodes that have answered one of the workload's final reads
+   * @param nanos the current time
+   * @param failoverNanos how long a node may fail before it is dropped, if several nodes answer
    */
   public ReadBackRounds(
       Collection<String> nodeNames,
@@ -81,7 +83,7 @@ public final class ReadBackRounds {
       if (!node.answeredLastRound && nanos - node.lastSuccessNanos > timeoutNanos) {
         node.pending.clear();
       }
-      int quota = node.answeredLastRound ? READS_PER_NODE : 1;
+      int quota = node.answeredLastRound ? READS_PER_NODE_AND_ROUND : 1;
       for (int taken = 0; taken < quota && !node.pending.isEmpty(); taken++) {
         round.add(node.pending.remove());
       }
@@ -91,7 +93,8 @@ public final class ReadBackRounds {
   }
 
   public void onCompletion(Invocation read, Op.Type outcome, long nanos) {
-    NodeReads node = Objects.requireNonNull(nodes.get(read.extra().get(Client.CONTINUE_AT)));
+    Object nodeName = read.extra().get(Client.CONTINUE_AT);
+    NodeReads node = Objects.requireNonNull(nodes.get(nodeName));
     if (outcome == Op.Type.OK) {
       node.lastSuccessNanos = nanos;
       node.hasAnswered = true;

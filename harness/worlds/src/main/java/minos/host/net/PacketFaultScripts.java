@@ -56,7 +56,8 @@ final class PacketFaultScripts {
   /**
    * Injects a packet fault, replacing the previous fault.
    *
-   * @param strengths the fault's strength for each peer address, in the fault's unit
+   * @param strengths the fault's strength for each peer address, in milliseconds for a delay,
+   *     kbit/s for a rate limit, and otherwise per mille
    */
   static String setRules(Trouble faultType, Map<String, Long> strengths) {
     return "set -e\n"

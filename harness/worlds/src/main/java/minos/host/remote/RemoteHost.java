@@ -17,7 +17,8 @@ import minos.time.WallClock;
 
 /**
  * A host on which Minos runs scripts through a {@link RemoteAccess} while holding a {@link
- * HostLease}. The host needs bash 5, coreutils and util-linux.
+ * HostLease}; when that lease ends or expires, the host heals its own faults. The host needs bash
+ * 5, coreutils and util-linux.
  */
 public final class RemoteHost implements Host {
   /** Precedes all scripts; the PATH of a login often lacks the folders with iptables and tc. */

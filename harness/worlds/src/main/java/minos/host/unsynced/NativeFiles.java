@@ -16,6 +16,7 @@ final class NativeFiles {
     return (file + "\0").getBytes(StandardCharsets.UTF_8);
   }
 
+  /** Declared with the arguments of statx(2); {@code base} is the descriptor of a directory. */
   static native long syscall(
       long number, long base, byte[] name, long flags, long mask, byte[] out);
 

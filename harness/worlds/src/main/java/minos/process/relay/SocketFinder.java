@@ -56,7 +56,7 @@ final class SocketFinder {
   }
 
   /**
-   * Returns a snapshot taken after the search started; an older snapshot may list an earlier
+   * Returns a snapshot taken after the lookup started; an older snapshot may list an earlier
    * connection between the same ports.
    */
   private List<Endpoint> snapshotNewerThan(long lastStaleId, SocketTable table) throws IOException {

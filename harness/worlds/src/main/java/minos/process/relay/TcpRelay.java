@@ -35,7 +35,9 @@ import minos.time.Time;
 /**
  * A TCP proxy between servers, which reach each other through its ports. Faults behave as they
  * would over real TCP: a lost packet delays all later bytes, and a partition holds data until it
- * heals. The calling node is identified by its redirect port, or by looking up the socket's owner.
+ * heals. The calling node is identified by the port from {@link #portForRedirect}, or else by
+ * looking up the socket's owner. A {@code source} or {@code target} is a node's index, or {@link
+ * PartitionPacketFilter#CLIENTS}.
  */
 final class TcpRelay implements Network, AutoCloseable {
   private static final int PACKET_BYTES = 1500;
@@ -79,7 +81,7 @@ final class TcpRelay implements Network, AutoCloseable {
   private final Map<String, SplittableRandom> randomByLink = new HashMap<>();
   private Optional<Trouble> packetFault = Optional.empty();
   private CountDownLatch holdLatch = new CountDownLatch(1);
-  private boolean discardsData;
+  private boolean partitionDiscardsData;
   private volatile boolean closed;
 
   TcpRelay(
@@ -121,8 +123,8 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   /**
-   * Refreshes the sender's relay ports. The forwarded data may tell a peer that the sender has
-   * opened a port or exited.
+   * Makes the sender's relay ports accept or refuse connections as the sender now does. The
+   * forwarded data may tell a peer that the sender has opened a port or exited.
    */
   void beforeForwarding(int source, boolean isEof) {
     if (source == PartitionPacketFilter.CLIENTS) {
@@ -142,8 +144,8 @@ final class TcpRelay implements Network, AutoCloseable {
     Socket server = null;
     try {
       caller.setTcpNoDelay(true);
-      // Connect first: attempts to reach a dead peer are frequent, and identifying the caller is
-      // expensive.
+      // Connect before identifying the caller: that is expensive, and would be wasted on the
+      // frequent attempts to reach a dead peer.
       if (!isPartitioned) {
         server = connectToServer(serverLocation, callerAddress, port);
       }
@@ -215,14 +217,14 @@ final class TcpRelay implements Network, AutoCloseable {
     }
     lock.lock();
     try {
-      boolean isCounted = false;
+      boolean isDropCounted = false;
       boolean isLost = false;
       while (!closed && !links.isOpen(source, target)) {
-        if (!isCounted) {
+        if (!isDropCounted) {
           links.countDropped(source, target);
-          isCounted = true;
+          isDropCounted = true;
         }
-        isLost |= discardsData;
+        isLost |= partitionDiscardsData;
         if (links.sendsResets()) {
           return false;
         }
@@ -263,6 +265,7 @@ final class TcpRelay implements Network, AutoCloseable {
               source + " " + target, link -> new SplittableRandom(seed + 31L * link.hashCode()));
       long maxDelayNanos = 0;
       for (int offset = 0; offset < bytes; offset += PACKET_BYTES) {
+        // One delay for each copy of the packet that arrives.
         List<Long> copyDelays = links.drawDelays(source, target, random);
         boolean isDropped = copyDelays.isEmpty();
         if (isDropped && packetFaultIs(Trouble.HALF_OPEN)) {
@@ -334,10 +337,10 @@ final class TcpRelay implements Network, AutoCloseable {
     isPartitioned = true;
     Evidence evidence =
         changeFaultsAndSignal(() -> {
-          discardsData = grudge.manner() == Grudge.Manner.DISCARD;
+          partitionDiscardsData = grudge.manner() == Grudge.Manner.DISCARD;
           return links.drop(grudge);
         });
-    // Check only now: the check takes 20 ms, and the fault may have to follow an event closely.
+    // Check after the cut, which may have to follow an event closely: the check takes 20 ms.
     requireNoBypass();
     return evidence;
   }

@@ -24,19 +24,20 @@ import minos.time.RealTime;
 import minos.time.WallClock;
 
 /**
- * Infers the positions of key, value and id from an example write and read, and collects the
- * answers for {@link AnswerRules}.
+ * Finds out where key, value and request id stand in the user's example write and read, by sending
+ * variants of them to the running store. Collects the store's answers for {@link AnswerRules}.
  */
 final class RequestProbe {
   /** A value to look for in answers and files. */
   static final String PROBE_VALUE = "73519046";
 
-  /** Matches the keys of a probe, which fit into 32 bits. */
+  /** Matches the keys that this class writes, which fit into 32 bits. */
   static final String KEY_REGEX = "\\d{9}";
 
   /** The status of a request that got no answer. */
   static final int NO_ANSWER_STATUS = -1;
 
+  /** Follows an id's name: the separator, the parenthesis that closes group 1, and the value. */
   private static final String ID_VALUE_REGEX = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
 
   /** Matches {@code "client_id": "c1"}. Group 1 is everything before the value. */
@@ -54,21 +55,24 @@ final class RequestProbe {
   /** Longer, since a client may start a JVM or compile itself. */
   private static final Duration CLIENT_COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration ROUND_PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
   private final RequestSender sender;
   private final List<Integer> ports;
-  private final RequestPair examples;
+  private final RequestPair userExamples;
 
-  /** The next key. It starts at a time-based value, to avoid keys left by an earlier probe. */
+  /**
+   * The next key. It starts at a time-based number of nine digits, to avoid keys left by an earlier
+   * probe.
+   */
   private long nextKey = 100_000_000 + WallClock.now().getEpochSecond() % 800_000 * 1000;
 
   private long lastRequestId = nextKey;
 
   private record RequestPair(ExampleRequest write, ExampleRequest read) {
-    RequestPair withIds() {
-      return new RequestPair(withId(write), withId(read));
+    RequestPair withIdPlaceholders() {
+      return new RequestPair(withIdPlaceholder(write), withIdPlaceholder(read));
     }
   }
 
@@ -84,7 +88,7 @@ final class RequestProbe {
       RequestSender sender, List<Integer> ports, ExampleRequest write, ExampleRequest read) {
     this.sender = sender;
     this.ports = ports;
-    this.examples =
+    this.userExamples =
         new RequestPair(write.withPortPlaceholder(ports), read.withPortPlaceholder(ports));
   }
 
@@ -92,18 +96,18 @@ final class RequestProbe {
     WorkingRequests working = locateKeyAndValue();
     int leaderPort = working.leaderPort();
     RequestPair requests =
-        deduplicatesById(working) ? working.requests().withIds() : working.requests();
+        deduplicatesById(working) ? working.requests().withIdPlaceholders() : working.requests();
     ExampleRequest write = requests.write();
     ExampleRequest read = requests.read();
     long writtenKey = nextKey++;
     List<Answer> appliedWrites = new ArrayList<>(List.of(send(write, leaderPort, writtenKey)));
-    RealTime clock = new RealTime();
+    RealTime stopwatch = new RealTime();
     BadArguments.unless(
         Polling.untilWithBackoff(
             ELECTION_TIMEOUT, () -> containsProbeValue(send(read, leaderPort, writtenKey))),
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
-    long nanosUntilReadable = clock.nanos();
+    long nanosUntilReadable = stopwatch.nanos();
     Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * nanosUntilReadable);
     List<Answer> reads = new ArrayList<>(List.of(send(read, leaderPort, writtenKey)));
     appliedWrites.add(send(write, leaderPort, writtenKey));
@@ -145,7 +149,7 @@ final class RequestProbe {
    * Inserts the {@code {request-id}} placeholder. Prefers the client id field, because a store with
    * per-client sequence numbers would drop reordered requests.
    */
-  private static ExampleRequest withId(ExampleRequest request) {
+  private static ExampleRequest withIdPlaceholder(ExampleRequest request) {
     Pattern idPattern = CLIENT_ID.matcher(request.text()).find() ? CLIENT_ID : REQUEST_ID;
     return request.withText(idPattern.matcher(request.text()).replaceFirst("$1{request-id}"));
   }
@@ -156,7 +160,7 @@ final class RequestProbe {
    */
   private boolean deduplicatesById(WorkingRequests working) {
     RequestPair requests = working.requests();
-    boolean hasIdField = !requests.equals(requests.withIds());
+    boolean hasIdField = !requests.equals(requests.withIdPlaceholders());
     if (!hasIdField) {
       return false;
     }
@@ -166,7 +170,9 @@ final class RequestProbe {
     unused = send(requests.write(), working.leaderPort(), secondKey);
     return !Polling.untilWithBackoff(
         REQUEST_TIMEOUT,
-        () -> containsProbeValue(send(withId(requests.read()), working.leaderPort(), secondKey)));
+        () ->
+            containsProbeValue(
+                send(withIdPlaceholder(requests.read()), working.leaderPort(), secondKey)));
   }
 
   private WorkingRequests locateKeyAndValue() throws BadArguments {
@@ -180,25 +186,25 @@ final class RequestProbe {
               nextKey = firstKey; // reuse keys, to catch delayed writes
               for (RequestPair candidate : candidates) {
                 for (int port : ports) {
-                  if (tryWriteAndRead(candidate.withIds(), port)) {
+                  if (tryWriteAndRead(candidate.withIdPlaceholders(), port)) {
                     matches.add(new WorkingRequests(candidate, port));
                     return true;
                   }
                 }
               }
               // Let a store that applies one write per heartbeat catch up.
-              Polling.pause(ROUND_PAUSE);
+              Polling.pause(RETRY_PAUSE);
               return false;
             });
     if (matches.isEmpty()) {
-      RequestPair likeliest = candidates.isEmpty() ? examples : candidates.getFirst();
+      RequestPair likeliest = candidates.isEmpty() ? userExamples : candidates.getFirst();
       throw new BadArguments(
           "no server returned what --write wrote: to the write it %s, to the read it %s"
               .formatted(
                   send(likeliest.write(), ports.getFirst(), nextKey),
                   send(likeliest.read(), ports.getFirst(), nextKey)));
     }
-    // Skip all keys that a round may have used: two for each candidate and port.
+    // Skip all keys that one attempt may have used: two for each candidate and port.
     nextKey = firstKey + 2L * candidates.size() * ports.size();
     return matches.getFirst();
   }
@@ -208,8 +214,8 @@ final class RequestProbe {
    * appears in both examples; the value appears only in the write.
    */
   private List<RequestPair> candidates() throws BadArguments {
-    List<String> writeTokens = withId(examples.write()).candidateTokens().reversed();
-    List<String> readTokens = withId(examples.read()).candidateTokens().reversed();
+    List<String> writeTokens = withIdPlaceholder(userExamples.write()).candidateTokens().reversed();
+    List<String> readTokens = withIdPlaceholder(userExamples.read()).candidateTokens().reversed();
     List<String> keys = readTokens.stream().filter(writeTokens::contains).distinct().toList();
     BadArguments.unless(
         !keys.isEmpty(), "--write and --read have no key in common; give them the same one");
@@ -225,24 +231,24 @@ final class RequestProbe {
               candidates.add(
                   new RequestPair(
                       withKeyAndValue(key, value),
-                      examples.read().withPlaceholder(key, keyPlaceholder))));
+                      userExamples.read().withPlaceholder(key, keyPlaceholder))));
     }
     return candidates;
   }
 
   /**
    * If key and value are equal, as in {@code ?key=foo&value=foo}, the second occurrence is the
-   * value.
+   * value. The value is then replaced first, since each replacement takes the last occurrence.
    */
   private ExampleRequest withKeyAndValue(String key, String value) {
     String keyPlaceholder = placeholder("key", key);
     String valuePlaceholder = placeholder("value", value);
     return key.equals(value)
-        ? examples
+        ? userExamples
             .write()
             .withPlaceholder(value, valuePlaceholder)
             .withPlaceholder(key, keyPlaceholder)
-        : examples
+        : userExamples
             .write()
             .withPlaceholder(key, keyPlaceholder)
             .withPlaceholder(value, valuePlaceholder);
@@ -252,11 +258,12 @@ final class RequestProbe {
    * Returns the placeholder for a token, marked as Base64 if the token looks encoded. Protobuf's
    * JSON encodes bytes that way: {@code "Zm9v"} is {@code foo}.
    */
-  private String placeholder(String name, String example) {
-    String padded = example + "=".repeat(Math.floorMod(-example.length(), 4));
+  private String placeholder(String name, String token) {
+    int base64Padding = Math.floorMod(-token.length(), 4);
+    String padded = token + "=".repeat(base64Padding);
     boolean isBase64 =
         padded.matches("[A-Za-z0-9+]+={0,2}")
-            && examples.write().text().contains('"' + padded + '"')
+            && userExamples.write().text().contains('"' + padded + '"')
             && Base64Text.decode(padded).matches("[\\w /.:!-]+");
     return "{" + name + (isBase64 ? TextTemplate.BASE64_MODIFIER : "") + "}";
   }

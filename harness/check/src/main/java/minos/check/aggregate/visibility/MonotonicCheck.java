@@ -56,7 +56,7 @@ public final class MonotonicCheck {
 
   private void checkCounters() {
     DependencyGraph.Builder graph = new DependencyGraph.Builder(history.columns().size());
-    Map<Object, TreeMap<Long, List<Integer>>> byKey = new LinkedHashMap<>();
+    Map<Object, TreeMap<Long, List<Integer>>> operationsByKeyAndValue = new LinkedHashMap<>();
     // Real time: a chain of auxiliary nodes leads from each completion to all later invocations.
     int realTimeNode = graph.addAuxiliaryNode();
     for (int event : history.events()) {
@@ -68,16 +68,16 @@ public final class MonotonicCheck {
         addOrder(graph, realTimeNode, next);
         addOrder(graph, operation, next);
         realTimeNode = next;
-        counters(operation)
+        countersSeen(operation)
             .forEach((key, value) ->
-                byKey
+                operationsByKeyAndValue
                     .computeIfAbsent(key, none -> new TreeMap<>())
                     .computeIfAbsent(value, none -> new ArrayList<>())
                     .add(operation));
       }
     }
     // Values: an operation that saw a lower value of a counter precedes those with higher values.
-    for (TreeMap<Long, List<Integer>> byValue : byKey.values()) {
+    for (TreeMap<Long, List<Integer>> byValue : operationsByKeyAndValue.values()) {
       int lowerValuesNode = graph.addAuxiliaryNode();
       for (List<Integer> operations : byValue.values()) {
         int next = graph.addAuxiliaryNode();
@@ -91,30 +91,31 @@ public final class MonotonicCheck {
     findings.checkAcyclic(
         "A counter decreased. In this cycle, each operation saw a lower value than the next, or"
             + " completed before the next began: %s.",
-        graph, op -> Reason.of(history.describe(op), " with ", counters(op)));
+        graph, op -> Reason.of(history.describe(op), " with ", countersSeen(op)));
   }
 
   private static void addOrder(DependencyGraph.Builder graph, int earlier, int later) {
+    // checkAcyclic expects every constraint as a WR edge, whatever its cause.
     graph.addEdge(earlier, later, DependencyGraph.WR, /* key= */ 0);
   }
 
-  private Map<Object, Long> counters(int operation) {
+  private Map<Object, Long> countersSeen(int operation) {
     if (!(history.result(operation) instanceof Map<?, ?> map)) {
       throw history.badInput(
           operation,
           history.f(operation) + " returns a map of counters, not " + history.result(operation));
     }
-    Map<Object, Long> counters = new LinkedHashMap<>();
+    Map<Object, Long> countersSeen = new LinkedHashMap<>();
     map.forEach((key, value) -> {
       if (value instanceof Long number) {
-        counters.put(key, number);
+        countersSeen.put(key, number);
       } else if (value == null) {
-        counters.put(key, ABSENT);
+        countersSeen.put(key, ABSENT);
       } else {
         throw history.badInput(operation, "a counter is a whole number, not " + value);
       }
     });
-    return counters;
+    return countersSeen;
   }
 
   private void checkRows(int read) {
@@ -145,7 +146,7 @@ public final class MonotonicCheck {
         continue;
       }
       boolean wasRead = valuesRead.contains(numberField(add, row, VALUE_FIELD));
-      if (wasRead != mustBeRead) {
+      if ((mustBeRead && !wasRead) || (mustBeAbsent && wasRead)) {
         String format =
             mustBeRead ? "%s lacks the row of %s." : "%s found the row of %s, which had failed.";
         findings.addViolation(

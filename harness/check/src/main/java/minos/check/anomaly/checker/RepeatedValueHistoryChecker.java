@@ -16,12 +16,15 @@ import minos.check.proof.Reason;
  */
 record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedOut) {
   /** The limit on checked transactions, summed over all assignments. */
-  private static final int WORK_MAX = 20_000;
+  private static final int CHECKED_TRANSACTIONS_MAX = 20_000;
 
-  /** The same limit for the phase that examines one ambiguous read at a time. */
-  private static final int SINGLE_READ_WORK_MAX = 500_000;
+  /**
+   * The limit on checked transactions in the last phase, which examines one ambiguous read at a
+   * time.
+   */
+  private static final int SINGLE_READ_TRANSACTIONS_MAX = 500_000;
 
-  private static final int TRIES_MIN = 5;
+  private static final int TRIED_ASSIGNMENTS_MIN = 5;
 
   static IsolationResult check(
       Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
@@ -51,10 +54,10 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
       return fullResult;
     }
     // Undecided so far. A single ambiguous read may still be wrong under all its assignments.
-    int work = 0;
+    int checkedTransactions = 0;
     Iterator<Transactions> singleReadVariants = assignments.withOneAmbiguousRead().iterator();
     while (singleReadVariants.hasNext()
-        && work < SINGLE_READ_WORK_MAX
+        && checkedTransactions < SINGLE_READ_TRANSACTIONS_MAX
         && !isTimedOut.getAsBoolean()) {
       Transactions variant = singleReadVariants.next();
       IsolationResult variantResult =
@@ -62,7 +65,7 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
       if (variantResult instanceof IsolationResult.Violated violated) {
         return violated;
       }
-      work += variant.size();
+      checkedTransactions += variant.size();
     }
     return fullResult;
   }
@@ -77,7 +80,8 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
       if (!assignments.advance()) {
         return withAmbiguityNote(first);
       }
-      if (tries >= Math.max(TRIES_MIN, WORK_MAX / transactionCount) || isTimedOut.getAsBoolean()) {
+      if (tries >= Math.max(TRIED_ASSIGNMENTS_MIN, CHECKED_TRANSACTIONS_MAX / transactionCount)
+          || isTimedOut.getAsBoolean()) {
         return new IsolationResult.Undecided(assignments.ambiguityReason());
       }
       latest =
@@ -94,10 +98,10 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
     String note =
         "; some values were written several times: if a read saw another of these writes, there is"
             + " another anomaly instead";
-    List<FoundAnomaly> all =
+    List<FoundAnomaly> annotated =
         violated.anomalies().stream()
             .map(found -> found.withDescription(Reason.of(found.description(), note)))
             .toList();
-    return new IsolationResult.Violated(all);
+    return new IsolationResult.Violated(annotated);
   }
 }

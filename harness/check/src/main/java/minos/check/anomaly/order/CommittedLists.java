@@ -15,10 +15,10 @@ final class CommittedLists {
   /** The length of each list in {@link #values}, by id. */
   private final int[] lengths;
 
-  /** For each key, where its elements begin in the other arrays. */
-  private final int[] starts;
+  /** For each key, where its elements begin in {@link #elements} and the arrays parallel to it. */
+  private final int[] startByKey;
 
-  private final int[] sizes;
+  private final int[] sizeByKey;
   private final int[] elements;
 
   /** For each element, the id of the prefix that ends there; 0 if unknown. */
@@ -31,40 +31,41 @@ final class CommittedLists {
   CommittedLists(Transactions transactions) {
     values = transactions.values();
     lengths = transactions.hasListValues() ? values.lengths() : new int[0];
+    boolean hasLists = lengths.length > 0;
     Indices.Groups byKey = transactions.stepsByKey();
-    starts = new int[transactions.keyCount() + 1];
+    startByKey = new int[transactions.keyCount() + 1];
     for (int key = 0; key < transactions.keyCount(); key++) {
       int appends = 0;
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
-        if (lengths.length > 0 && !transactions.steps().isRead(byKey.member(at))) {
+        if (hasLists && !transactions.steps().isRead(byKey.member(at))) {
           appends++;
         }
       }
-      starts[key + 1] = starts[key] + appends;
+      startByKey[key + 1] = startByKey[key] + appends;
     }
-    sizes = new int[transactions.keyCount()];
-    elements = new int[starts[transactions.keyCount()]];
+    sizeByKey = new int[transactions.keyCount()];
+    elements = new int[startByKey[transactions.keyCount()]];
     prefixIds = new int[elements.length];
     endsCommit = new boolean[elements.length];
   }
 
   void append(int key, int element) {
-    elements[starts[key] + sizes[key]++] = element;
+    elements[startByKey[key] + sizeByKey[key]++] = element;
   }
 
   /** Marks the key's current list as committed, so that reads may return it. */
   void publish(int key) {
-    if (sizes[key] > 0) {
-      endsCommit[starts[key] + sizes[key] - 1] = true;
+    if (sizeByKey[key] > 0) {
+      endsCommit[startByKey[key] + sizeByKey[key] - 1] = true;
     }
   }
 
   int currentSize(int key) {
-    return sizes[key];
+    return sizeByKey[key];
   }
 
   int element(int key, int position) {
-    return elements[starts[key] + position];
+    return elements[startByKey[key] + position];
   }
 
   int lengthOfList(int listId) {
@@ -74,8 +75,8 @@ final class CommittedLists {
   /** Whether a list was the value of the key at some time. */
   boolean wasCommitted(int listId, int key) {
     int length = lengths[listId];
-    return length <= sizes[key]
-        && (length == 0 || endsCommit[starts[key] + length - 1])
+    return length <= sizeByKey[key]
+        && (length == 0 || endsCommit[startByKey[key] + length - 1])
         && equalsPrefixAndSuffix(listId, key, length, /* suffix= */ new int[0]);
   }
 
@@ -85,32 +86,32 @@ final class CommittedLists {
     if (length != prefixLength + suffix.length) {
       return false;
     }
-    boolean isEqual = hasExpectedElements(listId, starts[key], prefixLength, suffix);
+    boolean isEqual = hasExpectedElements(listId, startByKey[key], prefixLength, suffix);
     if (isEqual && suffix.length == 0 && length > 0) {
-      prefixIds[starts[key] + length - 1] = listId;
+      prefixIds[startByKey[key] + length - 1] = listId;
     }
     return isEqual;
   }
 
   private boolean hasExpectedElements(int listId, int start, int prefixLength, int[] suffix) {
-    int rest = listId;
+    int restId = listId;
     int remaining = lengths[listId];
     // Compare from the end. Values stores a list of two elements as a pair, so stop there.
     for (; remaining > 2; remaining--) {
       if (remaining <= prefixLength && prefixIds[start + remaining - 1] != 0) {
-        return prefixIds[start + remaining - 1] == rest;
+        return prefixIds[start + remaining - 1] == restId;
       }
-      if (values.last(rest) != expectedElement(start, remaining, prefixLength, suffix)) {
+      if (values.last(restId) != expectedElement(start, remaining, prefixLength, suffix)) {
         return false;
       }
-      rest = values.withoutLast(rest);
+      restId = values.withoutLast(restId);
     }
     return switch (remaining) {
       case 0 -> true;
-      case 1 -> values.last(rest) == expectedElement(start, 1, prefixLength, suffix);
+      case 1 -> values.last(restId) == expectedElement(start, 1, prefixLength, suffix);
       default ->
-          values.first(rest) == expectedElement(start, 1, prefixLength, suffix)
-              && values.second(rest) == expectedElement(start, 2, prefixLength, suffix);
+          values.first(restId) == expectedElement(start, 1, prefixLength, suffix)
+              && values.second(restId) == expectedElement(start, 2, prefixLength, suffix);
     };
   }
 

@@ -22,7 +22,8 @@ import minos.model.Counter;
  * <p>A greedy pass applies an addition only when forced: when it returns, or when a read returns a
  * higher count. Delaying is safe, since it keeps each count readable for as long as possible.
  * Additions are interchangeable, so the pass picks the earliest to return, and crashed additions
- * last. A read that fails in this order fails in every order.
+ * (those of unknown outcome) last. A read that fails in this order fails in every order. An event's
+ * rank is its position among all invocations and returns.
  *
  * @param observedAdds for each read, the number of additions that its result implies, or {@link
  *     #NO_RESULT} or {@link #IMPOSSIBLE}; {@link #ADDITION} for an addition
@@ -32,7 +33,7 @@ import minos.model.Counter;
 public record FixedIncrementCounterAlgorithm(
     Calls calls, long[] observedAdds, long initial, long increment)
     implements SpecializedAlgorithm {
-  private static final int LISTED_MAX = 32;
+  private static final int CERTIFICATE_ADDS_MAX = 32;
   private static final long ADDITION = -1;
   private static final long NO_RESULT = -2;
 
@@ -81,7 +82,7 @@ public record FixedIncrementCounterAlgorithm(
     try {
       return Counter.added(columns.fAt(columns.f(op)), columns.values().get(columns.argument(op)));
     } catch (IllegalArgumentException | ArithmeticException e) {
-      return Optional.of(0L); // An amount of 0 makes the caller reject the history.
+      return Optional.of(0L); // A malformed amount: 0 makes of() decline this history.
     }
   }
 
@@ -110,8 +111,8 @@ public record FixedIncrementCounterAlgorithm(
   }
 
   /**
-   * Discards the additions applied before the event, and the reads of counts up to their sum. No
-   * later call can precede them. Discards nothing if the sum overflows.
+   * Discards the additions applied before the event at {@code rank}, and the reads of counts up to
+   * their sum. No later call can precede them. Discards nothing if the sum overflows.
    */
   @Override
   public Discardable discardable(int rank) {
@@ -119,7 +120,7 @@ public record FixedIncrementCounterAlgorithm(
     if (pass.findContradiction().isPresent()) {
       throw new IllegalStateException("no call can be forgotten after a contradiction");
     }
-    long appliedCount = pass.incrementRanks.size();
+    long appliedCount = pass.appliedAtRanks.size();
     BitSet discarded = (BitSet) pass.appliedAdds.clone();
     for (int call = 0; call < observedAdds.length && calls.invoked()[call] < rank; call++) {
       boolean isRead = observedAdds[call] != ADDITION;
@@ -169,13 +170,13 @@ public record FixedIncrementCounterAlgorithm(
     private final int lastRank;
     private final BitSet appliedAdds = new BitSet();
 
-    /** The earliest to return comes first: the high half is the return, the low half the call. */
+    /** The invoked additions, earliest return first, each as {@code returnRank << 32 | call}. */
     private final PriorityQueue<Long> openAdds = new PriorityQueue<>();
 
     private final List<Integer> order = new ArrayList<>();
 
     /** Entry n is the rank (position) of the event at which addition n + 1 was applied. */
-    private final List<Integer> incrementRanks = new ArrayList<>();
+    private final List<Integer> appliedAtRanks = new ArrayList<>();
 
     GreedyPass(int lastRank) {
       this.lastRank = lastRank;
@@ -194,7 +195,7 @@ public record FixedIncrementCounterAlgorithm(
         } else if (isReturn && observedAdds[call] != NO_RESULT) {
           applyAdditionsNeededBy(call, rank);
           if (!heldCountDuring(call)) {
-            boolean isTooHigh = observedAdds[call] > incrementRanks.size();
+            boolean isTooHigh = observedAdds[call] > appliedAtRanks.size();
             return Optional.of(isTooHigh ? readTooHigh(call) : readTooLow(call));
           }
         }
@@ -205,12 +206,12 @@ public record FixedIncrementCounterAlgorithm(
     private void applyAddition(int addition, int rank) {
       appliedAdds.set(addition);
       order.add(addition);
-      incrementRanks.add(rank);
+      appliedAtRanks.add(rank);
     }
 
     private void applyAdditionsNeededBy(int read, int rank) {
-      while (incrementRanks.size() < observedAdds[read] && !openAdds.isEmpty()) {
-        int next = openAdds.remove().intValue();
+      while (appliedAtRanks.size() < observedAdds[read] && !openAdds.isEmpty()) {
+        int next = openAdds.remove().intValue(); // the low 32 bits
         if (!appliedAdds.get(next)) {
           applyAddition(next, rank);
         }
@@ -219,14 +220,16 @@ public record FixedIncrementCounterAlgorithm(
 
     /** Whether the counter held the read's result at some point during the read. */
     private boolean heldCountDuring(int read) {
-      return incrementRanks.size() == observedAdds[read]
-          || (incrementRanks.size() > observedAdds[read]
-              && incrementRanks.get((int) observedAdds[read]) > calls.invoked()[read]);
+      return appliedAtRanks.size() == observedAdds[read]
+          || (appliedAtRanks.size() > observedAdds[read]
+              && appliedAtRanks.get((int) observedAdds[read]) > calls.invoked()[read]);
     }
 
     private Contradiction readTooHigh(int read) {
+      // Every addition begun so far has been applied for this read, and they were too few.
       int begunCount = appliedAdds.cardinality();
-      BitSet listed = begunCount <= LISTED_MAX ? (BitSet) appliedAdds.clone() : new BitSet();
+      BitSet listed =
+          begunCount <= CERTIFICATE_ADDS_MAX ? (BitSet) appliedAdds.clone() : new BitSet();
       long bound = observedAdds[read] == IMPOSSIBLE ? NO_BOUND : begunCount;
       return miscounted(read, bound, /* isTooHigh= */ true, listed);
     }
@@ -270,11 +273,11 @@ public record FixedIncrementCounterAlgorithm(
     }
 
     private Contradiction noOrder(int read) {
-      BitSet all = new BitSet();
+      BitSet begunCalls = new BitSet();
       for (int call = 0; call < observedAdds.length; call++) {
-        all.set(call, calls.invoked()[call] < calls.returned()[read]);
+        begunCalls.set(call, calls.invoked()[call] < calls.returned()[read]);
       }
-      return Contradiction.noOrder(calls, all, read);
+      return Contradiction.noOrder(calls, begunCalls, read);
     }
   }
 }

@@ -27,8 +27,9 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
   }
 
   /**
-   * The strict schedule may miss a valid order, and the relaxed one may find an invalid order. So
-   * the result is certain if the strict one succeeds or the relaxed one fails.
+   * {@link FencedLockSchedule} has two modes for crashed calls (those of unknown outcome). The
+   * strict mode may miss a valid order, and the relaxed mode may find an invalid order. So the
+   * result is certain if the strict mode succeeds or the relaxed mode fails.
    */
   private boolean isConclusive() {
     int lastRank = calls().events().length - 1;
@@ -84,6 +85,7 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
           rawTokens[call] =
               columns.values().get(isRelease ? columns.argument(op) : columns.result(op));
           boolean isAllowedNil = role[call] != Role.ACQUIRE && rawTokens[call] == null;
+          // Long.MIN_VALUE is the model's initial token, which every real token must exceed.
           boolean isToken = rawTokens[call] instanceof Long token && token != Long.MIN_VALUE;
           if (!isToken && !isAllowedNil) {
             return Optional.empty();

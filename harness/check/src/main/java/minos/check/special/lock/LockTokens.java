@@ -23,13 +23,13 @@ final class LockTokens {
   /** For each token, the release that has it as its argument; preferably a completed one. */
   final int[] release;
 
-  /** For each token, the latest invocation among its completed calls; -1 if none. */
+  /** For each token, the latest invocation among its completed calls; {@link #NONE} if none. */
   final int[] lastInvocation;
 
   /** The completed reads of each token. */
   final List<List<Integer>> reads;
 
-  /** The tokens of completed calls, in ascending order. */
+  /** The tokens that a completed call proves were held, ascending; {@link #heldCount} entries. */
   final int[] heldTokens;
 
   int heldCount;
@@ -59,12 +59,12 @@ final class LockTokens {
    * @param lastRank the position of the last event to consider
    */
   static Optional<LockTokens> of(FencedLockCalls lockCalls, int lastRank) {
-    LockTokens tokenCount = new LockTokens(lockCalls.tokenCount());
-    if (!tokenCount.collect(lockCalls, lastRank)) {
+    LockTokens tokens = new LockTokens(lockCalls.tokenCount());
+    if (!tokens.collect(lockCalls, lastRank)) {
       return Optional.empty();
     }
-    tokenCount.indexHeldTokens();
-    return Optional.of(tokenCount);
+    tokens.indexHeldTokens();
+    return Optional.of(tokens);
   }
 
   /** Groups the calls by token; false if a token was acquired or released twice. */
@@ -87,7 +87,9 @@ final class LockTokens {
             acquire[token] = call;
           }
           case RELEASE -> {
-            if (release[token] != NONE && calls.returned()[release[token]] <= lastRank) {
+            boolean isAlreadyReleased =
+                release[token] != NONE && calls.returned()[release[token]] <= lastRank;
+            if (isAlreadyReleased) {
               return false;
             }
             release[token] = call;

@@ -14,8 +14,10 @@ import minos.history.Indices;
 import minos.history.Operation;
 
 /**
- * Matches a FIFO queue's crashed dequeues with values, up to an event, and finds contradictions.
- * See {@link FifoQueueAlgorithm} for the rules. A put is an enqueue, and a take is a dequeue.
+ * Matches a FIFO queue's crashed dequeues (those of unknown outcome) with the values they may have
+ * removed, up to an event, and finds contradictions. See {@link FifoQueueAlgorithm} for the rules.
+ * A put is an enqueue, and a take is a dequeue. An event's rank is its position; moment n lies
+ * between events n and n + 1.
  *
  * @param unreturnedValues values that no dequeue returned, sorted by enqueue return
  * @param crashedDequeues the crashed dequeues, in invocation order
@@ -89,14 +91,14 @@ record FifoMatch(
           leavesLast = dequeuedLater(leavesLast, value);
         } else if (leavesLast != NONE
             && lifetimes.takeEnded(value) < lifetimes.takeBegan(leavesLast)) {
-          return Optional.of(overtaken(leavesLast, value));
+          return Optional.of(overtakenContradiction(leavesLast, value));
         }
       }
     }
     return Optional.empty();
   }
 
-  /** The value whose dequeue began later; the first one may be {@link #NONE}. */
+  /** The value whose dequeue began later; {@code latestSoFar} may be {@link #NONE}. */
   private int dequeuedLater(int latestSoFar, int value) {
     return latestSoFar == NONE || lifetimes.takeBegan(value) > lifetimes.takeBegan(latestSoFar)
         ? value
@@ -106,7 +108,7 @@ record FifoMatch(
   /**
    * The contradiction for {@code first} being enqueued before {@code second} but dequeued after it.
    */
-  private Contradiction overtaken(int first, int second) {
+  private Contradiction overtakenContradiction(int first, int second) {
     BitSet core = new BitSet();
     addPresenceEvidence(core, first, lifetimes.takeEnded(second));
     boolean wasDequeued = lifetimes.takeEnded(first) != Calls.NEVER;
@@ -162,6 +164,7 @@ record FifoMatch(
 
   private Contradiction neverEmptyContradiction(int emptyTake) {
     BitSet core = new BitSet();
+    // Cover the dequeue's whole duration with values that were in the queue.
     for (int moment = calls.invoked()[emptyTake]; moment < lifetimes.returnedAt(emptyTake); ) {
       int value = longestStayingValue(moment);
       addPresenceEvidence(core, value, lifetimes.returnedAt(emptyTake));

@@ -14,7 +14,8 @@ import minos.history.Indices;
  * <p>A value has a deadline if a completed call proves that the value was gone. The value with the
  * i-th earliest deadline is matched with the i-th invoked take. If this matching misses a deadline,
  * so does every other, and the history is non-linearizable. Otherwise the caller tries to linearize
- * under this matching. On failure, the caller tightens a blocking value's deadline and retries.
+ * under this matching. On failure, the caller tightens the deadline of a blocking value (one that
+ * was still in the way) and retries.
  */
 final class UnknownTakeMatcher {
   private final ValueLifetimes lifetimes;
@@ -24,7 +25,7 @@ final class UnknownTakeMatcher {
   private final int[] takes;
 
   /** The values that no known call took, sorted by their {@link #deadlines}. */
-  private int[] unmatchedValues;
+  private int[] unreturnedValues;
 
   /**
    * For each value, the event by which it must have been taken out; {@link Calls#NEVER} if it may
@@ -44,16 +45,16 @@ final class UnknownTakeMatcher {
     this.calls = calls;
     this.takes = takes;
     this.deadlines = deadlines;
-    unmatchedValues = Indices.sorted(lifetimes.neverTaken(), value -> deadlines[value]);
+    unreturnedValues = Indices.sorted(lifetimes.neverTaken(), value -> deadlines[value]);
   }
 
   /** Assigns takes to values in deadline order; returns false if a deadline is missed. */
   boolean tryAssign() {
-    if (firstUnmatchable() < unmatchedValues.length) {
+    if (firstUnmatchable() < unreturnedValues.length) {
       return false;
     }
-    for (int i = 0; i < unmatchedValues.length; i++) {
-      lifetimes.assumeTaken(unmatchedValues[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
+    for (int i = 0; i < unreturnedValues.length; i++) {
+      lifetimes.assumeTaken(unreturnedValues[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
     }
     return true;
   }
@@ -77,15 +78,16 @@ final class UnknownTakeMatcher {
     if (lastTakenValue == ValueLifetimes.NONE) {
       return false;
     }
+    // A deadline before its assumed take began forces the value onto an earlier take.
     deadlines[lastTakenValue] = Math.min(event, lifetimes.takeBegan(lastTakenValue) - 1);
-    unmatchedValues = Indices.sorted(unmatchedValues, value -> deadlines[value]);
+    unreturnedValues = Indices.sorted(unreturnedValues, value -> deadlines[value]);
     return true;
   }
 
   /** Returns a contradiction if more values must be gone than crashed takes could have removed. */
   Optional<Contradiction> tooFewTakesContradiction() {
     int first = firstUnmatchable();
-    return first < unmatchedValues.length
+    return first < unreturnedValues.length
         ? Optional.of(tooFewTakesContradiction(first))
         : Optional.empty();
   }
@@ -96,26 +98,26 @@ final class UnknownTakeMatcher {
    */
   private int firstUnmatchable() {
     for (int i = 0;
-        i < unmatchedValues.length && deadlines[unmatchedValues[i]] != Calls.NEVER;
+        i < unreturnedValues.length && deadlines[unreturnedValues[i]] != Calls.NEVER;
         i++) {
-      if (i >= takes.length || calls.invoked()[takes[i]] > deadlines[unmatchedValues[i]]) {
+      if (i >= takes.length || calls.invoked()[takes[i]] > deadlines[unreturnedValues[i]]) {
         return i;
       }
     }
-    return unmatchedValues.length;
+    return unreturnedValues.length;
   }
 
   private Contradiction tooFewTakesContradiction(int unmatchableIndex) {
     BitSet involvedCalls = new BitSet();
     for (int i = 0; i <= unmatchableIndex; i++) {
-      involvedCalls.set(lifetimes.putCall(unmatchedValues[i]));
-      involvedCalls.or(lifetimes.callsWithSameValue(deadlineCall(unmatchedValues[i])));
+      involvedCalls.set(lifetimes.putCall(unreturnedValues[i]));
+      involvedCalls.or(lifetimes.callsWithSameValue(deadlineCall(unreturnedValues[i])));
       if (i < unmatchableIndex) {
         involvedCalls.set(takes[i]);
       }
     }
     return Contradiction.noOrder(
-        calls, involvedCalls, deadlineCall(unmatchedValues[unmatchableIndex]));
+        calls, involvedCalls, deadlineCall(unreturnedValues[unmatchableIndex]));
   }
 
   /** Returns the call whose result proves that the value had been taken out. */

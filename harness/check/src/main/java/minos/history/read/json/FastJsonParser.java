@@ -12,12 +12,15 @@ import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 
 /**
- * The fast path for common JSON lines: no escapes or fractions, and at most one extra field. {@link
- * JsonOpParser} handles all other lines: anything unusual clears {@link FastScanner#isPlain}.
+ * The fast path for common JSON lines: no escapes or fractions, and at most one extra field. Such a
+ * line is called plain. Anything else clears {@link FastScanner#isPlain}, which leaves the line to
+ * the slower {@link JsonOpParser}. Values are returned as their ids in {@link Values}.
  */
 final class FastJsonParser {
   /** The bit for any non-standard field; it follows the field bits of {@link FastScanner}. */
   private static final int EXTRA_FIELD = 128;
+
+  private static final int NO_FIELD = 0;
 
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
@@ -49,6 +52,7 @@ final class FastJsonParser {
   }
 
   private Outcome parseFields() {
+    // The defaults, for fields that the line omits.
     long index = assembler.numbering().nextIndex();
     long time = assembler.numbering().clampTime(EventNumbering.NO_TIME);
     long process = 0;
@@ -117,16 +121,17 @@ final class FastJsonParser {
    */
   private int readFieldName() {
     if (!scanner.isPlain) {
-      return 0;
+      return NO_FIELD;
     }
     int start = scanner.position;
     scanner.expect('"');
     int field = scanner.readFieldBit();
     scanner.expect('"');
     expectColon();
-    if (scanner.isPlain && field != 0) {
+    if (scanner.isPlain && field != NO_FIELD) {
       return field;
     }
+    // Undo the failed attempt; readExtraField reads the name again.
     scanner.position = start;
     scanner.isPlain = true;
     return EXTRA_FIELD;
@@ -167,6 +172,8 @@ final class FastJsonParser {
   }
 
   /**
+   * Reads a value, and returns its id.
+   *
    * @param depthLeft how deep lists may be nested
    */
   private int readValue(int depthLeft) {

@@ -28,7 +28,7 @@ final class OperationDescription {
       Pattern.compile(
           "(?s)\\s*(?:'(?<single>.*?)'|\"(?<double>.*?)\"|(?<unquoted>[^,'\"]*?))\\s*(,|\\z)");
 
-  /** The number of arguments of each operation, not counting the key. */
+  /** The number of arguments of each operation, not counting the key; 1 if not listed. */
   private static final Map<String, Integer> ARGUMENT_COUNTS =
       Map.of("get", 0, "read", 0, "delete", 0, "dequeue", 0, "pop", 0, "cas", 2);
 
@@ -56,6 +56,7 @@ final class OperationDescription {
     Map<String, @Nullable Object> input = new LinkedHashMap<>();
     Map<String, @Nullable Object> output = new LinkedHashMap<>();
     // MIT 6.5840: get(key) -> (value, version, error) and put(key, value, version) -> (error).
+    // Both forms have four values in all.
     boolean hasVersion = isTuple && arguments.size() + results.size() == 4;
     if (hasVersion) {
       boolean isPut = name.equals("put") && !arguments.isEmpty();

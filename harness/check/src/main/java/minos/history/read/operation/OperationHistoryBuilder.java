@@ -94,7 +94,10 @@ public final class OperationHistoryBuilder {
     add(new TimedOperation(client, key, request, start, end, Map.of()));
   }
 
-  /** Stores the original process of each renumbered operation as a {@link RecordedProcess}. */
+  /**
+   * An operation gets another process number if its client still has one open. After this call, it
+   * keeps the original number in an extra field; see {@link RecordedProcess}.
+   */
   public void keepOriginalProcesses() {
     keepsOriginalProcesses = true;
   }
@@ -223,6 +226,7 @@ public final class OperationHistoryBuilder {
         busyProcesses.remove(processes[event.operation()]);
         continue;
       }
+      // Prefer the client's own number, then the one that it used last, then any free one.
       int process =
           busyProcesses.contains(client)
               ? lastProcessByClient.getOrDefault(client, client)
