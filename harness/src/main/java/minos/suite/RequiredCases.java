@@ -26,8 +26,8 @@ public record RequiredCases(double minFraction, List<String> patterns) {
   }
 
   /**
-   * Returns messages about required cases that did not run. Ignores replays and unavailable cases.
-   * A case that a longer run replaced counts as run.
+   * Returns messages about required cases that did not run. Ignores unavailable cases, and replays
+   * of earlier findings. A case that a longer run replaced counts as run.
    *
    * @param file the suite's file, as the user named it
    */

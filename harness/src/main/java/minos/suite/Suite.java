@@ -46,7 +46,8 @@ public record Suite(
 
   /**
    * How much worse than the baseline a median may be: 0.5 allows 50 % more time, or 50 % less
-   * availability.
+   * availability. The times are the store's recovery, the p99 latency, and the duration of the
+   * check.
    */
   public record Tolerance(double availability, double recovery, double p99, double check) {
     /**

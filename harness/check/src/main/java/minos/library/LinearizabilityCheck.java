@@ -45,7 +45,7 @@ public final class LinearizabilityCheck {
   public static LinearizabilityCheck of(Model<?> model, History history, Limits limits) {
     return new LinearizabilityCheck(
         Linearizability.ofRecorded(model),
-        Histories.load(history, !Models.isBuiltIn(model)),
+        Histories.load(history, /* isForCustomModel= */ !Models.isBuiltIn(model)),
         limits);
   }
 

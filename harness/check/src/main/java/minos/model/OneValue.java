@@ -75,6 +75,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
     if (access == null) {
       return applyAppend(state, call);
     }
+    // A call "finds" the value that it expects, and "leaves" the value that it writes.
     boolean expectsOtherValue =
         access.finds() && !Objects.equals(access.found(), state.orElse(null));
     if (expectsOtherValue) {

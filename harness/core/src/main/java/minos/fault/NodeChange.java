@@ -53,6 +53,7 @@ public sealed interface NodeChange {
     }
   }
 
+  /** A crash at a point in the store's code. */
   record Crash(CrashPoint point) implements NodeChange {
     @Override
     public String label() {
@@ -60,6 +61,7 @@ public sealed interface NodeChange {
     }
   }
 
+  /** A fault at a system call of the server. */
   record AtCall(CallPoint point) implements NodeChange {
     @Override
     public String label() {
@@ -99,6 +101,7 @@ public sealed interface NodeChange {
     WIPE,
     /** The disk is wiped, and the node is restarted before it is admitted as a new member. */
     WIPE_AND_RESTART,
+    // The rest change the membership; TRANSFER only moves the leadership.
     REMOVE,
     REPLACE,
     DEMOTE,

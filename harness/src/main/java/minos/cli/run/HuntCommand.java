@@ -36,7 +36,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code minos hunt}: plants known bugs, and measures how reliably and how fast each one is caught.
+ * {@code minos hunt}: plants known bugs (flaws), and measures how reliably and how fast each one is
+ * caught.
  */
 @Command(
     name = "hunt",
@@ -161,9 +162,9 @@ public final class HuntCommand implements Callable<Integer> {
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
 
     search.validate(console);
-    boolean isSwarmOnly =
+    boolean drawsClustersFromSeed =
         conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM));
-    if (isSwarmOnly && (options.has(RunOptions.NODES) || options.has(RunOptions.RATE))) {
+    if (drawsClustersFromSeed && (options.has(RunOptions.NODES) || options.has(RunOptions.RATE))) {
       console.complain("warning: each run draws its own --nodes and --rate; add --faults LIST");
     }
     Map<String, HuntResultJson.PreviousResult> baseline = readBaseline();
@@ -234,12 +235,14 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   private static int exitCode(List<FlawResult> rows) {
+    // The control group holds the runs without a planted flaw.
     boolean hasFalseAlarm = rows.stream().anyMatch(row -> row.isControl() && row.caught() > 0);
     boolean hasMissedFlaw = rows.stream().anyMatch(row -> !row.isControl() && row.caught() == 0);
-    boolean hasUntested = rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
+    boolean hasRowWithoutVerdict =
+        rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
     if (hasFalseAlarm) {
       return ExitCode.INVALID;
     }
-    return hasMissedFlaw || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
+    return hasMissedFlaw || hasRowWithoutVerdict ? ExitCode.UNKNOWN : ExitCode.VALID;
   }
 }

@@ -111,13 +111,13 @@ record FindingsFolder(Path path, boolean isExplicit) {
   }
 
   private void write(TrackedFinding original) throws FileAccessException {
-    Occurrence example = original.sampleOccurrence();
+    Occurrence sample = original.sampleOccurrence();
     TrackedFinding finding =
-        original.with(example.withExplanation(stripFolders(example.explanation())));
+        original.with(sample.withExplanation(stripFolders(sample.explanation())));
     RunFolder folder = new RunFolder(path.resolve(finding.fingerprint()));
     FileAccessException.writeUserFileOrThrow(folder.path(), Files::createDirectories);
-    if (example.scenario().isPresent()) {
-      folder.write(Scenario.FILE, example.scenario().get().toJson());
+    if (sample.scenario().isPresent()) {
+      folder.write(Scenario.FILE, sample.scenario().get().toJson());
     }
     folder.write(README, IssueText.of(finding, relativize(path.toString())));
     folder.write(StoredJsonFormat.FINDING.fileName(), FindingJson.format(finding));
@@ -149,8 +149,8 @@ record FindingsFolder(Path path, boolean isExplicit) {
   }
 
   /**
-   * Turns {@code /home/ci/src/log.c:7} into {@code log.c:7}, but keeps a key such as {@code
-   * /users/7}.
+   * Turns {@code /home/ci/src/log.c:7} into {@code log.c:7}, but keeps a store key such as {@code
+   * /users/7}, since this machine has no folder {@code /users}.
    */
   private static String stripFolders(String text) {
     return ABSOLUTE_FOLDER

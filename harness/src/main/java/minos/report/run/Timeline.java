@@ -46,8 +46,8 @@ public record Timeline(
   }
 
   /**
-   * Lists the faults active during the non-linearizable operation, then the faults healed since
-   * {@link Story#startNanos}.
+   * Lists the faults active during the non-linearizable operation, then those that were healed
+   * shortly before it, from {@link Story#startNanos} on.
    */
   public String describeFaultsAround(Contradiction violation) {
     long illegalStartNanos =

@@ -62,7 +62,6 @@ public final class FindingJson {
   }
 
   private static PassedRuns readPassedRuns(JsonNode node) {
-
     return new PassedRuns(
         readNight(node, "started", "commit"),
         requiredString(node, "store"),

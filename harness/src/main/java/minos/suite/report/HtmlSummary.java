@@ -20,7 +20,7 @@ import minos.suite.finding.TrackedFinding;
  * repeat command, and a link to its run.
  */
 public final class HtmlSummary {
-  private static final int SHOWN_MAX = 200;
+  private static final int FAILURES_MAX = 200;
   private static final int REASONS_MAX = 8;
 
   private static final String HEAD =
@@ -163,9 +163,9 @@ public final class HtmlSummary {
       return;
     }
     add("<h2>What failed</h2>\n");
-    failureGroups.stream().limit(SHOWN_MAX).forEach(this::addFailure);
-    if (failureGroups.size() > SHOWN_MAX) {
-      add("<p>%s more are in <code>suite.json</code>.</p>\n", failureGroups.size() - SHOWN_MAX);
+    failureGroups.stream().limit(FAILURES_MAX).forEach(this::addFailure);
+    if (failureGroups.size() > FAILURES_MAX) {
+      add("<p>%s more are in <code>suite.json</code>.</p>\n", failureGroups.size() - FAILURES_MAX);
     }
   }
 
@@ -198,7 +198,7 @@ public final class HtmlSummary {
     Set<Optional<StoreFailure>> storeFailures =
         report.cases().stream()
             .filter(each -> each.status() == CaseStatus.VIOLATION)
-            .filter(each -> !isLogReport(each))
+            .filter(each -> !isForbiddenLogLine(each))
             .map(HtmlSummary::storeFailure)
             .collect(Collectors.toSet());
     boolean hasConsistencyViolation = storeFailures.contains(Optional.<StoreFailure>empty());
@@ -215,7 +215,7 @@ public final class HtmlSummary {
     return caseReport.finding().flatMap(finding -> StoreFailure.byDisplayName(finding.anomaly()));
   }
 
-  private static boolean isLogReport(CaseReport caseReport) {
+  private static boolean isForbiddenLogLine(CaseReport caseReport) {
     return caseReport
         .finding()
         .filter(it -> it.anomaly().equals(Finding.Kind.LOG_REPORT.displayName()))
@@ -231,7 +231,9 @@ public final class HtmlSummary {
     if (failure.isPresent()) {
       return failure.get().explanation();
     }
-    return isLogReport(caseReport) ? "A server logged a forbidden error." : explanation(status);
+    return isForbiddenLogLine(caseReport)
+        ? "A server logged a forbidden error."
+        : explanation(status);
   }
 
   private static String explanation(CaseStatus status) {

@@ -25,7 +25,7 @@ public interface ServerProcess {
   /** Sends a signal; does nothing if the server is down. */
   void signal(Signal signal) throws FaultNotInjected;
 
-  /** The state according to the operating system; never LOST. */
+  /** The state according to the operating system; never LOST, which means "not to be restarted". */
   Node.State state() throws FaultNotInjected;
 
   /** Whether the server has fully exited, so that it can be started again. */
@@ -57,6 +57,6 @@ public interface ServerProcess {
    */
   String recentOutput();
 
-  /** See {@link Node#lastWords()}. */
+  /** The tail of the server's log. */
   String lastWords();
 }

@@ -22,7 +22,7 @@ public final class StackDumper {
   private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration QUIET_PERIOD = Duration.ofMillis(300);
   private static final int PROCESSES_MAX = 8;
-  private static final int OUTPUT_ANCHOR_CHARS = 1_000;
+  private static final int EARLIER_TAIL_CHARS = 1_000;
 
   /** Programs that only start or accompany a server; their stacks are of no interest. */
   private static final Pattern WRAPPER =
@@ -65,12 +65,12 @@ public final class StackDumper {
   static String dump(ServerProcess server, List<Long> localPids) throws FaultNotInjected {
     String before = server.recentOutput();
     // The new output is whatever follows the end of the earlier output.
-    String earlierEnd = before.substring(Math.max(0, before.length() - OUTPUT_ANCHOR_CHARS));
+    String earlierTail = before.substring(Math.max(0, before.length() - EARLIER_TAIL_CHARS));
     Supplier<String> newOutput =
         () -> {
           String current = server.recentOutput();
-          int index = current.indexOf(earlierEnd);
-          return index < 0 ? current : current.substring(index + earlierEnd.length());
+          int index = current.indexOf(earlierTail);
+          return index < 0 ? current : current.substring(index + earlierTail.length());
         };
     if (!localPids.isEmpty()) {
       return dump(localPids, newOutput);

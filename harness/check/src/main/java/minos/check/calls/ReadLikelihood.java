@@ -15,6 +15,7 @@ final class ReadLikelihood {
   /** One step that leaves the state unchanged outweighs this many steps that change it. */
   private static final int CHANGES_PER_READ = 8;
 
+  /** Indexed by kind: calls that the model cannot tell apart have the same kind. */
   private final int[] groupOfKind;
 
   /** Per group: {@code changing steps - CHANGES_PER_READ * unchanged steps}. */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates a hard-to-check history by simulating processes on atomic objects. Each operation takes
  * effect between its invocation and its return. Some operations are ten times slower, and some
- * crash. Half of the crashed operations take effect, perhaps much later. The history is
- * linearizable unless a result is falsified (deliberately made wrong).
+ * crash (time out with an unknown outcome). Half of the crashed operations take effect, perhaps
+ * much later. The history is linearizable unless a result is falsified (deliberately made wrong).
  */
 public final class HardHistoryGenerator {
   private static final double MEAN_THINK_MILLIS = 0.2;
@@ -31,19 +31,19 @@ public final class HardHistoryGenerator {
   private final HistoryShape shape;
   private final Consumer<Op> sink;
 
-  /** The first operation whose result may be falsified. */
+  /** How many operations must have been invoked before a result may be falsified. */
   private final long firstFalsifiable;
 
   private final SplittableRandom random;
   private final List<SimulatedObject> objects = new ArrayList<>();
   private final PriorityQueue<ScheduledStep> pendingSteps =
       new PriorityQueue<>(
-          Comparator.comparingDouble(ScheduledStep::time)
+          Comparator.comparingDouble(ScheduledStep::atMillis)
               .thenComparingLong(ScheduledStep::sequence));
   private final int[] processByWorker;
   private long sequence;
   private long eventCount;
-  private long lastTime;
+  private long lastEventNanos;
   private int invokedCount;
   private boolean hasFalsified;
 
@@ -55,7 +55,7 @@ public final class HardHistoryGenerator {
   }
 
   private record ScheduledStep(
-      double time, long sequence, Stage stage, OpenOperation operation, int object) {}
+      double atMillis, long sequence, Stage stage, OpenOperation operation, int object) {}
 
   private HardHistoryGenerator(HistoryShape shape, Consumer<Op> sink, long firstFalsifiable) {
     this.shape = shape;
@@ -126,10 +126,10 @@ public final class HardHistoryGenerator {
   }
 
   /** Only the worker matters here, since {@link #begin} chooses the operation and its object. */
-  private void scheduleBegin(double time, int worker) {
+  private void scheduleBegin(double atMillis, int worker) {
     OpenOperation placeholder =
         new OpenOperation(worker, /* process= */ worker, /* crashes= */ false, /* invokedAt= */ 0);
-    schedule(time, Stage.BEGIN, placeholder, /* object= */ 0);
+    schedule(atMillis, Stage.BEGIN, placeholder, /* object= */ 0);
   }
 
   private void begin(ScheduledStep step) {
@@ -143,22 +143,22 @@ public final class HardHistoryGenerator {
     OpenOperation operation =
         new OpenOperation(worker, processByWorker[worker], crashes, eventCount);
     objects.get(object).begin(operation);
-    record(step.time(), operation, object, Op.Type.INVOKE, operation.argument);
+    record(step.atMillis(), operation, object, Op.Type.INVOKE, operation.argument);
     double slowdown = random.nextDouble() < SLOW_PROBABILITY ? SLOW_FACTOR : 1;
     double effectDelay = exponential(MEAN_ONE_WAY_MILLIS) * slowdown;
     double returnDelay = exponential(MEAN_ONE_WAY_MILLIS) * slowdown;
     if (!crashes) {
-      schedule(step.time() + effectDelay, Stage.APPLY, operation, object);
-      schedule(step.time() + effectDelay + returnDelay, Stage.END, operation, object);
+      schedule(step.atMillis() + effectDelay, Stage.APPLY, operation, object);
+      schedule(step.atMillis() + effectDelay + returnDelay, Stage.END, operation, object);
       return;
     }
     boolean takesEffect = random.nextBoolean();
     if (takesEffect) {
       double lateDelay =
           effectDelay * LATE_EFFECT_FACTORS[random.nextInt(LATE_EFFECT_FACTORS.length)];
-      schedule(step.time() + lateDelay, Stage.APPLY, operation, object);
+      schedule(step.atMillis() + lateDelay, Stage.APPLY, operation, object);
     }
-    schedule(step.time() + TIMEOUT_MILLIS + returnDelay, Stage.END, operation, object);
+    schedule(step.atMillis() + TIMEOUT_MILLIS + returnDelay, Stage.END, operation, object);
   }
 
   private void end(ScheduledStep step) {
@@ -167,26 +167,26 @@ public final class HardHistoryGenerator {
     if (operation.crashes) {
       // As in Jepsen, the worker continues under a new process number.
       processByWorker[operation.worker] += shape.processes();
-      record(step.time(), operation, step.object(), Op.Type.INFO, operation.argument);
+      record(step.atMillis(), operation, step.object(), Op.Type.INFO, operation.argument);
     } else {
       if (!hasFalsified && invokedCount >= firstFalsifiable) {
         hasFalsified = object.falsify(operation);
       }
       object.end(operation, eventCount);
       Op.Type type = operation.failed ? Op.Type.FAIL : Op.Type.OK;
-      record(step.time(), operation, step.object(), type, operation.result);
+      record(step.atMillis(), operation, step.object(), type, operation.result);
     }
-    scheduleBegin(step.time() + exponential(MEAN_THINK_MILLIS), operation.worker);
+    scheduleBegin(step.atMillis() + exponential(MEAN_THINK_MILLIS), operation.worker);
   }
 
   private void record(
-      double time, OpenOperation operation, int object, Op.Type type, @Nullable Object value) {
-    lastTime = Math.max(lastTime + 1, (long) (time * NANOS_PER_MILLI));
+      double atMillis, OpenOperation operation, int object, Op.Type type, @Nullable Object value) {
+    lastEventNanos = Math.max(lastEventNanos + 1, (long) (atMillis * NANOS_PER_MILLI));
     Long key = (long) object;
     sink.accept(
         new Op(
             eventCount++,
-            lastTime,
+            lastEventNanos,
             operation.process,
             type,
             operation.f,
@@ -195,8 +195,8 @@ public final class HardHistoryGenerator {
             /* extra= */ Map.of()));
   }
 
-  private void schedule(double time, Stage stage, OpenOperation operation, int object) {
-    pendingSteps.add(new ScheduledStep(time, sequence++, stage, operation, object));
+  private void schedule(double atMillis, Stage stage, OpenOperation operation, int object) {
+    pendingSteps.add(new ScheduledStep(atMillis, sequence++, stage, operation, object));
   }
 
   private double exponential(double mean) {

@@ -59,10 +59,11 @@ final class SimulatedAppendableText extends SimulatedObject {
       op.result = text + "?";
       return true;
     }
-    if (op.stateAtInvocation == 0) {
+    int appendsBeforeGet = (int) op.stateAtInvocation;
+    if (appendsBeforeGet == 0) {
       return false;
     }
-    String missedAppend = acknowledgedAppends.get((int) op.stateAtInvocation - 1);
+    String missedAppend = acknowledgedAppends.get(appendsBeforeGet - 1);
     op.result = text.replace(missedAppend, "");
     return true;
   }

@@ -14,8 +14,9 @@ import minos.model.OneValue;
 
 /**
  * Checks one object while operations arrive. Delegates to {@link RecheckingObjectMonitor} if the
- * model has a specialized algorithm, otherwise to {@link SegmentedObjectMonitor}. Registers use
- * segments unless concurrency is so high that some operation is always open.
+ * model has a specialized algorithm, otherwise to {@link SegmentedObjectMonitor}, which cuts the
+ * history into segments. Registers use segments unless concurrency is so high that some operation
+ * is always open.
  *
  * <p>Operations are discarded once they are checked. The elements that they added are stripped from
  * later reads; see {@link DiscardedOperationEffects}.
@@ -134,7 +135,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     if (delegate instanceof RecheckingObjectMonitor rechecking
         && rechecking.eventsToHandOver().isPresent()) {
       syncWithRechecking();
-      delegate.close();
+      delegate.close(); // the new delegate
     }
   }
 
@@ -148,7 +149,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     return discardedEffects.bytes() == 0 ? 0 : OBJECT_BYTES + discardedEffects.bytes();
   }
 
-  /** The estimated memory of a segment that was too hard to check; 0 if there is none. */
+  /** The estimated memory of a segment postponed as too hard to check; 0 if there is none. */
   long postponedBytes() {
     return delegate instanceof SegmentedObjectMonitor<?> segmented ? segmented.postponedBytes() : 0;
   }

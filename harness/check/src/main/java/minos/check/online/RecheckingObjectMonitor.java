@@ -23,7 +23,9 @@ import minos.history.Operation;
  * small multiple of one check.
  *
  * <p>After each check, discards the calls that can no longer matter. For a grow-only set or list,
- * these are the additions that a read has already seen.
+ * these are the additions that a read has already seen. If the algorithm turns out not to apply,
+ * hands the kept events over to another monitor, which also needs the effects of the discarded
+ * calls.
  */
 final class RecheckingObjectMonitor extends ObjectMonitor {
   /** A recheck requires {@code new events >= kept events / GROWTH_DIVISOR}. */
@@ -32,11 +34,12 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   private static final long BYTES_PER_ELEMENT = 24;
 
   /**
-   * Discarding calls whose effects cannot be summarized means that no other monitor can take over.
-   * Such calls are therefore kept until the kept events fill this many batches.
+   * Discarding calls whose effects {@link #discardedEffects} cannot hold rules out a handover. So
+   * they are kept until there are this many times {@link MonitorLimits#batchEventsMin} events.
    */
   private static final int RETAINED_BATCHES = 4;
 
+  // Search budgets, in configurations (search states) that may be tried.
   private static final long BASE_CONFIGURATIONS = 200_000;
   private static final long CONFIGURATIONS_PER_EVENT = 50;
   private static final long EXPLANATION_CONFIGURATIONS_PER_EVENT = 1000;
@@ -212,7 +215,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       }
     }
     retainOnly(columns, retained, newEffects.orElse(discardedEffects));
-    hasAllEffects &= !losesEffects;
+    hasAllEffects = hasAllEffects && !losesEffects;
   }
 
   /**

@@ -18,8 +18,8 @@ public final class MissingWrites {
   private MissingWrites() {}
 
   /**
-   * Returns the core plus the writes that it read from, directly or through a chain of
-   * compare-and-sets, in invocation order.
+   * Returns {@code core} plus the writes that its operations read from, directly or through a chain
+   * of compare-and-sets, in invocation order.
    *
    * @param core the operations that contradict each other
    * @param objectHistory all operations on the same object

@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * The choice points of a depth-first search, each with its configuration, its position in the
- * history, and its untried choices. A choice packs a call's kind and a move into one long.
+ * The choice points of a depth-first search, each with its configuration (search state), its
+ * position in the history, and its untried choices. A choice packs a call's kind and a move into
+ * one long. Calls that the model cannot tell apart have the same kind.
  */
 final class BacktrackStack {
   /** The choice to let a call of unknown outcome take effect. */
@@ -22,7 +23,7 @@ final class BacktrackStack {
   private int[] positions = new int[16];
 
   /** For each choice point, the exclusive end index of its choices. */
-  private int[] ends = new int[16];
+  private int[] choiceEnds = new int[16];
 
   /** For each choice point, the next choice to try. */
   private int[] cursors = new int[16];
@@ -42,7 +43,7 @@ final class BacktrackStack {
   void push(long[] configuration, int position) {
     if (size == positions.length) {
       positions = Arrays.copyOf(positions, 2 * size);
-      ends = Arrays.copyOf(ends, 2 * size);
+      choiceEnds = Arrays.copyOf(choiceEnds, 2 * size);
       cursors = Arrays.copyOf(cursors, 2 * size);
     }
     if ((size + 1) * wordsPerConfiguration > configurations.length) {
@@ -51,9 +52,9 @@ final class BacktrackStack {
     }
     System.arraycopy(
         configuration, 0, configurations, size * wordsPerConfiguration, wordsPerConfiguration);
-    int begin = size == 0 ? 0 : ends[size - 1];
+    int begin = size == 0 ? 0 : choiceEnds[size - 1];
     positions[size] = position;
-    ends[size] = begin;
+    choiceEnds[size] = begin;
     cursors[size++] = begin;
   }
 
@@ -63,7 +64,7 @@ final class BacktrackStack {
    * @param move an open call's index, {@link #CRASHED} or {@link #RETURN}
    */
   void addChoice(int kind, int move) {
-    int end = ends[size - 1]++;
+    int end = choiceEnds[size - 1]++;
     if (end == choices.length) {
       choices = Arrays.copyOf(choices, 2 * end);
     }
@@ -76,8 +77,8 @@ final class BacktrackStack {
 
   /** Swaps the current point's first choice with a random later choice. */
   void randomizeFirst(SplittableRandom random) {
-    int first = size == 1 ? 0 : ends[size - 2];
-    int count = ends[size - 1] - first;
+    int first = size == 1 ? 0 : choiceEnds[size - 2];
+    int count = choiceEnds[size - 1] - first;
     if (count > 1) {
       int other = first + 1 + random.nextInt(count - 1);
       long choice = choices[first];
@@ -103,7 +104,7 @@ final class BacktrackStack {
   }
 
   boolean hasUntriedChoice() {
-    return cursors[size - 1] < ends[size - 1];
+    return cursors[size - 1] < choiceEnds[size - 1];
   }
 
   long nextChoice() {
@@ -124,7 +125,7 @@ final class BacktrackStack {
   }
 
   long bytes() {
-    long ints = (long) positions.length + ends.length + cursors.length;
+    long ints = (long) positions.length + choiceEnds.length + cursors.length;
     long longs = (long) configurations.length + choices.length;
     return Integer.BYTES * ints + Long.BYTES * longs;
   }

@@ -8,18 +8,18 @@ import java.util.SplittableRandom;
  * A heuristic search for a sequentially consistent order. It assumes a realistic store: updates
  * commit between invocation and completion, and only reads lag. The search guesses the commit
  * times. If an operation is illegal when it completes, the search undoes the last updates of that
- * operation's object and guesses again. After many failures, the search lets operations take effect
- * late.
+ * operation's object and guesses again. After many such dead ends, the search lets operations take
+ * effect after their completion.
  *
  * <p>Wrong guesses are thus caught early, and guesses for other objects are kept. The search cannot
  * prove a violation.
  */
 final class CommitTimeSearch<S> {
   /**
-   * After this many failures without progress, each further failure lets operations be one more
-   * event late.
+   * After this many dead ends without progress, each further one lets operations be one more event
+   * late.
    */
-  private static final int FAILURES_BEFORE_SLACK = 300;
+  private static final int DEAD_ENDS_BEFORE_SLACK = 300;
 
   private final OperationsByProcess<S> history;
   private final Interleaving<S> order;
@@ -29,7 +29,7 @@ final class CommitTimeSearch<S> {
   private final Map<Integer, Integer> commitTimes = new HashMap<>();
 
   private int maxOkCount;
-  private int failures;
+  private int deadEnds;
 
   CommitTimeSearch(OperationsByProcess<S> history) {
     this.history = history;
@@ -46,15 +46,14 @@ final class CommitTimeSearch<S> {
       }
       int firstToComplete = required[0];
       for (int next : required) {
-        firstToComplete =
-            history.completedAt(next) < history.completedAt(firstToComplete)
-                ? next
-                : firstToComplete;
+        if (history.completedAt(next) < history.completedAt(firstToComplete)) {
+          firstToComplete = next;
+        }
       }
       int now = history.completedAt(firstToComplete);
       int process = chooseProcess(required, now, /* slack= */ 0);
-      if (process == Interleaving.NONE && failures > FAILURES_BEFORE_SLACK) {
-        process = chooseProcess(required, now, /* slack= */ failures - FAILURES_BEFORE_SLACK);
+      if (process == Interleaving.NONE && deadEnds > DEAD_ENDS_BEFORE_SLACK) {
+        process = chooseProcess(required, now, /* slack= */ deadEnds - DEAD_ENDS_BEFORE_SLACK);
       }
       if (process == Interleaving.NONE) {
         boolean picksAtRandom = random.nextInt(4) == 0;
@@ -69,6 +68,7 @@ final class CommitTimeSearch<S> {
   /**
    * Picks the process whose update comes next.
    *
+   * @param required each process's next operation, if it completed ok
    * @param now the earliest completion among the unordered operations
    * @param slack the allowed lateness, in events
    */
@@ -96,7 +96,10 @@ final class CommitTimeSearch<S> {
         update, unused -> random.nextInt(history.invokedAt(update), history.completedAt(update)));
   }
 
-  /** A crashed update commits as late as possible: when an operation that needs it completes. */
+  /**
+   * A crashed update (of unknown outcome) commits as late as possible: when an operation that needs
+   * it completes.
+   */
   private int commitTimeOfCrashed(int update, int[] required) {
     int commitTime = commitTimes.getOrDefault(update, Integer.MAX_VALUE);
     int state = order.stateAfter(update);
@@ -117,10 +120,10 @@ final class CommitTimeSearch<S> {
   /** Undoes the last updates of an operation's object: usually a few, occasionally many. */
   private void backtrack(int stuck) {
     boolean madeProgress = order.okCount() > maxOkCount;
-    failures = madeProgress ? 1 : failures + 1;
+    deadEnds = madeProgress ? 1 : deadEnds + 1;
     maxOkCount = Math.max(maxOkCount, order.okCount());
     int object = history.object(stuck);
-    int undoScale = Integer.lowestOneBit(failures); // 1, 2, 1, 4, 1, 2, 1, 8, ...
+    int undoScale = Integer.lowestOneBit(deadEnds); // 1, 2, 1, 4, 1, 2, 1, 8, ...
     int updatesToUndo = 1 + random.nextInt(2 * undoScale + 2);
     int keptLength = order.size();
     for (int position = keptLength - 1; position >= 0 && updatesToUndo > 0; position--) {

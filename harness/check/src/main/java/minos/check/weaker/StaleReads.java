@@ -58,8 +58,8 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
 
   /**
    * Checks linearizability after moving the invocations of reads earlier. Ordinary reads move to
-   * the start of the run. Final reads move to the first final read, since a crashed update may
-   * still be spreading between nodes.
+   * the start of the run. Final reads move to the first final read, since an update of unknown
+   * outcome may still be spreading between nodes.
    */
   private Verdict checkStates(Columns history, IntPredicate isRead, Budget budget) {
     IntPredicate isFinalRead = op -> isRead.test(op) && isFinal(history, op);
@@ -76,9 +76,9 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
             name(),
             "Even if reads may be stale: ",
             baseChecker.named(name()).check(backdated, budget));
-    boolean needsFinalReads = IntStream.range(0, history.size()).anyMatch(isRead);
+    boolean hasReads = IntStream.range(0, history.size()).anyMatch(isRead);
     boolean hasFinalReads = firstFinalRead < history.size();
-    return verdict.validity() == Validity.VALID && needsFinalReads && !hasFinalReads
+    return verdict.validity() == Validity.VALID && hasReads && !hasFinalReads
         ? Verdict.unknown(
             name(), "No read ran after the nodes converged, so lost writes cannot be detected.")
         : verdict;

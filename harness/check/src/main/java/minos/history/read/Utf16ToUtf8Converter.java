@@ -31,6 +31,7 @@ final class Utf16ToUtf8Converter extends InputStream {
     in.mark(3);
     byte[] head = in.readNBytes(3);
     in.reset();
+    // This skips only a UTF-8 mark. The UTF-16 decoder consumes its own.
     in.skipNBytes(LineReader.byteOrderMarkLength(head, 0, head.length));
     int firstTwoBytes = head.length < 2 ? 0 : ((head[0] & 0xff) << 8) | (head[1] & 0xff);
     boolean isUtf16 = firstTwoBytes == 0xfeff || firstTwoBytes == 0xfffe;

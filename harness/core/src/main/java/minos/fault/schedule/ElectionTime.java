@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * How long a store takes to replace its leader: the dense schedule's time unit.
+ * How long a store takes to replace its leader: the time unit of {@code --fault-schedule dense}.
  *
  * @param fixedNanos the user's value in nanoseconds; empty to measure it
  * @param samples the latest measurements, in nanoseconds
@@ -24,7 +24,8 @@ record ElectionTime(OptionalLong fixedNanos, List<Long> samples) {
 
   /**
    * Estimates the election time as the 33rd percentile of the samples, since other faults inflate
-   * many of them. Without samples, the estimate is a third of the failover limit.
+   * many of them. Without samples, the estimate is a third of {@code failoverNanos}, the longest
+   * time that the store may need.
    */
   long nanos(long failoverNanos) {
     long estimate =

@@ -59,7 +59,7 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
 
   @Override
   public int weight() {
-    return 0;
+    return 0; // never drawn at random
   }
 
   @Override

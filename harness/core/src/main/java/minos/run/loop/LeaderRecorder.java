@@ -77,7 +77,7 @@ final class LeaderRecorder {
 
   /** Polls as soon as possible, since the cluster has reported a leader change. */
   void pollAfterChange() {
-    isPollStale = isPolling;
+    isPollStale = isPolling; // A pending poll may miss the change, so another must follow it.
     poll();
   }
 
@@ -119,7 +119,7 @@ final class LeaderRecorder {
 
   /** Polls the nodes for the leader, unless a poll is still pending. */
   void poll() {
-    if (!isPollDone()) {
+    if (isPolling) {
       return;
     }
     isPolling = true;
@@ -148,7 +148,7 @@ final class LeaderRecorder {
     boolean hasChanged = !reportedLeaders.equals(leaders);
     if (cluster.answersWhoLeads() && hasChanged) {
       recorder.recordNemesis(
-          new Invocation(Op.LEADERS, null, null),
+          new Invocation(Op.LEADERS, /* key= */ null, /* value= */ null),
           new Completion(Op.Type.INFO, reportedLeaders, Map.of()));
     }
     if (hasChanged) {
@@ -182,7 +182,7 @@ final class LeaderRecorder {
     });
     cluster.watch(event ->
         time.after(
-            0,
+            /* delayNanos= */ 0,
             () -> {
               if (event.kind() == StoreEvent.Kind.LEADER) {
                 pollAfterChange();

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of a schedule, heals all of them at the end, and records both in the history.
+ * An <em>armed</em> fault waits for a system call of a server; disarming ends that wait.
  */
 final class NemesisProcess {
   private static final int HEAL_ROUNDS_MAX = 3;
@@ -41,7 +42,7 @@ final class NemesisProcess {
    * The running calls to the nemesis (injections and healings), with the nodes and links that they
    * affect.
    */
-  private final Map<Call, FaultFootprint> runningCalls = new LinkedHashMap<>();
+  private final Map<NemesisCall, FaultFootprint> runningCalls = new LinkedHashMap<>();
 
   /** Total time of the completed injections and healings. */
   private long completedCallNanos;
@@ -116,8 +117,8 @@ final class NemesisProcess {
               boolean isAwaited,
               boolean deferrable,
               FaultSchedule rest) -> {
-        List<Call> blocking = blockingCalls(action);
-        if (blocking.stream().anyMatch(Call::isArmed)) {
+        List<NemesisCall> blocking = blockingCalls(action);
+        if (blocking.stream().anyMatch(NemesisCall::isArmed)) {
           nemesis.disarm();
         }
         if (!blocking.isEmpty()) {
@@ -126,7 +127,7 @@ final class NemesisProcess {
         pacer.consume(next, now);
         if (!isAwaited) {
           // Schedule this first: in virtual time, the call below blocks until it completes.
-          Time.Timer ignored = time.after(1, this::advanceConcurrently);
+          Time.Timer ignored = time.after(/* delayNanos= */ 1, this::advanceConcurrently);
         }
         isAwaitingCall = isAwaited;
         boolean firesInBackground = isArmed(action) && !isAwaited;
@@ -154,8 +155,8 @@ final class NemesisProcess {
   }
 
   /**
-   * Runs when an armed fault, which waits for a system call of a server, has completed. Does not
-   * advance if the schedule is waiting for another action to complete.
+   * Runs when an armed fault has completed. Does not advance if the schedule is waiting for another
+   * action to complete.
    */
   private void advanceUnlessAwaiting() {
     if (!isAwaitingCall || runningCalls.isEmpty()) {
@@ -176,7 +177,7 @@ final class NemesisProcess {
   }
 
   /** The running calls that have to complete before an action begins. */
-  private List<Call> blockingCalls(FaultAction action) {
+  private List<NemesisCall> blockingCalls(FaultAction action) {
     if (runningCalls.isEmpty()) {
       return List.of();
     }
@@ -206,25 +207,27 @@ final class NemesisProcess {
    * @param overtimeNanos how much longer than planned the load has lasted
    */
   boolean needsMoreLoad(long plannedNanos, long overtimeNanos) {
-    long overdue = overtimeNanos - pacer.delayNanos();
-    if (overdue < 0) {
+    // Overtime that only makes up for delays of the schedule does not count.
+    long overdueNanos = overtimeNanos - pacer.delayNanos();
+    if (overdueNanos < 0) {
       return true;
     }
     if (stopped || !pacer.hasPendingFaults(plannedNanos)) {
       return false;
     }
-    return pacer.lacksRequiredKind() || overdue < plannedNanos / 2 + nanosSpentInCalls();
+    return pacer.lacksRequiredKind() || overdueNanos < plannedNanos / 2 + nanosSpentInCalls();
   }
 
   private long nanosSpentInCalls() {
-    return completedCallNanos + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum();
+    return completedCallNanos
+        + runningCalls.keySet().stream().mapToLong(NemesisCall::elapsedNanos).sum();
   }
 
-  private void recordRestart(Completion completion, long nanos) {
+  private void recordRestart(Completion completion, long durationNanos) {
     if (completion.extra().containsKey("error")) {
       failedRestarts++;
     } else {
-      slowestRestartNanos = Math.max(slowestRestartNanos, nanos);
+      slowestRestartNanos = Math.max(slowestRestartNanos, durationNanos);
     }
   }
 
@@ -233,7 +236,7 @@ final class NemesisProcess {
     return slowestRestartNanos;
   }
 
-  /** See {@link FaultPacer#lacksRequiredKind}. */
+  /** Whether Minos chose the faults, and a required kind of fault is still untested. */
   boolean lacksRequiredKind() {
     return pacer.lacksRequiredKind();
   }
@@ -284,23 +287,23 @@ final class NemesisProcess {
     recorder.recordNemesis(
         invocation, new Completion(Op.Type.INFO, invocation.value(), invocation.extra()));
     long limitNanos = callLimitNanos * nemesis.sequentialSteps(action);
-    Call call = new Call(action, limitNanos, onDone);
+    NemesisCall call = new NemesisCall(action, limitNanos, onDone);
     runningCalls.put(call, nemesis.footprint(action));
-    call.watchdog = time.after(limitNanos, call::giveUp);
+    call.timeoutTimer = time.after(limitNanos, call::giveUp);
     nemesis.perform(action, call::end);
   }
 
   /** A running call to the nemesis. */
-  private final class Call {
+  private final class NemesisCall {
     private final FaultAction action;
     private final Invocation invocation;
     private final long limitNanos;
     private final Runnable onDone;
     private final long startNanos = recorder.nanos();
-    private Time.@Nullable Timer watchdog;
+    private Time.@Nullable Timer timeoutTimer;
     private boolean hasEnded;
 
-    Call(FaultAction action, long limitNanos, Runnable onDone) {
+    NemesisCall(FaultAction action, long limitNanos, Runnable onDone) {
       this.action = action;
       this.invocation = action.operation();
       this.limitNanos = limitNanos;
@@ -325,8 +328,8 @@ final class NemesisProcess {
         return;
       }
       hasEnded = true;
-      if (watchdog != null) {
-        watchdog.cancel();
+      if (timeoutTimer != null) {
+        timeoutTimer.cancel();
       }
       recorder.recordNemesis(invocation, completion);
       runningCalls.remove(this);

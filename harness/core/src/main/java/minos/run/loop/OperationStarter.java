@@ -8,9 +8,10 @@ interface OperationStarter {
   void start();
 
   /**
-   * Begins or ends a surge of the load, unless the operations have fixed times.
+   * Begins or ends a surge of the load (a higher rate on fewer objects, around a fault), unless the
+   * operations have fixed times.
    *
-   * @param factor as in {@link Generator#surge}
+   * @param factor the rate multiplier; 1 ends the surge
    */
   default void surge(int factor) {}
 

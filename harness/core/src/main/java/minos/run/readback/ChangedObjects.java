@@ -34,6 +34,8 @@ public final class ChangedObjects {
 
   private static final class State {
     private final String kind;
+
+    /** For a queue, counted down again by each final dequeue that returns a value. */
     private long attemptedChanges;
 
     private long unrejectedChanges;
@@ -45,7 +47,7 @@ public final class ChangedObjects {
     }
   }
 
-  /** An object, and the {@linkplain #kind kind} of the operations that changed it. */
+  /** An object and its type, such as list or counter. */
   public record ChangedObject(Object key, String kind) {}
 
   /** The object type, such as list or counter, which determines how to read it. */

@@ -21,7 +21,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
    * The extra wait on an overloaded machine is at most this many timeouts, so a one-second timeout
    * never becomes minutes.
    */
-  private static final int SLOWDOWN_MAX = 5;
+  private static final int EXTRA_TIMEOUTS_MAX = 5;
 
   /** A wait for a startup condition. */
   public interface Wait {
@@ -44,7 +44,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
         heavyLoad
             .map(heavy ->
                 Collections.min(
-                    List.of(heavy.extraStartTime(), timeout.multipliedBy(SLOWDOWN_MAX))))
+                    List.of(heavy.extraStartTime(), timeout.multipliedBy(EXTRA_TIMEOUTS_MAX))))
             .orElse(Duration.ZERO);
     if (wait.awaitAtMost(extraTime)) {
       return Optional.empty();
@@ -87,14 +87,14 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
   /** Polls a condition, and meanwhile runs the event loop, which watches and restarts servers. */
   private boolean pollUntil(Duration timeout, Polling.Condition<ClusterFailed> isDone)
       throws ClusterFailed {
-    AtomicBoolean isCallerGone = new AtomicBoolean();
+    AtomicBoolean isWaitAbandoned = new AtomicBoolean();
     List<Attempt<Boolean>> results = new ArrayList<>(); // gets one element when the polling ends
     time.offload(
         () ->
             Polling.untilWithBackoff(
                 timeout,
                 () -> {
-                  if (isCallerGone.get() || isDone.holds()) {
+                  if (isWaitAbandoned.get() || isDone.holds()) {
                     return true;
                   }
                   servers.requireRunning();
@@ -104,7 +104,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
     try {
       time.runUntil(() -> !results.isEmpty());
     } finally {
-      isCallerGone.set(true);
+      isWaitAbandoned.set(true);
     }
     return results.getFirst().orThrow(ClusterFailed.class);
   }

@@ -14,7 +14,7 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import minos.text.BundledText;
 
-/** Slows down the {@link LoopDisk} of a node for as long as the node's process runs. */
+/** Slows down the {@link LoopDisk} of a node for as long as a helper process runs. */
 public final class SlowDisk implements AutoCloseable {
   private static final Duration PROCESS_TIMEOUT = Duration.ofSeconds(10);
   private static final String SCRIPT = "slow-disk.pl";

@@ -126,7 +126,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     List<String> observations =
         new ArrayList<>(isPartitioned ? collectFinalEvidence(liveHosts) : List.of());
     activeGrudge = Grudge.NONE;
-    setRules(liveHosts);
+    setRules(liveHosts); // These rules only count packets, to prove that the links are open.
     observations.addAll(verifyLinks(liveHosts));
     ParallelTasks.forEach(
         liveHosts,
@@ -226,12 +226,12 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   /**
-   * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine.
-   * Returns a line of evidence.
+   * Sets the rules of all nodes at the same moment: if the hosts share a clock, they sleep until an
+   * agreed time, since shells may start slowly on a busy machine. Returns a line of evidence.
    */
   private String setRules(List<Host> liveHosts) throws FaultNotInjected {
-    boolean canAgreeOnTime = liveHosts.stream().allMatch(Host::sharesClock);
-    if (!canAgreeOnTime) {
+    boolean shareOneClock = liveHosts.stream().allMatch(Host::sharesClock);
+    if (!shareOneClock) {
       ClusterHosts.mapInParallel(
           liveHosts, node -> ClusterHosts.runOrFail(node, PartitionScripts.activate()));
       long startNanos = time.nanos();

@@ -77,7 +77,9 @@ record PartitionVerifier(List<Direction> directions) {
     return proofGaps(grudge).stream().map(ProofGap::text).toList();
   }
 
-  /** Why a link direction is unverified, and whether lost probes could be the cause. */
+  /**
+   * Why a link direction is unverified, and whether lost probes (test packets) could be the cause.
+   */
   private record ProofGap(String text, boolean lacksProbes) {}
 
   private List<ProofGap> proofGaps(Grudge grudge) {

@@ -24,7 +24,7 @@ record ServerCommands(RemoteHost host) {
   /** The exit code of a {@link HostLease#whileLeased} script after the lease has ended. */
   private static final int NO_LEASE_EXIT_CODE = 125;
 
-  private static final String CONTEXT_MARK = "minos: context\n";
+  private static final String CONTEXT_HEADER = "minos: context\n";
 
   /**
    * Prints a command's execution context: a line each for its container (identified by its first
@@ -39,7 +39,7 @@ record ServerCommands(RemoteHost host) {
       done </proc/self/status
       export PWD && export -p
       """
-          .formatted(CONTEXT_MARK);
+          .formatted(CONTEXT_HEADER);
 
   /** See {@link minos.host.Host#runInServerEnv}. */
   CommandResult run(Duration limit, List<String> command) {
@@ -56,7 +56,8 @@ record ServerCommands(RemoteHost host) {
   private List<String> withTimeout(String timeoutCommand, List<String> command)
       throws FaultNotInjected {
     if (!host.access().hasServerContainer()) {
-      // The guard waits for the command, so the heal script always runs after it.
+      // The guard waits for the command, so the heal script always runs after it. "9<&-" keeps
+      // the command from inheriting the lock for which the guard waits.
       return shellCommand("bash", host.whileLeased(timeoutCommand + " \"$@\" 9<&-; exit"), command);
     }
     // An image may lack sh and timeout, so wrap only a command that needs sh anyway.
@@ -78,11 +79,12 @@ record ServerCommands(RemoteHost host) {
     if (context.isProgramMissing()) {
       return; // With no remote shell, the commands run locally.
     }
-    int markIndex = context.output().indexOf(CONTEXT_MARK);
-    if (!context.succeeded() || markIndex < 0) {
+    int headerIndex = context.output().indexOf(CONTEXT_HEADER);
+    if (!context.succeeded() || headerIndex < 0) {
       throw new FaultNotInjected(host.name() + ": its shell " + context.failureMessage());
     }
-    String[] lines = context.output().substring(markIndex + CONTEXT_MARK.length()).split("\n", 4);
+    String[] lines =
+        context.output().substring(headerIndex + CONTEXT_HEADER.length()).split("\n", 4);
     String containerMount = host.access().hasServerContainer() ? lines[0] : "";
     boolean isContainerVisible =
         host.run(host.nodeFunctionCommand("root_of " + ShellText.quote(containerMount)))

@@ -30,13 +30,14 @@ record MappedRange(Path file, long from, long to) {
     long syncStart = call.argument(0);
     long syncEnd = syncStart + call.argument(1);
     while (mapping.find()) {
-      long start = Long.parseLong(mapping.group("start"), 16);
-      long from = Math.max(start, syncStart);
+      long mappingStart = Long.parseLong(mapping.group("start"), 16);
+      long from = Math.max(mappingStart, syncStart);
       long to = Math.min(Long.parseLong(mapping.group("end"), 16), syncEnd);
       String file = mapping.group("file");
       if (from < to && file.startsWith(folder + "/")) {
-        long addressToOffset = Long.parseLong(mapping.group("offset"), 16) - start;
-        ranges.add(new MappedRange(Path.of(file), from + addressToOffset, to + addressToOffset));
+        long offsetMinusAddress = Long.parseLong(mapping.group("offset"), 16) - mappingStart;
+        ranges.add(
+            new MappedRange(Path.of(file), from + offsetMinusAddress, to + offsetMinusAddress));
       }
     }
     return ranges;

@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Creates undo records for calls that create, remove or rename paths. Backs up each affected file
- * with a hard link.
+ * Creates undo records for system calls that create, remove or rename paths. Backs up each affected
+ * file with a hard link.
  */
 final class NameChanges {
   private final Path backupFolder;

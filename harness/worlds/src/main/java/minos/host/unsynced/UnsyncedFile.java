@@ -13,7 +13,8 @@ import java.util.Set;
 
 /**
  * The durable state of one file. A power loss may drop everything beyond the synced length. It may
- * also revert any page that was {@linkplain DiskPages copied} after its last sync.
+ * also revert any page that was {@linkplain DiskPages copied} after its last sync. The journal is
+ * that of ext4 or XFS, and a call is a system call.
  */
 final class UnsyncedFile {
 
@@ -230,15 +231,19 @@ final class UnsyncedFile {
     private final FileStatus.Inode inode;
     private final byte[] truncatedBytes;
     private final long oldSynced;
-    private final long oldLength;
+    private final long oldExplicitLength;
 
     Resize(
-        Path name, FileStatus.Inode inode, byte[] truncatedBytes, long oldSynced, long oldLength) {
+        Path name,
+        FileStatus.Inode inode,
+        byte[] truncatedBytes,
+        long oldSynced,
+        long oldExplicitLength) {
       this.name = name;
       this.inode = inode;
       this.truncatedBytes = truncatedBytes;
       this.oldSynced = oldSynced;
-      this.oldLength = oldLength;
+      this.oldExplicitLength = oldExplicitLength;
     }
 
     @Override
@@ -260,10 +265,10 @@ final class UnsyncedFile {
       try (RandomAccessFile content = new RandomAccessFile(name.toFile(), "rw")) {
         content.seek(oldSynced - truncatedBytes.length);
         content.write(truncatedBytes);
-        content.setLength(Math.max(content.length(), oldLength));
+        content.setLength(Math.max(content.length(), oldExplicitLength));
       }
       syncedBytes = oldSynced;
-      explicitLength = oldLength;
+      explicitLength = oldExplicitLength;
       return true;
     }
   }

@@ -19,8 +19,9 @@ import minos.time.BlockingWork;
 import minos.time.Polling;
 
 /**
- * The relay's listening ports. A port refuses connections whenever its target server does. This
- * matters because stores retry after a refusal, but treat a reset as a peer failure. Thread-safe.
+ * The listening ports of the TCP relay, which forwards connections between nodes and injects
+ * network faults. A port refuses connections whenever its target server does. This matters because
+ * stores retry after a refusal, but treat a reset as a peer failure. Thread-safe.
  */
 final class RelayPorts implements AutoCloseable {
   /** Nothing can listen on this port, so the kernel refuses each connection to it. */

@@ -30,15 +30,16 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
           "(^|[-_.])(master|primary|leader|seed|first|slave|replica|secondary|follower|standby|arbiter|node|one|two|three)s?(?=$|[-_.])");
 
   // These patterns guess the kind of a service from its name or its image.
-  private static final Pattern JOB =
+  private static final Pattern JOB_NAME =
       Pattern.compile(".*(init|setup|bootstrap|migrat|create|provision|configur).*");
-  private static final Pattern TOOL =
+  private static final Pattern HELPER_NAME =
       Pattern.compile(
           ".*(grafana|prometheus|pushgateway|exporter|admin|express|dashboard|console|manager|insight|commander|monitor|vision|proxy|nginx|traefik|balancer|bouncer|client|bench|registry|connect|ksql|spark|\\b(ui|gui|web|cli|lb|app)\\b).*");
-  private static final Pattern COORDINATOR =
+  private static final Pattern COORDINATOR_NAME =
       Pattern.compile(
           ".*(zoo|keeper|etcd|consul|sentinel|controller|meta|cfg|config|coordinator|\\b(pd|zk|zero|yb)\\b(?!-tserver)).*");
-  private static final Pattern GATEWAY = Pattern.compile("(mongos|tidb|vtgate|.*router|.*gateway)");
+  private static final Pattern GATEWAY_NAME =
+      Pattern.compile("(mongos|tidb|vtgate|.*router|.*gateway)");
 
   /** Default client ports, by a word in the name of the service or image; the first match wins. */
   private static final List<String> DEFAULT_PORTS =
@@ -71,7 +72,9 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     GATEWAY,
     SERVER,
     COORDINATOR,
+    /** A tool beside the store, such as a dashboard. */
     HELPER,
+    /** Runs once, for example to set up the cluster. */
     JOB
   }
 
@@ -120,7 +123,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
 
   private static boolean isJob(ComposeFile file, ComposeService service) {
     return file.isAwaitedJob(service.name())
-        || (JOB.matcher(service.name()).matches() && service.network().ports().isEmpty());
+        || (JOB_NAME.matcher(service.name()).matches() && service.network().ports().isEmpty());
   }
 
   private static Kind kind(
@@ -131,17 +134,18 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     if (isJob(file, first)) {
       return Kind.JOB;
     }
-    if (TOOL.matcher(nameAndImage).matches()) {
+    if (HELPER_NAME.matcher(nameAndImage).matches()) {
       return Kind.HELPER;
     }
-    if (GATEWAY.matcher(stem).matches()) {
+    if (GATEWAY_NAME.matcher(stem).matches()) {
       return Kind.GATEWAY;
     }
-    if (COORDINATOR.matcher(nameAndImage).matches()) {
+    if (COORDINATOR_NAME.matcher(nameAndImage).matches()) {
       return Kind.COORDINATOR;
     }
-    boolean isSingleBesideCluster = hasReplicatedGroup && ComposeFile.containerCount(group) <= 1;
-    return isSingleBesideCluster && defaultPort(first).isEmpty() ? Kind.HELPER : Kind.SERVER;
+    boolean isLoneContainerBesideCluster =
+        hasReplicatedGroup && ComposeFile.containerCount(group) <= 1;
+    return isLoneContainerBesideCluster && defaultPort(first).isEmpty() ? Kind.HELPER : Kind.SERVER;
   }
 
   boolean isFaultTarget() {

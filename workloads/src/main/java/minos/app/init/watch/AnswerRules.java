@@ -24,9 +24,10 @@ import minos.store.request.TextTemplate;
 import minos.text.Base64Text;
 
 /**
- * Infers the rules that classify a request's responses (ok, fail, absent) from probe responses, and
- * writes them to the description. A wrong rule causes false violations, so uncertain rules are
- * commented out.
+ * Infers the rules that classify a request's responses (ok, fail, absent) from the responses to
+ * trial requests, and writes them to the store description. A wrong rule causes false violations,
+ * so uncertain rules are commented out. The <em>probe value</em> is what the trial writes stored. A
+ * <em>flag</em> is a regex for a JSON status field, such as {@code "success": true}.
  */
 record AnswerRules(ExampleRequest request, DescriptionText text) {
 
@@ -60,11 +61,12 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * Writes the read request and its rules.
    *
    * @param answers the responses for an existing key, starting with the leader's
+   * @param absentAnswer the response for {@code absentKey}, which does not exist
    */
   void describeRead(List<Answer> answers, long key, Answer absentAnswer, long absentKey) {
-    request.writeTo(text, "  ", "{address}:{client}");
+    request.writeTo(text, /* indent= */ "  ", "{address}:{client}");
     Answer valueAnswer = answers.getFirst();
-    String absentKeyPointer =
+    String absentValuePointer =
         describeValue(valueAnswer, key)
             .replace("" + key, "" + absentKey)
             .replace(TextTemplate.BASE64_MODIFIER, "");
@@ -87,7 +89,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     Optional<Answer> sameStatusRefusal = refusal.filter(it -> it.status() == absentAnswer.status());
     boolean refusalLooksAbsent =
         sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absentAnswer))).isPresent();
-    JsonNode value = json(absentAnswer).at(absentKeyPointer);
+    JsonNode value = json(absentAnswer).at(absentValuePointer);
     boolean hasEmptyValue =
         isSuccess(absentAnswer)
             && statusFlags(absentAnswer).containsAll(successFlags)
@@ -118,7 +120,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * @param appliedWrites the responses to writes that took effect, starting with the leader's
    */
   void describeWrite(List<Answer> appliedWrites, List<Answer> refusedWrites) {
-    request.writeTo(text, "  ", "{address}:{client}");
+    request.writeTo(text, /* indent= */ "  ", "{address}:{client}");
     if (request instanceof ClientCommand) {
       text.line(
           "  # "
@@ -179,7 +181,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * success word if all samples share one.
    */
   private static String noErrorRule(List<Answer> appliedWrites) {
-    String hasClause =
+    String requiredWordClause =
         phrases(appliedWrites.getFirst())
             .filter(it ->
                 it.matches(SUCCESS_REGEX)
@@ -193,7 +195,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
                 appliedWrites.stream()
                     .noneMatch(it -> fullOutput(it).toLowerCase(Locale.ROOT).contains(word)))
             .collect(Collectors.joining("|"));
-    return "{status: 0, %slacks: '(?i)%s'}".formatted(hasClause, errorRegex);
+    return "{status: 0, %slacks: '(?i)%s'}".formatted(requiredWordClause, errorRegex);
   }
 
   /**
@@ -203,9 +205,9 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   private String describeValue(Answer valueAnswer, long key) {
     Optional<String> pointer = valuePointer(json(valueAnswer));
     Matcher valueContext = AROUND_VALUE.matcher(valueAnswer.text().replace("" + key, "{key}"));
-    boolean hasOwnLine =
+    boolean isValueOnOwnLine =
         valueAnswer.text().lines().anyMatch(line -> line.strip().equals(PROBE_VALUE));
-    if (pointer.isEmpty() && hasOwnLine) {
+    if (pointer.isEmpty() && isValueOnOwnLine) {
       text.line(
           "  # "
               + OPEN_PREFIX

@@ -39,7 +39,7 @@ public final class WatchedDescription {
   private final WatchedRoles roles;
   private final WatchedPorts ports;
 
-  private final PlaceholderFinder finder;
+  private final PlaceholderFinder placeholders;
 
   private WatchedDescription(
       Path project, List<WatchedServer> allServers, WatchedClients clients, Instant startTime)
@@ -69,13 +69,13 @@ public final class WatchedDescription {
                     .formatted(OPEN_PREFIX, it.commandLine().getFirst(), it.ports())));
     this.roles = new WatchedRoles(servers, servers.stream().filter(clients::sendsTo).toList());
     this.ports = WatchedPorts.of(servers, targetServer.ports().indexOf(clientPort));
-    this.finder = new PlaceholderFinder(ports.byServer());
+    this.placeholders = new PlaceholderFinder(ports.byServer());
   }
 
   /**
    * A finished description.
    *
-   * @param dataFiles the files in which the user's cluster has stored the probe's writes
+   * @param dataFiles the files in which the user's cluster has stored Minos's trial writes
    */
   public record Result(String text, List<Path> dataFiles) {}
 
@@ -136,8 +136,9 @@ public final class WatchedDescription {
       List<String> contents = mapServers(i -> paths.get(i).content(configFiles.get(i).get(index)));
       lastServerConfig.add(contents.getLast());
       List<String> variants =
-          finder.generalize(replaceDataPaths(paths, contents), /* mayRename= */ false);
+          placeholders.generalize(replaceDataPaths(paths, contents), /* mayRename= */ false);
       for (int i = 0; i < servers.size(); i++) {
+        // The last variant applies to all remaining servers.
         int variantIndex = Math.min(i, variants.size() - 1);
         String name =
             (variants.size() == 1 ? "" : "n" + (variantIndex + 1) + "-")
@@ -147,7 +148,7 @@ public final class WatchedDescription {
       }
     }
     List<String> variants =
-        finder.generalize(
+        placeholders.generalize(
             ServerPaths.withDataOption(replaceDataPaths(paths, commands)),
             /* mayRename= */ configTemplates.isEmpty());
     boolean runsInDataFolder = paths.getLast().detectWorkingFolderData();
@@ -158,7 +159,7 @@ public final class WatchedDescription {
           lastServerConfig.add(paths.getLast().content(name));
           configTemplates.put(
               name,
-              finder
+              placeholders
                   .generalize(mapServers(i -> paths.get(i).content(name)), /* mayRename= */ false)
                   .getLast());
         }
@@ -169,7 +170,7 @@ public final class WatchedDescription {
             ? variants.stream().map(it -> ServerCommand.goRunInDataFolder(it).orElse(it)).toList()
             : variants,
         String.join(" ", lastServerConfig),
-        !setupSteps.isEmpty());
+        /* hasSetup= */ !setupSteps.isEmpty());
     if (variants.size() > 1 || !setupSteps.isEmpty()) {
       text.line(
           "start: {head-start: %ds}".formatted(WatchedCluster.QUIET_PERIOD.toSeconds()),
@@ -178,11 +179,10 @@ public final class WatchedDescription {
     if (runsInDataFolder && ServerCommand.goRunInDataFolder(variants.getLast()).isEmpty()) {
       text.line("folder: '{data}'", "servers write to their working directory");
     }
-    finder
+    placeholders
         .memberTemplate()
         .map(it -> withRelayPorts(it, variants + " " + configTemplates))
         .ifPresent(member -> text.line("member: " + quoted(member)));
-
     if (!configTemplates.isEmpty()) {
       text.line("templates:");
       configTemplates.forEach(
@@ -196,9 +196,9 @@ public final class WatchedDescription {
   }
 
   /**
-   * Rewrites the member template to use the ports of Minos' TCP relay ({@code {peer.link}}) if
-   * Minos cannot redirect connections, as in a default container. Skipped with {@code {members}},
-   * where a server would try to bind its own relay port.
+   * Rewrites the member template (one entry of a peer list) to use the ports of Minos' TCP relay
+   * ({@code {peer.link}}) if Minos cannot redirect connections, as in a default container. Skipped
+   * with {@code {members}}, where a server would try to bind its own relay port.
    */
   private static String withRelayPorts(String member, String allTemplates) {
     boolean needsRelayPorts =
@@ -216,9 +216,10 @@ public final class WatchedDescription {
       List<String> commandVariants, String lastServerConfig, boolean hasSetup) {
     boolean hasFixedPorts =
         clientNeedsFixedPorts || (!hasSetup && ports.omitsPeerPorts(lastServerConfig));
-    roles.describe(text, commandVariants, finder.memberTemplate().isPresent());
+    roles.describe(text, commandVariants, placeholders.memberTemplate().isPresent());
     ServerCommand.openQuestions(String.join(" ", commandVariants), project, startTime)
         .forEach(question -> text.line("# " + OPEN_PREFIX + question));
+    // Given no configuration, describe() keeps the observed port numbers.
     ports.describe(text, hasFixedPorts ? "" : lastServerConfig);
   }
 
@@ -252,9 +253,9 @@ public final class WatchedDescription {
    */
   private void addMissingPortOptions(List<String> first, List<String> last) {
     for (int i = 1; i < last.size(); i++) {
-      for (List<Integer> numbers : ports.names().stream().map(ports::portsNamed).toList()) {
-        String firstServerPort = numbers.getFirst().toString();
-        String argument = last.get(i).replace(numbers.getLast().toString(), firstServerPort);
+      for (List<Integer> portByServer : ports.names().stream().map(ports::portsNamed).toList()) {
+        String firstServerPort = portByServer.getFirst().toString();
+        String argument = last.get(i).replace(portByServer.getLast().toString(), firstServerPort);
         boolean containsPort = !argument.equals(last.get(i));
         if (containsPort && !first.toString().contains(firstServerPort)) {
           boolean isOptionValue = last.get(i - 1).startsWith("-") && !argument.startsWith("-");
@@ -293,17 +294,17 @@ public final class WatchedDescription {
   private String setupSteps(WatchedCluster cluster) {
     DescriptionText steps = new DescriptionText();
     cluster.setupCommands().stream()
-        .map(finder::replacePorts)
+        .map(placeholders::replacePorts)
         .filter(SERVER_PLACEHOLDER.asPredicate())
         .forEach(step -> steps.line("  - within: 20s\n    command: " + quoted(step)));
     cluster.curlCalls().forEach(arguments -> addCurlStep(arguments, steps));
-    return finder.replacePorts(steps.toString());
+    return placeholders.replacePorts(steps.toString());
   }
 
   private void addCurlStep(List<String> arguments, DescriptionText steps) {
     String command = "curl " + ShellText.quoteAll(arguments);
     // A request that names only its own destination is not a setup step.
-    if (SERVER_PLACEHOLDER.matcher(finder.replacePorts(command)).results().count() <= 1) {
+    if (SERVER_PLACEHOLDER.matcher(placeholders.replacePorts(command)).results().count() <= 1) {
       return;
     }
     steps.line("  - within: 20s");

@@ -9,14 +9,14 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * The result of a watch. For example, <code>
+ * The result of a watch: a subscription to a store's changes, as in etcd. For example, <code>
  * {"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}</code> holds a put, a deletion,
  * and a progress notification for revision 12. The key is optional if there are no deletions. A
  * watch that continues a stream also has {@code "start"}, the stream's first {@code "after"}
  * revision.
  *
  * @param streamStart the field {@code "start"}; {@code Long.MIN_VALUE} if it is absent
- * @param baseRevision the field {@code "after"}
+ * @param baseRevision the field {@code "after"}: the revision that the changes follow
  * @param changes the changes in order of arrival
  */
 record WatchResult(

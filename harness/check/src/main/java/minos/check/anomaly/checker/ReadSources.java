@@ -9,8 +9,9 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * Finds the source of each read: the transaction that wrote the value. Uses flat arrays. Each value
- * must be written to its key only once.
+ * Finds the source of each read: the transaction that wrote the value. A step is one read, write or
+ * append of a transaction; steps, keys and values are numbered. Each value must be written to its
+ * key only once.
  */
 final class ReadSources {
   /** The source of a read of the initial value or an empty list. */
@@ -41,7 +42,7 @@ final class ReadSources {
   /** The transactions that committed, or whose writes were read. */
   private final BitSet tookEffect = new BitSet();
 
-  /** For each value, the step that wrote it to the current key. Stale for other values. */
+  /** For each value, the step that wrote it to the current key. Other entries are stale. */
   private final int[] writeByValue;
 
   private boolean isWellFormed = true;
@@ -142,7 +143,7 @@ final class ReadSources {
         firstRead = step;
         int write = value == initial ? INITIAL : resolveWrite(key, value);
         isWellFormed = write != NONE;
-        sources[step] = write < 0 ? write : steps.transaction(write);
+        sources[step] = write == INITIAL || write == NONE ? write : steps.transaction(write);
       }
     }
   }

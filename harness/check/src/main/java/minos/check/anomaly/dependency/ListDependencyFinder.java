@@ -27,8 +27,8 @@ import minos.check.proof.Reason;
 final class ListDependencyFinder extends DependencyFinder {
 
   /**
-   * A ww edge that holds only if there are no dirty reads. The WR flag hides it from read
-   * uncommitted.
+   * A ww edge that holds only if there are no dirty reads. Read uncommitted ignores every edge with
+   * the WR flag, so that flag hides it there.
    */
   private static final int WW_IN_DOUBT = DependencyGraph.WW | DependencyGraph.WR;
 
@@ -211,7 +211,11 @@ final class ListDependencyFinder extends DependencyFinder {
      * Returns empty on a torn write: a transaction's appends are skipped or reordered.
      */
     static Optional<AppendOrder> derive(
-        ListDependencyFinder finder, int key, ListRead longest, Set<Integer> appenders, int kinds) {
+        ListDependencyFinder finder,
+        int key,
+        ListRead longest,
+        Set<Integer> appenders,
+        int edgeKinds) {
       Write[] writes =
           longest.list().stream()
               .map(element -> finder.transactions.findWrite(key, element).orElseThrow())
@@ -220,19 +224,19 @@ final class ListDependencyFinder extends DependencyFinder {
       Map<Integer, Integer> nextAppendByWriter = new HashMap<>();
       for (int at = 0; at < writes.length; at++) {
         int writer = writes[at].transaction();
-        int expected = nextAppendByWriter.getOrDefault(writer, 0);
-        if (writes[at].index() != expected) {
+        int expectedIndex = nextAppendByWriter.getOrDefault(writer, 0);
+        if (writes[at].index() != expectedIndex) {
           finder.readCheck.reportTornWrite(key, writer, longest);
           return Optional.empty();
         }
         unread.remove(writer);
         if (!writes[at].isLast()) {
-          nextAppendByWriter.put(writer, expected + 1);
-        } else if (expected > 0) {
+          nextAppendByWriter.put(writer, expectedIndex + 1);
+        } else if (expectedIndex > 0) {
           nextAppendByWriter.remove(writer);
         }
         if (at > 0) {
-          finder.graph.addEdge(writes[at - 1].transaction(), writer, kinds, key);
+          finder.graph.addEdge(writes[at - 1].transaction(), writer, edgeKinds, key);
         }
       }
       int[] sortedUnread = sortedDistinct(unread);
@@ -242,8 +246,8 @@ final class ListDependencyFinder extends DependencyFinder {
         // The remaining appends of partly observed transactions follow the last observed one.
         nextAppendByWriter
             .keySet()
-            .forEach(writer -> finder.graph.addEdge(lastWriter, writer, kinds, key));
-        rangeEdges.addEdges(lastWriter, /* fromIndex= */ 0, kinds, key);
+            .forEach(writer -> finder.graph.addEdge(lastWriter, writer, edgeKinds, key));
+        rangeEdges.addEdges(lastWriter, /* fromIndex= */ 0, edgeKinds, key);
       }
       return Optional.of(new AppendOrder(key, writes, sortedUnread, rangeEdges));
     }

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import minos.history.Indices;
 
 /**
- * Sorts the vertices (states) of a {@link FilteredDependencyGraph} topologically. Transactions are
+ * Sorts the vertices (states) of a {@link FilteredDependencyGraph} topologically. With snapshots,
+ * each node of the underlying graph has two states: its snapshot and its commit. Transactions are
  * taken in priority order, each placed right after its predecessors.
  */
 public final class InitialTopologicalOrder {
@@ -22,10 +23,10 @@ public final class InitialTopologicalOrder {
   private final boolean[] seen;
   private int placedCount;
 
-  /** The DFS stack, and each state's next edge to follow. */
+  /** The stack of the depth-first search. */
   private final int[] path;
 
-  private final int[] nextEdge;
+  private final int[] nextEdgeByState;
   private int depth;
 
   /**
@@ -47,7 +48,7 @@ public final class InitialTopologicalOrder {
     sortedStates = new int[view.stateCount()];
     seen = new boolean[view.stateCount()];
     path = new int[view.stateCount()];
-    nextEdge = new int[view.stateCount()];
+    nextEdgeByState = new int[view.stateCount()];
   }
 
   public int[] sortStates() {
@@ -65,7 +66,7 @@ public final class InitialTopologicalOrder {
     while (depth > 0) {
       int state = path[depth - 1];
       int node = view.node(state);
-      int at = nextEdge[state]++;
+      int at = nextEdgeByState[state]++;
       int endOfEdges = incomingEdges.start(node + 1);
       if (at < endOfEdges) {
         int edge = incomingEdges.member(at);
@@ -83,7 +84,7 @@ public final class InitialTopologicalOrder {
   private void enter(int state) {
     if (state != FilteredDependencyGraph.NONE && !seen[state]) {
       seen[state] = true;
-      nextEdge[state] = incomingEdges.start(view.node(state));
+      nextEdgeByState[state] = incomingEdges.start(view.node(state));
       path[depth++] = state;
     }
   }

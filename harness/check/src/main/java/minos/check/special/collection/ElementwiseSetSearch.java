@@ -29,10 +29,10 @@ public final class ElementwiseSetSearch {
   private static final int PRESENT = 1;
 
   /** A call expects, and writes, one of: ANY (-1), ABSENT or PRESENT. */
-  private static final int OPTIONS = 3;
+  private static final int KIND_RADIX = 3;
 
-  /** A call's kind encodes its (expected, written) pair as a two-digit number in base OPTIONS. */
-  private static final int KINDS = OPTIONS * OPTIONS;
+  /** A call's kind encodes its (expected, written) pair as a two-digit number in that radix. */
+  private static final int KIND_COUNT = KIND_RADIX * KIND_RADIX;
 
   private final Calls calls;
   private final int[] kind;
@@ -42,6 +42,7 @@ public final class ElementwiseSetSearch {
 
   private final int[][] eventRanksByElement;
 
+  /** For each call, its index among its element's calls. Filled by {@link #searchInput}. */
   private final int[] indexInElement;
 
   private ElementwiseSetSearch(Calls calls, int[] element, int[] kind, int elementCount) {
@@ -100,8 +101,8 @@ public final class ElementwiseSetSearch {
   }
 
   /**
-   * Like {@link Elements#truth}, but without creating an object for the most common result, {@code
-   * [element, boolean]}.
+   * The boolean that a call returned, if any. Like {@link Elements#truth}, but without creating an
+   * object for the most common result, {@code [element, boolean]}.
    */
   private static Optional<Boolean> booleanResult(Columns columns, String f, int op) {
     Values values = columns.values();
@@ -126,15 +127,15 @@ public final class ElementwiseSetSearch {
   }
 
   private static int encodeKind(int expected, int written) {
-    return OPTIONS * (expected + 1) + (written + 1);
+    return KIND_RADIX * (expected + 1) + (written + 1);
   }
 
   private static int expectedOf(int kind) {
-    return kind / OPTIONS - 1;
+    return kind / KIND_RADIX - 1;
   }
 
   private static int writtenOf(int kind) {
-    return kind % OPTIONS - 1;
+    return kind % KIND_RADIX - 1;
   }
 
   public boolean observesState() {
@@ -177,8 +178,8 @@ public final class ElementwiseSetSearch {
   /** Returns a linearization; empty if time or memory ran out. The calls must be linearizable. */
   public Optional<int[]> order(SearchBudget budget) {
     List<Integer> linearized = new ArrayList<>();
-    // To merge the orders, each key has a call's earliest effect in its high half,
-    // and the call's index in linearized in its low half.
+    // To merge the orders, each key's high half is the first event at which a call can take
+    // effect, and its low half is the call's index in linearized.
     List<Long> sortKeys = new ArrayList<>();
     for (int element = 0; element < eventRanksByElement.length; element++) {
       int[] members = callsByElement[element];
@@ -188,10 +189,10 @@ public final class ElementwiseSetSearch {
       if (order.isEmpty()) {
         return Optional.empty();
       }
-      long latest = 0;
+      long earliestEffect = 0;
       for (int member : order.get()) {
-        latest = Math.max(latest, calls.invoked()[members[member]]);
-        sortKeys.add(latest << 32 | linearized.size());
+        earliestEffect = Math.max(earliestEffect, calls.invoked()[members[member]]);
+        sortKeys.add(earliestEffect << 32 | linearized.size());
         linearized.add(members[member]);
       }
     }
@@ -221,14 +222,14 @@ public final class ElementwiseSetSearch {
       // Encode the event as Calls does, with the call's new number.
       events[at] = 2 * indexInElement[Calls.callOf(event)] + (Calls.isReturn(event) ? 1 : 0);
     }
-    Calls elementCalls = Calls.ranked(calls.columns(), op, kinds, KINDS, events);
+    Calls elementCalls = Calls.ranked(calls.columns(), op, kinds, KIND_COUNT, events);
     return new CallsByObject.SearchInput(elementCalls, transitions(elementCalls));
   }
 
   private static RegisterTransitions transitions(Calls elementCalls) {
-    int[] expected = new int[KINDS];
-    int[] written = new int[KINDS];
-    for (int number = 0; number < KINDS; number++) {
+    int[] expected = new int[KIND_COUNT];
+    int[] written = new int[KIND_COUNT];
+    for (int number = 0; number < KIND_COUNT; number++) {
       expected[number] = expectedOf(number);
       written[number] = writtenOf(number);
     }

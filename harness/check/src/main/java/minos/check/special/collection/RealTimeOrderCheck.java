@@ -61,8 +61,8 @@ final class RealTimeOrderCheck {
   record Inversion(int callAtEarlierPosition, int callAtLaterPosition) {}
 
   Optional<Inversion> findInversion() {
+    // Of the calls at all earlier positions, the one invoked last.
     int callAtEarlierPosition = NONE;
-
     for (int position = 0; position < invokedLast.length; position++) {
       int callAtLaterPosition = returnedFirst[position];
       if (callAtLaterPosition != NONE

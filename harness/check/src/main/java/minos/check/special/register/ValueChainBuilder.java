@@ -20,9 +20,10 @@ import minos.check.special.SpecializedAlgorithm;
  * t(i)} must also ascend. A chain has no other constraints, and one pass checks them all.
  */
 final class ValueChainBuilder {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_CALL = SpecializedAlgorithm.NO_CALL;
 
   private final ReadsFromRelation readsFrom;
+  // The values that each call expects and writes; RegisterTransitions.ANY if it has none.
   private final int[] expected;
   private final int[] written;
 
@@ -44,7 +45,7 @@ final class ValueChainBuilder {
     return chains;
   }
 
-  /** Builds the chains; returns any contradiction within a single chain. */
+  /** Builds the chains; returns any calls that contradict each other within a single chain. */
   Optional<BitSet> buildAndFindContradiction() {
     chains.clear();
     return linkCasCalls().or(this::buildChains);
@@ -61,7 +62,7 @@ final class ValueChainBuilder {
 
   /**
    * The register's possible final values. A chain can come last if all calls of other chains began
-   * before its first return. Ignores unobserved crashed calls.
+   * before its first return. Ignores calls of unknown outcome whose value nobody read.
    */
   BitSet possibleTails() {
     int latest = ValueChain.BEFORE_ALL;
@@ -91,12 +92,12 @@ final class ValueChainBuilder {
    * value.
    */
   private Optional<BitSet> linkCasCalls() {
-    Arrays.fill(casByExpectedValue, NONE);
+    Arrays.fill(casByExpectedValue, NO_CALL);
     int invokedCount = readsFrom.invokedCount();
     for (int call = 0; call < invokedCount; call++) {
       if (isAppliedCas(call)) {
         int earlierCas = casByExpectedValue[expected[call]];
-        if (earlierCas != NONE) {
+        if (earlierCas != NO_CALL) {
           return Optional.of(readsFrom.withDependencies(earlierCas, call));
         }
         casByExpectedValue[expected[call]] = call;
@@ -110,7 +111,7 @@ final class ValueChainBuilder {
     int invokedCount = readsFrom.invokedCount();
     chainedCasCount = 0;
     int casCount = 0;
-    Optional<BitSet> contradiction = buildChain(readsFrom.initial, /* headWriter= */ NONE);
+    Optional<BitSet> contradiction = buildChain(readsFrom.initial, /* headWriter= */ NO_CALL);
     for (int call = 0; call < invokedCount && contradiction.isEmpty(); call++) {
       if (written[call] != RegisterTransitions.ANY && readsFrom.tookEffect(call)) {
         if (expected[call] == RegisterTransitions.ANY) {
@@ -130,21 +131,21 @@ final class ValueChainBuilder {
     int value = head;
     int writer = headWriter;
     while (true) {
-      if (writer != NONE && readsFrom.returned(writer) < invoked(lastToBegin)) {
+      if (writer != NO_CALL && readsFrom.returned(writer) < invoked(lastToBegin)) {
         return Optional.of(readsFrom.withDependencies(lastToBegin, writer));
       }
       int reader = readsFrom.firstReader[value];
-      if (reader != NONE
-          && lastToBegin != NONE
+      if (reader != NO_CALL
+          && lastToBegin != NO_CALL
           && readsFrom.returned(reader) < invoked(lastToBegin)) {
         return Optional.of(readsFrom.withDependencies(lastToBegin, reader));
       }
-      if (headWriter != NONE) { // The initial value's chain precedes all returns.
+      if (headWriter != NO_CALL) { // The initial value's chain precedes all returns.
         firstToReturn = firstReturned(firstToReturn, writer);
         firstToReturn = firstReturned(firstToReturn, reader);
       }
       lastToBegin = lastInvoked(lastToBegin, readsFrom.lastReader[value]);
-      if (casByExpectedValue[value] == NONE) {
+      if (casByExpectedValue[value] == NO_CALL) {
         break;
       }
       chainedCasCount++;
@@ -153,22 +154,22 @@ final class ValueChainBuilder {
       value = written[writer];
     }
     int firstReturn =
-        firstToReturn == NONE ? ValueChain.BEFORE_ALL : readsFrom.returned(firstToReturn);
+        firstToReturn == NO_CALL ? ValueChain.BEFORE_ALL : readsFrom.returned(firstToReturn);
     chains.add(
         new ValueChain(head, value, firstToReturn, lastToBegin, firstReturn, invoked(lastToBegin)));
     return Optional.empty();
   }
 
   private int firstReturned(int first, int call) {
-    return call != NONE && readsFrom.returned(call) < readsFrom.returned(first) ? call : first;
+    return call != NO_CALL && readsFrom.returned(call) < readsFrom.returned(first) ? call : first;
   }
 
   private int lastInvoked(int last, int call) {
-    return call != NONE && invoked(call) > invoked(last) ? call : last;
+    return call != NO_CALL && invoked(call) > invoked(last) ? call : last;
   }
 
   private int invoked(int call) {
-    return call == NONE ? ValueChain.BEFORE_ALL : readsFrom.calls.invoked()[call];
+    return call == NO_CALL ? ValueChain.BEFORE_ALL : readsFrom.calls.invoked()[call];
   }
 
   /**

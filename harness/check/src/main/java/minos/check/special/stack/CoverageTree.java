@@ -21,6 +21,7 @@ final class CoverageTree {
    * @param counts for each moment, how many intervals cover it
    */
   CoverageTree(int[] counts) {
+    // Round up to a power of two.
     leafCount = Math.max(1, Integer.highestOneBit(Math.max(1, counts.length - 1)) * 2);
     minCount = new int[2 * leafCount];
     lazyDelta = new int[2 * leafCount];

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Collects the events that a parser finds in a file. Unlike {@link ColumnsBuilder}, this class can
  * recover from an event that contradicts earlier events, if {@link InvalidInputHandler} allows
  * that.
+ *
+ * <p><em>Early completions</em> precede the first invocation. They are valid only in a file that
+ * records no invocations at all.
  */
 public final class HistoryAssembler {
   /**
@@ -30,7 +33,7 @@ public final class HistoryAssembler {
   /** Maps old to new numbers for processes that invoked again with an operation still open. */
   private final Map<Integer, Integer> renumbered = new HashMap<>();
 
-  /** The completions before the first invocation; they are kept if no invocation follows. */
+  /** Held back until it is known whether an invocation follows. */
   private final List<Op> earlyCompletions = new ArrayList<>();
 
   /** The last rejected event; null for a nemesis event. */
@@ -38,7 +41,7 @@ public final class HistoryAssembler {
 
   private String rejectReason = "";
 
-  private boolean hasKeys;
+  private boolean sawKeyField;
 
   /** The next number to try for a process. */
   public static int nextProcessNumber(int process) {
@@ -67,12 +70,12 @@ public final class HistoryAssembler {
 
   /** Whether the file has a key field. If so, {@code [key value]} tuples are not split. */
   public boolean hasKeyField() {
-    return hasKeys;
+    return sawKeyField;
   }
 
   /** Records that the file has a key field; passing false has no effect. */
   public void noteKeyField(boolean hasKeyField) {
-    hasKeys |= hasKeyField;
+    sawKeyField |= hasKeyField;
   }
 
   /** Adds an op; returns false if it contradicts earlier events. */
@@ -172,6 +175,7 @@ public final class HistoryAssembler {
     if (op.type() != Op.Type.FAIL) {
       return MissingEventKind.ORPHAN;
     }
+    // A failed operation had no effect, so only the outcome of an open operation can be lost.
     return hasOpenOp ? MissingEventKind.COMPLETION : MissingEventKind.NOTHING;
   }
 
