@@ -65,7 +65,7 @@ public final class ShardMerger {
       cases.addAll(shardReport.cases());
     }
     SuiteReport merged = merged(firstReport, shardReports, problems, cases);
-    // The merged report shares this list.
+    // The merged report holds this very list, so this adds to its problems.
     problems.addAll(merged.notRunProblems());
     return merged;
   }

@@ -20,7 +20,7 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
    * for {@code total-queue} if Jepsen's results are missing.
    */
   static List<ChosenChecker> ofAggregate(String check, JepsenTest test) {
-    // Jepsen counts an element as lost even if an indeterminate dequeue may have taken it.
+    // Jepsen's total-queue counts an element as lost even if an indeterminate dequeue may have it.
     boolean includesAtLeastOnce = check.equals("total-queue") && test.results().isEmpty();
     String strict = check + ":strict";
     Stream<String> names =

@@ -20,7 +20,8 @@ final class NodeChanges {
 
   static NodeChange clockStrobe(Seed seed) {
     return new NodeChange.Clock(
-        new ClockSetting.Strobe(jumpMillis(seed), seed.child("period").between(50, 500)));
+        new ClockSetting.Strobe(
+            jumpMillis(seed), /* periodMillis= */ seed.child("period").between(50, 500)));
   }
 
   /** A forward or backward jump, log-uniform from 250 ms to 256 s. */
@@ -46,7 +47,7 @@ final class NodeChanges {
 
   /**
    * Draws a fault at a system call. Stalls, and half of the crashes, hold the thread for a
-   * log-uniform time. One crash in five waits for a call after a restart.
+   * log-uniform time. One crash in five first restarts the node, to hit a call during recovery.
    */
   static NodeChange atCall(CallPoint.Action action, Seed seed) {
     boolean isStall = action == CallPoint.Action.GO_ON;
@@ -54,10 +55,10 @@ final class NodeChanges {
     int holdMillisMax = isStall ? 3_000 : 200;
     long holdMillis =
         holdsThread ? Math.round(Math.pow(holdMillisMax, seed.child("hold").uniform())) : 0;
-    String kind = CallPoint.ANY_KIND_PREFIX + seed.state();
+    String callKind = CallPoint.ANY_KIND_PREFIX + seed.state();
     boolean isAfterCall = action.kills() && seed.child("after").flip();
     boolean restartsFirst = action.kills() && seed.child("start").below(5) == 0;
     CallPoint.Timing timing = restartsFirst ? CallPoint.Timing.AFTER_RESTART : CallPoint.Timing.NOW;
-    return new NodeChange.AtCall(new CallPoint(kind, isAfterCall, holdMillis, action, timing));
+    return new NodeChange.AtCall(new CallPoint(callKind, isAfterCall, holdMillis, action, timing));
   }
 }

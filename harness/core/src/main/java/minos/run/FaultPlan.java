@@ -18,14 +18,15 @@ import minos.run.PartSeeds.Part;
 /**
  * The faults that a run injects, and when.
  *
- * @param kinds empty for no faults
+ * @param kinds the names in {@code --faults}, each with its faults; empty for no faults
  * @param script source of the schedule; empty if it is random
  * @param seed the seed for choosing targets
  * @param canTargetLeader whether the system reports its leader
  * @param isUserSelected whether the user chose the kinds, so that each must be injected
  * @param unscheduled kinds that the user named but the schedule cannot use
  * @param storeMemory what this and other runs have tested
- * @param earlierOpening see {@link StoreMemory#opening}
+ * @param earlierOpening how far earlier runs have tested the opening, the two rounds with which
+ *     {@code --fault-schedule dense} begins: a total power loss, and a long outage of the leader
  */
 public record FaultPlan(
     List<NamedFaults> kinds,
@@ -82,7 +83,7 @@ public record FaultPlan(
     return isUserSelected ? Set.of() : storeMemory.testedTypes();
   }
 
-  /** Randomly picks already-tested types to avoid; see {@link SuspectFaults}. */
+  /** Draws types to avoid because earlier runs with them failed; see {@link SuspectFaults}. */
   public Set<FaultType> drawAvoidedTypes() {
     Set<FaultType> selected =
         kinds.stream()
@@ -94,7 +95,7 @@ public record FaultPlan(
         : storeMemory.drawSuspectTypes(selected, seed.child("avoided"));
   }
 
-  /** Randomly decides whether this run relies on the opening rounds of earlier runs. */
+  /** Draws what this run skips of the opening: what earlier runs have tested, or nothing. */
   public OpeningCoverage drawSkippedOpening() {
     boolean repeats = isUserSelected || seed.child("opening").below(REPEAT_OPENING_ONE_IN) == 0;
     return repeats ? OpeningCoverage.NONE : earlierOpening;

@@ -73,7 +73,7 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
     return new Invocation(invocation.f(), invocation.key(), invocation.value(), extra);
   }
 
-  /** Whether an operation reads at one node, and changes nothing. */
+  /** Whether an operation changes nothing, and reads at one node, unlike {@code read-all}. */
   private static boolean isSingleNodeRead(Invocation invocation) {
     return !OperationEffect.of(invocation.f(), invocation.value()).mayWrite()
         && !invocation.f().endsWith("-all");

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
 /**
  * Tries schedules against the user's real programs, where failures depend on timing. A smaller
  * schedule must therefore fail twice. The duration of a generated load depends on the measured mean
- * time to failure (MTTF).
+ * time to failure (MTTF). A load is generated if the workload draws new operations instead of
+ * replaying fixed ones.
  */
 public final class RealTrials<R> implements Trials {
   /** The number of repeats that measure the failure rate of the smallest run. */
-  private static final int REPEATS = 10;
+  private static final int RESULT_REPEATS = 10;
 
   /** A trial's load lasts 2.5 * MTTF, which gives a 92% chance of hitting the failure. */
   private static final double TRIAL_MTTF_FACTOR = 2.5;
@@ -129,8 +130,8 @@ public final class RealTrials<R> implements Trials {
             .map(this::withTrialTiming)
             .filter(it -> !passedSchedules.contains(normalize(it.schedule())))
             .toList();
-    // Try the few initial candidates twice. Do the same for fixed operations, since their runs
-    // inject each fault only once.
+    // Until the failure has reproduced, candidates are few, so try each twice. Do the same for
+    // candidates with fixed operations, since their runs inject each fault only once.
     Iterator<Reduction> attempts =
         Stream.concat(
                 untried.stream(),
@@ -160,6 +161,7 @@ public final class RealTrials<R> implements Trials {
     return Optional.empty();
   }
 
+  /** Zeroes seed and load duration, so that all attempts of one candidate are equal. */
   private static RunSchedule normalize(RunSchedule schedule) {
     RunSchedule withoutDuration =
         schedule.generatedLoad().isEmpty() ? schedule : schedule.withGeneratedLoad(Duration.ZERO);
@@ -259,7 +261,11 @@ public final class RealTrials<R> implements Trials {
                     .plus(LOAD_MIN)
                     .truncatedTo(ChronoUnit.SECONDS));
     CandidateBatches.Batch<R> batch =
-        repeat(finalSchedule, REPEATS, /* failuresMax= */ Integer.MAX_VALUE, /* reserveNanos= */ 0);
+        repeat(
+            finalSchedule,
+            RESULT_REPEATS,
+            /* failuresMax= */ Integer.MAX_VALUE,
+            /* reserveNanos= */ 0);
     FailedRun<R> reportedRun =
         smallestSchedule.generatedLoad().isEmpty()
             ? smallest
@@ -271,10 +277,10 @@ public final class RealTrials<R> implements Trials {
     return new Result<>(reportedRun, batch.startedRuns(), batch.failed().size());
   }
 
-  /** The time to reserve for the last repeats; at most a third of the whole time. */
+  /** The time to reserve for {@link #measureResult}; at most a third of the whole time. */
   private long reservedNanos() {
     return hasReproduced()
-        ? Math.min(deadline.budgetNanos() / 3, REPEATS * runs.failedRunNanos())
+        ? Math.min(deadline.budgetNanos() / 3, RESULT_REPEATS * runs.failedRunNanos())
         : 0;
   }
 

@@ -87,14 +87,14 @@ public record RunSchedule(
             .with(baseClients.settings());
     Optional<Latency> baseLatency = baseTest.deployment().latency();
     Optional<Latency> latency =
-        messageFaults.map(each -> Latency.quiet(baseLatency, each)).or(() -> baseLatency);
+        messageFaults.map(mishaps -> Latency.quiet(baseLatency, mishaps)).or(() -> baseLatency);
     return baseTest
         .with(baseTest.deployment().withNodes(nodeCount).apart(latency))
         .with(
             generatedLoad.isPresent()
                 ? clientPlan
                 : clientPlan.withOps(new OpScript(ops, finalReads)))
-        .with(baseTest.faults().withScript(script(generatedLoad.isPresent())))
+        .with(baseTest.faults().withScript(script(/* repeats= */ generatedLoad.isPresent())))
         .withTime(generatedLoad.orElse(Duration.ofMillis((endNanos() + DRAIN_NANOS) / 1_000_000)))
         .withSeed(seed)
         .with(PartSeeds.NONE);

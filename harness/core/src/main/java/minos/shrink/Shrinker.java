@@ -19,7 +19,8 @@ import minos.fault.schedule.FaultScript;
  * causes of the failure, then cuts faults, operations, nodes, clients and time.
  *
  * <p>Any change also alters the run's random choices. So a simulated candidate gets one seed at
- * first, and more seeds once shrinking stalls.
+ * first, and more seeds once shrinking stalls. Simulated runs are called cheap; {@code REAL_}
+ * limits apply to the costly runs of real programs.
  */
 public final class Shrinker {
   private static final int SEEDS_GROWTH_FACTOR = 4;
@@ -27,7 +28,7 @@ public final class Shrinker {
   /** The number of seeds that are worth trying for a candidate. */
   private static final int SEEDS_MAX = 64;
 
-  /** A large reduction is worth more tries. */
+  /** The fewest seeds for a candidate that removes much, since it is worth more tries. */
   private static final int LARGE_REDUCTION_SEEDS = 6;
 
   /** Shorter gaps are kept: shrinking them would not clarify the result. */
@@ -151,7 +152,7 @@ public final class Shrinker {
     }
     current
         .messageFaults()
-        .ifPresent(lost -> reduce("messages", lost, RunSchedule::withMessageFaults));
+        .ifPresent(faults -> reduce("messages", faults, RunSchedule::withMessageFaults));
     reduceOperations();
     reduceRepeatedly("nodes", this::withFewerNodes);
     if (current.generatedLoad().isEmpty()
@@ -196,12 +197,13 @@ public final class Shrinker {
 
   /** Applies small reductions until no candidate fails. */
   private void reduceRepeatedly(
-      String description, Function<RunSchedule, Stream<RunSchedule>> steps) {
+      String description, Function<RunSchedule, Stream<RunSchedule>> candidatesOf) {
     long candidatesMax = trials.areRunsCheap() ? Long.MAX_VALUE : REAL_CANDIDATES_MAX;
     boolean madeProgress = true;
     while (madeProgress) {
       madeProgress =
-          trySchedules(description, steps.apply(current).limit(candidatesMax).toList()).isPresent();
+          trySchedules(description, candidatesOf.apply(current).limit(candidatesMax).toList())
+              .isPresent();
     }
   }
 
@@ -223,9 +225,8 @@ public final class Shrinker {
     for (int index = 0; index < current.faults().size(); index++) {
       FaultScript.Entry entry = current.faults().get(index);
       Optional<Fault> leaderVariant = entry.fault().type().findByTarget("leader");
-      if (entry.fault() instanceof Fault.Resolved
-          && entry.leader().isEmpty()
-          && leaderVariant.isPresent()) {
+      boolean hasFixedTargets = entry.fault() instanceof Fault.Resolved;
+      if (hasFixedTargets && entry.leader().isEmpty() && leaderVariant.isPresent()) {
         List<FaultScript.Entry> changed = new ArrayList<>(current.faults());
         changed.set(index, entry.withFault(leaderVariant.get()));
         trySchedules("leader targets", List.of(current.withFaults(changed)));

@@ -142,6 +142,7 @@ public final class ReplayCommand implements Callable<Integer> {
       warnIfOtherVersion(RunInfo.read(recordedFolder.get()).versions().minos());
     }
     results.prepareFolder(console);
+    // If the recorded run found a violation at a node, the replay must check the nodes, too.
     boolean checksNodes =
         recordedFolder.isPresent()
             && VerdictJson.readRunOutcome(recordedFolder.get())
@@ -271,7 +272,8 @@ public final class ReplayCommand implements Callable<Integer> {
     Test test = run.testWithoutUnusedBallast();
     SystemUnderTest system = extensions.system(test.deployment());
     RunSchedule schedule = RecordedFailure.schedule(run, system);
-    Optional<FaultScript> scenarioScript = schedule.script(false).filter(FaultScript::isScenario);
+    Optional<FaultScript> scenarioScript =
+        schedule.script(/* repeats= */ false).filter(FaultScript::isScenario);
     if (scenarioScript.isEmpty() || !system.clientsSwitchNodes()) {
       return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();
     }

@@ -90,8 +90,8 @@ record ScenarioReplay(Console console, Scenario scenario) {
       }
     });
     printResult(verdicts, findingsByFailedRun, notTested);
-    return ExitCode.of(
-        validity(verdicts, findingsByFailedRun.isEmpty() ? plannedRuns : verdicts.size()));
+    int requiredPasses = findingsByFailedRun.isEmpty() ? plannedRuns : verdicts.size();
+    return ExitCode.of(validity(verdicts, requiredPasses));
   }
 
   private void printResult(

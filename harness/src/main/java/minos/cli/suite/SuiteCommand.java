@@ -217,9 +217,9 @@ public final class SuiteCommand implements Callable<Integer> {
     CasePrerequisiteCheck prerequisites = new CasePrerequisiteCheck(parser);
     List<String> skipReasons = new ArrayList<>();
     for (SuiteCase testCase : plan.cases()) {
-      Optional<String> obstacle =
+      Optional<String> skipReason =
           storeOptions.isSet() ? prerequisites.whyUnavailable(testCase) : Optional.empty();
-      obstacle.ifPresentOrElse(skipReasons::add, () -> console.say(testCase.command()));
+      skipReason.ifPresentOrElse(skipReasons::add, () -> console.say(testCase.command()));
     }
     SkippedCases.group(skipReasons)
         .forEach(group -> console.complain(Paint.harmless(group.describe())));
@@ -345,13 +345,13 @@ public final class SuiteCommand implements Callable<Integer> {
         initialReport.cases().stream().map(CaseReport::testCase).toList(),
         initialReport.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
-        RealTimeCapacity.ofThisMachine(realTimeLimit()),
+        RealTimeCapacity.ofThisMachine(maxParallelRealTimeRuns()),
         failFast,
         shouldShrink,
         new FindingMatcher(pastFindings, initialReport));
   }
 
-  private OptionalInt realTimeLimit() {
+  private OptionalInt maxParallelRealTimeRuns() {
     if (!engines.isEmpty()) {
       return OptionalInt.of(engines.size());
     }

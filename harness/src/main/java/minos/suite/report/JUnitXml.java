@@ -15,9 +15,9 @@ import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 
 /**
- * Writes a suite's report as JUnit XML. Violations and missed flaws become {@code failure}. Unknown
- * verdicts and errors become {@code error}. Cases that are quarantined or did not run become {@code
- * skipped}.
+ * Writes a suite's report as JUnit XML. Violations and planted flaws that were not caught become
+ * {@code failure}. Unknown verdicts and errors become {@code error}. Cases that are quarantined or
+ * did not run become {@code skipped}.
  */
 public final class JUnitXml {
   private static final XMLOutputFactory FACTORY = XMLOutputFactory.newFactory();
@@ -143,7 +143,7 @@ public final class JUnitXml {
 
   private void writeFlakyAttempts(CaseReport caseReport) throws XMLStreamException {
     if (caseReport.testCase().replay().isPresent()) {
-      return;
+      return; // A replay repeats on purpose, so its earlier attempts are not flaky.
     }
     List<CaseRunResult> retriedAttempts =
         caseReport.attempts().subList(0, caseReport.attempts().size() - 1);

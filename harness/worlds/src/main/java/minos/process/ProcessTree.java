@@ -42,7 +42,7 @@ public final class ProcessTree {
   private final Process process;
   private final RealTime clockSinceStart = new RealTime();
   private volatile List<Long> cachedPids = List.of();
-  private volatile long cacheExpiryNanos;
+  private volatile long cacheExpiryAgeNanos;
 
   private final Path procFolder;
   private final CompletableFuture<Long> exitNanos;
@@ -155,7 +155,7 @@ public final class ProcessTree {
     }
   }
 
-  /** Checks for an empty command, since an unreaped zombie still counts as alive. */
+  /** Avoids {@code isAlive}, which is true for an unreaped zombie; a zombie has no command. */
   private static boolean hasExited(ProcessHandle handle) {
     return handle.info().command().isEmpty();
   }
@@ -216,10 +216,10 @@ public final class ProcessTree {
    */
   List<Long> cachedPids() {
     long ageNanos = clockSinceStart.nanos();
-    if (ageNanos >= cacheExpiryNanos) {
+    if (ageNanos >= cacheExpiryAgeNanos) {
       cachedPids = pids();
       // The cache expires sooner while the process is young, since wrappers spawn children then.
-      cacheExpiryNanos = ageNanos + Math.min(ageNanos, PID_CACHE_NANOS);
+      cacheExpiryAgeNanos = ageNanos + Math.min(ageNanos, PID_CACHE_NANOS);
     }
     return process.isAlive() ? cachedPids : List.of();
   }

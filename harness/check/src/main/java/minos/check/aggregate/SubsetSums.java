@@ -53,6 +53,7 @@ final class SubsetSums {
       return Optional.of(false);
     }
     long distanceFromMin = Math.subtractExact(sum, minSum);
+    // 0 (no number) and maxSum (all positive ones) are sums even if largeSums is incomplete.
     boolean isFound =
         sum == 0
             || sum == maxSum

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * and each observed string must split into parts in only one way.
  */
 final class AppendToCasConverter {
-  /** The key of the empty string in {@link #stringIds}. Lower keys stand for fresh strings. */
+  /** The key of the empty string in {@link #stringIds}. {@link #freshId} uses the lower keys. */
   private static final long EMPTY_KEY = -1;
 
   private static final int NO_ID = -1;
@@ -46,7 +46,7 @@ final class AppendToCasConverter {
 
   /**
    * Whether the object can be nil, and whether it can be the empty string; appends treat them
-   * alike.
+   * alike, so both share {@link #emptyId}, and only one may occur.
    */
   private boolean mayBeNil;
 
@@ -61,7 +61,7 @@ final class AppendToCasConverter {
   private final Map<Integer, Integer> prefixByPart = new HashMap<>();
 
   /** The string id of each observed value; absent if the calls cannot produce that string. */
-  private final Map<Integer, Integer> observedIds = new HashMap<>();
+  private final Map<Integer, Integer> stringIdByValue = new HashMap<>();
 
   private AppendToCasConverter(OneValue model, List<Optional<Deed>> effects, Calls calls) {
     this.model = model;
@@ -107,7 +107,7 @@ final class AppendToCasConverter {
                   String part = asString(argument);
                   yield part != null && !appended.contains(part) && tryAddPart(part, appended);
                 }
-                // A crashed compare-and-set does not prove that its expected string existed.
+                // A compare-and-set of unknown outcome does not prove its expected string existed.
                 case SWAP -> !calls.isCrashed(call) && tryAddCas(argument, written);
               };
     }
@@ -161,7 +161,7 @@ final class AppendToCasConverter {
       boolean isPossibleNil = mayBeNil && value == Values.NIL;
       boolean isPossibleEmpty = mayBeEmpty && "".equals(text);
       if (isPossibleNil || isPossibleEmpty) {
-        observedIds.put(value, emptyId);
+        stringIdByValue.put(value, emptyId);
       } else if (text != null && !text.isEmpty()) {
         valuesToSplit.add(value);
       }
@@ -208,6 +208,7 @@ final class AppendToCasConverter {
       if (splitCounts[text.length()] > 1) {
         return false;
       }
+      // Walk back to the longest prefix that has an id, then assign ids part by part.
       Deque<Integer> ends = new ArrayDeque<>();
       for (int end = text.length(); prefixIds[end] == NO_ID; end = partStarts[end]) {
         ends.push(end);
@@ -224,7 +225,7 @@ final class AppendToCasConverter {
         }
         prefixIds[end] = concatenatedId(prefixId, partId);
       }
-      observedIds.put(value, prefixIds[text.length()]);
+      stringIdByValue.put(value, prefixIds[text.length()]);
       return true;
     }
 
@@ -301,7 +302,7 @@ final class AppendToCasConverter {
   }
 
   private int observedId(int value, int call) {
-    Integer id = observedIds.get(value);
+    Integer id = stringIdByValue.get(value);
     return id == null ? freshId(call) : id;
   }
 

@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
  * Generates histories of transactions that are hard to check. The simulated store runs each
  * transaction atomically between its invocation and its completion. So the history is strictly
  * serializable, unless transactions are configured to read from a snapshot taken at their
- * invocation. Some end with an unknown outcome although they took effect.
+ * invocation. Some end with an unknown outcome although they took effect. A step is {@code [f, key,
+ * value]}.
  */
 public final class HardTransactionGenerator {
   private static final int ACTIVE_KEYS = 10;
   private static final int WRITES_PER_KEY = 30;
   private static final int STEPS_MAX = 4;
-  private static final double CRASH_PROBABILITY = 0.01;
+  private static final double UNKNOWN_OUTCOME_PROBABILITY = 0.01;
 
   private final Kind kind;
   private final SnapshotReads snapshotReads;
@@ -43,7 +44,7 @@ public final class HardTransactionGenerator {
   private enum SnapshotReads {
     NONE,
     /** The reads of keys that the transaction does not write. */
-    OF_OTHER_KEYS,
+    OF_READ_ONLY_KEYS,
     ALL
   }
 
@@ -78,7 +79,7 @@ public final class HardTransactionGenerator {
   public static Columns of(
       Kind kind, int transactions, int processes, boolean readsSnapshot, long seed) {
     return new HardTransactionGenerator(
-            kind, readsSnapshot ? SnapshotReads.OF_OTHER_KEYS : SnapshotReads.NONE, seed)
+            kind, readsSnapshot ? SnapshotReads.OF_READ_ONLY_KEYS : SnapshotReads.NONE, seed)
         .generate(transactions, processes);
   }
 
@@ -178,7 +179,7 @@ public final class HardTransactionGenerator {
   }
 
   private void end(Worker worker) {
-    boolean crashes = random.nextDouble() < CRASH_PROBABILITY;
+    boolean crashes = random.nextDouble() < UNKNOWN_OUTCOME_PROBABILITY;
     addEvent(
         worker,
         crashes ? Op.Type.INFO : Op.Type.OK,

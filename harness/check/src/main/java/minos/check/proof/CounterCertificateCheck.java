@@ -12,8 +12,9 @@ import minos.model.Counter;
 import minos.model.Model;
 
 /**
- * Verifies certificates about counters that only increase, or only decrease. Returns why a
- * certificate is wrong, or empty.
+ * Verifies certificates (proofs of a violation) about counters that only increase, or only
+ * decrease. Returns why a certificate is wrong, or empty. Additions are counted from the
+ * certificate's baseline, an earlier read, or else from the initial count.
  */
 record CounterCertificateCheck(Model<?> model, List<Operation> history) {
 

@@ -11,8 +11,8 @@ import minos.model.FencedLock;
 import minos.model.Model;
 
 /**
- * Verifies certificates about locks with fencing tokens. Each check returns why the certificate is
- * wrong, or empty.
+ * Verifies certificates (proofs of a violation) about locks with fencing tokens. Each check returns
+ * why the certificate is wrong, or empty.
  */
 record LockCertificateCheck(Model<?> model, List<Operation> history) {
 
@@ -46,7 +46,7 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
     boolean isOrdered = precedes(certificate.earlier(), certificate.later());
     boolean reusedByAcquire = same && isAcquire(certificate.later());
     boolean grantedTwice = reusedByAcquire && isAcquire(certificate.earlier());
-    boolean isViolation = isOrdered ? decreased || reusedByAcquire : grantedTwice;
+    boolean isViolation = isOrdered ? (decreased || reusedByAcquire) : grantedTwice;
     return errorUnless(isViolation, "The token may have increased.");
   }
 

@@ -34,7 +34,8 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
 
   /**
    * What a call reads and writes at one location. A register has one location. In a set, each
-   * element is a location whose value says whether the element is present.
+   * element is a location whose value says whether the element is present. An {@link Access}
+   * "finds" the value that it reads, and "leaves" the value that it writes.
    */
   private record LocatedAccess(Object location, Access access) {}
 
@@ -86,9 +87,8 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   /** Whether a queue or stack operation cannot have added or removed a value of the listed ones. */
   private static boolean usesOnlyOtherValues(
       Operation operation, List<Operation> listed, long violationIndex) {
-    if (!isAddition(operation)
-        && completedAt(operation) > violationIndex
-        && areAllRemoved(listed, violationIndex)) {
+    boolean isUnfinishedRemoval = !isAddition(operation) && completedAt(operation) > violationIndex;
+    if (isUnfinishedRemoval && areAllRemoved(listed, violationIndex)) {
       return true;
     }
     Object value = value(operation);
@@ -185,6 +185,6 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     boolean readsPresence = wasPresent.isPresent();
     return Optional.of(
         new LocatedAccess(
-            element, new Access(readsPresence, wasPresent.orElse(null), writes, adds)));
+            element, new Access(readsPresence, wasPresent.orElse(null), writes, /* left= */ adds)));
   }
 }

@@ -62,8 +62,8 @@ public record RefutationFinder(
   }
 
   /**
-   * The generic certificate. Its state list may be incomplete, since the search applies crashed
-   * calls only when a result needs them.
+   * The fallback proof: these calls have no legal order. Its list of states may be incomplete,
+   * since the search applies calls of unknown outcome only when a result needs them.
    */
   private Certificate noOrderCertificate(BitSet core) {
     boolean hasMoreStates =

@@ -5,11 +5,11 @@ package minos.check.search;
  *
  * @param quickSearch whether short histories first get a brief breadth-first search
  * @param depthFirst whether to try depth-first search before the exhaustive search
- * @param settling whether linearizing a write lets all open writes return
+ * @param settling whether linearizing a write lets all open writes return, as overwritten unread
  * @param eagerReads whether reads are linearized as soon as they are legal
  * @param symmetry whether identical calls are tried in only one order
- * @param dominance whether dominated configurations are dropped
- * @param crashPruning whether unneeded crashed calls are skipped
+ * @param dominance whether a configuration is dropped if another can make all its moves
+ * @param crashPruning whether unneeded calls of unknown outcome are skipped
  */
 public record SearchOptimizations(
     boolean quickSearch,

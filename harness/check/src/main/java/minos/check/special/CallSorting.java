@@ -19,7 +19,7 @@ public final class CallSorting {
   public static int[] insertByRealTime(
       Calls calls, int[] order, int[] inserted, int[] predecessors) {
     int[] effectMoment = new int[calls.size()];
-    // Each key has the moment in its high half, and an index into order + others in its low half.
+    // Each key is moment << 32 | index; the index counts through order, and then inserted.
     long[] sortKeys = new long[order.length + inserted.length];
     int latest = 0;
     for (int i = 0; i < order.length; i++) {
@@ -30,8 +30,8 @@ public final class CallSorting {
     for (int i = 0; i < inserted.length; i++) {
       int earliest =
           predecessors[i] == SpecializedAlgorithm.NO_CALL ? 0 : effectMoment[predecessors[i]];
-      long at = Math.max(calls.invoked()[inserted[i]], earliest);
-      sortKeys[order.length + i] = at << 32 | (order.length + i);
+      long moment = Math.max(calls.invoked()[inserted[i]], earliest);
+      sortKeys[order.length + i] = moment << 32 | (order.length + i);
     }
     Arrays.sort(sortKeys);
     return Arrays.stream(sortKeys)

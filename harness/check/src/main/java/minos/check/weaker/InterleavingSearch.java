@@ -74,6 +74,7 @@ final class InterleavingSearch<S> {
         pushBranch();
         continue;
       }
+      // A dead end: remember the longest one for the report, and backtrack.
       if (order.okCount() > maxOkCount) {
         maxOkCount = order.okCount();
         blocked =
@@ -100,7 +101,7 @@ final class InterleavingSearch<S> {
     }
   }
 
-  /** Whether the update is legal, and does not overwrite for good a value that a read needs. */
+  /** Whether the update is legal, and spares any needed value that no later write restores. */
   private boolean isWorthTrying(int update) {
     return order.isLegalNext(update) && order.delayCausedBy(update) != Interleaving.FOREVER;
   }

@@ -94,7 +94,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     CommitTimeSearch<S> heuristicSearch = new CommitTimeSearch<>(byProcess);
     String stopReason = "The check ran out of time; raise --check-budget";
     // If the exhaustive search runs out of memory, the heuristic gets some more turns.
-    int turnsLeft = TURNS_AFTER_OOM;
+    int turnsLeftAfterOom = TURNS_AFTER_OOM;
     do {
       InterleavingSearch.Outcome outcome = exhaustiveSearch.run(STEPS_PER_TURN);
       if (outcome == InterleavingSearch.Outcome.NONE) {
@@ -105,12 +105,12 @@ public record SequentialConsistency(Model<?> model) implements Checker {
         return Verdict.valid(NAME);
       }
       if (exhaustiveSearch.isOutOfMemory()) {
-        turnsLeft--;
+        turnsLeftAfterOom--;
       }
-      if (turnsLeft == 0) {
+      if (turnsLeftAfterOom == 0) {
         stopReason = "The check ran out of memory; raise --check-memory";
       }
-    } while (turnsLeft > 0 && !isTimedOut.getAsBoolean());
+    } while (turnsLeftAfterOom > 0 && !isTimedOut.getAsBoolean());
     return Verdict.unknown(
         NAME,
         "%s, or test with fewer processes. %,d configurations were tried; of %,d operations at most %,d were put in order."

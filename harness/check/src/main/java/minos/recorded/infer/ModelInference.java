@@ -95,13 +95,13 @@ public final class ModelInference {
 
   private void dropUnlikelyModels() {
     boolean allTransactions = calls.stream().allMatch(ModelInference::isTransaction);
-    chooseOrDrop(MultiRegister.class, allTransactions);
+    keepOnlyOrDrop(MultiRegister.class, allTransactions);
     boolean versioned =
         hasCandidate(VersionedRegister.class)
             && calls.stream().allMatch(ModelInference::hasNullVersion);
-    chooseOrDrop(VersionedRegister.class, versioned);
+    keepOnlyOrDrop(VersionedRegister.class, versioned);
     boolean hasVersionedPuts = hasCandidate(VersionedKeyValue.class) && anyCall(Call::known);
-    chooseOrDrop(VersionedKeyValue.class, hasVersionedPuts);
+    keepOnlyOrDrop(VersionedKeyValue.class, hasVersionedPuts);
     if (findCollectionRead().isPresent()) {
       candidates.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
     }
@@ -126,7 +126,7 @@ public final class ModelInference {
       candidates.removeIf(model -> model instanceof FencedLock);
     }
     if (hasCandidate(FencedLock.class) && hasCandidate(Mutex.class)) {
-      // Ranks the mutex after the fenced lock, which also checks the tokens that acquire returned.
+      // Move the mutex to the end: the fenced lock also checks the tokens that acquire returned.
       candidates.removeIf(model -> model instanceof Mutex);
       candidates.add(new Mutex());
     }
@@ -142,7 +142,7 @@ public final class ModelInference {
   }
 
   /** Drops all other models if this kind of model is chosen; otherwise drops this kind. */
-  private void chooseOrDrop(Class<?> kind, boolean isChosen) {
+  private void keepOnlyOrDrop(Class<?> kind, boolean isChosen) {
     candidates.removeIf(model -> isChosen ? !kind.isInstance(model) : kind.isInstance(model));
   }
 
@@ -184,7 +184,7 @@ public final class ModelInference {
     }
   }
 
-  /** Returns the first read, if all reads return collections but all writes are scalars. */
+  /** Returns the first read if all reads return collections, but all writes are scalars. */
   private Optional<Call> findCollectionRead() {
     List<Call> reads =
         calls.stream()

@@ -22,13 +22,13 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
    */
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
-    Map<String, Set<String>> drops = new TreeMap<>();
+    Map<String, Set<String>> droppedSendersByReceiver = new TreeMap<>();
     if (type == BuiltInFaultType.PARTITION_CLIENT_REPLIES) {
-      drops.put(Grudge.CLIENTS, Set.copyOf(nodes));
+      droppedSendersByReceiver.put(Grudge.CLIENTS, Set.copyOf(nodes));
     } else {
-      nodes.forEach(node -> drops.put(node, Set.of(Grudge.CLIENTS)));
+      nodes.forEach(node -> droppedSendersByReceiver.put(node, Set.of(Grudge.CLIENTS)));
     }
-    return applyGrudge(new Grudge(drops), active);
+    return applyGrudge(new Grudge(droppedSendersByReceiver), active);
   }
 
   @Override
@@ -36,7 +36,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
     return applyGrudge(value.grudge().in(type.dropMode()), active);
   }
 
-  /** The network has only one grudge, so healing reapplies the remaining partitions. */
+  /** The network has only one set of cut links, so healing reapplies the remaining partitions. */
   FaultOutcome heal(ActiveFaults active) {
     Optional<Grudge> remaining = active.mergedGrudge();
     return FaultOutcome.attempt(

@@ -31,7 +31,8 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
       throws FaultNotInjected {
-    if (faultState == State.LOST) {
+    boolean isPermanentKill = faultState == State.LOST;
+    if (isPermanentKill) {
       List<String> roleNodes = cluster.roles().roleOf(nodes.getFirst()).nodes();
       int survivors = countAlive(roleNodes) - nodes.size();
       if (2 * survivors <= roleNodes.size()) {
@@ -78,7 +79,8 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     Set<String> paused = new HashSet<>();
     FaultOutcome.Change<Node> prepare =
         node -> {
-          if (node.state() == State.RUNNING && node.preparePowerLoss()) {
+          boolean hasPausedNode = node.state() == State.RUNNING && node.preparePowerLoss();
+          if (hasPausedNode) {
             paused.add(node.name());
           }
           return List.of();
@@ -118,6 +120,7 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
       try {
         Optional<DiskUse> diskUse = names.contains(node.name()) ? node.diskUse() : Optional.empty();
         diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
+        // "Blindness" is data that Minos kept because it could not track its syncs.
         diskUse
             .filter(it -> it.blindness().isPresent())
             .ifPresent(it -> untrackedNotes.add(it.describe(node.name())));
@@ -178,15 +181,14 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
   }
 
   /**
-   * Launches a node's whole start group before waiting for any of it. For example, a Galera member
-   * listens for clients only once its peers are up.
+   * Restarts all nodes that were first launched together with this one, before waiting for any. For
+   * example, a Galera member listens for clients only once its peers are up.
    *
    * @param restarts the restarts that have begun, by node; receives the new ones
    */
   private void beginGroupRestart(
       Node node, Predicate<String> isExcluded, Map<String, Node.Restart> restarts)
       throws FaultNotInjected {
-
     for (Node peer : cluster.nodes()) {
       if (node.startGroup().contains(peer.name())
           && !restarts.containsKey(peer.name())

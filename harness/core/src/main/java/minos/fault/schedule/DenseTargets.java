@@ -25,8 +25,9 @@ import minos.fault.target.RolePartitions;
 import minos.generate.Seed;
 
 /**
- * Chooses a fault's nodes in a {@link DenseRound}, by their state when the fault begins. "Leader"
- * and "followers" refer to the store's main role, if its nodes have different roles.
+ * Chooses a fault's nodes in a round of {@code --fault-schedule dense}, by their state when the
+ * fault begins. "Leader" and "followers" refer to the store's main role, if its nodes have
+ * different roles.
  *
  * @param selectedFaults all faults that may be drawn
  */
@@ -73,8 +74,8 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   }
 
   /**
-   * Isolates the leader; a partition leaves it the largest minority. That also shows a leader that
-   * miscounts its quorum.
+   * Isolates the leader; a partition leaves it the largest minority. That also exposes a leader
+   * that miscounts its quorum.
    */
   Fault leaderInLargestMinority(FaultType type) {
     return leaderWithFollowers(type, minoritySize() - 1);
@@ -126,7 +127,10 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
         : Fault.onNodes(type, side);
   }
 
-  /** Drops messages to the leader only, so it never learns what its followers have stored. */
+  /**
+   * Drops only the followers' messages to the leader, so it never learns what they have stored. If
+   * the store has other roles, may cut the leader off from those instead.
+   */
   Fault cutLeaderInbound(FaultType type) {
     if (!type.isNodePartition()) {
       return leader(type);
@@ -153,7 +157,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
     return fault.role().equals(Optional.of(roles.mainRole().name()));
   }
 
-  /** Any of the usual targets of the type. */
+  /** Draws one of the selected faults of the type. */
   Fault onAnyTarget(FaultType type) {
     return drawMatching(type, fault -> true).orElseThrow();
   }
@@ -208,6 +212,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
         new FaultValue.PacketFaultAmounts(delays));
   }
 
+  /** Cuts the side off from all other nodes. The shape only names the fault. */
   private Fault partitionOff(FaultType type, PartitionShape shape, List<String> side) {
     Grudge grudge =
         PartitionShape.separateGroups(

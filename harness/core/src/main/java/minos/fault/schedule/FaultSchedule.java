@@ -4,8 +4,8 @@ import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 
 /**
- * Returns the next {@link FaultAction} for a given time, without side effects: the same time gives
- * the same action.
+ * Says when faults are injected and healed. Returns the next {@link FaultAction} without side
+ * effects: the same time gives the same action.
  */
 public interface FaultSchedule {
   /** A schedule without faults. */

@@ -14,7 +14,7 @@ import minos.fault.NamedFaults;
 import minos.fault.Situation;
 
 /**
- * A run's observations of its store, for reactive schedules.
+ * A run's observations of its store, for fault schedules that react to it.
  *
  * @param leader the current or last leader; empty if none was ever reported
  * @param events the latest event of each kind
@@ -50,11 +50,11 @@ public record StoreView(
   /**
    * What this run and the other runs of its suite have tested so far.
    *
-   * @param untestedKinds the selected kinds without an effective, observed fault yet
-   * @param opening what this run need not test again
-   * @param situations how often each situation was reached, including earlier nightly runs
+   * @param untestedKinds the names in {@code --faults} without an effective, observed fault yet
+   * @param opening the opening rounds (total power loss, leader outage) that need no repeat
+   * @param situations how often each rare cluster state was reached, including earlier nightly runs
    * @param avoidedTypes the fault types to skip, since earlier runs with them failed
-   * @param typesTestedInSuite empty until another run has finished, and if the user chose the
+   * @param typesTestedInSuite the types that finished runs have tested; empty if the user chose the
    *     faults
    */
   public record TestCoverage(
@@ -94,7 +94,7 @@ public record StoreView(
   long recoveryDeadline(long healedNanos) {
     boolean hasEverWritten = events.containsKey(StoreEvent.Kind.WRITE);
     if (!hasEverWritten || activeFaults.stream().anyMatch(fault -> !fault.hitNoNode())) {
-      return healedNanos;
+      return healedNanos; // No write can be expected, so do not wait for one.
     }
     SeenEvent failure = events.get(StoreEvent.Kind.FAILED_WRITE);
     long latest = failure == null ? healedNanos : Math.max(healedNanos, failure.nanos());

@@ -25,7 +25,8 @@ import minos.run.StoreMemory;
 /**
  * Delays a schedule until clients can notice its faults, and repeats a round whose fault missed the
  * leader. The schedule's clock pauses meanwhile, so that later faults keep their spacing. Every
- * wait has a timeout; the verdict reports unmet conditions.
+ * wait has a timeout; the verdict reports unmet conditions. A <em>kind</em> is a name in {@code
+ * --faults}; {@code nanos} is the time since the run began.
  */
 final class FaultPacer {
   private static final long POLL_NANOS = 50_000_000;
@@ -44,7 +45,7 @@ final class FaultPacer {
    */
   private static final long STARTUP_WAIT_NANOS = 20_000_000_000L;
 
-  private static final int REPEATS_MAX = 2;
+  private static final int ROUND_REPEATS_MAX = 2;
 
   private final RunPlan plan;
   private final Nemesis nemesis;
@@ -54,13 +55,16 @@ final class FaultPacer {
   private final Roles roles;
   private final List<NamedFaults> untestedKinds;
   private final Set<FaultType> avoidedTypes;
+
+  /** The opening rounds (total power loss, leader outage) that earlier runs have covered. */
   private final OpeningCoverage skippedOpening;
+
   private FaultSchedule schedule;
   private long delayNanos;
   private long waitedNanos;
   private int repeatCount;
 
-  private Optional<Round> latestRound = Optional.empty();
+  private Optional<RoundStart> latestRound = Optional.empty();
 
   /**
    * The start of the latest round.
@@ -68,7 +72,7 @@ final class FaultPacer {
    * @param nanos the start time, on the schedule's clock
    * @param faultsBefore the number of faults before the round
    */
-  private record Round(FaultSchedule schedule, long nanos, int faultsBefore) {}
+  private record RoundStart(FaultSchedule schedule, long nanos, int faultsBefore) {}
 
   FaultPacer(
       RunPlan plan,
@@ -103,7 +107,7 @@ final class FaultPacer {
     Next next = current.next(nanos - delayNanos);
     boolean isRoundOver = next instanceof Next.Done || beginsRound(next);
     if (isRoundOver && mustRepeatRound()) {
-      Round repeated = latestRound.orElseThrow();
+      RoundStart repeated = latestRound.orElseThrow();
       latestRound = Optional.empty();
       repeatCount++;
       schedule = repeated.schedule();
@@ -134,12 +138,12 @@ final class FaultPacer {
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
-    Set<FaultType> testedByOthers = plan.faults().skippableTypes();
+    Set<FaultType> testedByOtherRuns = plan.faults().skippableTypes();
     // Count other runs' coverage only if the store is slow or time is up. A fast store has time for
     // every kind in every run.
     if (isStoreSlow() || nanos >= plan.loadDuration().toNanos()) {
       untestedKinds.removeIf(
-          kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
+          kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOtherRuns::contains));
     }
     boolean hasTestedDurability =
         nemesis.records().stream()
@@ -157,7 +161,7 @@ final class FaultPacer {
             opening,
             memory.situations(),
             avoidedTypes,
-            testedByOthers));
+            testedByOtherRuns));
   }
 
   private boolean isStoreSlow() {
@@ -178,7 +182,7 @@ final class FaultPacer {
       case Next.Begin begin -> {
         if (beginsRound(begin)) {
           latestRound =
-              Optional.of(new Round(schedule, nanos - delayNanos, nemesis.records().size()));
+              Optional.of(new RoundStart(schedule, nanos - delayNanos, nemesis.records().size()));
         }
         waitedNanos = 0;
         schedule = begin.remaining();
@@ -230,6 +234,7 @@ final class FaultPacer {
     return delayNanos;
   }
 
+  /** Injections within a round are never deferrable, so a deferrable one begins a round. */
   private static boolean beginsRound(Next next) {
     return next instanceof Next.Begin begin
         && begin.deferrable()
@@ -245,12 +250,15 @@ final class FaultPacer {
         retargeted, begin.waitsForCompletion(), begin.deferrable(), begin.remaining());
   }
 
+  private boolean mustWait(Next.Begin begin) {
+    if (begin.action() instanceof FaultAction.Inject inject) {
+      return waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.deferrable());
+    }
+    return waitedNanos < HEAL_WAIT_NANOS && begin.deferrable() && hasSideWithoutRequests();
+  }
+
   private Next delayIfNeeded(Next.Begin begin, long nanos) {
-    boolean mustWait =
-        begin.action() instanceof FaultAction.Inject inject
-            ? waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.deferrable())
-            : waitedNanos < HEAL_WAIT_NANOS && begin.deferrable() && hasSideWithoutRequests();
-    if (!mustWait) {
+    if (!mustWait(begin)) {
       return begin;
     }
     waitedNanos += POLL_NANOS;
@@ -281,7 +289,7 @@ final class FaultPacer {
    * Whether a fault of the latest round missed the leader, and no fault of its kind was effective.
    */
   private boolean mustRepeatRound() {
-    if (latestRound.isEmpty() || repeatCount == REPEATS_MAX || !leaders.reportsLeaders()) {
+    if (latestRound.isEmpty() || repeatCount == ROUND_REPEATS_MAX || !leaders.reportsLeaders()) {
       return false;
     }
     List<FaultRecord> faults = nemesis.records();

@@ -13,7 +13,7 @@ import minos.time.Time;
 /** Starts the load from a generator, at the pace of the store. */
 final class GeneratedOperationStarter implements OperationStarter {
 
-  /** The polling interval while reserved clients are held back. */
+  /** The polling interval while most clients hang, and the idle ones are held in reserve. */
   private static final long RESERVE_POLL_NANOS = 2_000_000;
 
   private final Generator load;
@@ -40,7 +40,7 @@ final class GeneratedOperationStarter implements OperationStarter {
     return this;
   }
 
-  /** Paces the load with the given rate, which receives the latencies in return. */
+  /** Paces the load with the given rate, and reports each successful latency to it. */
   GeneratedOperationStarter withRate(Optional<AdaptiveRate> adaptive) {
     rate = adaptive;
     return this;
@@ -113,8 +113,8 @@ final class GeneratedOperationStarter implements OperationStarter {
     Optional<Invocation> reread =
         rereads.flatMap(it ->
             it.recordAndNextRead(invocation, completion.type(), beganNanos, recorder.nanos()));
-    if (reread.isPresent() && !queue.isEmpty()) {
-      begin(reread.get()); // The process of the completed operation is idle.
+    if (reread.isPresent() && !isExhausted()) {
+      begin(reread.get()); // A process is free: that of the completed operation.
     }
     if (completion.type() == Op.Type.OK) {
       rate.ifPresent(it -> it.latency().add(recorder.nanos() - beganNanos));

@@ -99,10 +99,10 @@ final class ReplicaComparison implements AutoCloseable {
 
   private List<Invocation> stateRequests(Stream<Long> ballastKeys) {
     if (plan.background().stateRequest() == StateRequest.WHOLE) {
-      return List.of(new Invocation(Client.STATE, null, null));
+      return List.of(new Invocation(Client.STATE, /* key= */ null, /* value= */ null));
     }
     return Stream.concat(changedObjects.all().map(ChangedObjects.ChangedObject::key), ballastKeys)
-        .map(key -> new Invocation(Client.STATE, key, null))
+        .map(key -> new Invocation(Client.STATE, key, /* value= */ null))
         .toList();
   }
 
@@ -112,8 +112,8 @@ final class ReplicaComparison implements AutoCloseable {
   }
 
   /**
-   * The client nodes that are running. A node that is down is no failure here: it may legitimately
-   * stay down, such as after damage to its files, and other checks report the rest.
+   * The running nodes that serve clients. A node that is down is no failure here: it may stay down
+   * after damage to its files, for example, and other checks report the nodes that may not.
    */
   private List<String> runningNodes() {
     return cluster.nodes().stream()

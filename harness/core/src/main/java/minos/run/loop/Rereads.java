@@ -19,6 +19,7 @@ final class Rereads {
   /** How many changes before and after each fault are suspect. */
   private static final int CHANGES_AROUND_FAULT = 3;
 
+  private static final int NEWEST_SUSPECTS_TO_READ = CHANGES_AROUND_FAULT;
   private static final int SUSPECTS_MAX = 40;
   private static final int PENDING_READS_MAX = 4;
 
@@ -31,10 +32,10 @@ final class Rereads {
   /** The suspects that nobody has read under this leader, the newest first. */
   private SequencedSet<Object> unread = new LinkedHashSet<>();
 
-  private final Set<Object> pendingKeys = new HashSet<>();
+  private final Set<Object> keysBeingRead = new HashSet<>();
   private Optional<String> formerLeader = Optional.empty();
   private Optional<Invocation> readTemplate = Optional.empty();
-  private long electionNanos;
+  private long electedAtNanos;
   private int changesSinceFault;
   private long readCount;
 
@@ -54,8 +55,8 @@ final class Rereads {
     formerLeader = former;
     afterFault();
     unread = new LinkedHashSet<>(suspects.reversed());
-    pendingKeys.clear();
-    electionNanos = nanos;
+    keysBeingRead.clear();
+    electedAtNanos = nanos;
   }
 
   /** Redirects every second read to one of the newest unread suspects, if any. */
@@ -68,7 +69,7 @@ final class Rereads {
       return next;
     }
     long redirectCount = readCount / 2;
-    long position = redirectCount % Math.min(unread.size(), CHANGES_AROUND_FAULT);
+    long position = redirectCount % Math.min(unread.size(), NEWEST_SUSPECTS_TO_READ);
     return withKey(next, unread.stream().skip(position).findFirst().orElseThrow());
   }
 
@@ -87,27 +88,29 @@ final class Rereads {
       return outcome == Op.Type.OK ? readAtFormerLeader(key) : Optional.empty();
     }
     readTemplate = Optional.of(NodeSwitchingGenerator.routeAnywhere(invocation));
-    pendingKeys.remove(key);
-    if (outcome != Op.Type.OK || startNanos < electionNanos) {
+    keysBeingRead.remove(key);
+    if (outcome != Op.Type.OK || startNanos < electedAtNanos) {
       return Optional.empty();
     }
     unread.remove(key);
-    if (pendingKeys.size() >= PENDING_READS_MAX) {
+    if (keysBeingRead.size() >= PENDING_READS_MAX) {
       return Optional.empty();
     }
-    Optional<Object> next = unread.stream().filter(each -> !pendingKeys.contains(each)).findFirst();
-    next.ifPresent(pendingKeys::add);
+    Optional<Object> next =
+        unread.stream().filter(each -> !keysBeingRead.contains(each)).findFirst();
+    next.ifPresent(keysBeingRead::add);
     return next.map(each -> withKey(invocation, each));
   }
 
   /**
    * Reads a newly written key at the old leader. A paused leader gets this read on resuming, before
-   * it learns of its successor. Reads sent before the write could legally return the old value.
+   * it learns of its successor. The reads already waiting there prove nothing: they began before
+   * the write, and may return the old value.
    */
   private Optional<Invocation> readAtFormerLeader(Object key) {
     Optional<String> node = formerLeader;
     if (changesSinceFault >= CHANGES_AROUND_FAULT) {
-      formerLeader = Optional.empty();
+      formerLeader = Optional.empty(); // This is the last such read until the next election.
     }
     return node.flatMap(former ->
         readTemplate.map(read -> NodeSwitchingGenerator.routeTo(former, withKey(read, key))));

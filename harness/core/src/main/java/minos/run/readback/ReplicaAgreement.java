@@ -58,7 +58,6 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
       UnrecordedClient.Factory clientFactory,
       Time time,
       Duration timeout) {
-
     this.time = time;
     this.timeoutNanos = timeout.toNanos();
     this.lastProgressNanos = time.nanos();
@@ -103,7 +102,8 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
         nodes.stream()
             .map(node -> NodeSwitchingGenerator.routeTo(node, pendingReads.getFirst()))
             .toList();
-    return Optional.of(new Round(Generators.each(reads), decision == Decision.RETRY));
+    return Optional.of(
+        new Round(Generators.each(reads), /* isRetry= */ decision == Decision.RETRY));
   }
 
   private Decision compare(Map<String, Completion> round) {
@@ -132,7 +132,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     return time.nanos() - lastProgressNanos >= timeoutNanos;
   }
 
-  /** Groups the nodes by their answer. */
+  /** Groups the nodes whose read succeeded by their answer. */
   private static Map<String, List<String>> nodesByAnswer(Map<String, Completion> round) {
     return round.entrySet().stream()
         .filter(answer -> answer.getValue().type() == Op.Type.OK)

@@ -114,7 +114,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         });
   }
 
-  /** Only for stores with a description, since the remedies refer to its keys. */
+  /** Only for stores with a {@code minos.yaml}, since the remedies refer to its keys. */
   private Stream<NotTested> coverageGaps(RunResult result) {
     boolean isUserWorkload =
         run.system() instanceof WorkloadSource source
@@ -145,7 +145,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               "no power loss hit all nodes at once, and replicas hide what one loses",
               "use --faults power-loss-all"));
     }
-    // A simulated power loss spares some data, which can hide a missing sync.
+    // Minos cannot discard some data, such as io_uring writes, which can hide a missing sync.
     Optional<SystemCalls.Spared> sparedData =
         result.operations().coverage().background().calls().spared().stream()
             .filter(SystemCalls.Spared::mayHideMissingSync)
@@ -206,12 +206,15 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return readBack.byNode().entrySet().stream()
         .filter(node -> node.getValue() < readBack.anywhere())
         .map(node -> {
-          boolean isIdle = Coverage.Successes.NONE.equals(coverage.nodes().get(node.getKey()));
+          boolean hadNoSuccess =
+              Coverage.Successes.NONE.equals(coverage.nodes().get(node.getKey()));
           return new NotTested(
               Kind.NODES,
               Importance.HIGH,
               Subjects.dataAt(node.getKey()),
-              isIdle ? "no request ever succeeded there" : "not all final reads succeeded there",
+              hadNoSuccess
+                  ? "no request ever succeeded there"
+                  : "not all final reads succeeded there",
               "if only the leader answers, run more seeds so that other nodes finish as leader");
         });
   }

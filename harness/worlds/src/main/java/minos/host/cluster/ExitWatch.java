@@ -55,14 +55,14 @@ final class ExitWatch {
   private boolean poll() {
     boolean areGone = true;
     for (HostNode node : nodes) {
-      boolean staysDown = !closed && restartIfAllowed(node);
+      boolean staysDown = !closed && staysDownOrRestart(node);
       areGone &= staysDown;
     }
     return areGone;
   }
 
-  /** Returns whether the node has exited and stays down. */
-  private boolean restartIfAllowed(HostNode node) {
+  /** Returns true if the node has exited and may not restart; restarts it if it may. */
+  private boolean staysDownOrRestart(HostNode node) {
     try {
       if (!node.hasExitedByItself()) {
         return false;
@@ -72,7 +72,7 @@ final class ExitWatch {
       }
       node.restartIfExited();
     } catch (FaultNotInjected e) {
-      // The server exited again at once, or the engine is busy; the next poll tries again.
+      // The server exited again at once, or Docker is busy; the next poll tries again.
     }
     return false;
   }

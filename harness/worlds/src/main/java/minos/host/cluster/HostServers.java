@@ -188,7 +188,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     return exits;
   }
 
-  /** Queries each node's disk kind (what survives a kill). */
+  /** Asks each node for its kind of disk, which decides what data survives a kill. */
   public void learnDisks() throws FaultNotInjected {
     ParallelTasks.map(nodes, FaultNotInjected.class, HostNode::queryDiskKind);
   }
@@ -224,7 +224,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     try {
       return MachineLoad.parse(node.host().run(MachineLoad.LOAD_COMMAND).output());
     } catch (FaultNotInjected e) {
-      return Optional.empty(); // the next node reports the same load
+      return Optional.empty(); // the caller then asks the next node
     }
   }
 

@@ -48,11 +48,11 @@ public final class VolumeFiles implements StoredFiles {
 
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
-    return names().stream().filter(name -> layout.test(kind, name)).toList();
+    return fileNames().stream().filter(name -> layout.test(kind, name)).toList();
   }
 
   /** Lists the files, except symbolic links, which may point to any file of this machine. */
-  private List<String> names() throws FaultNotInjected {
+  private List<String> fileNames() throws FaultNotInjected {
     return withFile(".", ignored -> Folders.files(folder)).stream()
         .filter(file -> !Files.isSymbolicLink(file))
         .map(file -> folder.relativize(file).toString())
@@ -98,7 +98,7 @@ public final class VolumeFiles implements StoredFiles {
   /** Deletes all files and leaves an empty folder, which some stores need to start. */
   @Override
   public int wipe() throws FaultNotInjected {
-    int fileCount = names().size();
+    int fileCount = fileNames().size();
     withFile(
         ".",
         ignored -> {

@@ -44,7 +44,7 @@ final class RemoteOutput implements AutoCloseable {
     this.arrivalTimes = new LogArrivalTimes.Recorder(file);
   }
 
-  /** Tails the output file of the current lease. */
+  /** Tails the host's output file until Minos's current lease on the host ends. */
   synchronized void follow() throws FaultNotInjected {
     tailProcess.ifPresent(LocalProgram::kill);
     startOffset = localCopyBytes;

@@ -22,7 +22,7 @@ import minos.host.syscall.SystemCall.Effect;
  *     descriptor's {@code /proc} path, which survives renames and unlinks. Otherwise the same as
  *     {@code file}
  * @param sizeOrFlags the open flags, truncation size or write length
- * @param root the folder against which Minos resolves these paths
+ * @param root the caller's root as Minos sees it; in {@code /proc} for a container
  */
 record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Path root) {
   static final int O_ACCMODE = 3;
@@ -59,8 +59,9 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
     SystemCall syscall = call.syscall;
     Path root = isInContainer ? call.procFile("root") : ROOT;
     if (syscall == SystemCall.MSYNC) {
+      long flags = call.argument(2);
       // Without MS_SYNC, msync only starts the write-back.
-      if ((call.argument(2) & MS_SYNC) == 0) {
+      if ((flags & MS_SYNC) == 0) {
         return Optional.empty();
       }
       return MappedRange.syncedBy(call, folder).stream()
@@ -121,7 +122,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   private static Path pathArgument(CallListener.Call call, int ordinal, boolean isInContainer)
       throws IOException {
     boolean hasDirFd = call.syscall.target == SystemCall.Target.PATH_AT;
-    // Compare rename(old, new) with renameat(oldDirFd, old, newDirFd, new).
+    // Each path may follow a folder: rename(old, new), but renameat(oldDirFd, old, newDirFd, new).
     int argIndex = call.syscall.targetArgument + (hasDirFd ? 2 * ordinal + 1 : ordinal);
     Path baseFolder = baseFolder(call, argIndex);
     Path name = Path.of(readPath(call, argIndex, StandardCharsets.UTF_8));
@@ -161,7 +162,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
     return switch (call.syscall) {
       case OPEN, TRUNCATE, FTRUNCATE -> call.argument(1);
       case OPENAT, WRITE, PWRITE -> call.argument(2);
-      case OPENAT2 -> call.readLongs(2, 1)[0]; // struct open_how begins with the flags
+      case OPENAT2 -> call.readLongs(/* argIndex= */ 2, /* count= */ 1)[0]; // open_how.flags
       case CREAT -> O_WRONLY | O_CREAT | O_TRUNC;
       case WRITEV, PWRITEV, PWRITEV2 -> bufferBytes(call);
       // To copy a whole file, programs pass an oversized count, so cap it at the source's size.
@@ -201,7 +202,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   /** The total length of the buffers of {@code writev(fd, buffers, count)}. */
   private static long bufferBytes(CallListener.Call call) throws IOException {
     int bufferCount = Math.clamp(call.argument(2), 0, IOV_MAX);
-    long[] addressesAndLengths = call.readLongs(1, 2 * bufferCount);
+    long[] addressesAndLengths = call.readLongs(/* argIndex= */ 1, 2 * bufferCount);
     return IntStream.range(0, bufferCount).mapToLong(i -> addressesAndLengths[2 * i + 1]).sum();
   }
 

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Models only the POSIX guarantees: a file's name is durable only after its folder is synced. Size
- * changes, cross-folder moves and operations on folders count as durable immediately, which POSIX
- * allows.
+ * Tracks which changes of file names a power loss may undo. Assumes only what POSIX guarantees: a
+ * file's name is durable only after its folder is synced. Size changes, cross-folder moves and
+ * operations on folders count as durable immediately, which POSIX allows.
  */
 final class PosixMetadata implements UnsyncedMetadata {
   private final Deque<MetadataChange> changes = new ArrayDeque<>();
@@ -89,13 +89,15 @@ final class PosixMetadata implements UnsyncedMetadata {
    */
   @Override
   public List<MetadataChange> undo(LossChoices choices) throws IOException {
+    // The paths of kept changes; a kept rename pins its whole folder.
     Set<Path> pinnedPaths = new HashSet<>();
     Set<Path> foldersWithKeptChanges = new HashSet<>();
     List<MetadataChange> undone = new ArrayList<>();
     for (MetadataChange change : changes.reversed()) {
       boolean isRename = change.paths().size() > 1;
+      boolean precedesKeptRename = pinnedPaths.containsAll(change.folders());
       boolean canUndo =
-          !pinnedPaths.containsAll(change.folders())
+          !precedesKeptRename
               && !(isRename && foldersWithKeptChanges.containsAll(change.folders()))
               && Collections.disjoint(pinnedPaths, change.paths());
       if (canUndo && choices.drawIsLost() && change.undo()) {
@@ -103,7 +105,7 @@ final class PosixMetadata implements UnsyncedMetadata {
         boolean isInJournalTail =
             undone.size() <= uncommittedCount && foldersWithKeptChanges.isEmpty();
         if (!isInJournalTail) {
-          choices.markPosixOnly();
+          choices.markPosixOnly(); // POSIX allows this loss, but ext4 and XFS would not cause it.
         }
       } else {
         pinnedPaths.addAll(isRename ? change.folders() : change.paths());

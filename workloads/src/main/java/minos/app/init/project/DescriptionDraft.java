@@ -16,8 +16,8 @@ import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 
 /**
- * Drafts a description from a project's compose file or Dockerfile, and marks what is unknown as
- * OPEN.
+ * Drafts a {@code minos.yaml} from a project's compose file or Dockerfile. What only the user can
+ * know becomes an open question in a comment.
  */
 public final class DescriptionDraft {
   /** The built-in clients of Minos, keyed by the default port of their stores. */

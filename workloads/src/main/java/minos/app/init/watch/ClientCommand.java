@@ -22,7 +22,7 @@ record ClientCommand(String text) implements ExampleRequest {
    * @throws IllegalArgumentException if a quotation mark is not closed
    */
   static ClientCommand of(String command) {
-    List<String> unused = CommandSplitter.split(command);
+    List<String> unused = CommandSplitter.split(command); // only checks the quotation marks
     return new ClientCommand(command.strip());
   }
 
@@ -53,7 +53,7 @@ record ClientCommand(String text) implements ExampleRequest {
     return new ClientCommand(newText);
   }
 
-  /** Omits the program, its files, the option names, and the server address. */
+  /** The words that may be key or value: all but program, files, option names and address. */
   @Override
   public List<String> candidateTokens() {
     return CommandSplitter.split(text).stream()
@@ -61,6 +61,7 @@ record ClientCommand(String text) implements ExampleRequest {
         .map(word -> word.replaceFirst("^-[\\w.-]+", "").replaceAll("\\S*\\{client}|\\\\[rn]", " "))
         .filter(word -> !word.matches(FILE_NAME_REGEX))
         // An argument with spaces is either a value or a whole command, such as "SET foo bar".
+        // So offer both its words and the whole; tokenize splits at commas.
         .flatMap(word -> ExampleRequest.tokenize(word.replace(' ', ',') + "," + word).stream())
         .filter(part -> part.matches("\\w.*") && !part.matches(LOCAL_HOST_REGEX))
         .toList();

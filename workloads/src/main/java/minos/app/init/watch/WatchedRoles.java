@@ -6,8 +6,8 @@ import java.util.Set;
 import minos.app.init.project.DescriptionText;
 
 /**
- * Writes the commands and roles of watched servers. All servers share one role, unless some are
- * behind a router; then each program gets a role.
+ * Writes the commands and roles of the servers that {@code minos init} watched. All servers share
+ * one role, unless some are behind a router; then each program gets a role.
  *
  * @param exampleTargets the servers that receive the user's example requests
  */

@@ -73,6 +73,7 @@ public final class DirtyReadCheck {
     if (strongReads.isEmpty()) {
       findings.addDoubt("Not checked: no strong-read completed.");
     }
+    // For each element, an operation that proves it was inserted.
     Map<Object, Integer> provenBy = new LinkedHashMap<>();
     history
         .okOperationsInCompletionOrder("write")

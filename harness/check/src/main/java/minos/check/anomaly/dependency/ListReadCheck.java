@@ -103,8 +103,8 @@ final class ListReadCheck {
     }
   }
 
-  private void report(Kind kind, int key, ListRead read, Object why, Integer... others) {
-    finder.report(kind, read.transaction(), key, read.list(), why, others);
+  private void report(Kind kind, int key, ListRead read, Object why, Integer... otherTransactions) {
+    finder.report(kind, read.transaction(), key, read.list(), why, otherTransactions);
   }
 
   void reportTornWrite(int key, int writer, ListRead read) {

@@ -9,7 +9,10 @@ import minos.history.Indices;
 import minos.history.Values;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the write of a value to a key, and the values that were written several times. */
+/**
+ * Finds the write of a value to a key, and the values that were written several times. A step is
+ * one read or write of a transaction.
+ */
 final class WriteIndex {
   private final StepColumns steps;
 
@@ -28,17 +31,17 @@ final class WriteIndex {
     steps = transactions.steps();
     Indices.Groups byKey = transactions.stepsByKey();
     // For each value, 1 + the last key that it was written to; 0 if there is none.
-    int[] writtenTo = new int[transactions.values().size()];
+    int[] lastKeyPlusOne = new int[transactions.values().size()];
     for (int key = 0; key < transactions.keyCount(); key++) {
       int initial = transactions.hasListValues() ? Values.NONE : transactions.initialValueId(key);
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
         int step = byKey.member(at);
         if (!steps.isRead(step)) {
           int value = steps.value(step);
-          if (value == initial || writtenTo[value] == key + 1) {
+          if (value == initial || lastKeyPlusOne[value] == key + 1) {
             repeated.add(pair(key, value));
           }
-          writtenTo[value] = key + 1;
+          lastKeyPlusOne[value] = key + 1;
         }
       }
     }

@@ -52,7 +52,7 @@ public final class ZoneCheck {
 
   /** Returns calls that contradict each other; empty if the calls are linearizable. */
   public Optional<BitSet> contradiction() {
-    // After all events, but before the "return" of a crashed call.
+    // After all events, but before the "return" of a call of unknown outcome.
     return contradiction(Calls.NEVER - 1);
   }
 
@@ -191,6 +191,7 @@ public final class ZoneCheck {
 
   private boolean isOpenUnreadWrite(int call) {
     int value = readsFrom.written[call];
+    // It returns after the last event considered, for which readsFrom reports NEVER.
     boolean isOpen = readsFrom.returned(call) == Calls.NEVER && !readsFrom.calls.isCrashed(call);
     return value != RegisterTransitions.ANY && isOpen && readsFrom.provingRead[value] == NONE;
   }

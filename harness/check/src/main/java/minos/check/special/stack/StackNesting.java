@@ -27,7 +27,7 @@ final class StackNesting {
   private final int[] values;
 
   /** For each moment, how many unnested values are certainly in the stack. */
-  private final CoverageTree coverage;
+  private final CoverageTree presentCounts;
 
   private final BitSet nested = new BitSet();
 
@@ -49,7 +49,7 @@ final class StackNesting {
 
   private int nestedCount;
 
-  /** The interval for which no bottom value exists. */
+  /** The interval in which the stack is never empty, yet no value can stay at its bottom. */
   private Optional<Interval> failedInterval = Optional.empty();
 
   private record Interval(int from, int to) {}
@@ -63,7 +63,7 @@ final class StackNesting {
   StackNesting(ValueLifetimes lifetimes, int[] values, int valueCount) {
     this.lifetimes = lifetimes;
     this.values = Indices.sorted(values, lifetimes::putEnded);
-    coverage = new CoverageTree(lifetimes.presentCountsByMoment(values));
+    presentCounts = new CoverageTree(lifetimes.presentCountsByMoment(values));
     candidates = new int[values.length];
     order = new int[values.length];
     pushedAt = new int[valueCount];
@@ -80,7 +80,7 @@ final class StackNesting {
    * #tryNest}.
    */
   int firstEmptyMoment(int from) {
-    return coverage.firstUncovered(from);
+    return presentCounts.firstUncovered(from);
   }
 
   /** Nests all values; returns false if some cannot be nested. */
@@ -91,7 +91,7 @@ final class StackNesting {
       // Peel bottom values off the interval that begins at this value, until it is nested itself.
       while (!nested.get(earliestValue)) {
         int from = lifetimes.putEnded(earliestValue);
-        int to = coverage.firstUncovered(from);
+        int to = presentCounts.firstUncovered(from);
         while (next < byInvocation.length && lifetimes.putBegan(byInvocation[next]) < from) {
           candidates[candidateCount++] = byInvocation[next++];
         }
@@ -100,7 +100,7 @@ final class StackNesting {
           failedInterval = Optional.of(new Interval(from, to));
           return false;
         }
-        coverage.remove(lifetimes.putEnded(bottom), earliestPop(bottom));
+        presentCounts.remove(lifetimes.putEnded(bottom), earliestPop(bottom));
         nested.set(bottom);
         order[nestedCount++] = bottom;
         pushedAt[bottom] = from - 1;

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a JSON object or a CSV row to an op, even if the recorder uses other names for the
- * fields.
+ * fields. An alias is such a name that Minos recognizes itself; a custom name is one from {@code
+ * --fields}.
  */
 public final class EventFieldsParser {
   /** Maximum number of cached field-name sets; files have few. */
@@ -201,10 +202,10 @@ public final class EventFieldsParser {
             .entrySet()
             .removeIf(entry -> entry.getValue().equals("value") && !entry.getKey().equals("value"));
       }
-      mapping.forEach((name, field) -> {
-        boolean isAlias = !name.equals(field) && !names.customNames().containsKey(field);
-        if (isAlias && fields.contains(name)) {
-          usedAliases.put(field, name);
+      mapping.forEach((recorded, standard) -> {
+        boolean isAlias = !recorded.equals(standard) && !names.customNames().containsKey(standard);
+        if (isAlias && fields.contains(recorded)) {
+          usedAliases.put(standard, recorded);
         }
       });
       if (mappingCache.size() < CACHE_SIZE_MAX) {
@@ -275,7 +276,7 @@ public final class EventFieldsParser {
       return processIds.computeIfAbsent(name, unused -> processIds.size());
     }
     boolean mayBeNumber = value instanceof Number || value instanceof String;
-    long invalid = Long.MAX_VALUE;
+    long invalid = Long.MAX_VALUE; // fails the range check below
     long process = mayBeNumber ? processOrDefault(event, invalid) : invalid;
     if (process > Integer.MAX_VALUE) {
       String field = event.recordedNames().getOrDefault("process", "process");
