@@ -74,7 +74,8 @@ public record CaseRunResult(
    *     symptom
    * @param firstSeen the start of the suite run that first found it; empty if it is new
    * @param knownBug the matching known bug of the store, if any
-   * @param occurrences one per symptom of the run; empty in reports before version 0.5.0
+   * @param occurrences each symptom of the run, with the fault groups before it; empty in reports
+   *     before version 0.5.0
    */
   public record Finding(
       String anomaly,
@@ -86,12 +87,12 @@ public record CaseRunResult(
 
     /** A copy with the fingerprint and the first sighting of the tracked finding. */
     public Finding trackedAs(TrackedFinding tracked) {
-      Optional<Instant> first =
+      Optional<Instant> firstSighting =
           tracked.status().isNewOrReturned()
               ? Optional.empty()
               : Optional.of(tracked.span().first().started());
       return new Finding(
-          anomaly, circumstances, tracked.fingerprint(), first, knownBug, occurrences);
+          anomaly, circumstances, tracked.fingerprint(), firstSighting, knownBug, occurrences);
     }
 
     /** Replaces the occurrence with the same symptom. */

@@ -54,7 +54,7 @@ public record SuiteCase(
   /** Matches the end of {@code my case [seed 3]}. */
   private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed -?\\d+]$");
 
-  /** Matches the option {@code part-seed} in a name or a title: {@code part-seed=faults=3}. */
+  /** Matches the seeds for parts of a run in a name or a title: {@code part-seed=faults=3}. */
   private static final Pattern PART_SEEDS = Pattern.compile(",? part[- ]seed[= ][\\w=,-]*\\w");
 
   /** The verdict that counts as passed. */
@@ -124,7 +124,7 @@ public record SuiteCase(
         replay);
   }
 
-  /** The variables of the store's description that the {@code var} option sets. */
+  /** The values that the {@code var} option gives to variables of the store's description. */
   public Map<String, String> variables() {
     return option(VAR).isEmpty()
         ? Map.of()

@@ -12,8 +12,9 @@ import java.util.StringJoiner;
 import minos.text.Sha256;
 
 /**
- * The cases of a suite in execution order. Matrices are interleaved, so each gets its share even if
- * time runs out. All combinations run with the first seed, then with the second, and so on.
+ * The cases of a suite in execution order. Matrices (sets of option combinations) are interleaved,
+ * so each gets its share even if time runs out. All combinations run with the first seed, then with
+ * the second, and so on.
  *
  * @param cases only the cases of one shard, if the suite is sharded
  */
@@ -47,7 +48,7 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
     List<PositionedCase> positionedCases = new ArrayList<>();
     suite
         .scenarios()
-        .forEach(scenario -> positionedCases.add(new PositionedCase(/* position= */ 0, scenario)));
+        .forEach(named -> positionedCases.add(new PositionedCase(/* position= */ 0, named)));
     for (CaseMatrix matrix : suite.matrices()) {
       List<Map<String, String>> combinations = matrix.combinations();
       for (int i = 0; i < combinations.size(); i++) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Interns the values of a history: equal values get equal ids, and nil gets {@link #NIL}. Integers
  * and lists are stored in primitive arrays. Other types have few distinct values and stay objects.
- * An {@code int} named {@code value} or {@code list} is an id.
+ * An {@code int} named {@code value} or {@code list} is an id. The {@code of...} methods intern a
+ * value and return its id.
  *
  * <p>A list is stored as (prefix, last element), so all reads of a growing list need no more memory
  * than the longest read. A list of two is stored as a pair of its elements instead: [a, b, c] is
@@ -30,7 +31,7 @@ public final class Values {
   private static final byte LIST = 3;
   private static final byte OTHER = 4;
 
-  /** The content of the empty list. */
+  /** The content of the empty list; both of its halves read as {@link #NONE}. */
   private static final long EMPTY_LIST = -1;
 
   private byte[] typeTags = new byte[CAPACITY_MIN];
@@ -41,7 +42,7 @@ public final class Values {
    */
   private long[] contents = new long[CAPACITY_MIN];
 
-  private int size = 1;
+  private int size = 1; // nil has the first id
   private boolean hasNestedLists;
 
   /** A hash table of ids with linear probing; {@link #NIL} marks a free slot. */
@@ -174,24 +175,24 @@ public final class Values {
   }
 
   public int ofNumber(long number) {
-    return of(NUMBER, number);
+    return intern(NUMBER, number);
   }
 
   int ofPair(int first, int second) {
     hasNestedLists |= isList(first);
-    return of(PAIR, pack(first, second));
+    return intern(PAIR, pack(first, second));
   }
 
   /** The id of the list {@code elements[from, to)}. */
   public int ofList(int[] elements, int from, int to) {
     if (to - from < 2) {
       hasNestedLists |= from < to && isList(elements[from]);
-      int empty = of(LIST, EMPTY_LIST);
-      return from == to ? empty : of(LIST, pack(empty, elements[from]));
+      int empty = intern(LIST, EMPTY_LIST);
+      return from == to ? empty : intern(LIST, pack(empty, elements[from]));
     }
     int list = ofPair(elements[from], elements[from + 1]);
     for (int at = from + 2; at < to; at++) {
-      list = of(LIST, pack(list, elements[at]));
+      list = intern(LIST, pack(list, elements[at]));
     }
     return list;
   }
@@ -266,7 +267,7 @@ public final class Values {
     return id;
   }
 
-  private int of(byte typeTag, long content) {
+  private int intern(byte typeTag, long content) {
     int index = DenseNumbering.hash(content + typeTag) & (recent.length - 1);
     int cachedId = recent[index];
     if (!hasContent(cachedId, typeTag, content)) {

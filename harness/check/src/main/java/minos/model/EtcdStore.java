@@ -49,7 +49,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   /**
    * The value and metadata of a key.
    *
-   * @param revision the mod revision
+   * @param revision the store's revision at the key's last change; etcd's mod revision
    * @param version the number of changes since the key was created
    * @param lease the attached lease; 0 for none
    */
@@ -194,21 +194,21 @@ public final class EtcdStore implements Model<EtcdStore.State> {
 
   private static Optional<State> stepTxn(State state, Call call) {
     Map<?, ?> transaction = asMap(call.argument());
-    boolean succeeds =
+    boolean conditionsHold =
         asList(transaction.get("if")).stream()
             .allMatch(condition -> conditionHolds(state, asList(condition)));
     Map<?, ?> result = result(call);
-    if (result.get("succeeded") instanceof Boolean reported && reported != succeeds) {
+    if (result.get("succeeded") instanceof Boolean reported && reported != conditionsHold) {
       return Optional.empty();
     }
-    List<?> steps = asList(transaction.get(succeeds ? "then" : "else"));
+    List<?> steps = asList(transaction.get(conditionsHold ? "then" : "else"));
     List<?> results = asList(result.get("results"));
     TreeMap<String, Entry> entries = new TreeMap<>(state.entries());
     long nextRevision = state.revision() + 1;
     boolean hasChanged = false;
     for (int i = 0; i < steps.size(); i++) {
       List<?> step = asList(steps.get(i));
-      Object reported = elementAt(results, i);
+      Object stepResult = elementAt(results, i);
       switch (String.valueOf(step.getFirst())) {
         case "put" -> {
           // The step is ["put", key, value] or ["put", key, value, lease].
@@ -227,12 +227,12 @@ public final class EtcdStore implements Model<EtcdStore.State> {
           boolean existed = entries.remove(asString(step.get(1))) != null;
           hasChanged |= existed;
           int deletedCount = existed ? 1 : 0;
-          if (!matchesIfReported(reported, deletedCount)) {
+          if (!matchesIfReported(stepResult, deletedCount)) {
             return Optional.empty();
           }
         }
         case "range" -> {
-          if (reported != null && !rangeMatches(entries, asMap(step.get(1)), asMap(reported))) {
+          if (stepResult != null && !rangeMatches(entries, asMap(step.get(1)), asMap(stepResult))) {
             return Optional.empty();
           }
         }

@@ -18,7 +18,7 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
 
   @Override
   public VersionedRegister.State initial() {
-    return new VersionedRegister.State(0, Optional.empty());
+    return new VersionedRegister.State(/* version= */ 0, Optional.empty());
   }
 
   @Override

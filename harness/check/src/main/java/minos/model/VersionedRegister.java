@@ -26,7 +26,7 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
 
   @Override
   public State initial() {
-    return new State(0, Optional.empty());
+    return new State(/* version= */ 0, Optional.empty());
   }
 
   @Override
@@ -52,10 +52,10 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
 
   /** The state after a write; empty if the store returned a different version. */
   private static Optional<State> afterWrite(State state, Call call, @Nullable Object value) {
-    long next = state.version() + 1;
+    long nextVersion = state.version() + 1;
     Object version = call.known() ? returnedVersion(call) : null;
-    return version == null || version.equals(next)
-        ? Optional.of(new State(next, Optional.ofNullable(value)))
+    return version == null || version.equals(nextVersion)
+        ? Optional.of(new State(nextVersion, Optional.ofNullable(value)))
         : Optional.empty();
   }
 

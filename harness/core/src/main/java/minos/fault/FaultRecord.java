@@ -69,10 +69,10 @@ public record FaultRecord(
   public record StoreAvailability(
       long operations, long ok, boolean leavesMajority, long opsAfterFailover) {
     public static final StoreAvailability NONE =
-        new StoreAvailability(0, 0, /* leavesMajority= */ false);
+        new StoreAvailability(/* operations= */ 0, /* ok= */ 0, /* leavesMajority= */ false);
 
     public StoreAvailability(long operations, long ok, boolean leavesMajority) {
-      this(operations, ok, leavesMajority, 0);
+      this(operations, ok, leavesMajority, /* opsAfterFailover= */ 0);
     }
   }
 
@@ -200,7 +200,7 @@ public record FaultRecord(
     return healedNanos() != null;
   }
 
-  /** The nodes whose files one fault has damaged, and on which some fault could not be healed. */
+  /** The nodes that have both a file damaged by a fault, and any fault that was not healed. */
   public static List<String> unhealedDamagedNodes(List<FaultRecord> faults) {
     List<String> unhealedNodes =
         faults.stream().filter(it -> !it.healed()).flatMap(it -> it.nodes().stream()).toList();

@@ -20,6 +20,9 @@ import minos.generate.Seed;
 /**
  * What the runs of one store have tested and learned. A suite's runs share it, so that each focuses
  * on what is still untested. Thread-safe.
+ *
+ * <p>A run's <em>opening</em> is the two rounds of faults with which the dense schedule begins: a
+ * power loss of all nodes, and a long isolation of the leader.
  */
 public final class StoreMemory {
   /**
@@ -28,14 +31,17 @@ public final class StoreMemory {
    */
   private static final int FATAL_CALL_PENALTY = 30;
 
-  private final Map<String, Integer> callHits = new ConcurrentHashMap<>();
+  private final Map<String, Integer> hitsBySystemCall = new ConcurrentHashMap<>();
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
   private final SuspectFaults suspects = new SuspectFaults();
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
   private final Map<OpeningSetup, OpeningCoverage> openings = new ConcurrentHashMap<>();
 
-  /** Durable registers prove nothing about queues, or about other values of a variable. */
+  /**
+   * An opening counts only for its own setup: durable registers prove nothing about queues, or
+   * about other values of a variable in the store description.
+   */
   private record OpeningSetup(Deployment deployment, String workload, WorkloadSettings settings) {
     static OpeningSetup of(Test test) {
       ClientPlan clients = test.clients();
@@ -43,12 +49,13 @@ public final class StoreMemory {
     }
   }
 
-  /** The inputs that may affect the probe for a store's limits on ballast (background writes). */
+  /** All that may affect which ballast (background writes) a store accepts when Minos tries it. */
   public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
 
   /** Makes the nodes share their system call hit counts with other runs. */
   public void shareCallHits(List<Node> nodes) {
-    nodes.forEach(node -> node.systemCalls().ifPresent(calls -> calls.countHitsIn(callHits)));
+    nodes.forEach(
+        node -> node.systemCalls().ifPresent(calls -> calls.countHitsIn(hitsBySystemCall)));
   }
 
   public void addSituation(Situation situation, int count) {
@@ -73,7 +80,7 @@ public final class StoreMemory {
     suspects.addCleanRun(provenTypes(faults));
   }
 
-  /** Remembers the opening of a run that has passed. An unknown run may have missed its effects. */
+  /** Ignores runs that are not valid: one with an unknown verdict may have overlooked damage. */
   public void addOpening(Test test, List<FaultRecord> faults, Validity validity) {
     if (validity != Validity.VALID) {
       return;
@@ -90,23 +97,24 @@ public final class StoreMemory {
    */
   public void addFailedRun(List<FaultRecord> faults, boolean hasHung) {
     List<FaultRecord> unhealed = faults.stream().filter(it -> !it.errors().isEmpty()).toList();
-    List<FaultRecord> fatal = unhealed.isEmpty() && hasHung ? lastUnobserved(faults) : unhealed;
+    List<FaultRecord> fatal = unhealed.isEmpty() && hasHung ? trailingUnobserved(faults) : unhealed;
     suspects.addFailedRun(provenTypes(faults), provenTypes(fatal));
-    // Clients cannot observe a fault that the store does not survive. Count it as tested anyway, or
-    // it would end every later run, too.
+    // Clients cannot observe a fault that the store does not survive. Count it as tested anyway:
+    // later runs prefer untested faults, so it would end each of them, too.
     fatal.stream().filter(FaultRecord::effective).forEach(it -> testedTypes.add(it.fault().type()));
     for (FaultRecord fault : unhealed) {
       FaultValue value = fault.value();
       if (value != null && fault.proven()) {
         value
             .callPoints()
-            .forEach(point -> callHits.merge(point.kind(), FATAL_CALL_PENALTY, Integer::sum));
+            .forEach(
+                point -> hitsBySystemCall.merge(point.kind(), FATAL_CALL_PENALTY, Integer::sum));
       }
     }
   }
 
   /** The faults after the last one whose effect clients could still read. */
-  private static List<FaultRecord> lastUnobserved(List<FaultRecord> faults) {
+  private static List<FaultRecord> trailingUnobserved(List<FaultRecord> faults) {
     return faults.reversed().stream().takeWhile(fault -> !fault.observed()).toList();
   }
 
@@ -117,7 +125,7 @@ public final class StoreMemory {
         .collect(Collectors.toSet());
   }
 
-  /** What the store has survived in earlier runs with the deployment and workload of this test. */
+  /** The openings that the store has survived with this test's deployment and workload. */
   OpeningCoverage opening(Test test) {
     return openings.getOrDefault(OpeningSetup.of(test), OpeningCoverage.NONE);
   }

@@ -13,7 +13,7 @@ import minos.history.Operation;
 
 /** The operations of a run as they happened. Builds schedules that replay some of them. */
 final class ExecutedOperations {
-  private static final String NODE = "node";
+  private static final String NODE_FIELD = "node";
 
   private final RunSchedule schedule;
   private final List<Executed> all = new ArrayList<>();
@@ -71,7 +71,7 @@ final class ExecutedOperations {
   /** Returns the node named in the operation's response; defaults to the client's initial node. */
   private int targetNode(Operation operation) {
     String nodeName =
-        operation.completion().map(op -> String.valueOf(op.extra().get(NODE))).orElse("");
+        operation.completion().map(op -> String.valueOf(op.extra().get(NODE_FIELD))).orElse("");
     int nodeIndex = schedule.nodeNames().indexOf(nodeName);
     return nodeIndex >= 0 ? nodeIndex : operation.process() % schedule.nodeCount();
   }
@@ -93,10 +93,10 @@ final class ExecutedOperations {
         subset.stream()
             .allMatch(executed ->
                 executed.operation().invocation().extra().containsKey(Client.CONTINUE_AT));
-    RunSchedule byNode = scheduleOf(subset, renumberByNode());
-    return hasExplicitNodes || byNode.clientCount() > schedule.clientCount()
+    RunSchedule renumbered = scheduleOf(subset, renumberByNode());
+    return hasExplicitNodes || renumbered.clientCount() > schedule.clientCount()
         ? scheduleOf(subset, Executed::client)
-        : byNode;
+        : renumbered;
   }
 
   private RunSchedule scheduleOf(List<Executed> subset, ToIntFunction<Executed> clientOf) {

@@ -119,7 +119,7 @@ public record FailureReproducer(
 
   @Override
   public boolean test(RunSchedule schedule) {
-    // HISTORY and NODE only observe, so they do not change the run.
+    // Add HISTORY and NODE to collect other failures; they only observe, and do not change the run.
     Set<BugDetector> detectors = EnumSet.of(detector, BugDetector.HISTORY, BugDetector.NODE);
     Map<BugDetector, Trial.Detection> detected =
         runDetectors(schedule, baseTest, workload, system, detectors, shouldAbort);
@@ -135,6 +135,7 @@ public record FailureReproducer(
     return false;
   }
 
+  /** Omits ambiguous findings: without a final read, a stale read looks like a lost write. */
   private static Stream<Finding> distinguishableFindings(
       Trial.Detection detection, RunSchedule schedule) {
     return detection.findings().stream().filter(schedule::canDistinguish);

@@ -18,19 +18,22 @@ import minos.shrink.ExecutedOperations.Executed;
 /**
  * Builds smaller schedules around a failed run's contradiction: the operations that prove the
  * violation. The first schedule has only these operations, which usually suffice. Later schedules
- * add context. Building them takes no runs.
+ * add other operations around them. Building them takes no runs.
  */
 final class ReductionsToContradiction {
   private static final int SMALL_SCHEDULE_OPS = 10;
   private static final long GAP_MAX_NANOS = 1_000_000_000;
 
   /** Slack before the first operation, beyond the store's recorded startup time. */
-  private static final long LEAD_NANOS = 100_000_000;
+  private static final long STARTUP_SLACK_NANOS = 100_000_000;
 
   private final RunSchedule fullSchedule;
   private final ExecutedOperations executed;
   private final List<Executed> contradiction;
+
+  /** The start of the contradiction, or of an earlier fault that overlaps it. */
   private final long startNanos;
+
   private final long endNanos;
   private final List<FaultScript.Entry> faults;
   private final long firstSuccessNanos;
@@ -87,7 +90,7 @@ final class ReductionsToContradiction {
         new Reduction(
             "the contradiction, with overlapping operations started together",
             withAlignedStarts()));
-    afterHealing()
+    withFinalReadsAfterHealing()
         .ifPresent(it -> reductions.add(new Reduction("the contradiction after healing", it)));
     reductions.add(
         new Reduction("the contradiction and the next reads of its keys", withNextReads()));
@@ -115,7 +118,7 @@ final class ReductionsToContradiction {
    * Turns the contradiction's operations after the last heal into final reads. Final reads are
    * retried, in case the store recovers more slowly this time.
    */
-  private Optional<RunSchedule> afterHealing() {
+  private Optional<RunSchedule> withFinalReadsAfterHealing() {
     long lastStart = contradiction.stream().mapToLong(Executed::startNanos).max().orElse(0);
     OptionalLong lastHealNanos =
         faults.stream()
@@ -132,15 +135,15 @@ final class ReductionsToContradiction {
                     ? operation.asFinalRead()
                     : operation)
             .toList();
-    List<FaultScript.Entry> unhealed =
+    List<FaultScript.Entry> faultsWithoutLastHeal =
         faults.stream()
             .map(it ->
                 it.endNanos().equals(lastHealNanos)
                     ? it.withTimes(it.startNanos(), OptionalLong.empty())
                     : it)
             .toList();
-    RunSchedule reduced = executed.scheduleOf(operations).withFaults(unhealed);
-    return Optional.of(trimLeadTime(reduced).withGapsUpTo(GAP_MAX_NANOS));
+    RunSchedule reduced = executed.scheduleOf(operations).withFaults(faultsWithoutLastHeal);
+    return Optional.of(trimIdleStart(reduced).withGapsUpTo(GAP_MAX_NANOS));
   }
 
   /**
@@ -160,7 +163,7 @@ final class ReductionsToContradiction {
     }
     RunSchedule aligned =
         executed.scheduleOf(contradiction).mapTimes(time -> alignedStarts.getOrDefault(time, time));
-    return trimLeadTime(aligned.withFaults(faults));
+    return trimIdleStart(aligned.withFaults(faults));
   }
 
   private static Op invocation(Executed operation) {
@@ -186,7 +189,7 @@ final class ReductionsToContradiction {
     return !Collections.disjoint(contradictionKeys, keysOf(invocation(operation)));
   }
 
-  /** The key of an operation, or all keys of a transaction. */
+  /** An operation's key or a transaction's keys; the operation's name stands in for no key. */
   private static Set<Object> keysOf(Op op) {
     Object key = op.key();
     if (key != null || !(op.value() instanceof List<?> steps)) {
@@ -252,12 +255,12 @@ final class ReductionsToContradiction {
             .filter(it -> it.inContradiction() || (isLoadInSpan.test(it) && alsoKeep.test(it)))
             .toList();
     RunSchedule reduced = executed.scheduleOf(kept).withFaults(faults);
-    return trimLeadTime(reduced);
+    return trimIdleStart(reduced);
   }
 
   /** Shifts the schedule earlier, to begin shortly after the recorded run's first success. */
-  private RunSchedule trimLeadTime(RunSchedule reduced) {
-    long storeReadyNanos = firstSuccessNanos + firstSuccessNanos / 2 + LEAD_NANOS;
+  private RunSchedule trimIdleStart(RunSchedule reduced) {
+    long storeReadyNanos = firstSuccessNanos + firstSuccessNanos / 2 + STARTUP_SLACK_NANOS;
     long newStartNanos = Math.min(startNanos, storeReadyNanos);
     long beforeAllEvents = -1;
     return reduced.movedEarlier(beforeAllEvents, startNanos - newStartNanos);

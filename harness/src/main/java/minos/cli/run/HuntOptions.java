@@ -28,7 +28,7 @@ import minos.run.Workload;
 import minos.text.ClosestMatch;
 import picocli.CommandLine.Option;
 
-/** The options of {@code minos hunt} that choose flaws, workloads, faults and detectors. */
+/** The options of {@code minos hunt} for flaws (planted bugs), workloads, faults and detectors. */
 final class HuntOptions {
   private static final String MIXED = "mixed";
 
@@ -125,6 +125,7 @@ final class HuntOptions {
     return system.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.CLIENTS);
   }
 
+  /** Each combination of a fault list and a workload to try. */
   List<TrialConditions> conditions(
       RunDescription options,
       Map<String, Workload> workloadsByName,

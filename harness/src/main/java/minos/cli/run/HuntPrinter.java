@@ -31,7 +31,11 @@ import minos.text.MinosCommandName;
 import minos.text.TextTable;
 import minos.time.Durations;
 
-/** Prints the results of a hunt: one line for each flaw as soon as it is done. */
+/**
+ * Prints the results of a hunt: one line for each flaw (a planted bug) as soon as its trials (runs)
+ * are done. A flaw is <em>reached</em> if it took effect, and <em>caught</em> if a detector
+ * reported it. The <em>control</em> is the store without a flaw.
+ */
 final class HuntPrinter {
   private static final TextTable TABLE = new TextTable(4, 7, 18, 9, 31, 30, 0);
 
@@ -48,6 +52,7 @@ final class HuntPrinter {
   /**
    * Creates a printer for one hunt.
    *
+   * @param baseline an earlier hunt's results by flaw, for comparison
    * @param baseTest the template for the hunt's runs
    */
   HuntPrinter(
@@ -162,7 +167,7 @@ final class HuntPrinter {
     String faults = example.conditions().faults();
     FaultTiming timing = example.test().faults().timing();
     if (faults.equals(TrialConditions.SWARM)) {
-      return "";
+      return ""; // The default: the seed draws the faults.
     }
     boolean schedulePicksFaults = !timing.pattern().fixedFaults().isEmpty();
     boolean isDefaultSchedule = timing.pattern() == FaultTiming.DEFAULT.pattern();
@@ -272,29 +277,29 @@ final class HuntPrinter {
   private static String visibilitySummary(String visibility, List<FlawResult> rows) {
     List<FlawResult.Cost> caughtFlawCosts =
         rows.stream().flatMap(row -> row.medianCost().stream()).toList();
-    // Uncaught flaws rank last, so the median cost exists only if most flaws were caught.
+    // Uncaught flaws count as the most costly, so a median exists only if most were caught.
     int middle = rows.size() / 2;
-    long byHistory =
+    long caughtByHistory =
         rows.stream()
             .filter(row -> row.catchesByDetector().containsKey(BugDetector.HISTORY))
             .count();
     String counts =
         "flaws visible in %s: %d of %d caught, %d by the history alone"
-            .formatted(visibility, caughtFlawCosts.size(), rows.size(), byHistory);
+            .formatted(visibility, caughtFlawCosts.size(), rows.size(), caughtByHistory);
     return middle >= caughtFlawCosts.size()
         ? counts
         : "%s; median effort for a catch: %s, %s sim, %s"
             .formatted(
                 counts,
-                formatRuns(valueAtRank(middle, caughtFlawCosts, FlawResult.Cost::trials)),
+                formatRuns(nthSmallest(middle, caughtFlawCosts, FlawResult.Cost::trials)),
                 Durations.readable(
-                    valueAtRank(middle, caughtFlawCosts, FlawResult.Cost::virtualNanos)),
+                    nthSmallest(middle, caughtFlawCosts, FlawResult.Cost::virtualNanos)),
                 Durations.readable(
-                    valueAtRank(middle, caughtFlawCosts, FlawResult.Cost::processorNanos)));
+                    nthSmallest(middle, caughtFlawCosts, FlawResult.Cost::processorNanos)));
   }
 
   /** Returns the cost at this position in ascending order. */
-  private static long valueAtRank(
+  private static long nthSmallest(
       int position,
       List<FlawResult.Cost> caughtFlawCosts,
       ToLongFunction<FlawResult.Cost> measure) {
@@ -311,7 +316,7 @@ final class HuntPrinter {
         "%s caught by %s: %s"
             .formatted(subject, example.firstDetector().label(), example.report()));
     if (flaw.equals(Hunt.NO_FLAW) && !example.detectors().contains(BugDetector.HISTORY)) {
-      // Turn on the node checks, except with --swarm, which implies them.
+      // Turn on the checks inside the nodes, except with --swarm, which implies them.
       Test test = example.test().withNodeChecks(!example.test().deployment().swarm());
       console.say(
           "its faults and history: "

@@ -24,7 +24,7 @@ final class RepeatedRunsPrinter {
   /** The number of runs that tracked whether the planted flaw took effect. */
   private int runsTrackingFlaw;
 
-  private int runsReachingFlaw;
+  private int runsWhereFlawTookEffect;
 
   /**
    * Creates a printer.
@@ -43,7 +43,7 @@ final class RepeatedRunsPrinter {
         .flawDeviations()
         .ifPresent(deviations -> {
           runsTrackingFlaw++;
-          runsReachingFlaw += deviations > 0 ? 1 : 0;
+          runsWhereFlawTookEffect += deviations > 0 ? 1 : 0;
         });
 
     console.say(
@@ -88,7 +88,7 @@ final class RepeatedRunsPrinter {
     if (runsTrackingFlaw > 0) {
       console.say(
           "the planted flaw was reached in %d of %d runs"
-              .formatted(runsReachingFlaw, runsTrackingFlaw));
+              .formatted(runsWhereFlawTookEffect, runsTrackingFlaw));
     }
   }
 

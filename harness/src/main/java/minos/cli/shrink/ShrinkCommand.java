@@ -99,7 +99,7 @@ public final class ShrinkCommand implements Callable<Integer> {
    */
   private RunFolder chooseRun() throws FileAccessException {
     RunFolder named = RunFolder.open(results.folder(), run);
-    if (!run.equals(RunFolder.LATEST) || !isValid(named)) {
+    if (!run.equals(RunFolder.LATEST) || !isCertainlyValid(named)) {
       return named;
     }
     Optional<RunFolder> failed = RunFolder.latestFailed(results.folder());
@@ -109,11 +109,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     return failed.orElse(named);
   }
 
-  /**
-   * Whether a run is certainly valid. A simulated run with a valid history may still violate an
-   * invariant.
-   */
-  private static boolean isValid(RunFolder folder) throws FileAccessException {
+  /** A simulated run with a valid history may still violate an invariant inside the nodes. */
+  private static boolean isCertainlyValid(RunFolder folder) throws FileAccessException {
     boolean mayViolateInvariant =
         RunInfo.read(folder).test().isSimulated() && Files.exists(folder.historyFile());
     return !mayViolateInvariant

@@ -73,7 +73,7 @@ final class CaseAttempts {
             .anyMatch(it -> matcher.quarantineOf(testCase, it).isEmpty());
     int passed = CaseReport.countValid(runs);
     int notPassed = runs.size() - passed;
-    // A long replay may need more retries than a short one, so each valid run allows one more.
+    // The more runs a replay needs, the more may go wrong, so each valid run earns one more retry.
     boolean hasRetryLeft = notPassed <= passed + config.suite().retries();
     return !failsSuite && passed < testCase.validRunLimit() && hasRetryLeft;
   }

@@ -37,7 +37,7 @@ final class KubernetesJobOptions {
   /** Options that each pod sets itself. */
   private static final List<String> PER_POD_OPTIONS = List.of("--shard", "--results", "--list");
 
-  /** Options for the command that submits the job. */
+  /** Options that the submitting command handles itself, and does not pass to the pods. */
   private static final List<String> SUBMITTER_OPTIONS =
       List.of(
           SUBMIT,
@@ -104,18 +104,19 @@ final class KubernetesJobOptions {
    */
   private static List<Path> inputFiles(String suite, SuitePlan plan)
       throws BadArguments, IOException {
-    Set<String> names = new TreeSet<>(Set.of(suite));
+    Set<String> possibleFiles = new TreeSet<>(Set.of(suite));
     Set<Path> folders = new TreeSet<>();
     for (SuiteCase testCase : plan.cases()) {
-      names.add(testCase.option("fault-script"));
-      names.addAll(ResolvedRun.splitCommand(testCase.option(SuiteCase.PROGRAM)));
-      if (testCase.option(SuiteCase.SYSTEM).equals("exec")) {
+      possibleFiles.add(testCase.option("fault-script"));
+      possibleFiles.addAll(ResolvedRun.splitCommand(testCase.option(SuiteCase.PROGRAM)));
+      boolean isStoreDescription = testCase.option(SuiteCase.SYSTEM).equals("exec");
+      if (isStoreDescription) {
         folders.add(
             Path.of(testCase.option(SuiteCase.PROGRAM)).toAbsolutePath().resolveSibling("."));
       }
     }
     List<Path> files =
-        new ArrayList<>(names.stream().map(Path::of).filter(Files::isRegularFile).toList());
+        new ArrayList<>(possibleFiles.stream().map(Path::of).filter(Files::isRegularFile).toList());
     for (Path folder : folders) {
       FileArchives.projectFiles(folder).forEach(name -> files.add(folder.resolve(name)));
     }

@@ -94,7 +94,7 @@ final class ProcessCaseRun implements CaseRun {
             .builder()
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
-    // The suite itself writes the annotations.
+    // The suite writes GitHub's annotations itself, so the child must not.
     builder.environment().remove("GITHUB_ACTIONS");
     builder.environment().put("DOCKER_HOST", engine);
     return builder.start();

@@ -13,10 +13,10 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   public static final FindingMemory EMPTY = new FindingMemory(List.of(), List.of());
 
   /**
-   * The accepted risk of calling a buggy commit good. Assumes the lower confidence bound of the
-   * failure rate.
+   * The accepted risk of calling a buggy commit good. It holds even if the bug's failure rate is at
+   * its lower confidence bound.
    */
-  private static final double BLAME_ERROR_PROBABILITY = 0.1;
+  private static final double FALSE_GOOD_COMMIT_RISK = 0.1;
 
   /** Removes a night's counts, so that a resumed or re-merged night counts only once. */
   public FindingMemory without(Night night) {
@@ -54,7 +54,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
             .lastGoneNight()
             .filter(it -> it.started().isBefore(firstFailingNight.started()));
     List<PassedRuns> nights = passedRunsOf(finding.store());
-    long passesNeeded = finding.caseFailureRate().passesToRuleOut(BLAME_ERROR_PROBABILITY);
+    long passesNeeded = finding.caseFailureRate().passesToRuleOut(FALSE_GOOD_COMMIT_RISK);
     for (PassedRuns earlier : nights.reversed()) {
       Night night = earlier.night();
       boolean testedEarlierCommit =
@@ -67,6 +67,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
         }
       }
     }
+    // The good night may be older than all nights that are kept; then use what the finding stores.
     boolean mayHaveDroppedNights = nights.size() >= Night.NIGHTS_KEPT;
     return mayHaveDroppedNights
         ? finding.span().lastGoodCommit().or(() -> lastGoneNight.flatMap(Night::commit))

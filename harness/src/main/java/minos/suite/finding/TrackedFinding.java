@@ -52,12 +52,12 @@ public record TrackedFinding(
 
   /** Whether a replay of the scenario has ever failed. */
   public boolean isReproducible() {
-    return sampleOccurrence.scenario().isPresent() && scenarioRate().failed() > 0;
+    return sampleOccurrence.scenario().isPresent() && replayFailureRate().failed() > 0;
   }
 
   /** How many more replays must pass before the finding counts as gone. */
   public long replaysUntilGone() {
-    return scenarioRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK) - passedReplays();
+    return replayFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK) - passedReplays();
   }
 
   /** The number of replays that have passed since the last failure. */
@@ -72,7 +72,7 @@ public record TrackedFinding(
 
   /**
    * Whether enough runs have passed to rule the bug out, given its failure rate. Counts replays if
-   * possible, and otherwise the cases of the suite.
+   * the scenario is reproducible and one has passed, and otherwise the cases of the suite.
    */
   public boolean isRuledOut() {
     FindingHistory passedNights = history.sinceLastFailure();
@@ -86,7 +86,7 @@ public record TrackedFinding(
         || passedInAllKeptNights;
   }
 
-  private FailureRate scenarioRate() {
+  private FailureRate replayFailureRate() {
     return sampleOccurrence.scenarioRate().plus(history.failingPeriod().sum(Entry::replays));
   }
 

@@ -117,12 +117,12 @@ public final class InitCommand implements Callable<Integer> {
       console.say("Answer what is open, then: " + MinosCommandName.get() + " try " + file);
       return ExitCode.VALID;
     }
-    long trialStartMillis = WallClock.now().toEpochMilli();
+    long tryStartMillis = WallClock.now().toEpochMilli();
     int exitCode = new TryCommand(console).perform(file, RunDescription.EMPTY);
-    // The trial gives each server a new data folder, so the original files should not change.
+    // "minos try" gives each server a new data folder, so the watched files should not change.
     Optional<Path> reusedDataFile =
         description.dataFiles().stream()
-            .filter(it -> it.toFile().lastModified() > trialStartMillis)
+            .filter(it -> it.toFile().lastModified() > tryStartMillis)
             .findFirst();
     reusedDataFile.ifPresent(it ->
         console.complain(

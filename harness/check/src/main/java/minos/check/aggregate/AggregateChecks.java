@@ -212,7 +212,7 @@ public final class AggregateChecks {
     return Optional.of(
         new AggregateChecker(
             nameAndOptions,
-            check.scope() == Scope.OBJECT,
+            /* byKey= */ check.scope() == Scope.OBJECT,
             history -> check.rule().check(history, chosen)));
   }
 
@@ -237,7 +237,7 @@ public final class AggregateChecks {
   private static Definition withoutOptions(
       String name, Scope scope, Function<ObjectHistory, CheckFindings> rule, String summary) {
     return new Definition(
-        name, scope, summary, List.of(), (history, options) -> rule.apply(history));
+        name, scope, summary, /* options= */ List.of(), (history, options) -> rule.apply(history));
   }
 
   /** A check whose only option is {@code strict}. */

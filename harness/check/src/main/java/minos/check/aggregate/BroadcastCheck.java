@@ -28,7 +28,7 @@ final class BroadcastCheck {
    * For each element, the earliest-completing operation that proves it was added: its add, or a
    * read.
    */
-  private final Map<Object, Integer> provenBy = new HashMap<>();
+  private final Map<Object, Integer> proofByElement = new HashMap<>();
 
   private BroadcastCheck(ObjectHistory history) {
     this.history = history;
@@ -66,7 +66,7 @@ final class BroadcastCheck {
     }
     if (finalValues.isEmpty()) {
       findings.addDoubt("Not checked: no final read of all nodes completed.");
-    } else if (provenBy.isEmpty()) {
+    } else if (proofByElement.isEmpty()) {
       findings.addDoubt("Not checked: no message was acknowledged or read.");
     } else {
       finalValues.forEach(this::checkFinalValue);
@@ -74,7 +74,7 @@ final class BroadcastCheck {
   }
 
   private void recordProof(Object element, int operation) {
-    provenBy.merge(element, operation, history::firstCompleted);
+    proofByElement.merge(element, operation, history::firstCompleted);
   }
 
   private void checkFinalValue(FinalReads.FinalValue finalValue) {
@@ -89,13 +89,13 @@ final class BroadcastCheck {
     }
     Set<Object> elementsRead = new HashSet<>(list);
     List<Map.Entry<Object, Integer>> missing =
-        provenBy.entrySet().stream()
+        proofByElement.entrySet().stream()
             .filter(proof -> !elementsRead.contains(proof.getKey()))
             .filter(proof -> history.completedAt(proof.getValue()) < history.invokedAt(read))
             .sorted(Map.Entry.comparingByValue())
             .toList();
     if (!missing.isEmpty()) {
-      int proof = missing.getFirst().getValue();
+      int provingOperation = missing.getFirst().getValue();
       findings.addViolation(
           Reason.of(
                   "%s never received %s. For example, %s was certainly sent by %s, but %s did not"
@@ -104,10 +104,10 @@ final class BroadcastCheck {
                   finalValue.node(),
                   ObjectHistory.summarize(missing.stream().map(Map.Entry::getKey).toList()),
                   missing.getFirst().getKey(),
-                  history.describe(proof),
+                  history.describe(provingOperation),
                   history.describe(read)),
           read,
-          proof);
+          provingOperation);
     }
   }
 }

@@ -62,8 +62,9 @@ public record Isolation(Level level, Order order) {
     }
 
     /**
-     * Whether this is among the weakest levels that forbid the given level's anomalies. For
-     * example, both snapshot isolation and repeatable read forbid G-single.
+     * Whether this is among the weakest levels that forbid the anomalies that the given level is
+     * the first to forbid. For example, both snapshot isolation and repeatable read forbid
+     * G-single.
      */
     boolean isWeakestToForbid(Level anomalyLevel) {
       return this == anomalyLevel
@@ -138,8 +139,8 @@ public record Isolation(Level level, Order order) {
   }
 
   /**
-   * Causal consistency implies session order; no store combines the weak levels with real-time
-   * order.
+   * Causal consistency implies session order; no store combines cursor stability, read atomic or
+   * prefix with real-time order.
    */
   private static boolean isSupported(Level level, Order order) {
     return switch (level) {

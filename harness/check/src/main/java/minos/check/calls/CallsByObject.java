@@ -16,7 +16,11 @@ import minos.model.Model;
 import minos.model.OneValue;
 import minos.model.OneValue.Deed;
 
-/** Extracts the {@link Calls} on each object from a history. Thread-safe for different objects. */
+/**
+ * Extracts the {@link Calls} on each object from a history. A call is an operation that the checker
+ * must consider; failed operations are dropped. It is <em>crashed</em> if its outcome is unknown,
+ * and identical calls form a <em>kind</em>. Thread-safe for different objects.
+ */
 public final class CallsByObject {
   private static final int DROPPED = -1;
 
@@ -156,7 +160,7 @@ public final class CallsByObject {
   private Calls calls(int key, IntPredicate isIgnorable) {
     int from = byKey.starts()[key];
     int to = byKey.starts()[key + 1];
-    int[] op = new int[to - from + 1];
+    int[] operationByCall = new int[to - from + 1];
     int[] events = new int[to - from];
     int callCount = 0;
     int eventCount = 0;
@@ -168,7 +172,7 @@ public final class CallsByObject {
         callOf[operation] = dropped ? DROPPED : callCount;
         if (!dropped) {
           events[eventCount++] = Calls.eventOf(callCount, /* isReturn= */ false);
-          op[callCount++] = operation;
+          operationByCall[callCount++] = operation;
         }
       } else if (callOf[operation] != DROPPED && columns.isOk(operation)) {
         events[eventCount++] = Calls.eventOf(callOf[operation], /* isReturn= */ true);
@@ -176,7 +180,7 @@ public final class CallsByObject {
     }
     return Calls.ranked(
         columns,
-        Arrays.copyOf(op, callCount),
+        Arrays.copyOf(operationByCall, callCount),
         /* kind= */ new int[0],
         /* kindCount= */ 0,
         Arrays.copyOf(events, eventCount));
@@ -198,18 +202,18 @@ public final class CallsByObject {
     private final DenseNumbering idsWithProcess = new DenseNumbering();
     private final DenseNumbering kindIds = new DenseNumbering();
     private final List<Call> callByKind = new ArrayList<>();
-    private final List<Boolean> isIgnorable = new ArrayList<>();
+    private final List<Boolean> isIgnorableByKind = new ArrayList<>();
 
-    /** Whether a call can be left out because it only reads and its result is unknown. */
+    /** Registers the call's kind, and returns whether it only reads and has no known result. */
     boolean isIgnorable(int op) {
       int kind = kindOf(op);
       boolean isNewKind = kind == callByKind.size();
       if (isNewKind) {
         Call call = call(model, columns, op);
-        isIgnorable.add(onlyReads(model, call, columns, op) && !call.known());
+        isIgnorableByKind.add(onlyReads(model, call, columns, op) && !call.known());
         callByKind.add(call);
       }
-      return isIgnorable.get(kind);
+      return isIgnorableByKind.get(kind);
     }
 
     /** Numbers the distinct tuples of argument, result, process (if needed), name and outcome. */

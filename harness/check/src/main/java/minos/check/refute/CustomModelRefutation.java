@@ -25,8 +25,8 @@ import minos.history.Operation;
  */
 public final class CustomModelRefutation {
   /**
-   * An explanation should list about 20 calls at most. The remainder is for earlier crashed calls
-   * that take effect in the window.
+   * An explanation should list about 20 calls at most. This leaves room for about four earlier
+   * crashed calls (of unknown outcome) that take effect in the window.
    */
   private static final int WINDOW_CALLS = 16;
 
@@ -66,22 +66,22 @@ public final class CustomModelRefutation {
     BitSet window =
         callsWhere(call -> calls.returned()[call] >= windowStart && mayBePending(call, starts));
     window.set(violation.call());
-    Optional<WindowOrderSearch> orders =
-        cut.isPresent() ? tryToRefute(window, window, starts) : Optional.empty();
-    BitSet core = orders.isPresent() ? withoutUnneededReads(window, starts) : window;
-    // List a crashed call from before the window only if the longest order uses it.
+    Optional<WindowOrderSearch> search =
+        cut.isPresent() ? tryToRefute(/* subset= */ window, window, starts) : Optional.empty();
+    BitSet needed = search.isPresent() ? withoutUnneededReads(window, starts) : window;
+    // List a crashed call from before the window only if the longest legal order uses it.
     BitSet listed =
         callsWhere(call ->
-            core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= windowStart));
+            needed.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= windowStart));
     List<WindowOrderSearch.OrderedCall> longest =
-        orders.map(WindowOrderSearch::longestOrder).orElse(List.of());
+        search.map(WindowOrderSearch::longestOrder).orElse(List.of());
     longest.stream()
         .map(WindowOrderSearch.OrderedCall::call)
-        .filter(core::get)
+        .filter(needed::get)
         .forEach(listed::set);
     int omittedCount =
         callsWhere(call -> calls.invoked()[call] < windowStart && !window.get(call)).cardinality();
-    int unlistedCrashedCount = core.cardinality() - listed.cardinality();
+    int unlistedCrashedCount = needed.cardinality() - listed.cardinality();
     CustomModelExplanation.OmittedPrefix omitted =
         new CustomModelExplanation.OmittedPrefix(
             omittedCount, describe(starts), unlistedCrashedCount);
@@ -92,8 +92,8 @@ public final class CustomModelRefutation {
             calls.operations(listed),
             refusedOperation,
             violation.possibleStates(),
-            orders.flatMap(this::modelRejection),
-            /* isConfirmed= */ orders.isPresent());
+            search.flatMap(this::modelRejection),
+            /* isConfirmed= */ search.isPresent());
     List<Step> order =
         longest.stream()
             .filter(it -> listed.get(it.call()))
@@ -153,32 +153,32 @@ public final class CustomModelRefutation {
 
   /** Drops each call that changes no state and that the contradiction does not need. */
   private BitSet withoutUnneededReads(BitSet window, List<ResumeState> starts) {
-    BitSet core = (BitSet) window.clone();
+    BitSet needed = (BitSet) window.clone();
     for (int call : window.stream().filter(it -> it != violation.call()).toArray()) {
-      core.clear(call);
-      boolean isNeeded = tryToRefute(core, window, starts).isEmpty();
-      core.set(call, isNeeded);
+      needed.clear(call);
+      boolean isNeeded = tryToRefute(needed, window, starts).isEmpty();
+      needed.set(call, isNeeded);
     }
-    return core;
+    return needed;
   }
 
   /**
-   * Returns the orders tried if the subset is non-linearizable. Empty otherwise, or if a window
+   * Returns the finished search if the subset is non-linearizable. Empty otherwise, or if a window
    * call outside the subset could change a state.
    */
   private Optional<WindowOrderSearch> tryToRefute(
       BitSet subset, BitSet window, List<ResumeState> starts) {
-    WindowOrderSearch orders = new WindowOrderSearch(input, subset, violation.call(), budget);
-    return orders.provesViolation(starts)
+    WindowOrderSearch search = new WindowOrderSearch(input, subset, violation.call(), budget);
+    return search.provesViolation(starts)
             && window.stream()
-                .noneMatch(call -> !subset.get(call) && orders.hasStateChangedBy(call))
-        ? Optional.of(orders)
+                .noneMatch(call -> !subset.get(call) && search.hasStateChangedBy(call))
+        ? Optional.of(search)
         : Optional.empty();
   }
 
-  private Optional<CustomModelExplanation.ModelRejection> modelRejection(WindowOrderSearch orders) {
+  private Optional<CustomModelExplanation.ModelRejection> modelRejection(WindowOrderSearch search) {
     int kind = calls.kind()[violation.call()];
-    return orders.statesAtRefusal().stream()
+    return search.statesAtRefusal().stream()
         .flatMap(state ->
             transitions
                 .whyImpossible(state, kind)

@@ -11,7 +11,9 @@ import minos.check.calls.StateTransitions;
 
 /**
  * Breadth-first search: carries all possible configurations (the frontier) from event to event,
- * which reveals the first non-linearizable event. See {@link SearchMoves} for configurations.
+ * which reveals the first non-linearizable event. A <em>configuration</em> is a model state plus
+ * the calls that it has <em>used</em> (linearized). Crashed calls have an unknown outcome, and
+ * identical calls form a <em>kind</em>; see {@link SearchMoves}.
  */
 final class FrontierSearch {
   static final int REPORTED_STATES_MAX = 20;
@@ -97,7 +99,7 @@ final class FrontierSearch {
         result, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
   }
 
-  /** See {@link LinearizationSearch#narrowestCut}. */
+  /** Finds the position with the smallest frontier in a range of the history. */
   static Optional<LinearizationSearch.Cut> narrowestCut(
       Calls calls,
       StateTransitions transitions,
@@ -222,7 +224,7 @@ final class FrontierSearch {
       if (frontier.isLive(entry)) {
         frontier.copyTo(entry, current);
         moves.normalize(current);
-        addConfiguration(current, moves.mayReturn(current));
+        addConfiguration(current, /* becameReturnable= */ moves.mayReturn(current));
         if (!trySpendStep()) {
           return false;
         }
@@ -245,8 +247,8 @@ final class FrontierSearch {
       for (Integer entry = queue.pollLast(); entry != null; entry = queue.pollLast()) {
         if (seen.isLive(entry)) {
           seen.copyTo(entry, current);
-          advanceByOpenCalls();
-          advanceByCrashedCalls();
+          expandByOpenCalls();
+          expandByCrashedCalls();
           if (!trySpendStep() || !budget.fitsInMemory(bytes())) {
             queuesByUseCount.clear();
             return false;
@@ -265,7 +267,7 @@ final class FrontierSearch {
     return seen.bytes() + nextFrontier.bytes() + frontier.bytes() + moves.bytes();
   }
 
-  private void advanceByOpenCalls() {
+  private void expandByOpenCalls() {
     OpenCalls open = moves.openCalls();
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
@@ -274,18 +276,19 @@ final class FrontierSearch {
         if (state != StateTransitions.ILLEGAL) {
           System.arraycopy(current, 0, successor, 0, current.length);
           moves.linearize(successor, i, state);
-          addConfiguration(successor, i == OpenCalls.RETURNING || enablesReturn());
+          boolean isReturningCall = i == OpenCalls.RETURNING;
+          addConfiguration(successor, isReturningCall || enablesReturn());
         }
       }
     }
   }
 
-  /** Whether the move from {@link #current} to {@link #successor} allows the call to return. */
+  /** Whether the returning call may return in {@link #successor}, but not in {@link #current}. */
   private boolean enablesReturn() {
     return moves.mayReturn(successor) && !moves.mayReturn(current);
   }
 
-  private void advanceByCrashedCalls() {
+  private void expandByCrashedCalls() {
     for (int i = 0; i < moves.crashedCalls().candidateCount(); i++) {
       int kind = moves.crashedCalls().candidateKind(i);
       if (!moves.canLinearizeCrashed(current, kind)) {
@@ -303,8 +306,8 @@ final class FrontierSearch {
   /**
    * Queues a configuration for expansion if needed.
    *
-   * @param becameReturnable whether the call just became able to return; if so, the configuration
-   *     also joins the next frontier
+   * @param becameReturnable whether the returning call just became able to return; if so, the
+   *     configuration also joins the next frontier
    */
   private void addConfiguration(long[] configuration, boolean becameReturnable) {
     boolean needsExpansion =

@@ -9,7 +9,8 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 
 /**
- * Tries to prove recent register calls non-linearizable, one value at a time.
+ * Tries to prove that the register calls just before a dead end of the search are non-linearizable,
+ * one value at a time.
  *
  * <p>For value v, the register is reduced to two states: v and "not v". Many calls become
  * identical, so an exhaustive search is fast. The search starts a few events back, from every
@@ -44,25 +45,25 @@ record SingleValueRefutation(
     int firstCall = calls.callAt(from);
     int startRank =
         calls.isInvocationAt(from) ? calls.invoked()[firstCall] : calls.returned()[firstCall];
-    BitSet kept = new BitSet();
+    BitSet inWindow = new BitSet();
     BitSet openAtStart = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
       if (calls.returned()[call] >= startRank
           && calls.invoked()[call] < calls.returned()[suspectCall]) {
-        int callInSubset = kept.cardinality();
+        int callInSubset = inWindow.cardinality();
         openAtStart.set(callInSubset, calls.invoked()[call] < startRank && !calls.isCrashed(call));
-        kept.set(call);
+        inWindow.set(call);
       }
     }
-    int suspectInSubset = kept.get(0, suspectCall).cardinality();
-    Calls keptCalls = calls.subset(kept).upToReturnOf(suspectInSubset);
+    int suspectInSubset = inWindow.get(0, suspectCall).cardinality();
+    Calls windowCalls = calls.subset(inWindow).upToReturnOf(suspectInSubset);
     SingleValueRefutation refutation =
         new SingleValueRefutation(
-            keptCalls, transitions, /* isWholeHistory= */ from == 0, openAtStart);
-    int value = transitions.expected(calls.kind()[suspectCall]);
-    return (value != RegisterTransitions.ANY && refutation.isRefutedBy(value, budget))
+            windowCalls, transitions, /* isWholeHistory= */ from == 0, openAtStart);
+    int suspectValue = transitions.expected(calls.kind()[suspectCall]);
+    return (suspectValue != RegisterTransitions.ANY && refutation.isRefutedBy(suspectValue, budget))
         || IntStream.range(0, transitions.valueCount())
-            .anyMatch(other -> other != value && refutation.isRefutedBy(other, budget));
+            .anyMatch(other -> other != suspectValue && refutation.isRefutedBy(other, budget));
   }
 
   /** Whether the calls are non-linearizable even with all other values merged. */
@@ -70,12 +71,12 @@ record SingleValueRefutation(
     int[] expected = new int[calls.size()];
     int[] written = new int[calls.size()];
     for (int call = 0; call < expected.length; call++) {
-      expected[call] = reduce(transitions.expected(calls.kind()[call]), value);
-      int writtenValue = reduce(transitions.written(calls.kind()[call]), value);
+      expected[call] = toTwoValues(transitions.expected(calls.kind()[call]), value);
+      int writtenValue = toTwoValues(transitions.written(calls.kind()[call]), value);
       boolean changesNothing = writtenValue == expected[call];
       written[call] = changesNothing ? RegisterTransitions.ANY : writtenValue;
     }
-    int initial = reduce(transitions.initial(), value);
+    int initial = toTwoValues(transitions.initial(), value);
     CallsByObject.SearchInput reduced =
         new RegisterTransitions(expected, written, /* valueCount= */ 2, String::valueOf, initial)
             .searchInput(calls);
@@ -97,7 +98,7 @@ record SingleValueRefutation(
     return result instanceof SearchResult.NotLinearizable;
   }
 
-  private static int reduce(int value, int keptValue) {
+  private static int toTwoValues(int value, int keptValue) {
     if (value == RegisterTransitions.ANY) {
       return value;
     }
@@ -108,20 +109,20 @@ record SingleValueRefutation(
    * Returns the most permissive start states; empty if there are too many. Open reads count as
    * linearized. Open writes may return or still take effect.
    */
-  private List<ResumeState> permissiveStarts(int[] kind, StateTransitions twoStates) {
-    BitSet settled = new BitSet();
+  private List<ResumeState> permissiveStarts(int[] kind, StateTransitions reduced) {
+    BitSet mayReturn = new BitSet();
     BitSet linearized = new BitSet();
     int openCasCount = 0;
     for (int call = openAtStart.nextSetBit(0); call >= 0; call = openAtStart.nextSetBit(call + 1)) {
-      settled.set(call);
-      linearized.set(call, twoStates.onlyReads(kind[call]));
-      boolean isCas = !twoStates.onlyReads(kind[call]) && !twoStates.overwrites(kind[call]);
+      mayReturn.set(call);
+      linearized.set(call, reduced.onlyReads(kind[call]));
+      boolean isCas = !reduced.onlyReads(kind[call]) && !reduced.overwrites(kind[call]);
       openCasCount += isCas ? 1 : 0;
     }
     return openCasCount > OPEN_CAS_MAX
         ? List.of()
         : List.of(
-            new ResumeState(KEPT_VALUE, settled, linearized),
-            new ResumeState(OTHER_VALUES, settled, linearized));
+            new ResumeState(KEPT_VALUE, mayReturn, linearized),
+            new ResumeState(OTHER_VALUES, mayReturn, linearized));
   }
 }

@@ -18,8 +18,8 @@ import minos.history.Values;
  * The calls on a queue or stack with unique values. Values are identified by numbers from 0. A put
  * is an enqueue or push; a take is a dequeue or pop.
  *
- * @param valueByCall each call's value; {@link SpecializedAlgorithm#NO_CALL} for an empty or
- *     crashed take
+ * @param valueByCall each call's value; {@link SpecializedAlgorithm#NO_CALL} for a take that found
+ *     nothing or crashed (has an unknown outcome)
  * @param putByValue each value's put; {@link SpecializedAlgorithm#NO_CALL} if none
  * @param putCalls the calls that are puts
  */
@@ -84,11 +84,11 @@ public record DistinctValueCalls(
   public SpecializedAlgorithm.Discardable discardable(int rank) {
     int openCount = 0;
     int elementCount = 0;
-    int lastEmptyRank = 0;
+    int lastEmptyAt = 0;
     for (int at = 0; at < rank; at++) {
       int call = calls.callAt(at);
       if (calls.isCrashed(call)) {
-        break;
+        break; // It may take effect at any time, so the object is never idle again.
       }
       if (calls.isInvocationAt(at)) {
         openCount++;
@@ -100,12 +100,12 @@ public record DistinctValueCalls(
           elementCount--;
         }
         if (openCount == 0 && elementCount == 0) {
-          lastEmptyRank = at;
+          lastEmptyAt = at;
         }
       }
     }
     BitSet discarded = new BitSet();
-    for (int call = 0; call < valueByCall.length && calls.invoked()[call] < lastEmptyRank; call++) {
+    for (int call = 0; call < valueByCall.length && calls.invoked()[call] < lastEmptyAt; call++) {
       discarded.set(call);
     }
     return discarded.isEmpty()
@@ -115,21 +115,21 @@ public record DistinctValueCalls(
   }
 
   public Contradiction takenBeforePut(int take) {
-    int source = putByValue[valueByCall[take]];
+    int put = putByValue[valueByCall[take]];
     Operation taker = calls.operation(take);
-    List<Operation> latePut = source == NONE ? List.of() : List.of(calls.operation(source));
+    List<Operation> latePut = put == NONE ? List.of() : List.of(calls.operation(put));
     return Contradiction.of(
         new Certificate.UnwrittenValue(taker, taker.completion().orElseThrow().value(), latePut),
         take,
-        source);
+        put);
   }
 
   public Contradiction takenTwice(int firstTake, int secondTake) {
-    Operation source = calls.operation(putByValue[valueByCall[firstTake]]);
+    Operation put = calls.operation(putByValue[valueByCall[firstTake]]);
     Certificate certificate =
         new Certificate.RemovedTooOften(
-            source.invocation().value(),
-            List.of(source),
+            put.invocation().value(),
+            List.of(put),
             List.of(calls.operation(firstTake), calls.operation(secondTake)));
     return Contradiction.of(certificate, putByValue[valueByCall[firstTake]], firstTake, secondTake);
   }

@@ -19,7 +19,7 @@ import minos.history.read.session.CobraLogReader;
  * ({@code client-N/operations.json}), or the logs of Cobra, a serializability checker.
  */
 public final class FilePerClientFolder {
-  private static final String REPORT_FILE = "operations.json";
+  private static final String ETCD_REPORT_FILE = "operations.json";
   private static final String CLIENT_REGEX = "client-\\d+";
   private static final String LOG_SUFFIX = ".log";
   private static final int PEEK_BYTES = 1 << 16;
@@ -33,7 +33,7 @@ public final class FilePerClientFolder {
       List<Path> reports =
           paths.stream()
               .filter(client -> client.getFileName().toString().matches(CLIENT_REGEX))
-              .map(client -> client.resolve(REPORT_FILE))
+              .map(client -> client.resolve(ETCD_REPORT_FILE))
               .filter(Files::isRegularFile)
               .toList();
       List<Path> logs =
@@ -78,14 +78,14 @@ public final class FilePerClientFolder {
       return Optional.empty();
     }
     Path grandparent = folder.getParent();
-    boolean isReport =
-        path.endsWith(REPORT_FILE)
+    boolean isEtcdReport =
+        path.endsWith(ETCD_REPORT_FILE)
             && grandparent != null
             && folder.getFileName().toString().matches(CLIENT_REGEX);
-    if (!isReport && !path.toString().endsWith(LOG_SUFFIX)) {
+    if (!isEtcdReport && !path.toString().endsWith(LOG_SUFFIX)) {
       return Optional.empty();
     }
-    Path historyFolder = isReport ? Objects.requireNonNull(grandparent) : folder;
+    Path historyFolder = isEtcdReport ? Objects.requireNonNull(grandparent) : folder;
     List<Path> clientFiles = clientFiles(historyFolder);
     return clientFiles.size() > 1 && clientFiles.contains(path)
         ? Optional.of(historyFolder)

@@ -16,7 +16,7 @@ public record TimeAxis(List<Segment> segments) {
   /** Gaps above this fraction of the total time are cut out. */
   private static final double CUT_FRACTION_MIN = 0.2;
 
-  /** The margin around very short intervals, unless a quarter of the shortest cut is smaller. */
+  /** The margin around very short intervals, capped at a quarter of the threshold for cuts. */
   private static final long SHORT_MARGIN_NANOS = 5_000_000;
 
   private static final double PIXELS_PER_TICK = 110;
@@ -42,11 +42,11 @@ public record TimeAxis(List<Segment> segments) {
   static TimeAxis around(List<Interval> intervals) {
     long start = intervals.stream().mapToLong(Interval::from).min().orElse(0);
     long end = Math.max(start + 1, intervals.stream().mapToLong(Interval::to).max().orElse(1));
-    long gapMin = (long) ((end - start) * CUT_FRACTION_MIN);
-    List<Interval> shown = merged(intervals, gapMin);
+    long uncutGapMax = (long) ((end - start) * CUT_FRACTION_MIN);
+    List<Interval> shown = merged(intervals, uncutGapMax);
     long shownNanos = shown.stream().mapToLong(interval -> interval.to() - interval.from()).sum();
     long meanLength = shownNanos / shown.size();
-    long marginMin = Math.max(1, Math.min(gapMin / 4, SHORT_MARGIN_NANOS));
+    long marginMin = Math.max(1, Math.min(uncutGapMax / 4, SHORT_MARGIN_NANOS));
     long margin = Math.max(meanLength / 6, marginMin);
     List<Interval> padded =
         shown.stream()
@@ -56,14 +56,14 @@ public record TimeAxis(List<Segment> segments) {
     return layOut(padded);
   }
 
-  /** Joins the intervals that overlap or are at most {@code gapMin} apart. */
-  private static List<Interval> merged(List<Interval> intervals, long gapMin) {
+  /** Joins the intervals that overlap or are at most {@code uncutGapMax} apart. */
+  private static List<Interval> merged(List<Interval> intervals, long uncutGapMax) {
     List<Interval> sorted =
         intervals.stream().sorted(Comparator.comparingLong(Interval::from)).toList();
     List<Interval> merged = new ArrayList<>();
     for (Interval next : sorted) {
       Interval last = merged.isEmpty() ? null : merged.getLast();
-      if (last == null || next.from() - last.to() > gapMin) {
+      if (last == null || next.from() - last.to() > uncutGapMax) {
         merged.add(next);
       } else {
         merged.set(merged.size() - 1, new Interval(last.from(), Math.max(last.to(), next.to())));

@@ -14,11 +14,11 @@ import minos.cluster.SystemCalls;
 import minos.fault.FaultExposure;
 import minos.fault.NodeChange;
 
-/** Kills or holds a node at a system call, or fails the call. */
+/** Kills a node at a system call, delays that call, or makes it fail. */
 final class CallPointInjector implements SingleNodeFaultInjector {
   private final Object linkLock;
   private final Predicate<String> hasDamagedData;
-  private final Set<String> nodesWithError = new HashSet<>();
+  private final Set<String> nodesWithFailedCall = new HashSet<>();
   private volatile boolean isDisarmed;
 
   /**
@@ -45,9 +45,9 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     if (!(change instanceof NodeChange.AtCall(CallPoint callPoint))) {
       throw change.unsupportedError();
     }
-    SystemCalls calls = systemCallsOf(node);
+    SystemCalls systemCalls = systemCallsOf(node);
     Optional<SystemCalls.Hit> maybeHit =
-        calls.awaitCall(
+        systemCalls.awaitCall(
             callPoint, () -> isDisarmed && callPoint.timing() == CallPoint.Timing.ARMED);
     boolean diedInRestart =
         maybeHit.isEmpty()
@@ -62,13 +62,13 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     SystemCalls.Hit hit =
         maybeHit.orElseThrow(() ->
             new FaultNotApplicableException(
-                node.name() + " " + whyMissed(callPoint, calls.seenKinds())));
+                node.name() + " " + whyMissed(callPoint, systemCalls.seenKinds())));
     if (callPoint.action() == CallPoint.Action.FAIL) {
-      nodesWithError.add(node.name());
-      node.mayEnd(true);
+      nodesWithFailedCall.add(node.name());
+      node.mayEnd(/* mayExit= */ true);
     }
     synchronized (linkLock) {
-      calls.injectAtCall();
+      systemCalls.injectAtCall();
     }
     Node.State state = node.state();
     if (callPoint.action().kills() && !state.isGone()) {
@@ -104,7 +104,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
     systemCallsOf(node).release();
-    if (nodesWithError.remove(node.name())) {
+    if (nodesWithFailedCall.remove(node.name())) {
       // After an I/O error, a correct server may exit or refuse writes until it is restarted.
       node.kill();
       node.mayEnd(hasDamagedData.test(node.name()));

@@ -13,8 +13,9 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * The rounds of the dense schedule; {@link DenseRoundChooser} picks each one. Steps wait for store
- * events or multiples of the election time, so a faster store gets more faults.
+ * The rounds (short sequences of faults) of {@code --fault-schedule dense}; {@link
+ * DenseRoundChooser} picks each one. Steps wait for store events or multiples of the election time,
+ * so a faster store gets more faults.
  *
  * @param selectedFaults all faults that may be drawn
  */
@@ -38,11 +39,15 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
   /** Why these faults cannot be combined in rounds, in one line; empty if they can. */
   static Optional<String> findConflict(List<NamedFaults> kinds) {
     return kinds.stream()
-        .filter(kind -> kind.specifiesTarget() || kind.name().contains("@"))
+        .filter(kind -> kind.specifiesTarget() || specifiesRole(kind))
         .findFirst()
         .map(kind ->
             "it chooses the nodes itself; name %s instead of %s"
                 .formatted(kind.faults().getFirst().type().label(), kind.name()));
+  }
+
+  private static boolean specifiesRole(NamedFaults kind) {
+    return kind.name().contains("@");
   }
 
   @Override
@@ -61,7 +66,8 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
     DenseRoundChooser.Choice choice = new DenseRoundChooser(targets, past, nanos).choose();
     List<RoundStep> steps = new ArrayList<>(retryFailedRestarts(view));
     steps.addAll(choice.steps());
-    // A blackout may be skipped or repeated, which should not change the later rounds.
+    // A blackout (a power loss of all nodes) may be skipped or repeated. It keeps the seed, so that
+    // this does not change the later rounds.
     Seed nextSeed = choice.kind() == PastRounds.RoundKind.BLACKOUT ? seed : seed.next();
     return Optional.of(
         new DrawnRound(steps, new DenseRounds(selectedFaults, roles, nextSeed, choice.past())));

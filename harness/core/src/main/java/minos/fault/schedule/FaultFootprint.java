@@ -41,6 +41,7 @@ public record FaultFootprint(Set<String> resources) {
       return new FaultFootprint(Set.of(MEMBERS));
     }
     if (fault.type().denseUse() == DenseUse.AT_CALL) {
+      // An armed fault awaits its system call while other faults go on, so it must not block links.
       return of(knownTargetNodes(fault), /* includesLinks= */ !fault.isArmed())
           .withResource(SYSTEM_CALLS);
     }
@@ -77,15 +78,19 @@ public record FaultFootprint(Set<String> resources) {
   }
 
   private FaultFootprint withResource(String resource) {
-    return resources.isEmpty()
+    return isEverything()
         ? this
         : new FaultFootprint(
             Stream.concat(resources.stream(), Stream.of(resource)).collect(Collectors.toSet()));
   }
 
+  private boolean isEverything() {
+    return resources.isEmpty();
+  }
+
   public boolean overlaps(FaultFootprint other) {
-    return resources.isEmpty()
-        || other.resources.isEmpty()
+    return isEverything()
+        || other.isEverything()
         || resources.stream().anyMatch(other.resources::contains);
   }
 

@@ -3,7 +3,7 @@ package minos.fault.schedule;
 import java.time.Duration;
 
 /**
- * How long faults and the pauses between them last, in nanoseconds.
+ * How long faults and the quiet periods between them last, in nanoseconds.
  *
  * @param firstStart the first fault's start, since the run began
  * @param lastStart the latest start that leaves clients time to notice the fault
@@ -41,12 +41,12 @@ public record Pace(
 
   /** The default pace, or a faster one if the run is too short for all selected faults. */
   public static Pace fitToRun(Duration runTime, int kindCount) {
-    long needed = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
-    double scale = Math.min(1.0, (double) runTime.toNanos() / needed);
+    long neededNanos = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
+    double scale = Math.min(1.0, (double) runTime.toNanos() / neededNanos);
     long earliestStart = Math.min(FIRST_LEADER_NANOS, runTime.toNanos() / 4);
     return new Pace(
-        Math.max((long) (DEFAULT.firstStart * scale), earliestStart),
-        runTime.toNanos() - (long) (DEFAULT.durationMin * scale),
+        /* firstStart= */ Math.max((long) (DEFAULT.firstStart * scale), earliestStart),
+        /* lastStart= */ runTime.toNanos() - (long) (DEFAULT.durationMin * scale),
         (long) (DEFAULT.durationMin * scale),
         (long) (DEFAULT.durationMax * scale),
         (long) (DEFAULT.quietMin * scale),

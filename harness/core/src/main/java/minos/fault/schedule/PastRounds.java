@@ -10,10 +10,11 @@ import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 
 /**
- * What the dense schedule has drawn so far in a run.
+ * The rounds (short sequences of faults) that {@code --fault-schedule dense} has drawn so far in a
+ * run.
  *
  * @param triesByType the number of rounds that used each fault type, not counting blackouts
- * @param lag the latest lag that was meant to force a snapshot
+ * @param lag how long followers were last isolated to make them catch up from a snapshot
  */
 record PastRounds(
     Map<RoundKind, Integer> roundsByKind,
@@ -30,9 +31,14 @@ record PastRounds(
   enum RoundKind {
     /** A power loss of all nodes. */
     BLACKOUT,
+    /** A long outage of the leader. */
     LONG_ISOLATION,
-    /** A {@link SuccessionRound}, or an {@link OutageRound} in its place. */
+    /**
+     * A {@link SuccessionRound}, which forces a chosen follower to lead, or an {@link OutageRound}
+     * in its place.
+     */
     SUCCESSION,
+    /** Repeated interruptions of one follower's catch-up. */
     CATCH_UP,
     OTHER
   }

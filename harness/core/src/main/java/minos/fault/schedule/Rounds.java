@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Draws the rounds of a {@link RoundSchedule}, as configured by a {@link SchedulePattern}.
- * Immutable.
+ * Draws the rounds (short sequences of waits, injections and healings) of a {@link RoundSchedule},
+ * as configured by a {@link SchedulePattern}. Immutable.
  */
 interface Rounds {
   /** The steps of one round, and the source of the later rounds. */
@@ -19,10 +19,10 @@ interface Rounds {
    */
   Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos);
 
-  /** See {@link FaultSchedule#hasPendingFaults}. */
+  /** Whether a selected fault is still to come; the run is then extended for a while. */
   boolean hasPendingFaults(StoreView view, RoundPosition position);
 
-  /** See {@link FaultSchedule#reactsToStore}. */
+  /** Whether the rounds depend on what the store does, and so need a current view of it. */
   default boolean reactsToStore() {
     return false;
   }

@@ -12,6 +12,7 @@ import minos.history.Op;
  */
 final class ClientReserve {
   private static final int RESERVED_ONE_IN = 3;
+  private static final long NO_OPERATION = -1;
 
   private final int clientCount;
   private final long timeoutNanos;
@@ -21,7 +22,7 @@ final class ClientReserve {
   private final SequencedMap<Long, Long> pendingStartTimes = new LinkedHashMap<>();
 
   /** The index of the latest operation; once it completes, the next operation need not wait. */
-  private long latestIndex = -1;
+  private long latestIndex = NO_OPERATION;
 
   ClientReserve(int clientCount, long timeoutNanos) {
     this.clientCount = clientCount;
@@ -42,7 +43,7 @@ final class ClientReserve {
 
   /** Lets the next operation begin at once, because there is a new leader to ask. */
   void release() {
-    latestIndex = -1;
+    latestIndex = NO_OPERATION;
   }
 
   /**
@@ -62,11 +63,12 @@ final class ClientReserve {
   }
 
   /** Distinguishes a hang from saturation, where all clients are busy but each request is fast. */
-  private boolean areMostClientsOverdue(long nanos) {
+  private boolean areMostClientsOverdue(long nowNanos) {
+    // The oldest come first, so if the first operation beyond half is overdue, most are.
     return pendingStartTimes.values().stream()
         .skip(clientCount / 2)
         .findFirst()
-        .filter(startNanos -> latency.isOverdue(nanos - startNanos))
+        .filter(startNanos -> latency.isOverdue(nowNanos - startNanos))
         .isPresent();
   }
 }

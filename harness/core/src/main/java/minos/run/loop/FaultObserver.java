@@ -22,8 +22,8 @@ import minos.run.OperationEffect;
 
 /**
  * Determines whether clients could have noticed each fault. This requires an acknowledged write
- * before the fault, and requests to each side while it is active. A written object must also be
- * read afterward. Used on the run's event loop.
+ * before the fault, and requests to each side (of a partition, or hit and unaffected nodes) while
+ * it is active. A written object must also be read afterward. Used on the run's event loop.
  */
 final class FaultObserver {
   /** The time resolution of request tracking: one bit per node and slot. */
@@ -34,7 +34,7 @@ final class FaultObserver {
 
   private static final long PERIOD_NANOS = 100_000_000;
 
-  /** Many stores with delayed fsync sync once a second. */
+  /** How long a change may stay unsynced: many stores that delay fsync sync once a second. */
   private static final long RECENT_CHANGE_NANOS = 1_000_000_000;
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -49,7 +49,7 @@ final class FaultObserver {
   private final Map<String, RequestTimes> requestsByNode = new HashMap<>();
   private final Set<Object> changedObjects = new HashSet<>();
 
-  /** How many operations began in each period. */
+  /** How many operations began in each period of {@link #PERIOD_NANOS}. */
   private final NavigableMap<Long, Integer> startsByPeriod = new TreeMap<>();
 
   /** The slots in which a change was acknowledged. */
@@ -60,7 +60,7 @@ final class FaultObserver {
   private long lastChangedObjectReadStart = NEVER;
 
   /** Maps each node that should be down to the index of its fault. */
-  private final Map<String, Integer> expectedDown = new HashMap<>();
+  private final Map<String, Integer> faultByDownNode = new HashMap<>();
 
   private long downSinceNanos;
 
@@ -75,7 +75,7 @@ final class FaultObserver {
 
   FaultObserver(Cluster cluster) {
     this.cluster = cluster;
-    this.overwriteGuard = new OverwriteGuard(2 * cluster.takeover().toNanos());
+    this.overwriteGuard = new OverwriteGuard(/* limitNanos= */ 2 * cluster.takeover().toNanos());
     this.clientNodes = cluster.roles().clientNodes();
   }
 
@@ -116,9 +116,9 @@ final class FaultObserver {
       acknowledgedSlots.set(slot(nanos));
       firstAckNanos = Math.min(firstAckNanos, nanos);
       lastWriteStart = Math.max(lastWriteStart, invocation.time());
-      Integer fault = expectedDown.get(node);
-      if (fault != null && invocation.time() > downSinceNanos) {
-        liveNodeByFault.putIfAbsent(fault, node);
+      Integer faultIndex = faultByDownNode.get(node);
+      if (faultIndex != null && invocation.time() > downSinceNanos) {
+        liveNodeByFault.putIfAbsent(faultIndex, node);
       }
       events.add(new StoreEvent(StoreEvent.Kind.WRITE, node), nanos, invocation.time());
     }
@@ -159,13 +159,13 @@ final class FaultObserver {
 
   /** Stops expecting nodes to be down, since the nemesis may now restart them. */
   void onNemesisAction() {
-    expectedDown.clear();
+    faultByDownNode.clear();
   }
 
   /**
-   * Expects no acknowledgments from nodes that were just killed or paused. A driver may fail over
-   * silently, so this applies in two cases only: all nodes are down, or the fault may have hit the
-   * wrong process.
+   * Expects no acknowledgments from nodes that were just killed or paused. A client library may
+   * silently switch to another node, so this applies in two cases only: all nodes are down, or
+   * Minos is unsure that the process it hit is the one that serves clients.
    */
   void onFaultInjected(List<FaultRecord> faults, long nanos) {
     FaultRecord fault = faults.getLast();
@@ -176,7 +176,7 @@ final class FaultObserver {
       cluster.nodes().stream()
           .filter(node -> fault.nodes().contains(node.name()))
           .filter(node -> areAllDown || !node.isKnownToServe())
-          .forEach(node -> expectedDown.put(node.name(), faults.size() - 1));
+          .forEach(node -> faultByDownNode.put(node.name(), faults.size() - 1));
     }
   }
 

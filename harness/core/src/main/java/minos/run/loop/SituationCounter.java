@@ -17,15 +17,16 @@ import minos.fault.schedule.StoreView;
 import minos.run.StoreMemory;
 
 /**
- * Counts the {@link Situation}s that a run actually reached, regardless of the schedule's plan.
- * Used on the run's event loop.
+ * Counts the {@link Situation}s that a run actually reached, regardless of the schedule's plan. A
+ * situation is a cluster state that takes several faults in the right order, such as the election
+ * of a node that had lagged. Used on the run's event loop.
  */
 final class SituationCounter {
   private final List<String> nodes;
   private final StoreMemory storeMemory;
   private final Map<Situation, Integer> counts = new EnumMap<>(Situation.class);
 
-  /** When each isolated node was cut off. */
+  /** Since when each node is isolated: down, paused, or on the smaller side of a partition. */
   private final Map<String, Long> isolatedSince = new HashMap<>();
 
   /** The isolated nodes that have missed a write. */
@@ -69,11 +70,11 @@ final class SituationCounter {
     rejoined.removeAll(isolated);
     lagging.retainAll(isolated);
     isElecting |= isolated.contains(leader);
-    for (int position = 0; position < faults.size(); position++) {
-      FaultRecord fault = faults.get(position);
+    for (int faultIndex = 0; faultIndex < faults.size(); faultIndex++) {
+      FaultRecord fault = faults.get(faultIndex);
       FaultValue value = fault.value();
-      if (value != null && fault.effective() && !countedFaults.get(position)) {
-        countedFaults.set(position);
+      if (value != null && fault.effective() && !countedFaults.get(faultIndex)) {
+        countedFaults.set(faultIndex);
         value
             .callPoints()
             .filter(point -> point.action() != CallPoint.Action.GO_ON)
@@ -89,6 +90,7 @@ final class SituationCounter {
       count(Situation.STRUCK_IN_ELECTION);
     } else if (point.timing() == CallPoint.Timing.ARMED
         && situationIfElected.keySet().containsAll(hitNodes)) {
+      // The fault awaited its system call while other faults went on; its nodes had lagged.
       count(Situation.STRUCK_IN_CATCH_UP);
     }
   }
@@ -117,6 +119,7 @@ final class SituationCounter {
       boolean hasMissedWrite = beganNanos > since;
       if (hasMissedWrite && !lagging.contains(node)) {
         lagging.add(node);
+        // Assume a catch-up from the log (a "diff"), until the node installs a snapshot.
         situationIfElected.put(node, Situation.LED_AFTER_DIFF);
       }
     });

@@ -26,7 +26,7 @@ public final class PeriodicShift {
   private void run(Duration period, long firstOffsetMillis, long secondOffsetMillis, Shift shift) {
     try {
       boolean isFirst = true;
-      while (!isStoppedWithin(period)) {
+      while (!awaitStop(period)) {
         shift.setOffset(isFirst ? firstOffsetMillis : secondOffsetMillis);
         isFirst = !isFirst;
       }
@@ -35,7 +35,7 @@ public final class PeriodicShift {
     }
   }
 
-  private boolean isStoppedWithin(Duration period) {
+  private boolean awaitStop(Duration period) {
     return Polling.until(period, () -> isStopped);
   }
 

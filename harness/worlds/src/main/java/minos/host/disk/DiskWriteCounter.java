@@ -20,7 +20,7 @@ final class DiskWriteCounter {
     baseline = DiskContent.scanFolder(disk.folder());
   }
 
-  /** Reads the disk, which must be mounted. */
+  /** Scans the disk, which must be mounted. */
   void updateCount() {
     latest = DiskContent.scanFolder(disk.folder());
     writtenBytes = Math.max(writtenBytes, latest.bytesWrittenSince(baseline));

@@ -21,22 +21,22 @@ public final class HostRelay {
   /** The relay's process name. Node state checks ignore this process. */
   public static final String PROCESS_NAME = "minos-relay";
 
-  /** Enough connections that at least one is affected. */
+  /** Test connections that prove the fault; enough that it affects at least one. */
   private static final int PROBE_CONNECTIONS = 40;
 
   /** Timeouts of successive probe attempts; they grow to allow for busy machines. */
   private static final List<String> PROBE_TIMEOUTS_SECONDS = List.of("0.5", "2", "8");
 
   private final ClusterHosts cluster;
-  private final List<Host> nodes;
+  private final List<Host> allHosts;
   private Optional<Disturbance> activeDisturbance = Optional.empty();
 
   HostRelay(ClusterHosts cluster) {
     this.cluster = cluster;
-    this.nodes = cluster.hosts();
+    this.allHosts = cluster.hosts();
   }
 
-  /** Whether this disturbance needs the relay, because the kernel cannot inject it. */
+  /** Whether this packet fault needs the relay, because the kernel cannot inject it. */
   static boolean isNeededFor(Trouble faultType, boolean hasNetem) {
     return switch (faultType) {
       case HALF_OPEN -> true;
@@ -45,37 +45,37 @@ public final class HostRelay {
     };
   }
 
-  /** Starts the relays for a disturbance, and returns evidence from the running nodes. */
+  /** Starts the relays for a disturbance (a packet fault), and returns the evidence. */
   List<String> inject(Disturbance disturbance, List<Host> liveHosts) throws FaultNotInjected {
     removeRelaysFrom(liveHosts);
     activeDisturbance = Optional.of(disturbance);
     ClusterHosts.mapInParallel(liveHosts, this::startRelay);
-    List<String> lines =
+    List<String> evidence =
         ClusterHosts.mapInParallel(liveHosts, node -> verifyEffect(node, liveHosts, disturbance))
             .stream()
             .flatMap(List::stream)
             .toList();
-    if (lines.isEmpty()) {
+    if (evidence.isEmpty()) {
       throw new FaultNotInjected(disturbance + ": it affected no connection between running nodes");
     }
-    return lines;
+    return evidence;
   }
 
   /** Removes the relays, and returns their statistics. */
   List<String> heal(List<Host> liveHosts) throws FaultNotInjected {
-    List<String> lines = new ArrayList<>();
+    List<String> evidence = new ArrayList<>();
     if (activeDisturbance.isEmpty()) {
-      return lines;
+      return evidence;
     }
     for (Host node : liveHosts) {
-      if (!strengthByPeer(node, nodes).isEmpty()) {
-        lines.addAll(
+      if (!strengthByPeer(node, allHosts).isEmpty()) {
+        evidence.addAll(
             describeStats(node, ClusterHosts.runOrFail(node, RelayInsertionScripts.readStats())));
       }
     }
     activeDisturbance = Optional.empty();
-    lines.addAll(removeRelaysFrom(liveHosts));
-    return lines;
+    evidence.addAll(removeRelaysFrom(liveHosts));
+    return evidence;
   }
 
   /**
@@ -84,7 +84,7 @@ public final class HostRelay {
    */
   String startRelay(Host node) throws FaultNotInjected {
     Map<String, LinkStrength> strengths =
-        cluster.copyToAllReachableAddresses(strengthByPeer(node, nodes));
+        cluster.copyToAllReachableAddresses(strengthByPeer(node, allHosts));
     if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
       return "";
     }
@@ -127,7 +127,7 @@ public final class HostRelay {
     return strengths;
   }
 
-  /** Probes the connections to running peers. */
+  /** Proves the fault with test connections to running peers, and returns the evidence. */
   private List<String> verifyEffect(Host node, List<Host> liveHosts, Disturbance disturbance)
       throws FaultNotInjected {
     Map<String, LinkStrength> strengths = strengthByPeer(node, liveHosts);

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import minos.cluster.PowerLossRule;
 
-/** The name and size changes that are not yet durable under a {@link PowerLossRule}. */
+/** Changes of file names and sizes that are not yet durable under a {@link PowerLossRule}. */
 sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
   /**
    * Limits the undoable changes, since each may keep a removed file alive. Older changes count as

@@ -33,7 +33,7 @@ final class RelayPort implements AutoCloseable {
     this.address = address;
     this.handler = handler;
     try {
-      // Only with socket diagnostics (Linux) does the port ever stop listening during a run.
+      // Without Linux's socket diagnostics, the port listens all the time and needs no reservation.
       if (SocketDiagnostics.INSTANCE.isPresent()) {
         reservation.setOption(StandardSocketOptions.SO_REUSEPORT, true);
         reservation.setReuseAddress(true); // connections of an earlier run may be in TIME_WAIT

@@ -32,7 +32,7 @@ final class RelayedStream {
   private final RelayedMessageLog log;
   private final RelayedMessageNamer namer = new RelayedMessageNamer();
   private final DelayQueue<DelayedChunk> inTransit = new DelayQueue<>();
-  private final Semaphore capacity = new Semaphore(CAPACITY_BYTES);
+  private final Semaphore freeBytes = new Semaphore(CAPACITY_BYTES);
 
   /** One end of a connection, and the index of the node there. */
   static final class Endpoint {
@@ -45,8 +45,8 @@ final class RelayedStream {
     private volatile boolean hasSentFin;
 
     /**
-     * Set when a write sees a reset. The kernel reports a reset only once, so later reads see a
-     * normal EOF.
+     * Set when a write to this end fails because it has sent a reset. The kernel reports a reset
+     * only once, so later reads see a normal EOF.
      */
     private volatile boolean hasSentReset;
 
@@ -112,8 +112,8 @@ final class RelayedStream {
           return;
         }
         long delayNanos = delivery instanceof TcpRelay.Delivery.Delayed(long nanos) ? nanos : 0;
-        dueNanos =
-            Math.max(dueNanos + 1, time.nanos() + delayNanos); // never before an earlier chunk
+        long afterPreviousChunk = dueNanos + 1;
+        dueNanos = Math.max(afterPreviousChunk, time.nanos() + delayNanos);
         DelayedChunk chunk =
             new DelayedChunk(
                 time, dueNanos, Arrays.copyOf(buffer, count), /* isReset= */ false, messageId);
@@ -128,7 +128,7 @@ final class RelayedStream {
             return;
           }
         } else {
-          capacity.acquire(count);
+          freeBytes.acquire(count);
           inTransit.add(chunk);
         }
       }
@@ -142,7 +142,7 @@ final class RelayedStream {
   }
 
   private boolean hasNothingInTransit() {
-    return capacity.availablePermits() == CAPACITY_BYTES;
+    return freeBytes.availablePermits() == CAPACITY_BYTES;
   }
 
   private DelayedChunk endOfStream(long lastDueNanos, boolean isReset) {
@@ -178,7 +178,7 @@ final class RelayedStream {
         if (!deliver(next, /* hasCrossedLink= */ false)) {
           break;
         }
-        capacity.release(next.bytes.length);
+        freeBytes.release(next.bytes.length);
       }
       relay.awaitOpenLink(from.node, to.node); // not even a reset passes a partition
     } catch (IOException e) {
@@ -187,7 +187,7 @@ final class RelayedStream {
       Thread.currentThread().interrupt();
     }
     from.drained.countDown();
-    capacity.release(CAPACITY_BYTES); // the reading thread may be waiting for capacity
+    freeBytes.release(CAPACITY_BYTES); // the reading thread may be waiting for capacity
     reset(from.socket);
     reset(to.socket);
     relay.close(from.socket, to.socket);

@@ -29,15 +29,16 @@ final class ServerCommand {
   private ServerCommand() {}
 
   /**
-   * Returns the user's command if it is equivalent to the observed command; otherwise the observed
-   * command.
+   * Returns the user's command if it runs Maven or is equivalent to the observed command; otherwise
+   * the observed command.
    *
    * @param userCommand a {@code --start} command that started only this server
    * @param observedCommand the command line of the server's process
    */
   static List<String> preferUserCommand(String userCommand, List<String> observedCommand) {
     String bareCommand = userCommand.strip().replaceAll(SHELL_AFFIX_REGEX, "");
-    boolean needsShell = bareCommand.replaceAll("'[^']*'", "").matches("(?s).*[|&;<>$`*~#(].*");
+    String outsideQuotes = bareCommand.replaceAll("'[^']*'", "");
+    boolean needsShell = outsideQuotes.matches("(?s).*[|&;<>$`*~#(].*");
     if (needsShell) {
       return observedCommand;
     }
@@ -57,19 +58,20 @@ final class ServerCommand {
   static List<String> stripProgramPath(List<String> observedCommand) {
     Path program = Path.of(observedCommand.getFirst());
     String name = String.valueOf(program.getFileName());
-    // With a version manager such as pyenv, PATH finds a shim, and the real program is under a
-    // sibling folder.
     boolean isOnPath =
         program.isAbsolute()
             && LocalProgram.find(name)
-                .filter(it ->
-                    it.equals(program)
-                        || (it.endsWith("shims/" + name)
-                            && program.startsWith(it.resolve("../..").normalize())))
+                .filter(found -> found.equals(program) || isShimOf(program, name, found))
                 .isPresent();
     return isOnPath
         ? Stream.concat(Stream.of(name), observedCommand.stream().skip(1)).toList()
         : observedCommand;
+  }
+
+  /** A version manager such as pyenv has shims on PATH, and the programs under a sibling folder. */
+  private static boolean isShimOf(Path program, String name, Path found) {
+    return found.endsWith("shims/" + name)
+        && program.startsWith(found.resolve("../..").normalize());
   }
 
   /**
@@ -89,8 +91,8 @@ final class ServerCommand {
   }
 
   /**
-   * Rewrites {@code go run} so that it builds in the project but runs the server in {@code {data}}.
-   * Empty for other commands.
+   * Rewrites {@code go run} so that it builds in the project but runs the server in its data
+   * folder. Empty for other commands.
    */
   static Optional<String> goRunInDataFolder(String command) {
     String rewritten = command.replaceFirst("\\bgo run ", "go run -exec 'env -C {data}' ");

@@ -13,8 +13,8 @@ import minos.json.JsonTrees;
 import minos.store.request.RequestSender;
 
 /**
- * How clients talk to the watched servers: with the user's example requests, or with a built-in
- * protocol.
+ * How clients talk to the servers that {@code minos init} watches: with the user's example
+ * requests, or with a built-in protocol.
  *
  * @param examples a write and a read, or empty
  * @param port the client port of one server
@@ -48,7 +48,7 @@ record WatchedClients(
         .orElse(
             new WatchedClients(
                 examples,
-                Optional.empty(),
+                /* protocol= */ Optional.empty(),
                 listeningPorts.getFirst(),
                 /* needsFixedPorts= */ false));
   }
@@ -62,7 +62,7 @@ record WatchedClients(
   }
 
   /**
-   * Writes a few keys, and returns the clients' part of the description.
+   * Writes a few keys, and returns the clients' part of the store description.
    *
    * @param ports the client ports of all servers
    */
@@ -75,14 +75,14 @@ record WatchedClients(
           () -> DescriptionDraft.writeExampleRequests(text));
       return text.toString();
     }
-    List<String> protos =
+    List<String> protoFiles =
         examples.stream()
             .flatMap(
                 it -> it instanceof GrpcurlCommand call ? call.protos().stream() : Stream.empty())
             .distinct()
             .toList();
-    if (!protos.isEmpty()) {
-      text.line("proto: " + JsonTrees.toTree(protos));
+    if (!protoFiles.isEmpty()) {
+      text.line("proto: " + JsonTrees.toTree(protoFiles));
     }
     if (needsFixedPorts) {
       text.line(

@@ -52,7 +52,7 @@ record KafkaSteps(ObjectHistory history) {
   List<Message> messagesOf(int operation) {
     boolean isOk = history.isOk(operation);
     if (isJepsenFormat(operation)) {
-      return parseJepsenSteps(operation, isOk);
+      return parseJepsenSteps(operation, /* fromCompletion= */ isOk);
     }
     List<Message> messages = new ArrayList<>();
     String f = history.f(operation);
@@ -102,10 +102,7 @@ record KafkaSteps(ObjectHistory history) {
     }
   }
 
-  /**
-   * @param fromCompletion true to parse the completion, which has offsets; false to parse the
-   *     invocation
-   */
+  /** Parses either the completion, which has offsets, or the invocation. */
   private List<Message> parseJepsenSteps(int operation, boolean fromCompletion) {
     Object steps = fromCompletion ? history.result(operation) : history.argument(operation);
     if (!(steps instanceof List<?> list)) {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * An order of commits that satisfies an isolation level, or the reason why there is none. Used when
  * the dependencies alone show no anomaly.
  *
- * @param events the order in the format of {@link CommitOrderCheck}; null if no order was found
+ * @param events the transactions in commit order or, at levels with snapshots, their snapshots and
+ *     commits as in {@link #withSnapshots}; null if no order was found
  * @param contradiction the proof that no order exists; null if an order was found or the search
  *     gave up
  */
@@ -64,6 +65,7 @@ public record CommitOrder(
         : new OrderSearch(view, priorities, writesByKey, maxBacktracks, isTimedOut).search();
   }
 
+  /** Converts a topological order of the graph, dropping its auxiliary nodes. */
   static CommitOrder fromStates(FilteredDependencyGraph view, int[] states) {
     int[] events =
         Arrays.stream(states)
@@ -110,7 +112,7 @@ public record CommitOrder(
     strongerViews.add(FilteredDependencyGraph.of(realTimeDependencies.graph(), realTimeModel));
     strongerViews.add(
         FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation).withRealTimeWrites());
-    // The required model itself is not stronger, so leave it to the caller's full search.
+    // One of these may equal the required model; leave that to the caller's full search.
     strongerViews.remove(FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation));
     for (FilteredDependencyGraph view : strongerViews) {
       if (StronglyConnectedComponents.of(view).cyclicComponents().isEmpty()) {

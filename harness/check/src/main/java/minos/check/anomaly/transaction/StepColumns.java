@@ -18,7 +18,7 @@ public final class StepColumns {
   /** For each step: {@code 2 * key + (isRead ? 1 : 0)}. */
   private int[] keyAndIsRead;
 
-  private int[] values;
+  private int[] valueIds;
 
   /** The transaction of each step. */
   private int[] transactionByStep;
@@ -32,7 +32,7 @@ public final class StepColumns {
     int capacity = Math.max(CAPACITY_MIN, transactionCount);
     starts = new int[capacity + 1];
     keyAndIsRead = new int[2 * capacity];
-    values = new int[2 * capacity];
+    valueIds = new int[2 * capacity];
     transactionByStep = new int[2 * capacity];
   }
 
@@ -41,12 +41,12 @@ public final class StepColumns {
     if (size == keyAndIsRead.length) {
       int capacity = size + size / 2;
       keyAndIsRead = Arrays.copyOf(keyAndIsRead, capacity);
-      values = Arrays.copyOf(values, capacity);
+      valueIds = Arrays.copyOf(valueIds, capacity);
       transactionByStep = Arrays.copyOf(transactionByStep, capacity);
     }
     keyAndIsRead[size] = 2 * key + (isRead ? 1 : 0);
     transactionByStep[size] = transactionCount;
-    values[size++] = value;
+    valueIds[size++] = value;
   }
 
   /** Ends the current transaction and starts the next. */
@@ -82,7 +82,7 @@ public final class StepColumns {
 
   /** The id of the value read or written. */
   public int value(int step) {
-    return values[step];
+    return valueIds[step];
   }
 
   public boolean writes(int step, int key) {

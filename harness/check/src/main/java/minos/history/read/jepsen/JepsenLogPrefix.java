@@ -50,7 +50,7 @@ record JepsenLogPrefix(int length, long nanos) {
       prefixEnd++;
     }
     return new JepsenLogPrefix(
-        skipTimestamp(bytes, prefixEnd, end) - from, nanos(bytes, from, loggerStart));
+        skipTimestamp(bytes, prefixEnd, end) - from, findDate(bytes, from, loggerStart));
   }
 
   /**
@@ -80,13 +80,13 @@ record JepsenLogPrefix(int length, long nanos) {
         at++;
       }
     }
-    int after = at;
-    while (after < end && isBlank(bytes[after])) {
-      after++;
+    int typeStart = at;
+    while (typeStart < end && isBlank(bytes[typeStart])) {
+      typeStart++;
     }
     boolean hasProcess = at > from;
-    boolean hasBlanks = after > at;
-    return hasProcess && hasBlanks && after < end && bytes[after] == ':';
+    boolean hasBlanks = typeStart > at;
+    return hasProcess && hasBlanks && typeStart < end && bytes[typeStart] == ':';
   }
 
   private static boolean matchesAt(byte[] bytes, int at, byte[] word) {
@@ -98,10 +98,10 @@ record JepsenLogPrefix(int length, long nanos) {
   }
 
   /**
-   * Parses a date such as {@code 2021-02-26 23:39:01,300} to nanoseconds. Ignores the time zone,
-   * which all lines share.
+   * Converts the first date, such as {@code 2021-02-26 23:39:01,300}, to nanoseconds. Ignores the
+   * time zone, which all lines share.
    */
-  private static long nanos(byte[] bytes, int from, int end) {
+  private static long findDate(byte[] bytes, int from, int end) {
     for (int at = from; at + DATE_TEMPLATE.length() <= end; at++) {
       if (isDate(bytes, at)) {
         return parseDate(bytes, at, end);
@@ -127,7 +127,7 @@ record JepsenLogPrefix(int length, long nanos) {
   }
 
   private static long parseDate(byte[] bytes, int at, int end) {
-    int after = at + DATE_TEMPLATE.length();
+    int dateEnd = at + DATE_TEMPLATE.length();
     try {
       // The offsets and digit counts follow DATE_TEMPLATE.
       long epochDay =
@@ -140,12 +140,12 @@ record JepsenLogPrefix(int length, long nanos) {
       long minutes = 60 * hours + parseDigits(bytes, at + 14, 2);
       long seconds = 60 * minutes + parseDigits(bytes, at + 17, 2);
       boolean hasMillis =
-          after + 3 < end
-              && (bytes[after] == ',' || bytes[after] == '.')
-              && isDigit(bytes[after + 1])
-              && isDigit(bytes[after + 2])
-              && isDigit(bytes[after + 3]);
-      return (1000 * seconds + (hasMillis ? parseDigits(bytes, after + 1, 3) : 0))
+          dateEnd + 3 < end
+              && (bytes[dateEnd] == ',' || bytes[dateEnd] == '.')
+              && isDigit(bytes[dateEnd + 1])
+              && isDigit(bytes[dateEnd + 2])
+              && isDigit(bytes[dateEnd + 3]);
+      return (1000 * seconds + (hasMillis ? parseDigits(bytes, dateEnd + 1, 3) : 0))
           * NANOS_PER_MILLI;
     } catch (DateTimeException e) {
       return UNDATED;

@@ -149,7 +149,7 @@ public final class JsonDocumentReader {
       }
     } catch (JsonEOFException e) {
       String message = "the file ends too early; its last event is skipped if it is incomplete";
-      problems.reportUnexpectedEof(malformed(e, message), elementCount > 0);
+      problems.reportUnexpectedEof(malformed(e, message), /* hasEvents= */ elementCount > 0);
     } catch (JsonProcessingException e) {
       problems.report(
           malformed(e, "not JSON: " + JsonOpParser.describeError(e)), MissingEventKind.UNREADABLE);
