@@ -2,12 +2,12 @@ package minos.suite;
 
 import java.util.Locale;
 
-/** The final status of a case. */
+/** The final status of a suite's case. */
 public enum CaseStatus {
   PASSED,
   /** The system violated its model; such a case is never retried. */
   VIOLATION,
-  /** A planted flaw was not caught. */
+  /** A bug that was put into the store on purpose was not caught. */
   MISSED,
   UNKNOWN,
   /** Minos or its Docker engine failed, even after retries. */

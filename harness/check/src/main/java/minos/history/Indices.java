@@ -10,7 +10,7 @@ public final class Indices {
   private Indices() {}
 
   /**
-   * Indices stored group by group, each ascending.
+   * Indices stored group by group, in ascending order within each group.
    *
    * @param starts each group's first position, followed by the total number of members
    */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyValue extends OneValue {
   public KeyValue() {
-    this(null, NilReads.ABSENT);
+    this(/* initial= */ null, NilReads.ABSENT);
   }
 
   /**

@@ -19,7 +19,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
   private final NilReads nilReads;
 
   public MultiRegister() {
-    this(null, NilReads.ABSENT);
+    this(/* initial= */ null, NilReads.ABSENT);
   }
 
   /**
@@ -79,7 +79,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     return Optional.of(after);
   }
 
-  /** The initial value of a register. */
+  /** The initial value of a register; {@code initial} is one value for all, or a map by name. */
   public static @Nullable Object atFirst(@Nullable Object initial, String register) {
     return initial instanceof Map<?, ?> byName ? byName.get(register) : initial;
   }

@@ -11,8 +11,8 @@ import minos.check.proof.Reasons;
 import minos.history.read.event.MissingEventCounts;
 
 /**
- * Makes the verdict on a recorded history unknown if hardly any operation succeeded, or if skipped
- * lines may change the verdict.
+ * Makes the verdict on a recorded history unknown if hardly any operation succeeded, or if lines
+ * that the parser skipped may change the verdict.
  */
 public final class HistoryTrustCheck {
   private static final String CHECKER_NAME = "recording";
@@ -40,6 +40,7 @@ public final class HistoryTrustCheck {
   public static Verdict checkSkippedLines(
       MissingEventCounts missingEvents, Verdict verdict, boolean needsCompletions) {
     boolean isInvalid = verdict.validity() == Validity.INVALID;
+    // If the checker needs completions, any loss that can hide a violation can also cause one.
     boolean isViolationDespiteMissingCompletions = isInvalid && !needsCompletions;
     boolean verdictMayChange =
         isViolationDespiteMissingCompletions

@@ -30,7 +30,10 @@ public final class TextFiles {
     Charset charset = charset(bytes);
     CharBuffer decoded = CharBuffer.allocate(bytes.length);
     boolean isMalformed =
-        charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
+        charset
+            .newDecoder()
+            .decode(ByteBuffer.wrap(bytes), decoded, /* endOfInput= */ true)
+            .isError();
     String text = decoded.flip().toString();
     if (isMalformed) {
       // Decoding has stopped at the malformed byte.

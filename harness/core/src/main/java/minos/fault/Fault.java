@@ -52,6 +52,7 @@ public sealed interface Fault {
     @Override
     public boolean appliesToSize(int nodeCount) {
       int largestMinority = (nodeCount - 1) / 2;
+      // Only a minority may lose data.
       return target.appliesToClusterSize(nodeCount)
           && (!losesData() || target.targetCountMax(nodeCount) <= largestMinority);
     }
@@ -104,7 +105,7 @@ public sealed interface Fault {
    * @param original the unresolved fault
    */
   record Resolved(Fault original, FaultValue value) implements Fault {
-    /** See {@link FaultValue#fromStored}. */
+    /** Resolves a fault with a value in its stored form; see {@link FaultValue#fromStored}. */
     public static Resolved fromStored(Fault original, Object stored) {
       return new Resolved(original, FaultValue.fromStored(original.family(), stored));
     }
@@ -146,7 +147,8 @@ public sealed interface Fault {
 
   /** A group of faults that one operation heals together. */
   enum Family {
-    // Arguments: inject and heal operation, required node state, use in dense rounds, traits.
+    // Arguments: the operations that inject and heal, the RequiredState of a target node, the
+    // DenseUse (how --fault-schedule dense uses the family), and the FamilyTraits.
     PARTITION(
         "start-partition",
         "stop-partition",
@@ -333,6 +335,7 @@ public sealed interface Fault {
   /** The operation in the history that injects this fault. */
   default Invocation operation() {
     String prefix = family().label() + "-";
+    // The value is "halves" for partition-halves.
     String value = label().startsWith(prefix) ? label().substring(prefix.length()) : variant();
     return new Invocation(type().operationName(), /* key= */ null, value);
   }
@@ -345,7 +348,7 @@ public sealed interface Fault {
    */
   default boolean leavesMajority(FaultValue value, Roles roles) {
     return switch (family()) {
-      // Minos does not know which roles must reach one another.
+      // False for several roles, since Minos does not know which of them must reach one another.
       case PARTITION ->
           type().isNodePartition()
               && roles.faultTargets().size() == 1

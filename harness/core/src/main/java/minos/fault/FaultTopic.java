@@ -4,8 +4,8 @@ import java.util.List;
 import minos.untested.NotTested.Importance;
 
 /**
- * A user-facing category of fault types that trigger the same bugs. It counts as tested once such a
- * fault was effective and visible to clients.
+ * A user-facing category of fault types that trigger the same bugs. The topic counts as tested once
+ * such a fault was effective and visible to clients.
  *
  * @param types the fault types, the most typical first
  * @param remedy how a user can usually enable these faults

@@ -11,7 +11,10 @@ import minos.cluster.ClockSetting;
 import minos.cluster.CrashPoint;
 import minos.fault.NodeChange.SimpleChange;
 
-/** Reads the {@linkplain NodeChange#label labels} in stored faults. */
+/**
+ * Parses what a stored fault did to one node from its {@linkplain NodeChange#label label}, such as
+ * {@code +250 ms}. Each {@code match} method returns an empty stream if the text does not match.
+ */
 record NodeChangeParser(String text) {
   static NodeChange parse(Fault.Family family, String text) {
     return new NodeChangeParser(text).parseFor(family);

@@ -65,8 +65,8 @@ public record FaultSelection(
   }
 
   /**
-   * The explicitly named faults that the schedule does not use. Ignores {@code all} and {@code
-   * available}.
+   * The explicitly named faults that the schedule does not use. Ignores faults that only the names
+   * {@code all} or {@code available} select.
    */
   List<NamedFaults> unscheduledKinds(FaultSupport support) {
     if (script.isPresent()) {
@@ -113,7 +113,7 @@ public record FaultSelection(
     return new FaultSelection(newNames, script, timing, recoveryLimit, checksNodes);
   }
 
-  /** A copy that also checks the nodes, if the flag is true. */
+  /** A copy with {@link #checksNodes} turned on if {@code isEnabled}; never turns it off. */
   public FaultSelection withNodeChecks(boolean isEnabled) {
     return new FaultSelection(names, script, timing, recoveryLimit, checksNodes || isEnabled);
   }

@@ -16,7 +16,8 @@ import minos.time.Attempt;
  * Performs runs in parallel, each on its own thread. The caller decides which run starts when, and
  * receives the results on the calling thread.
  *
- * @param <J> the type that identifies a run
+ * @param <J> a job, which identifies a run
+ * @param <R> the result of a run
  */
 public final class ParallelRuns<J, R> {
   private static final Duration FOREVER = Duration.ofDays(365);

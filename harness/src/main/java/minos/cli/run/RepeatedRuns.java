@@ -90,6 +90,7 @@ public final class RepeatedRuns {
 
   private Result runOne(Test test) throws FileAccessException, ClusterFailed {
     long startNanos = clock.nanos();
+    // Only the first seed may be run twice to check determinism.
     boolean isLaterRun = test.seed() != firstRequest.test().seed();
     FinishedRun finished =
         runs.execute(firstRequest.with(test).with(RunRequest.Mode.ONLY_ONCE, isLaterRun), listener);

@@ -58,10 +58,11 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
     }
     RunSchedule smallestSchedule = shrink(reproduction.get());
     FailureReproducer reproducer = reproduction.get().reproducer();
-    Path original = recorded.folder().path();
+    Path originalFolder = recorded.folder().path();
     RunnableTest baseTest = new RunnableTest(recorded.info().test(), workload, system);
     results.prepareFolder(console);
-    // Save the other findings first, so that "latest" points to the smallest run.
+    // Shrinking may have met other failures. Save their runs first, so that the run name "latest"
+    // refers to the smallest run.
     for (var otherFailure : reproducer.otherFailures().entrySet()) {
       FinishedRun savedRun =
           new RunExecution(
@@ -71,7 +72,7 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
                       otherFailure.getValue().detector()),
                   RunListener.NONE)
               .execute()
-              .markAsShrunk("Found while shrinking " + original + ".");
+              .markAsShrunk("Found while shrinking " + originalFolder + ".");
       console.say("Another finding, the " + Paint.harmless(otherFailure.getKey()));
       console.print(
           TerminalReport.brief(
@@ -82,15 +83,16 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
     FinishedRun finished =
         consoleRun
             .executeWithoutReport(request(baseTest, smallestSchedule, reproducer.detector()))
-            .markAsShrunk(ScheduleSizeText.shrunkFrom(original, reproduction.get().schedule()));
+            .markAsShrunk(
+                ScheduleSizeText.shrunkFrom(originalFolder, reproduction.get().schedule()));
     consoleRun.report(finished);
     return ExitCode.of(finished.outcome().validity());
   }
 
   /**
-   * Reproduces the recorded failure. The faults of the dense schedule replay only approximately, so
-   * if such a run has a counterexample, further seeds are tried until one shows a violation in the
-   * history.
+   * Reproduces the recorded failure. The faults of {@code --fault-schedule dense} replay only
+   * approximately, so if such a run has a counterexample, further seeds are tried until one shows a
+   * violation in the history.
    */
   private Optional<FailureReproducer.Reproduction> reproduce(
       RecordedRun recorded, Workload workload, SystemUnderTest system) throws FileAccessException {
@@ -150,7 +152,8 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
                     "%8s  %-13s  %s"
                         .formatted(progress.elapsed(), reduction, ScheduleSizeText.of(after))));
     RunSchedule smallestSchedule = shrinker.run();
-    progress.printSummary(smallestSchedule, shrinker.trialCount(), !deadline.hasExpired());
+    progress.printSummary(
+        smallestSchedule, shrinker.trialCount(), /* isComplete= */ !deadline.hasExpired());
     console.say("");
     return smallestSchedule;
   }

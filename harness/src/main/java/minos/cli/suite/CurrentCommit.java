@@ -33,8 +33,8 @@ record CurrentCommit(String hash) {
   private static final int DIGITS_SHOWN = 8;
 
   /**
-   * Returns the current commit of the program's repository. Without a program file, uses the
-   * working folder.
+   * Returns the current commit of the repository that holds the {@code --program} file. Without
+   * such a file, uses the working folder.
    */
   static Optional<String> hashFor(SuitePlan plan) {
     File program = new File(plan.cases().getFirst().option(SuiteCase.PROGRAM));

@@ -24,8 +24,8 @@ final class ProcessDiagnostics {
   private int startCount;
 
   /**
-   * Where the output of each start begins. Weak, since a long run restarts a server thousands of
-   * times.
+   * Where the output of each start begins. A weak map, since a long run restarts a server thousands
+   * of times.
    */
   private final Map<ProcessTree, ProgramOutput.Position> startPositions = new WeakHashMap<>();
 

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 
 /** Simulates a grow-only set or list; about thirty operations read all its elements. */
 final class SimulatedCollection extends SimulatedObject {
-  private static final int READS = 30;
+  private static final int EXPECTED_READ_COUNT = 30;
 
   private final boolean isList = shape.kind() == HistoryShape.Kind.LIST;
   private final Collection<Object> content = isList ? new ArrayList<>() : new TreeSet<>();
-  private final List<Object> acknowledged = new ArrayList<>();
+  private final List<Object> acknowledgedElements = new ArrayList<>();
 
   SimulatedCollection(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
@@ -20,9 +20,10 @@ final class SimulatedCollection extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.stateAtInvocation = acknowledged.size();
+    op.stateAtInvocation = acknowledgedElements.size();
     int operationsPerObject = shape.operations() / shape.keyCount();
-    boolean isRead = random.nextInt(Math.max(READS, operationsPerObject)) < READS;
+    boolean isRead =
+        random.nextInt(Math.max(EXPECTED_READ_COUNT, operationsPerObject)) < EXPECTED_READ_COUNT;
     if (isRead) {
       op.f = "read";
     } else {
@@ -33,7 +34,8 @@ final class SimulatedCollection extends SimulatedObject {
 
   @Override
   void apply(OpenOperation op) {
-    if (op.argument != null) {
+    boolean isAdd = op.argument != null;
+    if (isAdd) {
       content.add(op.argument);
       op.result = op.argument;
     } else {
@@ -44,7 +46,7 @@ final class SimulatedCollection extends SimulatedObject {
   @Override
   void end(OpenOperation op, long event) {
     if (op.argument != null) {
-      acknowledged.add(op.argument);
+      acknowledgedElements.add(op.argument);
     }
   }
 
@@ -55,7 +57,7 @@ final class SimulatedCollection extends SimulatedObject {
     if (!op.f.equals("read") || addsBefore == 0 || !(op.result instanceof List<?> all)) {
       return false;
     }
-    Object missed = acknowledged.get(addsBefore - 1);
+    Object missed = acknowledgedElements.get(addsBefore - 1);
     op.result = all.stream().filter(element -> !element.equals(missed)).toList();
     return true;
   }

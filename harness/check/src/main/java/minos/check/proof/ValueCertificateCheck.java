@@ -13,8 +13,9 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies certificates about values that one operation writes and another reads. Each check
- * returns why the certificate is wrong, or empty.
+ * Verifies certificates (claimed proofs of a violation) about values that one operation writes and
+ * another reads. A source of a value is an operation that may have written it. Each check returns
+ * why the certificate is wrong, or empty.
  */
 record ValueCertificateCheck(OperationEffects effects, List<Operation> history) {
 

@@ -8,14 +8,16 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 
 /**
- * Orders a depth-first search's choices at a return, most promising first.
+ * Orders the choices of a depth-first linearizability search, most promising first. When the search
+ * reaches a call's return, it either linearizes some call or lets that call return.
  *
  * <p>On a register, each write supplies its value only once, and a compare-and-set consumes its
  * expected value. The search therefore avoids wasting values. For example, in state 1 it tries
  * cas(1, 2) before write(3). See also {@link #shouldApplyWrite}.
  *
- * <p>Calls that the model cannot tell apart have the same <em>kind</em>. See {@link SearchMoves}
- * for configurations and settled calls.
+ * <p>Calls that the model cannot tell apart have the same <em>kind</em>. A <em>crashed</em> call
+ * has an unknown outcome, and a <em>settled</em> one is allowed to return. A configuration holds
+ * the state and the status of each call; see {@link SearchMoves}.
  */
 final class ChoiceOrder {
   private static final int LOOKAHEAD_EVENTS = 64;
@@ -36,12 +38,12 @@ final class ChoiceOrder {
   /** For each value, the number of crashed calls needed to reach the goal value. */
   private final int[] distanceToGoal;
 
-  private boolean hasDistances;
+  private boolean areDistancesCurrent;
 
   /** Whether compare-and-sets come before calls that overwrite their expected value. */
   private final boolean prefersCas;
 
-  /** Whether some choice was left out. */
+  /** Whether some crashed call was left out, which makes the search incomplete. */
   private boolean hasPruned;
 
   /** The choices that the search tries first. */
@@ -77,7 +79,7 @@ final class ChoiceOrder {
     int call = calls.callAt(position);
     goalValue =
         looksAhead ? nextNeededValue(configuration, position) : expected(calls.kind()[call]);
-    hasDistances = false;
+    areDistancesCurrent = false;
     boolean mayReturn = moves.mayReturn(configuration);
     boolean returnsFirst = shouldTryReturnFirst(configuration);
     if (mayReturn && returnsFirst) {
@@ -107,17 +109,18 @@ final class ChoiceOrder {
    * restore the current value.
    */
   private boolean shouldApplyWrite(long[] configuration) {
-    boolean isNeeded = false;
-    boolean isRestorable = false;
+    boolean isWrittenValueNeeded = false;
+    boolean isCurrentValueRestorable = false;
     for (int i = 0; i < open.size(); i++) {
       if (moves.isPending(configuration, i)) {
         int kind = open.kind(i);
-        isNeeded |= expected(kind) == written(open.kind(OpenCalls.RETURNING));
+        isWrittenValueNeeded |= expected(kind) == written(open.kind(OpenCalls.RETURNING));
         boolean isOtherWrite = i != OpenCalls.RETURNING && isBlindWrite(kind);
-        isRestorable |= isOtherWrite && written(kind) == SearchMoves.state(configuration);
+        isCurrentValueRestorable |=
+            isOtherWrite && written(kind) == SearchMoves.state(configuration);
       }
     }
-    return isNeeded && isRestorable;
+    return isWrittenValueNeeded && isCurrentValueRestorable;
   }
 
   private int expected(int kind) {
@@ -169,6 +172,8 @@ final class ChoiceOrder {
   }
 
   /**
+   * Adds open calls as choices.
+   *
    * @param goalWriters true to add the writers of the goal value; false to add all other calls
    */
   private void addOpenChoices(long[] configuration, boolean goalWriters) {
@@ -220,9 +225,9 @@ final class ChoiceOrder {
     if (goalValue == ANY) {
       return !(transitions instanceof RegisterTransitions);
     }
-    if (!hasDistances) {
+    if (!areDistancesCurrent) {
       computeDistances(moves.crashedCalls());
-      hasDistances = true;
+      areDistancesCurrent = true;
     }
     return distanceToGoal[written(kind)] < distanceToGoal[state];
   }

@@ -6,8 +6,8 @@ import java.util.List;
 import minos.check.calls.Calls;
 
 /**
- * Converts between the configurations of a search and the states from which a later search
- * continues.
+ * Converts between the configurations of a search (arrays with the object's state at index 0, then
+ * bits for the calls; see {@link SearchMoves}) and the states from which a later search continues.
  */
 record SearchResumption(SearchMoves moves) {
   private static final int CONFIGURATIONS_MAX = 1 << 10;
@@ -17,14 +17,14 @@ record SearchResumption(SearchMoves moves) {
    * to return) without being linearized. If this search cannot represent that, each such write
    * doubles the configurations: one in which it is linearized, and one in which it is not.
    *
-   * @throws IllegalArgumentException if there are too many
+   * @throws IllegalArgumentException if there are too many configurations
    */
   List<long[]> configurationsOf(ResumeState resumeState) {
     Calls calls = moves.calls();
     long[] base = moves.initialConfiguration();
     base[0] = resumeState.state();
     if (resumeState.settled().isEmpty() && resumeState.linearized().isEmpty()) {
-      return List.of(base); // fast path for whole histories, which can be numerous
+      return List.of(base); // fast path for the many searches that resume nothing
     }
     List<long[]> configurations = new ArrayList<>(List.of(base));
     resumeState.settled().stream()
@@ -65,7 +65,6 @@ record SearchResumption(SearchMoves moves) {
       linearized.set(open.call(i), !moves.isPending(configuration, i));
     }
     for (int call = 0; call < moves.calls().size(); call++) {
-
       if (moves.isCrashedUsed(configuration, call)) {
         linearized.set(call);
       }

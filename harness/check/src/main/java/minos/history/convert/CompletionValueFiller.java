@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * read the value from the completion.
  */
 final class CompletionValueFiller {
-  private final Map<Integer, @Nullable Object> arguments = new HashMap<>();
+  private final Map<Integer, @Nullable Object> argumentByProcess = new HashMap<>();
 
   /**
    * Fills in a completion's missing value from its invocation. Must be called for all ops, in
@@ -21,10 +21,10 @@ final class CompletionValueFiller {
       return op;
     }
     if (op.type() == Op.Type.INVOKE) {
-      arguments.put(op.process(), op.value());
+      argumentByProcess.put(op.process(), op.value());
       return op;
     }
-    Object argument = arguments.remove(op.process());
+    Object argument = argumentByProcess.remove(op.process());
     if (op.value() == null && argument != null) {
       return new Op(
           op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), argument, op.extra());

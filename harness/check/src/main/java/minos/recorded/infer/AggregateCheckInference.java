@@ -50,8 +50,8 @@ public final class AggregateCheckInference {
   }
 
   /**
-   * Describes what the history lacks for this check to be meaningful. Example: bank needs two
-   * reads.
+   * Describes what the history lacks for this check to be meaningful; empty if nothing. Example:
+   * bank needs two reads.
    */
   public static Optional<String> missingEvidence(Columns columns, String check) {
     String missing =
@@ -164,7 +164,7 @@ public final class AggregateCheckInference {
     return step instanceof List<?> parts && !parts.isEmpty() && "send".equals(parts.getFirst());
   }
 
-  /** The first non-nil results of an operation. */
+  /** The first non-nil results of the operations named {@code f}. */
   private List<@Nullable Object> sampleResults(String f) {
     return IntStream.range(0, columns.size())
         .filter(operation ->
@@ -257,7 +257,7 @@ public final class AggregateCheckInference {
         hasMultiKeyRead |= steps.size() > 1;
       } else if (steps.size() == 1
           && steps.getFirst() instanceof List<?> write
-          && writesOne(write)) {
+          && writesValueOne(write)) {
         boolean isNewKey = writtenKeys.add(write.get(1));
         if (!isNewKey) {
           return false;
@@ -269,7 +269,7 @@ public final class AggregateCheckInference {
     return hasMultiKeyRead && !writtenKeys.isEmpty();
   }
 
-  private static boolean writesOne(List<?> write) {
+  private static boolean writesValueOne(List<?> write) {
     return write.size() == STEP_LENGTH && Long.valueOf(1).equals(write.getLast());
   }
 

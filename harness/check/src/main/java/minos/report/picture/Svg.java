@@ -10,10 +10,10 @@ public final class Svg {
   /** Opens a chart of the usual width. */
   public static void open(
       MarkupWriter markup, double height, String description, Object... extraAttributes) {
-    String box = "0 0 %d %d".formatted((int) ChartFrame.WIDTH, (int) height);
+    String viewBox = "0 0 %d %d".formatted((int) ChartFrame.WIDTH, (int) height);
     markup.open(
         "svg",
-        prependTo(extraAttributes, "viewBox", box, "role", "img", "aria-label", description));
+        prependTo(extraAttributes, "viewBox", viewBox, "role", "img", "aria-label", description));
   }
 
   public static void line(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.history.Operation;
 import minos.history.convert.EdnText;
 import minos.model.Call;
@@ -31,7 +32,7 @@ final class KnossosRequest {
   private final TreeSet<String> registerNames = new TreeSet<>();
   private final StringBuilder history = new StringBuilder();
 
-  /** Whether to use a Minos model because Knossos has no equivalent. */
+  /** Whether Knossos searches with Minos's model, because it has no equivalent of its own. */
   private final boolean usesMinosModel;
 
   private KnossosRequest(Columns columns, KnossosModel modelSpec, boolean usesMinosModel) {
@@ -106,17 +107,16 @@ final class KnossosRequest {
   }
 
   private void appendEvent(int event) throws UnsupportedByKnossosException {
-    // An event is 2 * opIndex for an invocation, and 2 * opIndex + 1 for a completion.
-    int opIndex = event >> 1;
+    int opIndex = Events.operationOf(event);
     Operation operation = columns.operation(opIndex);
     boolean isReadWithoutResult = isRead(operation) && !operation.isOk();
     if (columns.isFailed(opIndex) || isReadWithoutResult) {
       return;
     }
-    boolean isInvocation = (event & 1) == 0;
+    boolean isInvocation = Events.isInvocation(event);
     String completionType = operation.isOk() ? "ok" : "info";
     String type = isInvocation ? "invoke" : completionType;
-    KnossosOperation translated = translateOperation(operation, type.equals("ok"));
+    KnossosOperation translated = translateOperation(operation, /* hasResult= */ type.equals("ok"));
     history.append(history.isEmpty() ? "" : " ");
     history.append(
         "{:process %d, :type :%s, :f :%s, :value %s}"
@@ -135,7 +135,7 @@ final class KnossosRequest {
     Call call =
         hasResult
             ? Call.of(operation)
-            : new Call(operation.f(), argument, /* known= */ false, null);
+            : new Call(operation.f(), argument, /* known= */ false, /* result= */ null);
     if (usesMinosModel) {
       List<@Nullable Object> knownValues =
           hasResult ? Arrays.asList(argument, call.result()) : Collections.singletonList(argument);

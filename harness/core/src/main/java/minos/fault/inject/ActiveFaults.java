@@ -17,8 +17,8 @@ import minos.fault.FaultType;
 /**
  * The currently active faults. Injecting or healing another fault must preserve their effects.
  *
- * @param leaders the nodes that claim to be leader, newest first; empty unless the new fault needs
- *     them
+ * @param leaders the nodes that claim to be leader, newest first; empty unless the fault that is
+ *     being injected needs them
  */
 record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
 

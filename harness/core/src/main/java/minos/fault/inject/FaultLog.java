@@ -25,7 +25,7 @@ import minos.fault.schedule.FaultFootprint;
 final class FaultLog {
   private final List<Entry> entries = new ArrayList<>();
 
-  /** The index of the latest fault meant to kill or pause each node; read by other threads. */
+  /** The index of the latest fault that may kill or pause each node; read by other threads. */
   private final Map<String, Integer> lastFaultByNode = new ConcurrentHashMap<>();
 
   /** A fault and its state. */
@@ -60,7 +60,7 @@ final class FaultLog {
             fault,
             /* value= */ null,
             nanos,
-            /* injection= */ new FaultRecord.Proof(null, List.of(), trigger),
+            /* injection= */ new FaultRecord.Proof(/* nanos= */ null, List.of(), trigger),
             /* healing= */ FaultRecord.Proof.NONE,
             /* errors= */ List.of(),
             FaultRecord.StoreAvailability.NONE,
@@ -205,7 +205,8 @@ final class FaultLog {
   }
 
   /**
-   * Resolves a fault to the nodes that it hit. A pending kill or pause uses its planned targets.
+   * Resolves a fault to the nodes that it hit. A pending kill or pause uses its planned targets,
+   * and so does an armed fault, which waits for a system call.
    */
   private static Optional<Fault.Resolved> resolve(Entry entry) {
     if (entry.fault instanceof Fault.Resolved resolved && resolved.isArmed()) {

@@ -7,8 +7,9 @@ import minos.fault.FaultTrigger;
 import minos.model.Next;
 
 /**
- * Runs rounds of faults in sequence, drawing each when the previous round ends. Every {@link
- * SchedulePattern} uses it.
+ * Runs rounds of faults in sequence, drawing each when the previous round ends. A round is a list
+ * of steps: waits, and actions that inject or heal. Every {@link SchedulePattern} uses this
+ * schedule. A parameter {@code nanos} is the current time.
  */
 record RoundSchedule(
     Rounds rounds, ElectionTime electionTime, RoundPosition position, StoreView view)
@@ -60,15 +61,15 @@ record RoundSchedule(
     return switch (position.steps().getFirst()) {
       case RoundStep.Await await -> await(await, waits, nanos);
       case RoundStep.AwaitArmedFault() -> awaitArmedFault(waits, nanos);
-      case RoundStep.WaitElectionTimes(double elections, long minFaultAge) ->
+      case RoundStep.WaitElectionTimes(double elections, long minFaultAgeNanos) ->
           waitUntil(
               Math.max(
                   stepStart + (long) (elections * electionNanos),
-                  position.lastActionNanos() + minFaultAge),
+                  position.lastActionNanos() + minFaultAgeNanos),
               nanos);
-      case RoundStep.RunLoad(double elections) ->
-          waitUntil(stepStart + (long) (elections * waits.loadUnitNanos()), nanos);
-      case RoundStep.Sleep(long length) -> waitUntil(stepStart + length, nanos);
+      case RoundStep.RunLoad(double loadUnits) ->
+          waitUntil(stepStart + (long) (loadUnits * waits.loadUnitNanos()), nanos);
+      case RoundStep.Sleep(long durationNanos) -> waitUntil(stepStart + durationNanos, nanos);
       case RoundStep.WaitUntil(long time) -> waitUntil(time + position.totalWaitNanos(), nanos);
       case RoundStep.Inject(var faultFactory, boolean awaited) ->
           begin(
@@ -88,7 +89,10 @@ record RoundSchedule(
         : withPosition(position.afterWait(Optional.empty())).next(nanos);
   }
 
-  /** Makes the call the trigger of the next fault, so that a replay waits for it, too. */
+  /**
+   * Waits until an armed fault (one that waits for a system call) has fired. That system call
+   * becomes the trigger of the next fault, so that a replay waits for it, too.
+   */
   private Next awaitArmedFault(StoreWaits waits, long nanos) {
     if (!view.hasSeen(StoreEvent.Kind.ARMED_CALL, position.lastActionNanos())) {
       return waitUntil(Math.min(waits.armedFaultDeadline(), nanos + POLL_NANOS), nanos);

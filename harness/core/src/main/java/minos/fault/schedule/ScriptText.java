@@ -18,7 +18,7 @@ import minos.fault.FaultValue;
 import minos.fault.NodeChange;
 import minos.time.Durations;
 
-/** Describes a fault script in words, naming each node's role. */
+/** Describes a fault script in words, and says which nodes were leader or follower. */
 public final class ScriptText {
   private ScriptText() {}
 
@@ -94,16 +94,16 @@ public final class ScriptText {
                     .computeIfAbsent(drops.getValue(), any -> new TreeSet<>())
                     .add(drops.getKey()));
     List<String> parts = new ArrayList<>();
-    Set<Set<String>> described = new HashSet<>();
+    Set<Set<String>> describedReceivers = new HashSet<>();
     receiversByDroppedSenders.forEach((senders, receivers) -> {
       boolean isMutual = senders.equals(receiversByDroppedSenders.get(receivers));
-      boolean isReverseDescribed = isMutual && described.contains(senders);
+      boolean isReverseDescribed = isMutual && describedReceivers.contains(senders);
       if (!isReverseDescribed) {
         parts.add(
             (isMutual ? "%s from %s" : "so that %s cannot hear %s")
                 .formatted(describeNodes(receivers, leader), describeNodes(senders, leader)));
       }
-      described.add(receivers);
+      describedReceivers.add(receivers);
     });
     return String.join("; ", parts);
   }

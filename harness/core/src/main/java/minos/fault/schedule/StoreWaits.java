@@ -3,8 +3,9 @@ package minos.fault.schedule;
 import minos.cluster.StoreEvent;
 
 /**
- * Decides how long a step waits for the store. With slow elections, waiting for impossible events
- * would waste most of the run.
+ * Decides how long a step of a {@link RoundSchedule} waits for an event in the store, such as an
+ * election or a successful write. With slow elections, waiting for impossible events would waste
+ * most of the run.
  *
  * @param startNanos when the step began
  */
@@ -13,14 +14,15 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   private static final int ELECTIONS_TO_WAIT = 4;
 
   /** A new cluster's first write may take much longer than a failover. */
-  private static final long STARTUP_NANOS = 20_000_000_000L;
+  private static final long STARTUP_TIMEOUT_NANOS = 20_000_000_000L;
 
   /** Short, since no event can occur while the only server is down. */
-  private static final long SINGLE_SERVER_NANOS = 200_000_000;
+  private static final long SINGLE_SERVER_TIMEOUT_NANOS = 200_000_000;
 
+  private static final long SLOW_RECOVERY_NANOS = 200_000_000;
   private static final long LOAD_UNIT_NANOS_MAX = 400_000_000;
 
-  /** The unit of {@link RoundStep.RunLoad}. */
+  /** The time unit of {@link RoundStep.RunLoad}: one election time, capped unless it is fixed. */
   long loadUnitNanos() {
     return electionTime.fixedNanos().orElse(Math.min(electionNanos(), LOAD_UNIT_NANOS_MAX));
   }
@@ -34,7 +36,7 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
 
   private long timeout(RoundStep.Await await) {
     return switch (await.purpose()) {
-      case START -> Math.max(2 * view.failoverNanos(), STARTUP_NANOS);
+      case START -> Math.max(2 * view.failoverNanos(), STARTUP_TIMEOUT_NANOS);
       case MAJORITY -> view.failoverNanos();
       case RECOVERY -> 2 * view.failoverNanos();
       case TRIGGER, ELECTION -> eventTimeout(await.event());
@@ -43,7 +45,7 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
 
   private long eventTimeout(StoreEvent.Kind event) {
     if (view.roles().nodeCount() == 1) {
-      return SINGLE_SERVER_NANOS;
+      return SINGLE_SERVER_TIMEOUT_NANOS;
     }
     // A store that still acknowledges writes has a leader, and needs no election.
     boolean isEventLikely =
@@ -72,13 +74,13 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   }
 
   /**
-   * Whether a single server was slow to recover. The schedule then leaves it up for equally long.
-   * Otherwise the server would mostly be down, with few writes to lose.
+   * Whether a single server was slow to recover. The schedule then leaves it up for as long as the
+   * recovery took. Otherwise the server would mostly be down, with few writes to lose.
    */
   boolean isSlowRecovery(RoundStep.Await await, long nanos) {
     return await.purpose() == RoundStep.Purpose.RECOVERY
         && view.roles().nodeCount() == 1
-        && nanos - startNanos > SINGLE_SERVER_NANOS;
+        && nanos - startNanos > SLOW_RECOVERY_NANOS;
   }
 
   private long electionNanos() {

@@ -20,7 +20,7 @@ public final class RolePartitions {
     return shape == NamedPartitionShape.ONE || shape == NamedPartitionShape.LEADER;
   }
 
-  /** The nodes whose links partitions cut: all but helpers. */
+  /** The nodes whose links partitions cut: all but helpers, which faults never hit. */
   public static List<String> partitionableNodes(Roles roles) {
     return roles.nodes(role -> role.use() != NodeRole.Use.HELPER);
   }
@@ -40,6 +40,7 @@ public final class RolePartitions {
                 .filter(other -> roleGrudge.cuts(node, other) || roleGrudge.cuts(other, node))
                 .count();
     String bestConnected = Collections.min(roleNodes, Comparator.comparingLong(cutLinkCount));
+    // For each node, the senders whose packets it drops.
     Map<String, Set<String>> drops = new HashMap<>();
     otherRoleNodes.forEach(
         node -> drops.put(node, roleGrudge.drops().getOrDefault(bestConnected, Set.of())));

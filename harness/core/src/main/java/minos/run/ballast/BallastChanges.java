@@ -7,8 +7,9 @@ import minos.generate.Seed;
 import minos.run.BallastLimits;
 
 /**
- * Generates the writes and deletes of the background load. Even keys are written once, so no
- * overwrite can hide a loss. Odd keys are overwritten and deleted, to trigger compaction.
+ * Generates the writes and deletes of the background load. Keys with an even index are written
+ * once, so no overwrite can hide a loss. Odd keys are overwritten and deleted, to trigger
+ * compaction.
  */
 final class BallastChanges {
   /**
@@ -24,7 +25,7 @@ final class BallastChanges {
    * Only this many keys get large values, since an immature store may write all its data at each
    * snapshot.
    */
-  private static final int LARGE_KEYS = 6;
+  private static final int KEYS_WITH_LARGE_VALUES = 6;
 
   /** Keeps a long run from filling the disks. Large values stop at half this limit. */
   private static final long TOTAL_BYTES_MAX = 256 << 20;
@@ -40,7 +41,10 @@ final class BallastChanges {
   private final BallastLedger ledger;
   private final int maxValueBytes;
   private final boolean supportsDeletes;
+
+  /** Whether a value of the maximum size came back altered; such a value is then written first. */
   private final boolean suspectsCorruption;
+
   private Seed seed;
   private long totalBytes;
 
@@ -83,7 +87,10 @@ final class BallastChanges {
     return write(key, /* minSize= */ 1, oneIn(MEDIUM_VALUE_ONE_IN) ? MEDIUM_BYTES : SMALL_BYTES);
   }
 
-  /** A write of 4 KB. It uses a new key, since a key never changes after an unknown outcome. */
+  /**
+   * A write of 4 KB for a leader that a partition has cut off. Its outcome will probably be
+   * unknown, after which its key must never change, so it uses a new key.
+   */
   BallastLedger.Change nextForCutOffLeader() {
     return write(ledger.addKey(), MEDIUM_BYTES, MEDIUM_BYTES);
   }
@@ -103,7 +110,8 @@ final class BallastChanges {
     if (oddKeyCount == 0) {
       return Optional.empty();
     }
-    int first = nextSeed().below(isLarge ? Math.min(oddKeyCount, LARGE_KEYS) : oddKeyCount);
+    int first =
+        nextSeed().below(isLarge ? Math.min(oddKeyCount, KEYS_WITH_LARGE_VALUES) : oddKeyCount);
     return IntStream.range(first, oddKeyCount)
         .mapToObj(index -> keys.get(1 + 2 * index))
         .filter(BallastLedger.Key::mayChange)

@@ -24,8 +24,8 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
   }
 
   /**
-   * With several nodes, ballast starts halfway through the load. The first half then tests catch-up
-   * from the log, not from snapshots.
+   * Starts the ballast halfway through the load, unless it {@link #startsAtOnce}. Ballast provokes
+   * snapshots, so the first half is left for testing catch-up from the log.
    */
   void start(BallastLoad load, LeaderRecorder leaders) {
     StoreEvents events = recorder.observer().events();
@@ -36,15 +36,15 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
         load.onHealed();
       }
     });
-    Runnable onFirstChange =
+    Runnable announceBallast =
         () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, /* node= */ ""), recorder.nanos());
     time.after(
-        startsAtOnce() ? 0 : plan.loadDuration().toNanos() / 2, () -> load.start(onFirstChange));
+        startsAtOnce() ? 0 : plan.loadDuration().toNanos() / 2, () -> load.start(announceBallast));
   }
 
   /**
-   * Repeating scenarios start ballast at once. So do 75% of the runs of a store with slow failover,
-   * since they have time for only a few rounds of faults.
+   * Runs with a single node or a repeating fault script start ballast at once. So do 75% of the
+   * runs of a store with slow failover, since they have time for only a few rounds of faults.
    */
   private boolean startsAtOnce() {
     boolean hasSlowFailover = cluster.takeover().toNanos() >= StoreView.SLOW_FAILOVER_NANOS;

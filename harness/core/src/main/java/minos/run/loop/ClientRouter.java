@@ -22,11 +22,11 @@ import minos.run.OperationEffect;
  * Chooses the node of each operation, unless clients route themselves.
  *
  * <ul>
- *   <li>Every third client is sticky: it stays at its node as long as the node answers. This
+ *   <li>Every third client is sticky: it stays at its home node as long as the node answers. This
  *       catches a deposed leader that still serves.
- *   <li>The other clients use the node of their last success.
- *   <li>They also probe nodes without a recent read or write, and all nodes when a fault starts or
- *       ends. This retries nodes that refused earlier.
+ *   <li>The home of any other client is the node of its last success.
+ *   <li>Those clients also probe (send their next operation to) nodes without a recent read or
+ *       write, and all nodes when a fault starts or ends. This retries nodes that refused earlier.
  * </ul>
  *
  * <p>A node gets one read probe and one write probe at a time, so that a hung node cannot block all
@@ -124,7 +124,10 @@ final class ClientRouter {
     return probeTarget.orElseGet(() -> home.isResponsive() ? home : routes.bestTarget()).node;
   }
 
-  /** Every third client is sticky; a workload with read-only clients picks the same ones. */
+  /**
+   * Every third client is sticky, unless it is the only client so far. A workload with read-only
+   * clients picks the same third.
+   */
   private boolean isSticky(int client) {
     return client % STICKY_ONE_IN == 0 && homeNodeByClient.size() > 1;
   }
@@ -211,24 +214,28 @@ final class ClientRouter {
     }
   }
 
-  /** One node's routing state; time is counted in operations. */
+  /**
+   * One node's routing state; the fields that end in {@code Op} are values of its table's {@code
+   * startedOps}.
+   */
   private final class Target {
     private final int node;
     private final SequencedSet<RoutedOperation> pending = new LinkedHashSet<>();
     private long lastStartedOp;
     private long lastSuccessOp;
     private long nextProbeOp;
-    private int failures;
+    private int failuresInARow;
 
     Target(int node) {
       this.node = node;
     }
 
     boolean isResponsive() {
-      long waited = pending.isEmpty() ? 0 : clock.getAsLong() - pending.getFirst().startNanos;
-      return failures < CONDITIONAL_FAILURES_MAX
-          && waited <= HANG_THRESHOLD_NANOS
-          && !isBacklogged(waited);
+      long oldestWaitNanos =
+          pending.isEmpty() ? 0 : clock.getAsLong() - pending.getFirst().startNanos;
+      return failuresInARow < CONDITIONAL_FAILURES_MAX
+          && oldestWaitNanos <= HANG_THRESHOLD_NANOS
+          && !isBacklogged(oldestWaitNanos);
     }
 
     /** Limits the requests stuck at a partitioned leader, to save clients for the next leader. */
@@ -243,14 +250,14 @@ final class ClientRouter {
 
     void recordOutcome(Op.Type outcome, OperationEffect effect) {
       if (outcome == Op.Type.OK) {
-        failures = 0;
+        failuresInARow = 0;
         lastSuccessOp = lastStartedOp;
         return;
       }
       boolean isConditionalFailure = outcome == Op.Type.FAIL && effect.reads() && effect.mayWrite();
       // Any other failure marks the node as unresponsive at once.
-      failures = isConditionalFailure ? failures + 1 : CONDITIONAL_FAILURES_MAX;
-      if (nextProbeOp != PROBE_NOW && failures >= CONDITIONAL_FAILURES_MAX) {
+      failuresInARow = isConditionalFailure ? failuresInARow + 1 : CONDITIONAL_FAILURES_MAX;
+      if (nextProbeOp != PROBE_NOW && failuresInARow >= CONDITIONAL_FAILURES_MAX) {
         int gap = outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL;
         nextProbeOp = lastStartedOp + (long) nodes.size() * gap;
       }

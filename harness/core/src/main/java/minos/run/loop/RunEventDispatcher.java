@@ -44,14 +44,18 @@ final class RunEventDispatcher {
     this.reactsToStore = plan.schedule().reactsToStore();
   }
 
-  /** Begins to watch the store, if the schedule or the ballast needs its events. */
+  /**
+   * Begins to watch the store, if the schedule or the ballast (background writes) needs its events.
+   *
+   * @param reserve the clients that are held back for the next leader
+   */
   void watch(ClientReserve reserve, Optional<BallastLoad> ballastLoad) {
     ballast = ballastLoad;
     if (reactsToStore) {
       leaders.watchStore(() -> onElection(reserve));
       recorder.observer().events().listen(this::onEvent);
     } else if (ballast.isPresent()) {
-      leaders.watchStore(() -> {});
+      leaders.watchStore(() -> {}); // the ballast listens to the events itself
     }
   }
 
@@ -95,6 +99,7 @@ final class RunEventDispatcher {
     }
   }
 
+  /** How often the run reached each cluster state that takes several faults in a certain order. */
   Map<Situation, Integer> situations() {
     return situations.counts();
   }

@@ -40,7 +40,7 @@ import minos.time.Time;
 public final class Runner {
 
   /** The time limit of the final reads if the user has stopped the run. */
-  private static final long STOPPED_RECOVERY_NANOS = 5_000_000_000L;
+  private static final long STOPPED_READS_LIMIT_NANOS = 5_000_000_000L;
 
   private final RunPlan plan;
   private final Time time;
@@ -65,7 +65,7 @@ public final class Runner {
   private Generator remainingLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Optional<RunResult> result = Optional.empty();
-  private long endNanos;
+  private long historyEndNanos;
   private Optional<String> settlingFailure = Optional.empty();
   private Optional<String> livenessFailure = Optional.empty();
   private volatile boolean stopRequested;
@@ -133,9 +133,10 @@ public final class Runner {
           dispatcher.onFaultsChanged(nemesis.records());
           load.shift(pacer.shiftNanos());
         };
-    Duration callLimit = plan.timeouts().faultTimeout().plus(cluster.startTimeout());
+    Duration injectOrHealTimeout = plan.timeouts().faultTimeout().plus(cluster.startTimeout());
     this.nemesisProcess =
-        new NemesisProcess(nemesis, pacer, onFaultChange, time, recorder, surges, callLimit);
+        new NemesisProcess(
+            nemesis, pacer, onFaultChange, time, recorder, surges, injectOrHealTimeout);
     this.status = new StatusReporter(recorder, nemesis, leaders, listener);
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
@@ -166,7 +167,7 @@ public final class Runner {
   }
 
   /**
-   * Performs the run and a final check. The caller may or may not save the run to disk.
+   * Performs the run, then checks that the cluster has recovered. Saves nothing to disk.
    *
    * @param test the test from which the plan was made
    */
@@ -178,7 +179,7 @@ public final class Runner {
     RunResult runResult = perform(listSteps(check, Optional.of(recovery)));
     return new RunObservations(
         runResult,
-        endNanos,
+        historyEndNanos,
         cluster.sighting(),
         settlingFailure,
         livenessFailure,
@@ -314,7 +315,7 @@ public final class Runner {
     ballast.ifPresent(BallastLoad::close);
     replicas.close();
     processes.close();
-    endNanos = time.nanos();
+    historyEndNanos = time.nanos();
   }
 
   private boolean wasStopped() {
@@ -332,7 +333,7 @@ public final class Runner {
       return;
     }
     if (stopRequested) {
-      finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_RECOVERY_NANOS));
+      finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_READS_LIMIT_NANOS));
     }
     if (ticks.tickBeginsSecond(recorder.nanos())) {
       status.beginSecond();

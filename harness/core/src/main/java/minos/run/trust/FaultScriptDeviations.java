@@ -53,8 +53,8 @@ final class FaultScriptDeviations {
                   scripted.labelWithTime(), String.join("; ", fault.injection().evidence())));
     }
     long end = scripted.endNanos().orElse(Long.MAX_VALUE);
-    boolean beganAfterItsEnd = end > scripted.startNanos() && fault.requestedNanos() >= end;
-    return hasFixedTimes && beganAfterItsEnd
+    boolean beganAfterPlannedEnd = end > scripted.startNanos() && fault.requestedNanos() >= end;
+    return hasFixedTimes && beganAfterPlannedEnd
         ? List.of(
             "Fault %s should have ended at %s but began only at %s: earlier faults took too long."
                 .formatted(
@@ -77,7 +77,7 @@ final class FaultScriptDeviations {
     }
     Set<String> downNodes = kill.nodes();
     return all.stream()
-        .filter(other -> endsWithin(other, kill))
+        .filter(other -> isHealedDuring(other, kill))
         .filter(other -> other.fault().family().has(FamilyTrait.HEALED_BY_RESTART))
         .filter(other -> !Collections.disjoint(downNodes, other.nodes()))
         .map(other ->
@@ -91,7 +91,7 @@ final class FaultScriptDeviations {
         .toList();
   }
 
-  private static boolean endsWithin(FaultRecord other, FaultRecord fault) {
+  private static boolean isHealedDuring(FaultRecord other, FaultRecord fault) {
     Long end = other.healedNanos();
     return end != null
         && end > fault.requestedNanos()

@@ -34,7 +34,10 @@ public record ViolationHints(
     Columns columns, ChosenChecker choice, JepsenTest jepsenTest, Limits limits) {
   private static final Duration HINT_TIME_LIMIT = Duration.ofSeconds(5);
 
-  /** For each model, the weaker checks that apply to the same operations. */
+  /**
+   * For each model name, the names of the weaker aggregate checks that apply to the same
+   * operations.
+   */
   private static final Map<String, List<String>> WEAKER_CHECKS =
       Map.of(
           "counter", List.of("counter", "eventual-counter"), "grow-only-set", List.of("set-full"));
@@ -86,15 +89,16 @@ public record ViolationHints(
         Verdicts.counterexamples(verdict)
             .flatMap(example -> example.core().stream())
             .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
+    // A run of Minos has recorded its model, so nothing about nil was assumed.
     if (!involvesNilRead || choice.model().source() == AssumedModel.Source.RUN) {
       return Optional.empty();
     }
-    if (!(choice.checker() instanceof Linearizability linear
-        && linear.model() instanceof OneValue model)) {
+    if (!(choice.checker() instanceof Linearizability linearizability
+        && linearizability.model() instanceof OneValue model)) {
       return Optional.empty();
     }
     return Models.named(model.name(), choice.model().initial(), NilReads.ANY)
-        .filter(lenientModel -> passes(linear.of(lenientModel)))
+        .filter(lenientModel -> passes(linearizability.of(lenientModel)))
         .map(lenientModel ->
             "If a nil read means an unknown value, as in Knossos, add --nil-reads any: the"
                 + " history is then linearizable.");

@@ -20,7 +20,10 @@ public record PreloadedLibraryClockProbe(Host host) implements ClockProbe {
           .formatted(
               ServerClocks.TOOLS_FOLDER, ServerClocks.LAUNCHER, ServerClocks.PRINT_CLOCKS_SCRIPT);
 
-  // These match the three lines that clocks.sh prints; that script explains their numbers.
+  // These match the three lines that clocks.sh prints. "True" clocks are the unchanged ones.
+  // clocks: the true wall clock, the node's, and the true one again, in microseconds
+  // rate: the seconds that passed on the node's monotonic clock, and on the true one
+  // timer: the true times at which the wait began and ended
   private static final Pattern CLOCKS = Pattern.compile("clocks (\\d+) (\\d+) (\\d+)");
   private static final Pattern RATE = Pattern.compile("rate ([\\d.]+) ([\\d.]+)");
   private static final Pattern TIMER = Pattern.compile("timer (\\d+) (\\d+)");

@@ -20,7 +20,8 @@ import minos.local.ProcFolder;
 final class ProcessVdso implements AutoCloseable {
   private static final int ELF_MAGIC = 0x464c457f;
   private static final int ELF_X86_64 = 62;
-  private static final int SECTION_BYTES = 64;
+  private static final int ELF_HEADER_BYTES = 64;
+  private static final int SECTION_HEADER_BYTES = 64;
   private static final int SHT_DYNSYM = 11;
   private static final int SYMBOL_BYTES = 24;
 
@@ -99,14 +100,14 @@ final class ProcessVdso implements AutoCloseable {
   /** Verifies that there is room for the code, and that the kernel allows writing there. */
   void requirePatchable() throws IOException {
     byte[] zeros = new byte[ClockShiftCode.BYTES];
-    ByteBuffer header = read(vdso.start(), SECTION_BYTES);
+    ByteBuffer header = read(vdso.start(), ELF_HEADER_BYTES);
     if (header.getInt(0) != ELF_MAGIC || header.getShort(E_MACHINE) != ELF_X86_64) {
       throw new IOException("it is not an x86-64 program");
     }
     if (!Arrays.equals(readBytes(codeAddress, zeros.length), zeros)) {
       throw new IOException("the vDSO of this kernel has no room for more code");
     }
-    write(codeAddress, zeros);
+    write(codeAddress, zeros); // changes nothing, but throws if writing is not allowed
   }
 
   /**
@@ -120,12 +121,13 @@ final class ProcessVdso implements AutoCloseable {
     ClockShiftCode code = new ClockShiftCode(codeAddress, readingAddress);
     write(codeAddress, code.bytes());
     for (Map.Entry<String, Long> replacement : code.replacementAddresses().entrySet()) {
-      Long function = symbols.get(replacement.getKey());
-      if (function != null) {
-        byte[] prologue = readBytes(function, Long.BYTES);
+      Long functionAddress = symbols.get(replacement.getKey());
+      if (functionAddress != null) {
+        byte[] prologue = readBytes(functionAddress, Long.BYTES);
         write(
-            function,
-            ClockShiftCode.withJumpToReplacement(prologue, function, replacement.getValue()));
+            functionAddress,
+            ClockShiftCode.withJumpToReplacement(
+                prologue, functionAddress, replacement.getValue()));
       }
     }
   }
@@ -138,9 +140,9 @@ final class ProcessVdso implements AutoCloseable {
     int sectionTable = elf.getInt(E_SHOFF);
     Map<String, Long> symbols = new HashMap<>();
     for (int sectionIndex = 0; sectionIndex < elf.getShort(E_SHNUM); sectionIndex++) {
-      int section = sectionTable + sectionIndex * SECTION_BYTES;
+      int section = sectionTable + sectionIndex * SECTION_HEADER_BYTES;
       if (elf.getInt(section + SH_TYPE) == SHT_DYNSYM) {
-        int stringSection = sectionTable + elf.getInt(section + SH_LINK) * SECTION_BYTES;
+        int stringSection = sectionTable + elf.getInt(section + SH_LINK) * SECTION_HEADER_BYTES;
         int stringTable = elf.getInt(stringSection + SH_OFFSET);
         int symbolTable = elf.getInt(section + SH_OFFSET);
         int symbolTableEnd = symbolTable + elf.getInt(section + SH_SIZE);

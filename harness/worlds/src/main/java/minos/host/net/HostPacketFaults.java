@@ -13,7 +13,9 @@ import minos.cluster.Trouble;
 import minos.host.Host;
 
 /**
- * Injects packet faults with iptables and tc(8). The rules are reapplied when a process restarts.
+ * Injects packet faults with iptables and tc(8), or else with a relay (a TCP proxy on the host). A
+ * {@link Disturbance} is such a fault: its type ({@link Trouble}) and its strength at each node.
+ * The rules are reapplied when a process restarts.
  */
 final class HostPacketFaults {
   private final ClusterHosts cluster;
@@ -131,7 +133,10 @@ final class HostPacketFaults {
     return strengths;
   }
 
-  /** Reads how many probes were affected; only running nodes receive probes. */
+  /**
+   * Verifies by the node's counters that the fault affected the test packets, which go only to
+   * running nodes. Returns the evidence.
+   */
   private List<String> verifyEffect(Host node, List<Host> liveHosts, Trouble faultType)
       throws FaultNotInjected {
     Map<String, Long> strengths = strengthByPeer(node, liveHosts);

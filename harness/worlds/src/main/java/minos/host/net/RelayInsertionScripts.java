@@ -19,24 +19,24 @@ import minos.cluster.Trouble;
 final class RelayInsertionScripts {
   static final String CHAIN = "MINOS-RELAY";
 
-  /** The relay's data port; the control port is PORT + 1. Both are above the ephemeral range. */
-  private static final int PORT = 65100;
+  /** The relay's data port and control port are above the ephemeral range. */
+  private static final int DATA_PORT = 65100;
 
-  private static final int CONTROL_PORT = PORT + 1;
+  private static final int CONTROL_PORT = DATA_PORT + 1;
 
   /** The source ports of the relay's own connections; see relay.pl. */
   private static final String RELAY_SOURCE_PORTS = "61000:64999";
 
   /**
-   * The relay duplicates whole connections, not packets. A link has few connections, so the
-   * probability is multiplied by this factor.
+   * The relay duplicates whole connections, not packets. A link has few connections, so the fault's
+   * probability per packet is multiplied by this factor.
    */
   private static final int CONNECTION_PROBABILITY_FACTOR = 3;
 
   private static final int PERMILLE_MAX = 1000;
 
   /** Matches the line of statistics that relay.pl prints for one peer. */
-  private static final Pattern COUNTS =
+  private static final Pattern STATS_LINE =
       Pattern.compile(
           "(?m)^(?<peer>[0-9.]+) back=(?<inbound>\\d+) connections=(?<connections>\\d+)"
               + " forth=(?<outbound>\\d+) silenced=(?<silentCloses>\\d+)"
@@ -88,7 +88,8 @@ final class RelayInsertionScripts {
   static List<String> command(
       String program, Trouble faultType, Map<String, LinkStrength> strengthByPeer, int seed) {
     List<String> argv =
-        new ArrayList<>(List.of("perl", "-e", program, String.valueOf(PORT), String.valueOf(seed)));
+        new ArrayList<>(
+            List.of("perl", "-e", program, String.valueOf(DATA_PORT), String.valueOf(seed)));
     strengthByPeer.forEach((peer, strength) -> argv.add(peerArgument(faultType, peer, strength)));
     return argv;
   }
@@ -131,7 +132,7 @@ final class RelayInsertionScripts {
       String passFromRelay = rulePrefix + " --sport " + RELAY_SOURCE_PORTS + " -j RETURN\n";
       String passToRelay = rulePrefix + " --dport " + RELAY_SOURCE_PORTS + " -j RETURN\n";
       nat.append(passFromRelay);
-      nat.append(rulePrefix).append(" -j REDIRECT --to-ports ").append(PORT).append('\n');
+      nat.append(rulePrefix).append(" -j REDIRECT --to-ports ").append(DATA_PORT).append('\n');
       filter.append(passFromRelay).append(passToRelay);
       filter.append(rulePrefix).append(" -j REJECT --reject-with tcp-reset\n");
     }
@@ -198,7 +199,7 @@ final class RelayInsertionScripts {
     { : >/dev/tcp/127.0.0.1/%3$d; } 2>/dev/null && echo %1$s still relays
     true
     """
-        .formatted(CHAIN, controlScript("end").strip(), PORT);
+        .formatted(CHAIN, controlScript("end").strip(), DATA_PORT);
   }
 
   private static String controlScript(String command) {
@@ -213,7 +214,7 @@ final class RelayInsertionScripts {
   /** Parses the output of {@link #readStats()}: the statistics for each peer, by its address. */
   static Map<String, RelayStats> parseStats(String output) {
     Map<String, RelayStats> stats = new LinkedHashMap<>();
-    Matcher line = COUNTS.matcher(output);
+    Matcher line = STATS_LINE.matcher(output);
     while (line.find()) {
       stats.put(
           line.group("peer"),

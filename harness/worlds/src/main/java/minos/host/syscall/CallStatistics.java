@@ -40,16 +40,16 @@ public final class CallStatistics {
   private static final double PICKS_PER_SECOND = 4;
 
   /**
-   * The probability that an armed fault picks a non-routine call. An election or catch-up makes
-   * about ten such calls.
+   * The probability that an armed fault picks a non-routine call: one of a kind that hardly occurs
+   * under a steady leader. An election or catch-up makes about ten such calls.
    */
-  private static final double ARMED_CHANCE = 0.25;
+  private static final double ARMED_PICK_PROBABILITY = 0.25;
 
   /** The same for routine calls. It is lower because other faults already cover them. */
-  private static final double ARMED_ROUTINE_CHANCE = 0.06;
+  private static final double ARMED_ROUTINE_PICK_PROBABILITY = 0.06;
 
   /**
-   * A kind is routine if more than 1 in 25 of its calls occur under a stable leader. The margin
+   * A kind is routine if more than 1 in 25 of its calls occur under a steady leader. The margin
    * allows for elections that Minos noticed late.
    */
   private static final int ROUTINE_ONE_IN = 25;
@@ -57,7 +57,7 @@ public final class CallStatistics {
   private final RealTime clock = new RealTime();
 
   /** The numbers of hits, both by kind and by {@link #hitKey}. May be shared with other runs. */
-  private Map<String, Integer> earlierHits = new HashMap<>();
+  private Map<String, Integer> hitCounts = new HashMap<>();
 
   private final Map<String, Long> callsByKind = new HashMap<>();
   private final Map<String, Long> steadyLeaderCallsByKind = new HashMap<>();
@@ -67,7 +67,7 @@ public final class CallStatistics {
   private final Set<String> hitKinds = new HashSet<>();
 
   synchronized void shareHitCounts(Map<String, Integer> sharedHits) {
-    earlierHits = sharedHits;
+    hitCounts = sharedHits;
   }
 
   /**
@@ -99,7 +99,7 @@ public final class CallStatistics {
     return kind.replaceAll("^\\S+ | after \\S+$", "");
   }
 
-  /** Whether the servers use more than a folder, a log and a file for their term. */
+  /** Whether there are more than three name patterns: a folder, a log and a Raft term file. */
   synchronized boolean hasManyFiles() {
     return patterns.size() > 3;
   }
@@ -145,7 +145,7 @@ public final class CallStatistics {
    *
    * @param occurrence 1 for the first call of this kind since the fault was armed
    * @param wasIdle whether the server has been idle since the fault was armed. Its next calls then
-   *     usually belong to an election, even if writes use the same kinds
+   *     usually belong to an election, even if client writes cause the same kinds of calls
    */
   synchronized double armedPickProbability(
       String kind, CallPoint fault, int occurrence, boolean wasIdle) {
@@ -162,7 +162,9 @@ public final class CallStatistics {
             .orElse(0);
     // Above 1 if this kind has had fewer hits than the average kind.
     double novelty = Math.min(2, (1 + meanHits) / (1 + hits(kind, fault)));
-    return (isRoutine ? ARMED_ROUTINE_CHANCE : ARMED_CHANCE) * novelty / occurrence;
+    return (isRoutine ? ARMED_ROUTINE_PICK_PROBABILITY : ARMED_PICK_PROBABILITY)
+        * novelty
+        / occurrence;
   }
 
   /**
@@ -170,7 +172,7 @@ public final class CallStatistics {
    * the call) as this fault counts twice.
    */
   private int hits(String kind, CallPoint fault) {
-    return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(hitKey(kind, fault), 0);
+    return hitCounts.getOrDefault(kind, 0) + hitCounts.getOrDefault(hitKey(kind, fault), 0);
   }
 
   private double weight(String kind, CallPoint fault) {
@@ -188,8 +190,8 @@ public final class CallStatistics {
 
   synchronized void recordHit(CallPoint point) {
     hitKinds.add(point.kind());
-    earlierHits.merge(point.kind(), 1, Integer::sum);
-    earlierHits.merge(hitKey(point.kind(), point), 1, Integer::sum);
+    hitCounts.merge(point.kind(), 1, Integer::sum);
+    hitCounts.merge(hitKey(point.kind(), point), 1, Integer::sum);
   }
 
   synchronized SystemCalls.Kinds summary() {

@@ -22,7 +22,7 @@ import minos.time.WallClock;
  */
 public final class SupervisedServer implements Saboteur {
   /** Long enough for a server to acknowledge writes without waiting for their sync. */
-  private static final Duration STALL_DURATION = Duration.ofMillis(60);
+  private static final Duration BLOCKED_SYNCS_DURATION = Duration.ofMillis(60);
 
   private static final Duration DELAY_BEFORE_STALL = Duration.ofMillis(30);
   private static final Duration RECENT_CHANGE_WINDOW = Duration.ofSeconds(2);
@@ -38,7 +38,7 @@ public final class SupervisedServer implements Saboteur {
   private final SplittableRandom random = new SplittableRandom(UniqueNumber.next());
 
   private volatile Optional<WatchedData.PowerLoss> lastPowerLoss = Optional.empty();
-  private volatile long writtenBeforeLoss;
+  private volatile long bytesWrittenBeforeLoss;
 
   public SupervisedServer(Node node, ProcessSupervisor supervisor) {
     this.node = node;
@@ -57,7 +57,7 @@ public final class SupervisedServer implements Saboteur {
     return callInjector;
   }
 
-  /** See {@link Node#preparePowerLoss}. */
+  /** Pauses the server and stalls (blocks) its syncs; see {@link Node#preparePowerLoss}. */
   public void pauseAndStall() throws FaultNotInjected {
     callInjector.release(); // a thread that is blocked at a system call cannot be paused
     supervisor.expectPowerLoss();
@@ -82,7 +82,7 @@ public final class SupervisedServer implements Saboteur {
           pauseAndStall();
           node.resume();
         }
-        Polling.pause(STALL_DURATION);
+        Polling.pause(BLOCKED_SYNCS_DURATION);
       }
       node.kill();
     } finally {
@@ -93,7 +93,7 @@ public final class SupervisedServer implements Saboteur {
 
   private void loseUnsynced(boolean tearsWrites) throws FaultNotInjected {
     try {
-      writtenBeforeLoss = supervisor.estimateWrittenBytes();
+      bytesWrittenBeforeLoss = supervisor.estimateWrittenBytes();
       Optional<SplittableRandom> tearing = tearsWrites ? Optional.of(random) : Optional.empty();
       lastPowerLoss = Optional.of(supervisor.dropUnsynced(tearing));
     } catch (IOException e) {
@@ -129,7 +129,7 @@ public final class SupervisedServer implements Saboteur {
 
   private long writtenBytes() throws FaultNotInjected {
     try {
-      return Math.max(writtenBeforeLoss, supervisor.estimateWrittenBytes());
+      return Math.max(bytesWrittenBeforeLoss, supervisor.estimateWrittenBytes());
     } catch (IOException e) {
       throw new FaultNotInjected(node.name() + ": cannot read its files: " + e.getMessage(), e);
     }
@@ -138,14 +138,16 @@ public final class SupervisedServer implements Saboteur {
   @Override
   public Report obey(String command) throws FaultNotInjected {
     switch (command) {
-      case "report" -> {}
+      case "report" -> {} // every command returns the report
       case "none" -> supervisor.setDiskRule(ProcessSupervisor.DiskRule.HEALTHY);
       case "full" ->
           supervisor.setDiskRule(
-              new ProcessSupervisor.DiskRule(0, /* isFull= */ true, /* failsSync= */ false));
+              new ProcessSupervisor.DiskRule(
+                  /* syncDelayMillis= */ 0, /* isFull= */ true, /* failsSync= */ false));
       case "fail" ->
           supervisor.setDiskRule(
-              new ProcessSupervisor.DiskRule(0, /* isFull= */ false, /* failsSync= */ true));
+              new ProcessSupervisor.DiskRule(
+                  /* syncDelayMillis= */ 0, /* isFull= */ false, /* failsSync= */ true));
       default -> {
         if (!command.startsWith(SLOW_PREFIX)) {
           throw new FaultNotInjected(

@@ -18,7 +18,7 @@ import minos.local.ProcFolder;
  * Whether Minos can intercept system calls on this machine (see {@link ProcessSupervisor}). Probed
  * once with a small program.
  *
- * @param whyCannotWatch why Minos cannot watch file calls; empty if it can
+ * @param whyCannotWatch why Minos cannot watch system calls on files; empty if it can
  * @param whyCannotRedirect why Minos cannot redirect connections; empty if it can
  */
 public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> whyCannotRedirect) {

@@ -19,17 +19,18 @@ final class RelayedMessageNamer {
   private static final int MAX_PREFIX_BYTES = 8;
 
   /** Captures the method and the path of {@code GET /path?query HTTP/1.1}. */
-  private static final Pattern REQUEST =
+  private static final Pattern HTTP_REQUEST =
       Pattern.compile("^([A-Z]{3,7}) (?:https?://[^/ ]+)?([^ ?]{1,60})\\S* HTTP/1\\.[01]\\r");
 
   /** Captures the status of {@code HTTP/1.1 200 OK}. */
-  private static final Pattern RESPONSE = Pattern.compile("^HTTP/1\\.[01] (\\d{3}[^\\r]{0,30})\\r");
+  private static final Pattern HTTP_RESPONSE =
+      Pattern.compile("^HTTP/1\\.[01] (\\d{3}[^\\r]{0,30})\\r");
 
   /** Captures the command of {@code *2\r\n$3\r\nGET\r\n}. */
   private static final Pattern REDIS = Pattern.compile("^\\*\\d+\\r\\n\\$\\d+\\r\\n([\\w.-]+)\\r");
 
   /** Captures the value of a JSON field such as {@code "type": "vote"}. */
-  private static final Pattern TYPE =
+  private static final Pattern JSON_TYPE_FIELD =
       Pattern.compile(
           "\"(?:type|msg_?type|message_?type|kind|method|rpc|op|cmd|command|action)\"\\s*:\\s*"
               + "\"([^\"]{1,40})\"",
@@ -74,20 +75,20 @@ final class RelayedMessageNamer {
     return 0;
   }
 
-  /** Bytes outside ASCII count too, since they are negative. */
+  /** True for control characters, and for bytes outside ASCII, which are negative in Java. */
   private static boolean isBinary(byte value) {
     return value < ' ' && value != '\n' && value != '\r' && value != '\t';
   }
 
   private Optional<String> messageType(String text) {
-    Matcher type = TYPE.matcher(text);
+    Matcher type = JSON_TYPE_FIELD.matcher(text);
     String jsonType = type.find() ? type.group(1) : "";
-    Matcher request = REQUEST.matcher(text);
+    Matcher request = HTTP_REQUEST.matcher(text);
     if (request.find()) {
       isHttp = true;
       return Optional.of((request.group(1) + " " + request.group(2) + " " + jsonType).strip());
     }
-    Matcher response = RESPONSE.matcher(text);
+    Matcher response = HTTP_RESPONSE.matcher(text);
     if (response.find()) {
       isHttp = true;
       return Optional.of(response.group(1));

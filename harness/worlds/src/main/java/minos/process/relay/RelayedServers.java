@@ -163,7 +163,7 @@ public final class RelayedServers implements Servers {
     for (ServerPort port : ports) {
       relayPorts.put(port.name(), FreePorts.allocate());
     }
-    // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
+    // Only Linux (detected by /proc) offers all addresses of 127.0.0.0/8 without configuration.
     long processOctet = 1 + ProcessHandle.current().pid() % IP_OCTET_VALUES;
     String address =
         ProcFolder.exists()
@@ -184,17 +184,17 @@ public final class RelayedServers implements Servers {
       throws IOException {
     for (int tries = 0; tries < PORT_TRIES; tries++) {
       Map<String, Integer> portNumbers = new LinkedHashMap<>();
-      boolean areFree = true;
+      boolean areDerivedPortsFree = true;
       for (ServerPort port : ports) {
         OptionalInt fixedPort = port.numberAt(nodeNumber, portNumbers);
         boolean isDerived = portNumbers.containsKey(port.base());
         if (isDerived) {
-          areFree &= FreePorts.reserve(fixedPort.orElseThrow());
+          areDerivedPortsFree &= FreePorts.reserve(fixedPort.orElseThrow());
         }
         portNumbers.put(
             port.name(), fixedPort.isPresent() ? fixedPort.getAsInt() : FreePorts.allocate());
       }
-      if (areFree) {
+      if (areDerivedPortsFree) {
         return portNumbers;
       }
     }
@@ -279,7 +279,7 @@ public final class RelayedServers implements Servers {
           (mayBePeerOnLocalhost || server.address().equals(address))
               && server.ports().containsValue(target.getPort());
       if (server.relayPorts().containsValue(target.getPort())) {
-        // The connection goes to the relay already.
+        // The connection goes to the relay already, which must listen now if the server does.
         relay.ports().updateLinks(server.node());
       } else if (isTarget && !usesRelayPorts && !server.equals(caller)) {
         return OptionalInt.of(relay.portForRedirect(caller.node(), server, target));
@@ -314,7 +314,7 @@ public final class RelayedServers implements Servers {
     return supervisors.unavailableReasons();
   }
 
-  /** The supervision mode with which to retry a failed start; empty if no mode would help. */
+  /** The level of system call interception for retrying a failed start; empty if none helps. */
   public Optional<Supervision> fallbackSupervision(ClusterFailed failure) {
     return supervisors.fallbackSupervision(failure);
   }

@@ -14,14 +14,15 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store's observed changes, by revision. All operations must observe the same log. Revisions may
- * have gaps, since other clients use the store, too.
+ * A store's observed changes, by revision (a store-wide version number, as in etcd). A change with
+ * a null value is a deletion. All operations must observe the same log. Revisions may have gaps,
+ * since other clients use the store, too.
  */
 final class ChangeLog {
   private final ObjectHistory history;
   private final Violations violations;
   private final Map<Object, Integer> writerByValue = new HashMap<>();
-  private final Map<String, Integer> firstPossibleDelete = new HashMap<>();
+  private final Map<String, Integer> firstPossibleDeleteByKey = new HashMap<>();
   private final Map<Object, Change> byValue = new HashMap<>();
   private final NavigableMap<Long, Map<String, Change>> byRevision = new TreeMap<>();
   private final Map<String, NavigableMap<Long, Change>> byKey = new HashMap<>();
@@ -49,12 +50,12 @@ final class ChangeLog {
 
   /** Records a deletion of unknown outcome; call in invocation order. */
   void addPossibleDelete(int operation, String key) {
-    firstPossibleDelete.putIfAbsent(key, operation);
+    firstPossibleDeleteByKey.putIfAbsent(key, operation);
   }
 
   /** Whether a delete of the key with unknown outcome began before the operation completed. */
   boolean mayBeDeleted(String key, int operation) {
-    Integer delete = firstPossibleDelete.get(key);
+    Integer delete = firstPossibleDeleteByKey.get(key);
     return delete != null && history.invokedAt(delete) < history.completedAt(operation);
   }
 
@@ -89,23 +90,23 @@ final class ChangeLog {
           Reason.of(change.describe(history), ", which nobody made."), change.observer());
       return;
     }
-    Map<String, Change> sameRevision =
+    Map<String, Change> revisionChanges =
         byRevision.computeIfAbsent(change.revision(), any -> new TreeMap<>());
-    Optional<Change> conflict = findConflict(change, sameRevision);
+    Optional<Change> conflict = findConflict(change, revisionChanges);
     if (conflict.isPresent()) {
       reportConflict(
           Reason.of("%s, but %s.")
               .formatted(change.describe(history), conflict.get().describe(history)),
           change.observer(),
           conflict.get().observer());
-    } else if (!sameRevision.containsKey(change.key())) {
-      sameRevision.put(change.key(), change);
+    } else if (!revisionChanges.containsKey(change.key())) {
+      revisionChanges.put(change.key(), change);
       byKey.computeIfAbsent(change.key(), any -> new TreeMap<>()).put(change.revision(), change);
       if (value != null) {
         byValue.put(value, change);
       }
     }
-    if (sameRevision.isEmpty()) {
+    if (revisionChanges.isEmpty()) {
       byRevision.remove(change.revision());
     }
   }
@@ -117,15 +118,15 @@ final class ChangeLog {
   }
 
   /** Finds the same value at another key or revision, or else a conflict within the revision. */
-  private Optional<Change> findConflict(Change change, Map<String, Change> sameRevision) {
+  private Optional<Change> findConflict(Change change, Map<String, Change> revisionChanges) {
     Object value = change.value();
     Change sameValue = value == null ? null : byValue.get(value);
     if (sameValue != null
         && (sameValue.revision() != change.revision() || !sameValue.key().equals(change.key()))) {
       return Optional.of(sameValue);
     }
-    return sameRevision.values().stream()
-        .filter(known -> conflicts(known, change, sameRevision))
+    return revisionChanges.values().stream()
+        .filter(known -> conflicts(known, change, revisionChanges))
         .findFirst();
   }
 
@@ -156,8 +157,8 @@ final class ChangeLog {
    * Whether two changes at one revision conflict. All changes at a revision must come from one
    * transaction.
    */
-  private boolean conflicts(Change known, Change change, Map<String, Change> sameRevision) {
-    if (txnByRevision.containsKey(known.revision()) && !sameRevision.containsKey(change.key())) {
+  private boolean conflicts(Change known, Change change, Map<String, Change> revisionChanges) {
+    if (txnByRevision.containsKey(known.revision()) && !revisionChanges.containsKey(change.key())) {
       return true; // The acknowledged transaction of this revision did not change that key.
     }
     if (known.key().equals(change.key())) {

@@ -25,7 +25,7 @@ public final class AdyaG2Check {
     boolean lacksKeys =
         history
             .operations()
-            .anyMatch(insert -> history.columns().keyAt(history.columns().key(insert)) == null);
+            .anyMatch(op -> history.columns().keyAt(history.columns().key(op)) == null);
     if (lacksKeys) {
       // One malformed operation keeps the whole history from being split by keys. Report it.
       int malformed =

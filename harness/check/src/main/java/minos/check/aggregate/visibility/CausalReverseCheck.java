@@ -24,13 +24,13 @@ public final class CausalReverseCheck {
   public static CheckFindings run(ObjectHistory history, boolean strict) {
     CheckFindings findings = new CheckFindings(history, strict);
     history.requireOnly("causal-reverse", List.of("write", "read"));
-    Map<Object, Integer> writes = history.writesByElement();
-    List<Integer> acknowledged = history.okOperationsInCompletionOrder("write");
+    Map<Object, Integer> writeByElement = history.writesByElement();
+    List<Integer> acknowledgedWrites = history.okOperationsInCompletionOrder("write");
     for (int read : history.okOperationsInCompletionOrder("read")) {
       Set<Object> elementsRead = new HashSet<>(history.resultList(read).orElse(List.of()));
-      int lastSeenWrite = -1;
+      int lastSeenWrite = -1; // operations are numbered in order of invocation
       for (Object element : elementsRead) {
-        Integer write = writes.get(element);
+        Integer write = writeByElement.get(element);
         if (write == null || history.isFailed(write)) {
           findings.addViolationIfStrict(
               Reason.of("%s found %s, %s.")
@@ -48,7 +48,7 @@ public final class CausalReverseCheck {
         continue;
       }
       int laterWrite = lastSeenWrite;
-      acknowledged.stream()
+      acknowledgedWrites.stream()
           .takeWhile(write -> history.completedAt(write) < history.invokedAt(laterWrite))
           .filter(write -> !elementsRead.contains(history.element(write)))
           .findFirst()

@@ -34,7 +34,7 @@ final class ReadToWriteAssignments {
    */
   private boolean hasNoValidAssignment;
 
-  /** A value that was read, and the writes that it may come from. */
+  /** One choice to make: a value or list element that was read, and its candidate writes. */
   private static final class Slot {
     private final List<@Nullable Object> candidates;
 
@@ -122,7 +122,7 @@ final class ReadToWriteAssignments {
   }
 
   private void matchRegisters(RecordedTransaction transaction, Isolation isolation) {
-    boolean readsOneVersion = isolation.level().isAtLeast(Isolation.Level.READ_ATOMIC);
+    boolean hasRepeatableReads = isolation.level().isAtLeast(Isolation.Level.READ_ATOMIC);
     Map<MicroOp, Slot> slotByStep = new HashMap<>();
     List<MicroOp> steps = transaction.steps();
     for (int at = 0; at < steps.size(); at++) {
@@ -131,9 +131,9 @@ final class ReadToWriteAssignments {
         continue;
       }
       boolean followsOwnWrite = steps.subList(0, at).stream().anyMatch(it -> it.writes(step.key()));
-      boolean mustMatchEqualRead = readsOneVersion && !followsOwnWrite;
+      boolean sharesSlotWithEqualReads = hasRepeatableReads && !followsOwnWrite;
       Slot slot =
-          mustMatchEqualRead && slotByStep.containsKey(step)
+          sharesSlotWithEqualReads && slotByStep.containsKey(step)
               ? slotByStep.get(step)
               : addSlot(numbering.candidateWrites(transaction, at));
       slotByStep.putIfAbsent(step, slot);
@@ -149,6 +149,8 @@ final class ReadToWriteAssignments {
   private record ListRead(int key, List<?> list, boolean isPrefix) {}
 
   /**
+   * Adds the slots for all reads of lists with repeated elements.
+   *
    * @param allowsDirtyReads whether lists may have aborted elements and need not be prefixes of
    *     each other
    */
@@ -295,6 +297,8 @@ final class ReadToWriteAssignments {
   }
 
   /**
+   * Returns the transactions without the given reads.
+   *
    * @param repeatedReads in the order of their transactions and steps
    */
   private static Transactions withoutReads(

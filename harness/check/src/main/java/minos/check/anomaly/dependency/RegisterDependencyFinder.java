@@ -21,8 +21,8 @@ import minos.check.proof.Reason;
 /**
  * Finds the dependencies between transactions on registers. The version order is only partly known:
  * the initial version comes first; a transaction's write follows the version that it read; and
- * under session or real-time order, a write follows all versions observed earlier. The rest is
- * returned as {@link UnorderedWrites}.
+ * under session or real-time order, a write follows all versions observed earlier. The writes whose
+ * order remains open are returned as {@link UnorderedWrites}.
  */
 final class RegisterDependencyFinder extends DependencyFinder {
   private final Order order;
@@ -189,18 +189,18 @@ final class RegisterDependencyFinder extends DependencyFinder {
    */
   private void orderByProcess(int keyId, KeyVersions versions) {
     // The version that each transaction wrote or else read, identified by its writer.
-    Map<Integer, Integer> versionByTransaction = new TreeMap<>();
+    Map<Integer, Integer> versionWriterByTransaction = new TreeMap<>();
     versions.byWriter.forEach((writer, version) -> {
-      versionByTransaction.put(writer, writer);
+      versionWriterByTransaction.put(writer, writer);
       version.readers.stream()
           .filter(reader -> !versions.byWriter.containsKey(reader))
-          .forEach(reader -> versionByTransaction.put(reader, writer));
+          .forEach(reader -> versionWriterByTransaction.put(reader, writer));
     });
-    Map<Integer, Integer> lastVersionByProcess = new HashMap<>();
-    Map<Integer, Integer> auxiliaryNodes = new HashMap<>();
-    versionByTransaction.forEach((transaction, writer) -> {
+    Map<Integer, Integer> lastVersionWriterByProcess = new HashMap<>();
+    Map<Integer, Integer> nodeAfterReadersByWriter = new HashMap<>();
+    versionWriterByTransaction.forEach((transaction, writer) -> {
       Integer previousVersionWriter =
-          lastVersionByProcess.put(transactions.get(transaction).process(), writer);
+          lastVersionWriterByProcess.put(transactions.get(transaction).process(), writer);
       boolean onlyReads = !transaction.equals(writer);
       if (previousVersionWriter == null || onlyReads || previousVersionWriter.equals(writer)) {
         return;
@@ -208,13 +208,14 @@ final class RegisterDependencyFinder extends DependencyFinder {
       Version version = Objects.requireNonNull(versions.byWriter.get(previousVersionWriter));
       if (!version.readers.isEmpty() && !version.readers.contains(writer)) {
         int auxiliaryNode =
-            auxiliaryNodes.computeIfAbsent(
+            nodeAfterReadersByWriter.computeIfAbsent(
                 previousVersionWriter, none -> addNodeAfterReaders(keyId, version));
         graph.addEdgeFromAuxiliary(auxiliaryNode, writer);
       }
     });
   }
 
+  /** Adds a node that follows all readers, so that a later writer needs only one edge from it. */
   private int addNodeAfterReaders(int keyId, Version version) {
     int auxiliaryNode = graph.addAuxiliaryNode();
     version.readers.forEach(reader ->

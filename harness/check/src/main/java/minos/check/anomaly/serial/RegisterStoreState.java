@@ -12,8 +12,9 @@ import minos.history.Values;
  * search chooses it, with one exception. If write A must precede a read of write B's value, then A
  * must precede B.
  *
- * <p>Versions are numbered across all keys. Each key's range holds the initial value, then the
- * writes in invocation order.
+ * <p>A step is one read or write of a transaction, and an event is a position in the history.
+ * Versions are numbered across all keys. Each key's range holds the initial value, then the writes
+ * in invocation order.
  */
 final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private final Transactions transactions;
@@ -23,10 +24,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    * For each step, the version that it read or wrote; {@link Values#NONE} for reads of own writes,
    * and for writes that the transaction overwrote.
    */
-  private final int[] versions;
+  private final int[] versionByStep;
 
   /** For each version, the transaction that wrote it; {@link Values#NONE} for initial ones. */
-  private final int[] writers;
+  private final int[] writerByVersion;
 
   /** For each key, its version after the transactions that the search has applied so far. */
   private final int[] currentVersions;
@@ -57,9 +58,9 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     this.transactions = transactions;
     steps = transactions.steps();
     int keyCount = transactions.keyCount();
-    versions = new int[steps.size()];
-    Arrays.fill(versions, Values.NONE);
-    writers = new int[steps.size() + keyCount];
+    versionByStep = new int[steps.size()];
+    Arrays.fill(versionByStep, Values.NONE);
+    writerByVersion = new int[steps.size() + keyCount];
     currentVersions = new int[keyCount];
     int[] writeByValue = new int[transactions.values().size()];
     for (int key = 0; key < keyCount; key++) {
@@ -71,9 +72,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     latestEvent = new int[transactions.size()];
     narrowIntervals();
     pendingSteps = new OpenSteps(steps.size(), versionCount + keyCount);
-    for (int step = 0; step < versions.length; step++) {
+    for (int step = 0; step < versionByStep.length; step++) {
       if (isRelevant(step)) {
-        pendingSteps.add(steps.isRead(step) ? versions[step] : writeListOf(steps.key(step)), step);
+        pendingSteps.add(
+            steps.isRead(step) ? versionByStep[step] : writeListOf(steps.key(step)), step);
       }
     }
   }
@@ -94,24 +96,24 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     int initialValue = transactions.initialValueId(key);
     int initialVersion = versionCount++;
     currentVersions[key] = initialVersion;
-    writers[initialVersion] = Values.NONE;
+    writerByVersion[initialVersion] = Values.NONE;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
       if (!steps.isRead(step) && !steps.hasLaterOwnWrite(step)) {
         writeByValue[steps.value(step)] = step;
-        writers[versionCount] = steps.transaction(step);
-        versions[step] = versionCount++;
+        writerByVersion[versionCount] = steps.transaction(step);
+        versionByStep[step] = versionCount++;
       }
     }
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
       if (steps.isRead(step) && steps.ownWritesBefore(step) == 0) {
         int value = steps.value(step);
-        int write = writeByValue[value];
+        int write = writeByValue[value]; // may be unset, or left over from another key
         if (value == initialValue) {
-          versions[step] = initialVersion;
+          versionByStep[step] = initialVersion;
         } else if (steps.value(write) == value && steps.writes(write, key)) {
-          versions[step] = versions[write];
+          versionByStep[step] = versionByStep[write];
         } else {
           hasImpossibleRead = true;
         }
@@ -128,27 +130,27 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
       earliestEvent[transaction] = transactions.invokedAt(transaction);
       latestEvent[transaction] = transactions.completedAt(transaction);
     }
-    for (int step = 0; step < versions.length; step++) {
+    for (int step = 0; step < versionByStep.length; step++) {
       int writer = writerOfRead(step);
       if (writer != Values.NONE) {
         int reader = steps.transaction(step);
         earliestEvent[reader] = Math.max(earliestEvent[reader], earliestEvent[writer]);
       }
     }
-    for (int step = versions.length - 1; step >= 0; step--) {
+    for (int step = versionByStep.length - 1; step >= 0; step--) {
       int writer = writerOfRead(step);
       if (writer != Values.NONE) {
         int reader = steps.transaction(step);
         latestEvent[writer] = Math.min(latestEvent[writer], latestEvent[reader]);
-        lastReadEvent[versions[step]] =
-            Math.max(lastReadEvent[versions[step]], earliestEvent[reader]);
+        lastReadEvent[versionByStep[step]] =
+            Math.max(lastReadEvent[versionByStep[step]], earliestEvent[reader]);
       }
     }
   }
 
   private int writerOfRead(int step) {
-    return steps.isRead(step) && versions[step] != Values.NONE
-        ? writers[versions[step]]
+    return steps.isRead(step) && versionByStep[step] != Values.NONE
+        ? writerByVersion[versionByStep[step]]
         : Values.NONE;
   }
 
@@ -157,10 +159,11 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    * nothing.
    */
   private boolean isRelevant(int step) {
-    return versions[step] != Values.NONE
+    return versionByStep[step] != Values.NONE
         && latestEvent[steps.transaction(step)] != RecordedTransaction.NEVER;
   }
 
+  /** Returns a transaction that must be applied first, or {@code READY}, or {@code IMPOSSIBLE}. */
   @Override
   public int blocker(int transaction, int now) {
     if (hasImpossibleRead) {
@@ -168,7 +171,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     }
     int end = steps.endOfSteps(transaction);
     for (int step = steps.firstStep(transaction); step < end; step++) {
-      if (versions[step] != Values.NONE) {
+      if (versionByStep[step] != Values.NONE) {
         int blocker =
             steps.isRead(step) ? blockerOfRead(step) : blockerOfWrite(step, transaction, now);
         if (blocker != READY) {
@@ -184,11 +187,11 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    * has not been written yet.
    */
   private int blockerOfRead(int step) {
-    int version = versions[step];
+    int version = versionByStep[step];
     if (currentVersions[steps.key(step)] == version) {
       return READY;
     }
-    return writers[version] == Values.NONE ? IMPOSSIBLE : writers[version];
+    return writerByVersion[version] == Values.NONE ? IMPOSSIBLE : writerByVersion[version];
   }
 
   private int blockerOfWrite(int step, int transaction, int now) {
@@ -202,7 +205,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
       }
     }
     // Wait for writers that would otherwise come between this write and its last read.
-    int lastReadAt = lastReadEvent[versions[step]];
+    int lastReadAt = lastReadEvent[versionByStep[step]];
     for (int at = pendingSteps.first(writeListOf(key));
         pendingSteps.isStep(at);
         at = pendingSteps.after(at)) {
@@ -223,8 +226,8 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
       if (isRelevant(step)) {
         pendingSteps.remove(step);
         if (!steps.isRead(step)) {
-          previousVersions[versions[step]] = currentVersions[steps.key(step)];
-          currentVersions[steps.key(step)] = versions[step];
+          previousVersions[versionByStep[step]] = currentVersions[steps.key(step)];
+          currentVersions[steps.key(step)] = versionByStep[step];
         }
       }
     }
@@ -238,26 +241,27 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
       if (isRelevant(step)) {
         pendingSteps.restore(step);
         if (!steps.isRead(step)) {
-          currentVersions[steps.key(step)] = previousVersions[versions[step]];
+          currentVersions[steps.key(step)] = previousVersions[versionByStep[step]];
         }
       }
     }
   }
 
   /**
-   * If transaction T waits to overwrite the value of writer W, which the blocker must read first,
-   * returns W: T could precede W instead.
+   * Suppose that {@code transaction} T cannot overwrite the value of a writer W yet, because {@code
+   * blocker} must read that value first. Returns W if T could precede W instead, and {@code
+   * IMPOSSIBLE} otherwise.
    */
   @Override
   public int alternative(int transaction, int blocker) {
     int alternative = IMPOSSIBLE;
     for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
-      int version = versions[step];
+      int version = versionByStep[step];
       if (version == Values.NONE) {
         continue;
       }
       if (steps.isRead(step)) {
-        if (writers[version] == blocker) {
+        if (writerByVersion[version] == blocker) {
           return IMPOSSIBLE;
         }
         continue;
@@ -267,12 +271,12 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
           pendingSteps.isStep(at);
           at = pendingSteps.after(at)) {
         if (steps.transaction(at) == blocker && alternative == IMPOSSIBLE) {
-          int writer = writers[currentVersion];
+          int writer = writerByVersion[currentVersion];
           // If T preceded W, then T and all readers of T's value would have to precede W.
           int earliestAfterReaders = Math.max(earliestEvent[transaction], lastReadEvent[version]);
-          boolean mustStayFirst =
+          boolean writerMustStayFirst =
               writer == Values.NONE || latestEvent[writer] < earliestAfterReaders;
-          alternative = mustStayFirst ? IMPOSSIBLE : writer;
+          alternative = writerMustStayFirst ? IMPOSSIBLE : writer;
         }
       }
     }

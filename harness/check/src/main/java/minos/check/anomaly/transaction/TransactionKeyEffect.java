@@ -39,7 +39,7 @@ public final class TransactionKeyEffect {
         effect.read(hasListValues ? step.listValue() : step.value(), hasListValues);
       }
     }
-    return List.copyOf(effects.values()); // the map would need much more memory
+    return List.copyOf(effects.values()); // a view would retain the much larger map
   }
 
   private void write(@Nullable Object value) {
@@ -75,18 +75,18 @@ public final class TransactionKeyEffect {
     List<@Nullable Object> ownAppends =
         writtenValues.subList(writtenValues.size() - writesSinceRead, writtenValues.size());
     int prefixLength = list.size() - ownAppends.size();
-    boolean endsWithOwn =
+    boolean endsWithOwnAppends =
         prefixLength >= 0 && list.subList(prefixLength, list.size()).equals(ownAppends);
     if (hasRead) {
       List<?> previousRead = (List<?>) Objects.requireNonNull(lastRead);
-      if (!endsWithOwn || !list.subList(0, prefixLength).equals(previousRead)) {
+      if (!endsWithOwnAppends || !list.subList(0, prefixLength).equals(previousRead)) {
         recordContradiction(
             list,
             ownAppends.isEmpty()
                 ? previousRead.toString()
                 : previousRead + " followed by " + ownAppends);
       }
-    } else if (endsWithOwn) {
+    } else if (endsWithOwnAppends) {
       externalValue = list.subList(0, prefixLength);
       hasExternalRead = true;
     } else {

@@ -7,9 +7,9 @@ import minos.history.Values;
 import minos.model.NilReads;
 
 /**
- * Parses the values of operations as transactions. Each is a list of {@code ["append", key, value]}
- * or {@code ["w", key, value]}, and {@code ["r", key, result]}; {@code read} and {@code write} are
- * aliases.
+ * Parses the values of operations as transactions. Each is a list of steps: {@code ["append", key,
+ * value]} or {@code ["w", key, value]}, and {@code ["r", key, result]}; {@code read} and {@code
+ * write} are aliases. Steps, names, keys and values are passed as their int ids in {@link Values}.
  */
 public final class TransactionParser {
   private static final String FORMAT_HINT =
@@ -22,10 +22,10 @@ public final class TransactionParser {
   private final DenseNumbering keys = new DenseNumbering();
 
   /** The value ids of the step names; {@link Values#NONE} for an unused name. */
-  private final int[] readNames;
+  private final int[] readNameIds;
 
-  private final int[] writeNames;
-  private final int appendName;
+  private final int[] writeNameIds;
+  private final int appendNameId;
   private boolean hasAppends;
   private boolean hasWrites;
   private boolean sawListValue;
@@ -36,9 +36,9 @@ public final class TransactionParser {
     values = columns.values();
     nilMeansAbsent = nilReads == NilReads.ABSENT;
     steps = new StepColumns(transactionCount);
-    readNames = new int[] {values.find("r"), values.find("read")};
-    writeNames = new int[] {values.find("w"), values.find("write")};
-    appendName = values.find("append");
+    readNameIds = new int[] {values.find("r"), values.find("read")};
+    writeNameIds = new int[] {values.find("w"), values.find("write")};
+    appendNameId = values.find("append");
   }
 
   /**
@@ -106,23 +106,23 @@ public final class TransactionParser {
     boolean isRead = isRead(name);
     if (isRead) {
       hasCommittedReads |= committed;
-    } else if (name == appendName) {
+    } else if (name == appendNameId) {
       hasAppends = true;
-    } else if (name == writeNames[0] || name == writeNames[1]) {
+    } else if (name == writeNameIds[0] || name == writeNameIds[1]) {
       hasWrites = true;
     } else {
       throw badInput(operation, FORMAT_HINT + "; a step is " + values.get(step));
     }
     sawListValue |= values.isList(value);
-    int keyId = keys.intern(key);
+    int keyNumber = keys.intern(key);
     boolean isResultKnown = committed && (value != Values.NIL || nilMeansAbsent);
     if (!isRead || isResultKnown) {
-      steps.add(isRead, keyId, value);
+      steps.add(isRead, keyNumber, value);
     }
   }
 
   private boolean isRead(int name) {
-    return name == readNames[0] || name == readNames[1];
+    return name == readNameIds[0] || name == readNameIds[1];
   }
 
   private IllegalArgumentException badInput(int operation, String why) {

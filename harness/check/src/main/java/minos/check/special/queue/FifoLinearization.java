@@ -43,12 +43,12 @@ final class FifoLinearization {
 
   int[] order() {
     int[] lastEmpty = match.lastEmptyMoments();
-    IntUnaryOperator emptyAt = call -> lastEmpty[lifetimes.returnedAt(call) - 1];
+    IntUnaryOperator momentOfEmptyTake = call -> lastEmpty[lifetimes.returnedAt(call) - 1];
     int[] values =
         sorted(lifetimes.valuesWhere(lifetimes::hasCompletedCall), lifetimes::earliestTake);
     int next = 0;
-    for (int emptyTake : sorted(lifetimes.emptyTakes(), emptyAt)) {
-      int moment = emptyAt.applyAsInt(emptyTake);
+    for (int emptyTake : sorted(lifetimes.emptyTakes(), momentOfEmptyTake)) {
+      int moment = momentOfEmptyTake.applyAsInt(emptyTake);
       int from = next;
       while (next < values.length && lifetimes.earliestTake(values[next]) <= moment) {
         next++;
@@ -100,9 +100,9 @@ final class FifoLinearization {
   }
 
   /**
-   * Sorts values into dequeue order. A value may come next if its put and its take both began
-   * before any remaining value's put and take ended, respectively. A crashed put must end before
-   * its take does, but the order of the takes already implies that.
+   * Sorts values into dequeue order. A value may come next if its put began before any remaining
+   * put ended, and its take began before any remaining take ended. A put of unknown outcome must
+   * end before its take does, but the order of the takes already implies that.
    */
   private int[] dequeueOrder(int[] values) {
     int[] byPutStart = sorted(values, lifetimes::putBegan);
@@ -110,23 +110,29 @@ final class FifoLinearization {
     int[] byPutEnd = sorted(values, lifetimes::putEnded);
     int[] byTakeEnd = sorted(values, lifetimes::takeEnded);
     boolean[] done = new boolean[match.valueCalls().putByValue().length];
-    boolean[] isHalfReady = new boolean[match.valueCalls().putByValue().length];
+    boolean[] hasOneCallMarked = new boolean[match.valueCalls().putByValue().length];
     Deque<Integer> ready = new ArrayDeque<>();
     int[] ordered = new int[values.length];
     int nextPutEnd = 0;
     int nextTakeEnd = 0;
-    int nextPut = 0;
-    int nextTake = 0;
+    int nextPutStart = 0;
+    int nextTakeStart = 0;
     for (int i = 0; i < ordered.length; i++) {
       nextPutEnd = skipDone(byPutEnd, nextPutEnd, done);
       nextTakeEnd = skipDone(byTakeEnd, nextTakeEnd, done);
       int firstPutEnd = lifetimes.putEnded(byPutEnd[nextPutEnd]);
       int firstTakeEnd = lifetimes.takeEnded(byTakeEnd[nextTakeEnd]);
-      nextPut =
-          markReady(byPutStart, nextPut, lifetimes::putBegan, firstPutEnd, isHalfReady, ready);
-      nextTake =
+      nextPutStart =
           markReady(
-              byTakeStart, nextTake, lifetimes::earliestTake, firstTakeEnd, isHalfReady, ready);
+              byPutStart, nextPutStart, lifetimes::putBegan, firstPutEnd, hasOneCallMarked, ready);
+      nextTakeStart =
+          markReady(
+              byTakeStart,
+              nextTakeStart,
+              lifetimes::earliestTake,
+              firstTakeEnd,
+              hasOneCallMarked,
+              ready);
       ordered[i] = ready.removeFirst();
       done[ordered[i]] = true;
     }
@@ -150,15 +156,15 @@ final class FifoLinearization {
       int from,
       IntUnaryOperator began,
       int firstEnd,
-      boolean[] isHalfReady,
+      boolean[] hasOneCallMarked,
       Deque<Integer> ready) {
     int at = from;
     while (at < values.length && began.applyAsInt(values[at]) <= firstEnd) {
       int value = values[at++];
-      if (isHalfReady[value]) {
+      if (hasOneCallMarked[value]) {
         ready.addLast(value);
       }
-      isHalfReady[value] = true;
+      hasOneCallMarked[value] = true;
     }
     return at;
   }

@@ -12,7 +12,8 @@ import minos.history.Indices;
 /**
  * Decides when each value of a priority queue was enqueued and dequeued. {@link
  * PriorityQueueAlgorithm} explains why the earliest possible dequeue is the best one. Moment n lies
- * between events n and n + 1.
+ * between events n and n + 1. A put is an enqueue, and a take is a dequeue. A value's rank is its
+ * index in {@link #valuesByPriority}.
  */
 final class PriorityQueueSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -22,7 +23,7 @@ final class PriorityQueueSchedule {
   /** The values, the smallest first. */
   private final int[] valuesByPriority;
 
-  private final int end;
+  private final int endMoment;
 
   /**
    * Union-find links to the next moment at which the queue is empty; an empty moment points to
@@ -49,8 +50,8 @@ final class PriorityQueueSchedule {
   PriorityQueueSchedule(ValueLifetimes lifetimes, int[] valuesByPriority, int valueCount) {
     this.lifetimes = lifetimes;
     this.valuesByPriority = valuesByPriority;
-    end = lifetimes.endMoment();
-    nextEmpty = IntStream.rangeClosed(0, end).toArray();
+    endMoment = lifetimes.endMoment();
+    nextEmpty = IntStream.rangeClosed(0, endMoment).toArray();
     dequeuedAt = new int[valueCount];
   }
 
@@ -79,7 +80,7 @@ final class PriorityQueueSchedule {
 
   /** The value's earliest dequeue moment, ignoring other values. */
   int earliestDequeue(int value) {
-    return Math.min(end, lifetimes.earliestTake(value));
+    return Math.min(endMoment, lifetimes.earliestTake(value));
   }
 
   /** The first moment at or after {@code from} with no scheduled value in the queue. */
@@ -102,8 +103,8 @@ final class PriorityQueueSchedule {
   }
 
   /**
-   * The scheduled values that keep the queue non-empty in {@code [from, to)} and, transitively,
-   * their blockers.
+   * The scheduled values that keep the queue non-empty in {@code [from, to)} and, transitively, the
+   * smaller values that kept those from being dequeued earlier.
    */
   int[] blockingValues(int from, int to) {
     BitSet blockers = new BitSet();
@@ -124,7 +125,7 @@ final class PriorityQueueSchedule {
   }
 
   /**
-   * The index of the value that is in the queue at the moment and is dequeued last. Considers only
+   * The rank of the value that is in the queue at the moment and is dequeued last. Considers only
    * the {@code rankLimit} smallest values.
    */
   private int lastToLeave(int moment, int rankLimit) {
@@ -144,14 +145,14 @@ final class PriorityQueueSchedule {
   /** Adds the enqueues and dequeues to an order. */
   void addTo(CallOrderBuilder builder) {
     for (int value : valuesByPriority) {
-      int dequeued = dequeuedAt[value];
-      if (dequeued < lifetimes.putEnded(value)) {
-        builder.addPutAndTake(lifetimes.putCall(value), lifetimes.takeCall(value), dequeued);
+      int dequeueMoment = dequeuedAt[value];
+      if (dequeueMoment < lifetimes.putEnded(value)) {
+        builder.addPutAndTake(lifetimes.putCall(value), lifetimes.takeCall(value), dequeueMoment);
         continue;
       }
       builder.addPut(lifetimes.putCall(value), lifetimes.putEnded(value) - 1);
-      if (dequeued < end) {
-        builder.addTake(lifetimes.takeCall(value), dequeued);
+      if (dequeueMoment < endMoment) {
+        builder.addTake(lifetimes.takeCall(value), dequeueMoment);
       }
     }
   }

@@ -97,7 +97,7 @@ final class FastCsvParser {
     };
   }
 
-  /** Returns the cell's non-negative integer, or -1. */
+  /** Returns the cell's non-negative integer, or {@link #NONE}. */
   private static long parseUnsigned(Cell cell) {
     String text = cell.text();
     boolean hasLeadingZero = text.length() > 1 && text.charAt(0) == '0';
@@ -115,7 +115,7 @@ final class FastCsvParser {
     return number;
   }
 
-  /** Returns the cell's value id; -1 unless it is an integer or a plain word. */
+  /** Returns the cell's value id; {@link #NONE} unless it is empty, an integer or a plain word. */
   private int valueId(Cell cell) {
     String text = cell.text();
     if (text.isEmpty()) {

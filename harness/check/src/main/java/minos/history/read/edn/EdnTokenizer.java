@@ -43,16 +43,16 @@ record EdnTokenizer(TextInput in) {
 
   /** Reads a quoted string. */
   String readString() throws IOException, MalformedHistoryException {
-    in.read();
+    in.read(); // the opening quote
     in.beginToken();
-    StringBuilder decoded = new StringBuilder();
+    StringBuilder upToLastEscape = new StringBuilder();
     for (int c = in.read(); c != '"'; c = in.read()) {
       if (c == END) {
         throw in.malformed("the file ends within a string");
       }
       if (c == '\\') {
-        decoded.append(in.token()).append(readEscape());
-        if (decoded.length() > InputLimits.BYTES_MAX) {
+        upToLastEscape.append(in.token()).append(readEscape());
+        if (upToLastEscape.length() > InputLimits.BYTES_MAX) {
           throw in.limitExceeded(TOKEN_KIND + " of more than 50 MB");
         }
         in.beginToken();
@@ -60,7 +60,7 @@ record EdnTokenizer(TextInput in) {
         in.appendToToken(c, TOKEN_KIND);
       }
     }
-    return decoded.isEmpty() ? in.token() : decoded.append(in.token()).toString();
+    return upToLastEscape.isEmpty() ? in.token() : upToLastEscape.append(in.token()).toString();
   }
 
   private char readEscape() throws IOException, MalformedHistoryException {

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * at first.
  */
 public final class SessionTextReader {
-  private static final Pattern ACCESS =
+  private static final Pattern POLYSI_ACCESS =
       Pattern.compile(
           "(?<kind>[rw])\\((?<key>\\d{1,18}),(?<value>\\d{1,18}),"
               + "(?<session>\\d{1,18}),(?<transaction>-1|\\d{1,18})\\)");
-  private static final Pattern TRANSACTION =
+  private static final Pattern DBCOP_TRANSACTION =
       Pattern.compile("\\[(?<steps>[^\\[\\]]+)\\](?<abortMark>!?)");
-  private static final Pattern STEP =
+  private static final Pattern DBCOP_STEP =
       Pattern.compile("(?<key>\\w+)(?<operator>:=|==)(?<value>\\d{1,18}|\\?)");
 
   /** The id that the Plume checker gives to all aborted transactions. */
@@ -38,10 +38,11 @@ public final class SessionTextReader {
 
   private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
   private final Map<Long, Long> sessionByTransaction = new LinkedHashMap<>();
-  private final Map<Long, List<List<@Nullable Object>>> accesses = new LinkedHashMap<>();
+  private final Map<Long, List<List<@Nullable Object>>> accessesByTransaction =
+      new LinkedHashMap<>();
 
   private final InvalidInputHandler problems;
-  private long session;
+  private long dbcopSession;
 
   private SessionTextReader(InvalidInputHandler problems) {
     this.problems = problems;
@@ -56,8 +57,9 @@ public final class SessionTextReader {
             .filter(SessionTextReader::hasContent)
             .findFirst()
             .orElse("");
-    return ACCESS.matcher(firstLine).matches()
-        || (TRANSACTION.matcher(firstLine).lookingAt() && STEP.matcher(firstLine).find());
+    return POLYSI_ACCESS.matcher(firstLine).matches()
+        || (DBCOP_TRANSACTION.matcher(firstLine).lookingAt()
+            && DBCOP_STEP.matcher(firstLine).find());
   }
 
   public static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
@@ -74,11 +76,11 @@ public final class SessionTextReader {
   }
 
   private void read(String line, long lineNumber) throws MalformedHistoryException {
-    Matcher access = ACCESS.matcher(line);
+    Matcher access = POLYSI_ACCESS.matcher(line);
     if (access.matches()) {
       collectAccess(access);
     } else if (line.matches("-+")) {
-      session++;
+      dbcopSession++;
     } else if (line.startsWith("[")) {
       parseTransactions(line, lineNumber);
     } else if (hasContent(line)) {
@@ -95,14 +97,15 @@ public final class SessionTextReader {
     long value = Long.parseLong(access.group("value"));
     long transaction = Long.parseLong(access.group("transaction"));
     sessionByTransaction.put(transaction, Long.parseLong(access.group("session")));
-    accesses
+    accessesByTransaction
         .computeIfAbsent(transaction, unused -> new ArrayList<>())
         .add(Arrays.asList(access.group("kind"), key, value));
   }
 
   /** Groups the accesses into transactions and adds them. */
   private void addAccesses() {
-    for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
+    for (Map.Entry<Long, List<List<@Nullable Object>>> transaction :
+        accessesByTransaction.entrySet()) {
       long id = transaction.getKey();
       transactions.add(
           sessionByTransaction.getOrDefault(id, 0L),
@@ -112,7 +115,7 @@ public final class SessionTextReader {
   }
 
   private void parseTransactions(String line, long lineNumber) throws MalformedHistoryException {
-    Matcher transaction = TRANSACTION.matcher(line);
+    Matcher transaction = DBCOP_TRANSACTION.matcher(line);
     int at = 0;
     while (at < line.length()) {
       if (!transaction.find(at) || !line.substring(at, transaction.start()).isBlank()) {
@@ -120,7 +123,7 @@ public final class SessionTextReader {
       }
       List<List<@Nullable Object>> steps = new ArrayList<>();
       for (String text : transaction.group("steps").strip().split("\\s+", -1)) {
-        Matcher step = STEP.matcher(text);
+        Matcher step = DBCOP_STEP.matcher(text);
         if (!step.matches()) {
           throw malformed(lineNumber);
         }
@@ -131,7 +134,8 @@ public final class SessionTextReader {
                 step.group("key"),
                 value.equals("?") ? null : Long.valueOf(value)));
       }
-      transactions.add(session, steps, /* isCommitted= */ transaction.group("abortMark").isEmpty());
+      transactions.add(
+          dbcopSession, steps, /* isCommitted= */ transaction.group("abortMark").isEmpty());
       at = transaction.end();
     }
   }
