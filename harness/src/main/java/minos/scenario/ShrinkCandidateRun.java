@@ -26,7 +26,10 @@ import minos.shrink.FailedRun;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
 
-/** Executes a schedule as a normal run, but keeps its files only if it fails. */
+/**
+ * Executes a candidate of shrinking, a schedule of operations and faults, as a normal run, but
+ * keeps its files only if it fails.
+ */
 final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun>> {
   private final Context context;
   private final RunSchedule schedule;
@@ -37,7 +40,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    *
    * @param templateTest the recorded test, which supplies all settings that a schedule lacks
    * @param targetFinding the finding to reproduce
-   * @param matchesBySymptomClass whether any symptom of the same class counts, too
+   * @param matchesBySymptomClass whether any symptom of the same class counts, too; stale reads and
+   *     lost writes, for example, are both in the class "missing write"
    * @param otherFindingRuns collects the first run for each unrelated finding, keyed by title
    */
   record Context(
@@ -49,8 +53,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       boolean matchesBySymptomClass,
       Map<String, FinishedRun> otherFindingRuns) {
     /**
-     * Builds the test for a schedule. A crash needs node checks enabled, or replaying it would
-     * pass.
+     * Builds the test for a schedule. If the finding is a crash, enables {@code --check-nodes},
+     * without which a crash is no violation.
      */
     Test buildTest(RunSchedule schedule) {
       return schedule
@@ -136,7 +140,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
             && finding.symptomClass().equals(context.targetFinding().symptomClass()));
   }
 
-  /** The operations of the history that show a finding. */
+  /** The operations of the history that show a finding; none for a finding outside the history. */
   static List<Operation> contradiction(Finding finding) {
     return finding.check() == RunCheck.HISTORY
         ? finding.evidence().counterexample().map(Counterexample::core).orElse(List.of())

@@ -79,7 +79,8 @@ public final class ExpectedDisk implements PersistentState {
    * @param filesDamaged whether a fault changed the files while the server was down
    */
   public void onRecovered(RecoveredState contents, boolean filesDamaged) {
-    if (filesDamaged || contents.damagedInTerm() != 0) {
+    boolean hasEverFoundDamage = contents.damagedInTerm() != 0;
+    if (filesDamaged || hasEverFoundDamage) {
       lostEntries.addAll(log);
       lostSnapshotIndex = Math.max(lostSnapshotIndex, snapshotIndex());
     } else {
@@ -118,8 +119,10 @@ public final class ExpectedDisk implements PersistentState {
           position >= 0
               && position < contents.log().size()
               && contents.log().get((int) position).id().equals(id);
+      boolean isInSnapshot = id.index() <= recoveredSnapshotIndex;
+      boolean mayBeTruncated = id.index() >= truncatedFrom;
       PropertyViolationError.throwUnless(
-          isInLog || id.index() <= recoveredSnapshotIndex || id.index() >= truncatedFrom,
+          isInLog || isInSnapshot || mayBeTruncated,
           "Fsynced data must survive a restart",
           id,
           "is missing; the log ends with",

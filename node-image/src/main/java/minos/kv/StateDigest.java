@@ -2,7 +2,7 @@ package minos.kv;
 
 import minos.bytes.Encoder;
 
-/** Computes a 64-bit FNV-1a digest of the state. */
+/** Computes a 64-bit FNV-1a digest of the state machine: its objects and client sessions. */
 final class StateDigest {
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;

@@ -66,8 +66,8 @@ public sealed interface Effect {
   record Decline(long request, String why) implements Effect {}
 
   /**
-   * This server has switched to a new membership, committed or not (§6); the driver connects to the
-   * members.
+   * This server has switched to a new membership, committed or not (Raft paper, §6); the driver
+   * connects to the members.
    */
   record MembershipChanged(Membership membership) implements Effect {}
 

@@ -32,7 +32,8 @@ final class FullDiskHandling {
    * resends.
    */
   boolean accepts(Message.AppendRequest request) {
-    if (server.diskSpace() != DiskSpace.NONE || request.entries().isEmpty()) {
+    boolean isFull = server.diskSpace() == DiskSpace.NONE;
+    if (!isFull || request.entries().isEmpty()) {
       return true;
     }
     boolean leavesGap = request.previous().index() > server.log().lastIndex();
@@ -41,8 +42,8 @@ final class FullDiskHandling {
   }
 
   /**
-   * While the disk is full, offers leadership to one voter after another, since any voter's disk
-   * may be full, too.
+   * While the disk is full or nearly full, offers leadership to one voter after another, since any
+   * voter's disk may be full, too.
    */
   void offerLeadershipIfFull(LeaderState leadership) {
     if (!server.hasEnoughDiskSpace() && server.nowNanos() >= nextOfferNanos) {

@@ -6,8 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The state that only a leader has (figure 2: volatile state on leaders); discarded on step-down.
- * Its term is fixed at the election, so a deposed leader cannot send messages in a newer term.
+ * The state that only a leader has (Raft paper, figure 2: volatile state on leaders); discarded on
+ * step-down. Its term is fixed at the election, so a deposed leader cannot send messages in a newer
+ * term.
  */
 final class LeaderState {
   private final long term;

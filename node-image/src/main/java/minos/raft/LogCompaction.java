@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * Decides when a server takes a snapshot, and how much log it removes then: "each server takes
- * snapshots independently, covering just the committed entries in its log" (§7).
+ * snapshots independently, covering just the committed entries in its log" (Raft paper, §7).
  */
 final class LogCompaction {
   /**
@@ -39,7 +39,7 @@ final class LogCompaction {
       pendingSnapshot = Optional.of(metadata);
       appliedBytesAtPendingSnapshot = server.appliedBytes();
       server.emit(new Effect.TakeSnapshot(metadata));
-      if (rules.mayCompact(false)) {
+      if (rules.mayCompact(/* snapshotDurable= */ false)) {
         compactLog(metadata); // only a planted flaw compacts before the snapshot is durable
       }
     }
@@ -52,8 +52,8 @@ final class LogCompaction {
   private boolean isDue() {
     long thresholdBytes = Math.max(settings.thresholdBytes(), lastSnapshotSizeBytes);
     long newBytes = server.appliedBytes() - appliedBytesAtLastSnapshot;
-    return newBytes >= thresholdBytes
-        && (newBytes >= MAX_DELAY_FACTOR * thresholdBytes || !isSendingSnapshot());
+    boolean isOverdue = newBytes >= MAX_DELAY_FACTOR * thresholdBytes;
+    return newBytes >= thresholdBytes && (isOverdue || !isSendingSnapshot());
   }
 
   private boolean isSendingSnapshot() {
@@ -95,7 +95,8 @@ final class LogCompaction {
   private void onDurable(SnapshotMetadata metadata, long bytes, long appliedBytes) {
     lastSnapshotSizeBytes = bytes;
     appliedBytesAtLastSnapshot = appliedBytes;
-    if (metadata.index() > server.snapshotIndex() && rules.mayCompact(true)) {
+    if (metadata.index() > server.snapshotIndex()
+        && rules.mayCompact(/* snapshotDurable= */ true)) {
       compactLog(metadata);
     }
   }

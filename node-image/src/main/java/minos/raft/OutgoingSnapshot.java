@@ -33,7 +33,7 @@ final class OutgoingSnapshot {
 
   /**
    * Handles the follower's request for a chunk. A request for the same or an earlier chunk may be
-   * stale, so the leader follows it only after the ack timeout.
+   * stale, so the leader obeys it only after the ack timeout.
    */
   void onChunkRequest(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
     boolean isAckOverdue = nowNanos - sentNanos >= ackTimeoutNanos;

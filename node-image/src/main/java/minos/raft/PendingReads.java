@@ -73,12 +73,12 @@ final class PendingReads {
     return activeRound;
   }
 
-  /** The read index of the current round. */
+  /** The read index of the active round. */
   long readIndex() {
     return readIndex;
   }
 
-  /** Ends the current round, which a majority has confirmed. */
+  /** Ends the active round, which a majority has confirmed, and returns its reads. */
   List<Reader> endRound() {
     Assertion.that(hasActiveRound(), "a confirmed read round must be in progress");
     List<Reader> confirmed = activeReads;

@@ -21,7 +21,7 @@ public final class FrameAssembler {
     void accept(Frame frame) throws IOException;
   }
 
-  /** Longer frames count towards the shared memory budget. */
+  /** A longer frame that arrives in parts counts towards the shared memory budget. */
   private static final int UNBUDGETED_BYTES_MAX = 8 << 10;
 
   private static final byte[] EMPTY = {};
@@ -29,7 +29,10 @@ public final class FrameAssembler {
   private final int maxFrameBytes;
   private final FrameStream.MemoryBudget budget;
   private final TrafficCounters traffic;
+
+  /** The bytes of an incomplete frame so far, including its length prefix. */
   private byte[] partialFrame = EMPTY;
+
   private int partialSize;
   private int reservedBytes;
 

@@ -12,7 +12,12 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.run.Workload;
 
-/** A built-in workload composed of generators and a checker. */
+/**
+ * A built-in workload composed of generators and a checker.
+ *
+ * @param settings the help text of each setting that only this workload has
+ * @param isolationFilter whether the workload applies to a store that promises this isolation
+ */
 public record DeclaredWorkload(
     String name,
     String summary,

@@ -66,6 +66,7 @@ public final class AnswerBuffer implements AutoCloseable {
     return text;
   }
 
+  /** Empties the buffer, and frees its share of the total limit. The buffer stays usable. */
   @Override
   public void close() {
     TOTAL_BYTES.addAndGet(-bytes.size());

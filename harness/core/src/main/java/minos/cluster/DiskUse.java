@@ -14,7 +14,8 @@ import java.util.OptionalLong;
  * @param torn unsynced bytes that survived at the ends of files
  * @param unsynced files that lost bytes, if known
  * @param undone files whose creation, rename or removal was rolled back
- * @param blindness describes data that Minos kept because it could not track its syncs
+ * @param blindness describes the data whose syncs Minos could not track, and which the power loss
+ *     therefore spared
  * @param isOnlyPosix whether POSIX allows the resulting state, but ext4 and XFS do not
  */
 public record DiskUse(
@@ -53,7 +54,7 @@ public record DiskUse(
         /* blindness= */ Optional.empty());
   }
 
-  /** Whether a power loss could have discarded any data. */
+  /** Whether a power loss put data at risk: the server wrote some, and none had to be spared. */
   public boolean isExposed() {
     return written > 0 && blindness.isEmpty();
   }

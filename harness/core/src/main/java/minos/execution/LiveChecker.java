@@ -24,7 +24,7 @@ import minos.time.Polling;
  */
 final class LiveChecker implements Consumer<Op>, AutoCloseable {
   private static final MinosLog LOG = MinosLog.of(LiveChecker.class);
-  private static final String NAME = "linearizable";
+  private static final String CHECKER_NAME = "linearizable";
   private static final int QUEUE_CAPACITY = 1 << 17;
   private static final int OPS_PER_PROGRESS_UPDATE = 1024;
 
@@ -140,7 +140,8 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
     verdict =
         Optional.of(
             ComposedChecker.verdictOrUnknown(
-                NAME, () -> abortReason.map(this::abortedVerdict).orElseGet(monitor::close)));
+                CHECKER_NAME,
+                () -> abortReason.map(this::abortedVerdict).orElseGet(monitor::close)));
   }
 
   /** Waits for the thread to finish, and stops it when time is up. */
@@ -163,8 +164,8 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
 
   private Verdict abortedVerdict(String why) {
     return violation
-        .map(found -> Verdicts.invalid(NAME, found.reason()))
-        .orElseGet(() -> Verdict.unknown(NAME, why));
+        .map(found -> Verdicts.invalid(CHECKER_NAME, found.reason()))
+        .orElseGet(() -> Verdict.unknown(CHECKER_NAME, why));
   }
 
   /** The verdict on the whole run; only after {@link #close}. */
@@ -198,7 +199,8 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
 
   /**
    * Merges the live verdict into the recorded history's verdict. A live violation overrides
-   * "unknown"; a live "valid" only adds a note.
+   * "unknown"; a live "valid" only adds a note to it. A live violation in a history that is found
+   * valid makes the verdict unknown.
    */
   Verdict combinedWith(Verdict recorded) {
     boolean hasViolation = violation.isPresent();

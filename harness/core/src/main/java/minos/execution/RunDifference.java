@@ -77,8 +77,8 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
   }
 
   /**
-   * Sorts the words of all remaining steps with this timestamp. Using words also detects reordering
-   * inside a message.
+   * Sorts the words of the step at {@code from}, and of the following steps at the same instant.
+   * Using words also detects reordering inside a message.
    */
   private static List<String> sortedWordsAt(List<Step> steps, int from) {
     long nanos = stepAt(steps, from).nanos;
@@ -146,9 +146,13 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
     double value = Double.parseDouble(text);
     boolean isNearWallClock =
         DoubleStream.of(1, 1e3, 1e6, 1e9)
-            .anyMatch(
-                perSecond -> Math.abs(value / perSecond - now.getEpochSecond()) < SECONDS_PER_HOUR);
-    return isNearWallClock
-        || (value > 1e9 && Math.abs(value - RealTime.systemNanos()) < SECONDS_PER_HOUR * 1e9);
+            .anyMatch(unitsPerSecond ->
+                Math.abs(value / unitsPerSecond - now.getEpochSecond()) < SECONDS_PER_HOUR);
+    return isNearWallClock || isNearMonotonicClock(value);
+  }
+
+  /** Ignores small numbers, which would all match while that clock is in its first hour. */
+  private static boolean isNearMonotonicClock(double nanos) {
+    return nanos > 1e9 && Math.abs(nanos - RealTime.systemNanos()) < SECONDS_PER_HOUR * 1e9;
   }
 }

@@ -21,7 +21,8 @@ import minos.outcome.stack.Signature;
  * The result of a run: findings (problems in the store) and doubts (reasons not to trust a pass).
  * All decisions use this type; a {@link Verdict} is only its output form.
  *
- * @param historyVerdict the workload checker's verdict; valid until that checker has run
+ * @param historyVerdict the workload checker's verdict; VALID as a placeholder until that checker
+ *     has run
  * @param findings every occurrence, including the same bug at several nodes
  * @param checks all checks that ran
  */
@@ -41,10 +42,9 @@ public record Outcome(
     if (storeFailure().isPresent()) {
       return new Headline(validity, storeFailure().get().displayName().toUpperCase(Locale.ROOT));
     }
-    return Headline.of(
-        validity,
-        Headline.checkedProperty(
-            isViolatedOutsideHistory() ? RunCheck.RUN.label() : historyVerdict.checker()));
+    String decidingChecker =
+        isViolatedOutsideHistory() ? RunCheck.RUN.label() : historyVerdict.checker();
+    return Headline.of(validity, Headline.checkedProperty(decidingChecker));
   }
 
   public Validity validity() {
@@ -64,7 +64,10 @@ public record Outcome(
         && findings.stream().anyMatch(Finding::isViolation);
   }
 
-  /** The store's failure, if all findings are crashes or hangs. */
+  /**
+   * The store's failure, if all findings are failed servers or a failure to recover. If there are
+   * both, the failure to recover is returned.
+   */
   public Optional<StoreFailure> storeFailure() {
     List<Optional<StoreFailure>> failures =
         findings.stream().map(it -> StoreFailure.forCheck(it.check())).toList();
@@ -90,14 +93,14 @@ public record Outcome(
 
   /** The names of the history's anomalies or, if it has none, of the other findings. */
   public Set<String> anomalies() {
-    List<String> rules =
+    List<String> historyAnomalies =
         Verdicts.counterexamples(historyVerdict)
             .map(counterexample -> counterexample.certificate().rule())
             .toList();
     return Set.copyOf(
-        rules.isEmpty()
+        historyAnomalies.isEmpty()
             ? distinctFindings().stream().map(it -> it.signature().reason()).toList()
-            : rules);
+            : historyAnomalies);
   }
 
   public List<Finding> findingsOf(RunCheck check) {
@@ -110,7 +113,7 @@ public record Outcome(
 
   /** The doubts that are worth printing, causes first. */
   public List<Doubt> doubtsToReport() {
-    boolean isExplained =
+    boolean hasKnownCause =
         doubts.stream().anyMatch(doubt -> doubt.rank() == Doubt.Rank.CAUSE)
             || findings.stream()
                 .anyMatch(finding -> StoreFailure.forCheck(finding.check()).isPresent());
@@ -118,7 +121,7 @@ public record Outcome(
         .filter(doubt ->
             switch (doubt.rank()) {
               case CAUSE, INDEPENDENT -> true;
-              case CONSEQUENCE -> !isExplained;
+              case CONSEQUENCE -> !hasKnownCause;
               case HINT -> historyVerdict.validity() != Validity.INVALID;
             })
         .sorted(Comparator.comparing(Doubt::rank))

@@ -38,7 +38,10 @@ final class AttachedCluster extends ServerCluster {
     this.keys = keys;
   }
 
-  /** Removes the data over new connections, since the run's connections may be broken. */
+  /**
+   * Removes the data over new connections, since the run's connections may be broken. Returns a
+   * message that says what was removed or remains.
+   */
   @Override
   public Optional<String> removeOwnData() {
     Optional<BuiltInClientDescription> builtIn = placeholders.store().clients().driver();
@@ -50,8 +53,8 @@ final class AttachedCluster extends ServerCluster {
     try (StoreDriver driver =
         client.connect(
             placeholders, placeholders.clientFacingServers(), keys.prefix(), new RealTime())) {
-      return driver
-          .removeAll()
+      Optional<String> failure = driver.removeAll();
+      return failure
           .map(why ->
               "cannot remove "
                   + dataLabel
@@ -69,7 +72,7 @@ final class AttachedCluster extends ServerCluster {
     if (!placeholders.store().clients().operations().contains("delete")) {
       return leftoverMessage + "; add the operation 'delete' to remove them";
     }
-    Op sampleDelete = RunKeys.deleteOp(0);
+    Op sampleDelete = RunKeys.deleteOp(/* key= */ 0);
     Optional<String> obstacle = placeholders.store().whyUnsafe(sampleDelete);
     if (obstacle.isPresent()) {
       return leftoverMessage + "; " + obstacle.get();

@@ -24,12 +24,13 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
             openQuestions(),
             unsentOperations(),
             store.unusedParts().stream(),
-            lateRetries(),
+            untestedLateRetries(),
             unusedSettings())
         .flatMap(entries -> entries)
         .toList();
   }
 
+  /** The questions that {@code minos init} left as comments in the description. */
   private Stream<NotTested> openQuestions() {
     String mark = "# " + StoreDescription.OPEN_QUESTION_PREFIX;
     List<String> lines = store.source().text().lines().toList();
@@ -50,14 +51,14 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
     Map<String, String> workloadByOperation = new LinkedHashMap<>();
     workloads
         .runnableNames()
-        .forEach(other ->
-            operationNames(workloads, other)
-                .forEach(name -> workloadByOperation.putIfAbsent(name, other)));
+        .forEach(runnableWorkload ->
+            operationNames(workloads, runnableWorkload)
+                .forEach(name -> workloadByOperation.putIfAbsent(name, runnableWorkload)));
     // If the description lists no operations, a built-in client offers all of them. The store may
     // not support them, so it matters less that they were not sent.
-    boolean areListed = !store.clients().operations().isEmpty();
+    boolean listsOperations = !store.clients().operations().isEmpty();
     Collection<String> offered =
-        areListed ? store.clients().operations() : workloadByOperation.keySet();
+        listsOperations ? store.clients().operations() : workloadByOperation.keySet();
     return offered.stream()
         .filter(name -> !sent.contains(name))
         .sorted()
@@ -65,7 +66,7 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
             workloadByOperation.containsKey(name)
                 ? new NotTested(
                     Kind.OPERATIONS,
-                    areListed ? Importance.HIGH : Importance.LOW,
+                    listsOperations ? Importance.HIGH : Importance.LOW,
                     name,
                     "not in the workload " + workload,
                     "use --workload " + workloadByOperation.get(name))
@@ -73,8 +74,8 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
   }
 
   /**
-   * Reports an operation that no workload sends. Custom workloads are only sampled, so a rare
-   * operation may be reported wrongly.
+   * Reports an operation that no workload sends. Only a sample of a custom workload's operations is
+   * known, so a rare operation may be reported wrongly.
    */
   private NotTested neverSentEntry(String operation, StoreWorkloads workloads) {
     boolean isCertain =
@@ -94,7 +95,7 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
         .collect(Collectors.toSet());
   }
 
-  private Stream<NotTested> lateRetries() {
+  private Stream<NotTested> untestedLateRetries() {
     if (store.clients().requests().values().stream()
         .noneMatch(call -> call.request().isRetryable())) {
       return Stream.empty();
@@ -109,7 +110,8 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
   }
 
   /**
-   * Returns one entry per unused value, so that a suite can find those that none of its runs used.
+   * Returns one entry per unused value of a {@code vary} variable, so that a suite can find those
+   * that none of its runs used.
    */
   private Stream<NotTested> unusedSettings() {
     List<String> settings = new ArrayList<>();

@@ -140,16 +140,17 @@ public final class YamlParser {
   }
 
   private YamlNode resolveAlias(String name) {
-    AnchoredNode anchored = isThirdPartyFile ? anchors.get(name) : null;
+    if (!isThirdPartyFile) {
+      throw malformed("aliases (*" + name + ") are not supported; repeat the value");
+    }
+    AnchoredNode anchored = anchors.get(name);
     if (anchored == null) {
       throw malformed(
-          isThirdPartyFile
-              ? "alias *"
-                  + name
-                  + " has no anchor &"
-                  + name
-                  + " before it; add one, or repeat the value"
-              : "aliases (*" + name + ") are not supported; repeat the value");
+          "alias *"
+              + name
+              + " has no anchor &"
+              + name
+              + " before it; add one, or repeat the value");
     }
     expandedSize += anchored.expandedSize();
     if (expandedSize > CHARACTERS_MAX) {

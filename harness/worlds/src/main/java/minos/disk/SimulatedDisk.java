@@ -8,11 +8,11 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * An in-memory disk whose fsyncs take virtual time. After {@link #beginSlowFsyncs}, an fsync
- * returns immediately. It takes effect at {@link #finishFsyncs} or at the next fsync. Unsynced
- * writes survive a process crash, but not a power failure. A failed fsync discards the unsynced
- * data, as some file systems do (Rebello et al.: Can applications recover from fsync failures?, ATC
- * 2020).
+ * An in-memory disk whose fsyncs take virtual time. After {@link #beginSlowFsyncs}, an fsync is
+ * deferred: the call returns immediately, but takes effect only at {@link #finishFsyncs} or at the
+ * next fsync. Unsynced writes survive a process crash, but not a power failure. A failed fsync
+ * discards the unsynced data, as some file systems do (Rebello et al.: Can applications recover
+ * from fsync failures?, ATC 2020).
  */
 public final class SimulatedDisk extends ForwardingDisk {
   private final VolatileDisk cache;
@@ -38,7 +38,9 @@ public final class SimulatedDisk extends ForwardingDisk {
   private SimulatedDisk(
       VolatileDisk cache, Function<String, FileRole> roleOfFile, Consumer<DiskCrashPoint> crash) {
     this(
-        cache, new SabotagedDisk(cache, "volatile", roleOfFile, crash, /* sleeper= */ nanos -> {}));
+        cache,
+        new SabotagedDisk(
+            cache, /* kind= */ "volatile", roleOfFile, crash, /* sleeper= */ nanos -> {}));
   }
 
   private SimulatedDisk(VolatileDisk cache, SabotagedDisk sabotagedDisk) {
@@ -57,7 +59,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     SabotagedDisk.Report ignored = sabotagedDisk.execute("none");
   }
 
-  /** See {@link SabotagedDisk#execute}. */
+  /** Injects or clears disk faults; see {@link SabotagedDisk#execute}. */
   public SabotagedDisk.Report execute(String command) {
     return sabotagedDisk.execute(command);
   }
@@ -121,13 +123,13 @@ public final class SimulatedDisk extends ForwardingDisk {
 
   @Override
   protected File wrap(String name, File file) {
-    return new SlowFile(name, file);
+    return new DeferredFsyncFile(name, file);
   }
 
-  private final class SlowFile extends ForwardingFile {
+  private final class DeferredFsyncFile extends ForwardingFile {
     private final String name;
 
-    SlowFile(String name, File file) {
+    DeferredFsyncFile(String name, File file) {
       super(file);
       this.name = name;
     }

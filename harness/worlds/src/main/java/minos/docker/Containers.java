@@ -36,7 +36,8 @@ import minos.time.Time;
 
 /**
  * The containers and the network of a cluster. A node keeps its address and disk across restarts.
- * Unless the cluster is kept, everything is removed by {@link #close} or at JVM exit.
+ * Unless the user keeps the cluster for inspection, everything is removed by {@link #close} or at
+ * JVM exit.
  */
 public final class Containers extends HostServers<ContainerNode> {
   private final Engine engine;
@@ -70,7 +71,7 @@ public final class Containers extends HostServers<ContainerNode> {
     nodes.forEach(node -> node.watchSyscalls(callStatistics));
   }
 
-  /** Prepares the images of a cluster. */
+  /** Prepares the images of a cluster, and describes the containers to create from them. */
   public interface Preparation {
     ContainerLayout layoutIn(Engine engine) throws ClusterFailed;
   }
@@ -182,7 +183,10 @@ public final class Containers extends HostServers<ContainerNode> {
     }
   }
 
-  /** Why the limits of running containers cannot be changed, in one line; empty if they can. */
+  /**
+   * Why the resource limits of running containers cannot be changed, in one line; empty if they
+   * can.
+   */
   public static Optional<String> limitObstacle() {
     try (Engine engine = Engine.connect()) {
       return Cgroup.whyUnsupported(engine);
@@ -312,12 +316,12 @@ public final class Containers extends HostServers<ContainerNode> {
 
   @Override
   public void close() {
-    shutDown(!spec.keep());
+    shutDown(/* shouldRemove= */ !spec.keep());
   }
 
   @Override
   public void remove() {
-    shutDown(true);
+    shutDown(/* shouldRemove= */ true);
   }
 
   private void shutDown(boolean shouldRemove) {
@@ -336,7 +340,7 @@ public final class Containers extends HostServers<ContainerNode> {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
-      // The JVM is shutting down; the hook is a no-op.
+      // The JVM is shutting down; hooks can no longer be removed.
     }
   }
 }

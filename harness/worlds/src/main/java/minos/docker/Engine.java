@@ -46,7 +46,7 @@ public final class Engine implements AutoCloseable {
    * The address of an engine.
    *
    * @param endpoint the address as the user gives it
-   * @param socket the socket to which the client connects
+   * @param socket the socket to which the client connects: the endpoint, or an SSH tunnel to it
    * @param host the Docker host; empty for a socket on this machine
    */
   private record Route(URI endpoint, URI socket, Optional<String> host) {

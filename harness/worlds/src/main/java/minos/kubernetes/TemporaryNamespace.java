@@ -19,8 +19,9 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
   public static final String SERVICE_ACCOUNT = "minos";
 
   /**
-   * In a job's pods, holds the {@code name/uid} of the job's namespace. Deleting that namespace
-   * also deletes the namespaces that the pods created.
+   * An environment variable for Minos when it runs in the pods of a Kubernetes job: the {@code
+   * name/uid} of the job's namespace. Deleting that namespace also deletes the namespaces that the
+   * pods created.
    */
   static final String PARENT_VARIABLE = "MINOS_PARENT_NAMESPACE";
 
@@ -91,7 +92,7 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
         }
       }
     } catch (FaultNotInjected e) {
-      // The missing permission is reported when the run starts.
+      // Namespaces cannot be listed. A missing permission is reported when the run starts.
     }
     return messages;
   }

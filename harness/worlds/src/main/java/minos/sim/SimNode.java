@@ -34,6 +34,8 @@ final class SimNode<P extends SimProgram> implements Node {
   private int incarnation;
   private final List<String> crashes = new ArrayList<>();
   private OptionalLong firstCrashNanos = OptionalLong.empty();
+
+  /** Whether an active fault may end the process, and so explains a crash. */
   private boolean mayExit;
 
   SimNode(
@@ -155,6 +157,7 @@ final class SimNode<P extends SimProgram> implements Node {
     return machine;
   }
 
+  /** Injects disk faults, given as text commands. */
   @Override
   public Saboteur saboteur() {
     return command -> {
@@ -254,8 +257,8 @@ final class SimNode<P extends SimProgram> implements Node {
   }
 
   /**
-   * Ends the process after its program has thrown an exception; its writes are kept, unless the
-   * crash simulates a power loss.
+   * Ends the process after its program has thrown an exception; its writes are kept. An injected
+   * crash is instead treated like {@link #kill()}, which may lose unsynced writes.
    */
   private void handleCrash(Throwable cause) {
     SimProcess crashedProcess = process;

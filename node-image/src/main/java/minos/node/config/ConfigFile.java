@@ -17,13 +17,13 @@ import minos.node.json.JsonReader.Located;
 
 /**
  * Reads options from a JSON file. Its keys are the flag names without {@code --}. Also accepts the
- * {@link StudentClusterConfig} format.
+ * format of students' Raft clusters, see {@link StudentClusterConfig}.
  */
 final class ConfigFile {
   private final Map<String, String> options = new LinkedHashMap<>();
 
   /** For each option that this file supplies, its location in the file. */
-  private final Map<String, String> origins = new HashMap<>();
+  private final Map<String, String> locationByFlag = new HashMap<>();
 
   private final List<String> notes = new ArrayList<>();
 
@@ -80,7 +80,7 @@ final class ConfigFile {
    */
   void set(String option, String text, String origin) {
     options.put(option, text);
-    origins.put(option, origin);
+    locationByFlag.put(option, origin);
   }
 
   /** Adds a notice to log at startup. */
@@ -96,7 +96,7 @@ final class ConfigFile {
   private static String flagValue(Path file, String key, Located value) {
     return switch (value.value()) {
       case String text -> text;
-      case Literal number when !number.text().equals("null") -> number.text();
+      case Literal literal when !literal.text().equals("null") -> literal.text();
       case Map<?, ?> jsonFields when key.equals("peers") -> formatPeers(file, jsonFields);
       default ->
           throw new IllegalArgumentException(
@@ -120,9 +120,12 @@ final class ConfigFile {
     return String.join(",", peers);
   }
 
-  /** Adds the options that are not on the command line. */
+  /**
+   * Adds the options that are not on the command line. Forgets the locations of those that are, so
+   * that their errors do not point to this file.
+   */
   void addTo(Map<String, List<String>> valuesByFlag) {
-    origins.keySet().removeAll(valuesByFlag.keySet());
+    locationByFlag.keySet().removeAll(valuesByFlag.keySet());
     options.forEach((option, text) -> valuesByFlag.putIfAbsent(option, List.of(text)));
   }
 
@@ -138,7 +141,7 @@ final class ConfigFile {
     String message = String.valueOf(error.getMessage());
     // A message starts with its flag, as in "--segment 5: must be 64k to 1g".
     String option = message.split("[ :]", 2)[0];
-    String origin = origins.get(option);
+    String origin = locationByFlag.get(option);
     return origin == null
         ? error
         : new IllegalArgumentException(origin + message.substring(option.length()), error);

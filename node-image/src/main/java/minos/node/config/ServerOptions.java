@@ -25,7 +25,7 @@ import minos.raft.RaftTimeouts;
  *
  * @param listen the bind address, if different from the advertised address
  * @param admin address of the admin endpoint, if any
- * @param logAndSecurity event log, TLS and token
+ * @param logAndSecurity event log, startup notes, TLS, token and {@code --sabotage}
  */
 public record ServerOptions(
     NodeId id,
@@ -171,11 +171,14 @@ public record ServerOptions(
   private static ServerOptions of(CommandLineFlags flags, List<String> notes) {
     NodeId id = new NodeId(flags.requiredValue("--id"));
     Map<NodeId, HostPort> servers = parsePeers(flags.requiredValue("--peers"));
-    long timeout = flags.positiveLong("--election-timeout-ms", 300);
-    long heartbeat = flags.positiveLong("--heartbeat-ms", 50);
-    if (heartbeat >= timeout) {
+    long electionTimeoutMillis = flags.positiveLong("--election-timeout-ms", 300);
+    long heartbeatMillis = flags.positiveLong("--heartbeat-ms", 50);
+    if (heartbeatMillis >= electionTimeoutMillis) {
       throw new IllegalArgumentException(
-          "--heartbeat-ms " + heartbeat + ": must be less than --election-timeout-ms " + timeout);
+          "--heartbeat-ms "
+              + heartbeatMillis
+              + ": must be less than --election-timeout-ms "
+              + electionTimeoutMillis);
     }
     ServerOptions options =
         new ServerOptions(
@@ -189,10 +192,10 @@ public record ServerOptions(
                 .map(text -> text.startsWith(":") ? "127.0.0.1" + text : text)
                 .map(text -> CommandLineFlags.parseAddress("--admin", text)),
             new RaftOptions(
-                RaftTimeouts.ofMillis(timeout, heartbeat),
+                RaftTimeouts.ofMillis(electionTimeoutMillis, heartbeatMillis),
                 flags.singleValue("--flaw").stream().toList(),
                 flags.singleValue("--seed").map(text -> CommandLineFlags.parseLong("--seed", text)),
-                parseDrift(flags.singleValue("--lease-reads"))),
+                parseMaxClockDrift(flags.singleValue("--lease-reads"))),
             logAndSecurity(flags, notes),
             new Peers(servers, flags.choice("--cluster", "new", "join").equals("join")));
     HostPort ignored = options.address(); // throws if --id is not among --peers
@@ -246,7 +249,7 @@ public record ServerOptions(
     return enabled;
   }
 
-  private static OptionalDouble parseDrift(Optional<String> flagValue) {
+  private static OptionalDouble parseMaxClockDrift(Optional<String> flagValue) {
     if (flagValue.isEmpty()) {
       return OptionalDouble.empty();
     }

@@ -7,6 +7,7 @@ import minos.node.json.JsonFields;
 
 /** The keys and values of a Maelstrom node, stored as raw JSON strings. */
 final class MaelstromKvState {
+  // Error codes of Maelstrom's protocol.
   private static final int NOT_SUPPORTED = 10;
   private static final int MALFORMED_REQUEST = 12;
   private static final int KEY_DOES_NOT_EXIST = 20;

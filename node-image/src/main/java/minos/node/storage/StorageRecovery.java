@@ -11,9 +11,9 @@ import minos.raft.SnapshotMetadata;
 
 /**
  * Reconciles the log and the newest snapshot at startup. Removes an obsolete log left by a power
- * failure during InstallSnapshot. Quarantines a damaged snapshot. Unless the log still has the
- * snapshot's entries, the server may then not vote until it has received them again; see {@link
- * minos.raft.StorageRules#mayVoteWith}.
+ * failure during InstallSnapshot. Sets a damaged snapshot aside under another name. Unless the log
+ * still has the snapshot's entries, the server must then not vote until it has received them again;
+ * see {@link minos.raft.StorageRules#mayVoteWith}.
  *
  * @param log the log that was just opened
  * @param logState the state recovered from the log
@@ -36,7 +36,8 @@ record StorageRecovery(
   private ServerStorage recoverWithSnapshots(SnapshotStore snapshots) throws IOException {
     Optional<SnapshotMetadata> metadata = snapshots.newest().map(SnapshotFile::metadata);
     EntryId lastIncluded = metadata.map(SnapshotMetadata::last).orElse(EntryId.NONE);
-    if (log.base().index() > lastIncluded.index()) {
+    boolean hasGapBeforeLog = log.base().index() > lastIncluded.index();
+    if (hasGapBeforeLog) {
       snapshots.close();
       throw new SnapshotCorruptedException(
           SnapshotStore.FILE,
@@ -46,10 +47,12 @@ record StorageRecovery(
           metadata);
     }
     RecoveredState combined = logState.withSnapshot(metadata, logState.log());
-    boolean isEmptyLogMisaligned = logState.log().isEmpty() && !log.base().equals(lastIncluded);
-    if (combined.isLogSuperseded() || isEmptyLogMisaligned) {
+    boolean isEmptyLogNotAtSnapshotEnd =
+        logState.log().isEmpty() && !log.base().equals(lastIncluded);
+    if (combined.isLogSuperseded() || isEmptyLogNotAtSnapshotEnd) {
       log.reset(lastIncluded);
-      return new ServerStorage(log, snapshots, logState.withSnapshot(metadata, List.of()));
+      return new ServerStorage(
+          log, snapshots, logState.withSnapshot(metadata, /* logSuffix= */ List.of()));
     }
     return new ServerStorage(log, snapshots, combined);
   }

@@ -3,9 +3,10 @@ package minos.raft.flaw;
 import java.util.List;
 
 /**
- * Flaws in committing and applying entries. Each flaw has an id, a title, where the bug was seen,
- * the violated property, how to trigger it, and who can observe it. Its comment states the correct
- * rule, then what goes wrong here.
+ * Deliberate bugs in committing and applying entries. Each flaw has an id, a title, where the bug
+ * was seen, the violated property, how to trigger it, and who can observe it ({@code STEPS}: the
+ * invariant checks after each step; {@code SERVICE}: clients, as degraded service). Its comment
+ * states the correct rule, with its place in the Raft paper, then what goes wrong here.
  */
 final class CommitFlaws {
   static final List<Flaw> ALL =

@@ -5,9 +5,10 @@ import minos.raft.EntryId;
 import minos.raft.Role;
 
 /**
- * Flaws in the replication of the log. Each flaw has an id, a title, where the bug was seen, the
- * violated property, how to trigger it, and who can observe it. Its comment states the correct
- * rule, then what goes wrong here.
+ * Deliberate bugs in the replication of the log. Each flaw has an id, a title, where the bug was
+ * seen, the violated property, how to trigger it, and who can observe it ({@code STEPS}: the
+ * invariant checks after each step; {@code SERVICE}: clients, as degraded service). Its comment
+ * states the correct rule, with its place in the Raft paper, then what goes wrong here.
  */
 final class ReplicationFlaws {
   static final List<Flaw> ALL =

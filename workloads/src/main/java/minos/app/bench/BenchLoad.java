@@ -12,7 +12,7 @@ record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration duration)
   /** Loads with at least this many outstanding requests use several connections. */
   private static final int MULTI_CONNECTION_THRESHOLD = 64;
 
-  private static final int CONNECTIONS = 4;
+  private static final int CONNECTIONS_AT_HIGH_LOAD = 4;
 
   /** The kind of requests: writes, or linearizable reads, of 256-byte values. */
   enum Kind {
@@ -25,7 +25,7 @@ record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration duration)
 
   /** The number of connections. */
   int connections() {
-    return outstanding < MULTI_CONNECTION_THRESHOLD ? 1 : CONNECTIONS;
+    return outstanding < MULTI_CONNECTION_THRESHOLD ? 1 : CONNECTIONS_AT_HIGH_LOAD;
   }
 
   /** The outstanding requests per connection. */

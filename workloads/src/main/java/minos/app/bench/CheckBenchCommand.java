@@ -136,7 +136,7 @@ final class CheckBenchCommand implements Callable<Integer> {
       Linearizability checker = Linearizability.ofRecorded(shape.kind().model());
       measure(name(shape), checker, HardHistoryGenerator.generate(shape));
     }
-    measureSequential();
+    measureSequentialConsistency();
     measureTransactions();
     new RepeatedValueBenchmark(out).measure(seeds);
     new OnlineCheckBenchmark(out).measure(ops);
@@ -192,7 +192,7 @@ final class CheckBenchCommand implements Callable<Integer> {
     return shapes;
   }
 
-  private void measureSequential() {
+  private void measureSequentialConsistency() {
     HistoryShape valid = HistoryShape.of(Kind.REGISTER, Math.min(ops, 10_000), /* processes= */ 10);
     for (HistoryShape shape : List.of(valid, valid.falsified())) {
       measure(
@@ -245,12 +245,14 @@ final class CheckBenchCommand implements Callable<Integer> {
   private void measure(String name, Checker checker, Columns history) {
     double firstMillis = 0;
     double bestMillis = Double.MAX_VALUE;
-    Verdict verdict = Verdict.unknown(name, /* reason= */ "");
+    Verdict verdict = Verdict.unknown(name, /* reason= */ ""); // Replaced in the first round.
     for (int round = 0; round < ROUNDS; round++) {
       long startNanos = CpuTime.nanos();
       verdict = checker.check(history, new Budget(CHECK_TIME_LIMIT, CpuTime::nanos));
       double millis = (CpuTime.nanos() - startNanos) / NANOS_PER_MILLI;
-      firstMillis = round == 0 ? millis : firstMillis;
+      if (round == 0) {
+        firstMillis = millis;
+      }
       bestMillis = Math.min(bestMillis, millis);
       boolean isTooSlowToRepeat = millis > CHECK_TIME_LIMIT.toMillis() / 4.0;
       if (isTooSlowToRepeat) {

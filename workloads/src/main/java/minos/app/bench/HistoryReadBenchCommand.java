@@ -82,10 +82,10 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
     }
     try (BufferedReader lines = Files.newBufferedReader(folder.resolve("history.txt"));
         Writer log = Files.newBufferedWriter(folder.resolve("jepsen.log"))) {
-      int number = 0;
+      int lineIndex = 0;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         // Spread the lines, two per operation, over one minute.
-        int millis = (int) (60_000L * number++ / (2L * ops));
+        int millis = (int) (60_000L * lineIndex++ / (2L * ops));
         log.write(
             "2026-02-26 23:39:%02d,%03d{GMT}\tINFO\t[jepsen worker 1] jepsen.util: %s\n"
                 .formatted(millis / 1000, millis % 1000, line));
@@ -101,13 +101,15 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
         times.get(file).add(measureReadCpuNanos(files.get(file)));
       }
     }
+    long ednMedianNanos = times.getFirst().percentile(50);
     for (int file = 0; file < files.size(); file++) {
+      long medianNanos = times.get(file).percentile(50);
       out.printLine(
           "%-12s %,d operations read in %.0f ms of processor time, %.2f times that of EDN",
           files.get(file).getFileName(),
           ops,
-          times.get(file).percentile(50) / NANOS_PER_MILLI,
-          (double) times.get(file).percentile(50) / times.getFirst().percentile(50));
+          medianNanos / NANOS_PER_MILLI,
+          (double) medianNanos / ednMedianNanos);
     }
   }
 

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A test of the course, as its configuration file defines it.
+ * A test of the course CS3700, as its configuration file defines it.
  *
- * @param gradeLimits limits for scores
+ * @param gradeLimits the thresholds by which each metric is graded
  */
 record CourseTestConfiguration(
     String name,
@@ -21,7 +21,8 @@ record CourseTestConfiguration(
    *
    * @param requests the total number of requests, spread evenly over {@code lifetime}
    * @param readFraction fraction of requests that are reads
-   * @param lifetime the seconds of load, between {@code startWait} and {@code endWait}
+   * @param lifetime the seconds of load, after {@code startWait} and before {@code endWait} seconds
+   *     without load
    */
   record Load(
       int requests, double readFraction, double startWait, double lifetime, double endWait) {}

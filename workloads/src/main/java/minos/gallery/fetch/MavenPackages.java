@@ -53,7 +53,9 @@ final class MavenPackages {
             artifacts.stream().map(MavenPackages::dependency).collect(Collectors.joining("\n")));
   }
 
-  /** Converts {@code group:name:version}, with or without {@code @jar}, to XML. */
+  /**
+   * Converts {@code group:name:version} to XML. The suffix {@code @jar} excludes its dependencies.
+   */
   private static String dependency(String artifact) {
     boolean isJarOnly = artifact.endsWith(JAR_ONLY_SUFFIX);
     String[] parts = artifact.replace(JAR_ONLY_SUFFIX, "").split(":", -1);

@@ -12,10 +12,12 @@ import minos.cluster.StartProgress;
 import minos.local.Folders;
 
 /**
- * The cache of fetched stores. Each version has a folder with its packages and its gallery files.
+ * The cache of fetched stores. Each version has a folder with its packages and a copy of its
+ * description and related files from Minos's gallery of stores.
  *
  * @param root a folder in the user's cache folder
- * @param searchPath the folders to search for registry clients, as in the variable PATH
+ * @param searchPath the folders to search for registry clients (mvn, npm and so on), as in the
+ *     variable PATH
  */
 public record StoreCache(Path root, String searchPath) {
   private static final RegistryClient COMPILER =
@@ -83,7 +85,7 @@ public record StoreCache(Path root, String searchPath) {
   /**
    * Like the other overload, but also supports adapters that compile against Minos.
    *
-   * @param minosClassPath the Minos classes that the adapter needs
+   * @param minosClassPath the Minos classes that the adapter needs; empty for a standalone server
    */
   public Path ensureFetched(
       String store,
@@ -168,8 +170,8 @@ public record StoreCache(Path root, String searchPath) {
   private void fetchInto(Path folder, StorePackages packages, RegistryClientRunner runner)
       throws IOException, PackagesUnavailableException {
     if (!packages.debian().isEmpty()) {
-      Path lists = root.resolveSibling("apt").resolve(packages.release());
-      new DebianPackages(lists, packages.release(), runner)
+      Path aptListsFolder = root.resolveSibling("apt").resolve(packages.release());
+      new DebianPackages(aptListsFolder, packages.release(), runner)
           .fetch(packages.debian(), packages.version(), folder);
     }
     if (!packages.maven().isEmpty()) {
@@ -207,6 +209,7 @@ public record StoreCache(Path root, String searchPath) {
     if (sources.isEmpty()) {
       return;
     }
+    // Code that uses Minos needs its Java version.
     String release = minosClassPath.isPresent() ? "21" : "17";
     String classPath = "lib:lib/*" + minosClassPath.map(it -> ":" + it).orElse("");
     // Set -sourcepath, or javac would recompile sources that it finds in the jars.

@@ -15,9 +15,10 @@ import minos.raft.NodeId;
 import minos.systems.OpArguments;
 
 /**
- * Translates operations on the membership into requests: {@code members}, {@code add} and {@code
- * add-learner} ({@code NAME=HOST:PORT,...}), {@code remove} ({@code NAME,...}), {@code transfer} (a
- * name). They return the names of the voters.
+ * Translates operations on the membership into requests. The value of {@code add} and {@code
+ * add-learner} is {@code NAME=HOST:PORT,...}, that of {@code remove} is {@code NAME,...}, and that
+ * of {@code transfer} names the next leader; {@code members} has none. All return the names of the
+ * voters.
  */
 final class MembershipOperationTranslator {
   private MembershipOperationTranslator() {}
@@ -38,12 +39,12 @@ final class MembershipOperationTranslator {
   }
 
   private static KvRequest joinRequest(
-      Op op, BiFunction<NodeId, String, MembershipChange> addition) {
+      Op op, BiFunction<NodeId, String, MembershipChange> changeForNameAndAddress) {
     return changeRequest(
         op,
         nameAndAddress -> {
           String[] parts = nameAndAddress.split("=", 2);
-          return addition.apply(new NodeId(parts[0]), parts[1]);
+          return changeForNameAndAddress.apply(new NodeId(parts[0]), parts[1]);
         });
   }
 

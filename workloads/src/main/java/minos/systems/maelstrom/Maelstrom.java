@@ -59,6 +59,7 @@ public final class Maelstrom implements ProgramSystemUnderTest {
     return WorkloadRpcTranslator.WORKLOADS;
   }
 
+  /** Empty if the workload is supported; otherwise lists the supported ones, for the user. */
   @Override
   public Optional<String> refuses(String workload) {
     return WorkloadRpcTranslator.WORKLOADS.contains(workload)

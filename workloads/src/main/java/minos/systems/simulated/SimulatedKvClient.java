@@ -27,6 +27,8 @@ final class SimulatedKvClient implements SimClient {
   private final SimAlarm alarm;
   private final Map<Long, OperationInProgress> pendingCalls = new HashMap<>();
   private long lastCallId;
+
+  /** The sender of the latest response; each new call resets it. */
   private Optional<String> answeredBy = Optional.empty();
 
   /**
@@ -91,7 +93,7 @@ final class SimulatedKvClient implements SimClient {
     if (pendingCalls.size() > 1) {
       answeredBy = Optional.empty(); // The last response may belong to another operation.
     }
-    step();
+    step(); // Only the tick, so that the core notices its deadline.
   }
 
   /**

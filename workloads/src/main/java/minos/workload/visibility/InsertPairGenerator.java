@@ -5,9 +5,9 @@ import java.util.Map;
 import minos.generate.Generator;
 
 /**
- * For each key, issues a read, two concurrent inserts, and later a second read. The inserts come
- * from {@link #after}, because follow-up operations start simultaneously, while those from {@link
- * #next} are spaced by the request rate.
+ * For each key, issues a read (marked {@code first}), two concurrent inserts, and later a second
+ * read. The inserts come from {@link #after}, because follow-up operations start simultaneously,
+ * while those from {@link #next} are spaced by the request rate.
  */
 record InsertPairGenerator(long opIndex) implements Generator {
   private static final Map<String, Object> ROW_FIELDS = Map.of("object", "rows");

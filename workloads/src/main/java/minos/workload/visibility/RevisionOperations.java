@@ -18,7 +18,7 @@ import minos.run.Workload;
  * watches, as when a client reconnects.
  *
  * <p>The field {@code back} of an operation is a number of revisions into the past; a negative
- * number means the future.
+ * number means the future. A choice that a list has twice is twice as likely.
  *
  * @param compacts whether the run has compactions. Compactions cancel lagging watches, so only runs
  *     without them test a watch across a snapshot transfer
@@ -28,13 +28,14 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
   private static final List<Long> PAST_REVISION_OFFSETS = List.of(0L, 0L, 1L, 10L, 100L, 100_000L);
   private static final List<Long> FUTURE_REVISION_OFFSETS = List.of(-10L, -300L, -3_000L);
 
-  private static final List<Long> COMPACTION_OFFSETS = PAST_REVISION_OFFSETS.subList(0, 4);
-  private static final long OTHER_WATCHES = 500;
+  private static final List<Long> COMPACTION_OFFSETS = List.of(0L, 0L, 1L, 10L);
+  private static final long WATCHES_RECONNECTING_ALONGSIDE = 500;
 
   private static final int LONG_LIVED_WATCH = 0;
   private static final int PAST_WATCH = 1;
   private static final int FUTURE_WATCH = 2;
   private static final int RECONNECTING_WATCH = 3;
+  private static final int WATCH_COUNT = 4;
 
   static final List<Invocation> FINAL_READS =
       List.of(invocation("range", Map.of()), invocation("watch-all", Map.of()));
@@ -47,14 +48,14 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
 
   @Override
   public Invocation at(long number, Seed seed) {
-    int percentile = seed.child("kind").below(100);
-    if (percentile < 40) {
+    int roll = seed.child("kind").below(100);
+    if (roll < 40) {
       return invocation("txn", transaction(number, seed));
     }
-    if (percentile < 45 && compacts) {
+    if (roll < 45 && compacts) {
       return invocation("compact", Map.of("back", seed.pick(COMPACTION_OFFSETS)));
     }
-    return percentile < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
+    return roll < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
   }
 
   private Map<String, Object> transaction(long number, Seed seed) {
@@ -99,7 +100,7 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
   }
 
   private static Map<String, Object> watch(Seed seed) {
-    int id = seed.child("id").below(4);
+    int id = seed.child("id").below(WATCH_COUNT);
     Map<String, Object> watch = new TreeMap<>(Map.of("id", (long) id));
     int restartsOneIn = id == PAST_WATCH ? 6 : 30;
     boolean restarts = id != LONG_LIVED_WATCH && seed.child("anew").below(restartsOneIn) == 0;
@@ -107,7 +108,7 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
       watch.put(
           "back", seed.pick(id == FUTURE_WATCH ? FUTURE_REVISION_OFFSETS : PAST_REVISION_OFFSETS));
       if (id == RECONNECTING_WATCH) {
-        watch.put("others", OTHER_WATCHES);
+        watch.put("others", WATCHES_RECONNECTING_ALONGSIDE);
       }
     }
     return watch;

@@ -8,11 +8,13 @@ import minos.report.run.Timeline;
 
 /** Draws the whole run: latencies above, outcomes below, faults behind both. */
 public final class OverviewChart {
-  private static final double BANDS_TOP = 2;
-  private static final double TOP = 16;
+  private static final double FAULT_BANDS_TOP = 2;
+  private static final double LATENCY_TOP = 16;
   private static final double LATENCY_BOTTOM = 216;
   private static final double OUTCOME_TOP = 232;
   private static final double BOTTOM = 322;
+  private static final double AXIS_LABELS_HEIGHT = 22;
+  private static final double ZOOM_FRAME_WIDTH_MIN = 2;
 
   private OverviewChart() {}
 
@@ -20,13 +22,13 @@ public final class OverviewChart {
     TimeAxis axis = TimeAxis.linear(0, timeline.end());
     Svg.open(
         markup,
-        BOTTOM + 22,
+        BOTTOM + AXIS_LABELS_HEIGHT,
         "Latency and outcome of all operations over the whole run",
         "id",
         "whole");
-    ChartFrame.drawBands(markup, axis, timeline.faultPeriods(), BANDS_TOP, BOTTOM);
-    ChartFrame.drawAxis(markup, axis, TOP, BOTTOM);
-    new LatencyChart(timeline.spans(), axis, TOP, LATENCY_BOTTOM).draw(markup);
+    ChartFrame.drawBands(markup, axis, timeline.faultPeriods(), FAULT_BANDS_TOP, BOTTOM);
+    ChartFrame.drawAxis(markup, axis, LATENCY_TOP, BOTTOM);
+    new LatencyChart(timeline.spans(), axis, LATENCY_TOP, LATENCY_BOTTOM).draw(markup);
     new OutcomeChart(timeline.spans(), axis, OUTCOME_TOP, BOTTOM).draw(markup);
     timeline
         .contradiction()
@@ -37,7 +39,7 @@ public final class OverviewChart {
         });
     ZoomWindow window = ZoomWindow.of(timeline);
     double left = axis.x(window.from());
-    double width = Math.max(2, axis.x(window.to()) - left);
+    double width = Math.max(ZOOM_FRAME_WIDTH_MIN, axis.x(window.to()) - left);
     markup.emptyTag(
         "rect", "class", "view", "x", left, "y", 1, "width", width, "height", BOTTOM - 1);
     markup.close();

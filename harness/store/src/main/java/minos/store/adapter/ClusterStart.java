@@ -49,8 +49,8 @@ final class ClusterStart {
   private final ClusterReadiness readiness;
   private final StartProgress progress;
 
-  /** The restart count of each node that is restarted on exit. */
-  private final Map<String, Integer> restartCounts = new ConcurrentHashMap<>();
+  /** How often each node with a Compose restart policy has exited during startup. */
+  private final Map<String, Integer> exitCounts = new ConcurrentHashMap<>();
 
   ClusterStart(
       ServerProbe probe, ServerShell shell, ClusterReadiness readiness, StartProgress progress) {
@@ -85,12 +85,12 @@ final class ClusterStart {
       start(stage.nodes().stream().filter(node -> !headStartNodes.contains(node)).toList());
     }
     await(roles.nodes(role -> role.use() != NodeRole.Use.SPARE), probe::hasStarted);
-    restartCounts.keySet().forEach(node -> servers.node(node).mayEnd(false));
-    restartCounts.clear();
+    exitCounts.keySet().forEach(node -> servers.node(node).mayEnd(false));
+    exitCounts.clear();
     for (SetupStep step : store.setup()) {
       List<String> nodes = store.role(step.role()).nodes();
       for (String node : step.onEachServer() ? nodes : nodes.subList(0, 1)) {
-        perform(step, node);
+        runSetupStep(step, node);
       }
     }
     boolean usesGrpc =
@@ -104,12 +104,15 @@ final class ClusterStart {
 
   /**
    * How long a node runs before the next node starts. The first node of a role gets a head start,
-   * and so does each node with a command of its own, but never the last node.
+   * and so does each node that runs one of the role's commands other than the last. The last node
+   * never gets one.
    */
   private Duration headStart(String node) {
     RoleDescription role = store.roleOf(node);
-    int commandCount = Math.max(2, role.server().program().commands().size());
-    boolean hasHeadStart = role.index(node) < Math.min(commandCount, role.nodes().size());
+    int commandCount = role.server().program().commands().size();
+    int numberInRole = role.index(node);
+    boolean isLast = numberInRole >= role.nodes().size();
+    boolean hasHeadStart = !isLast && (numberInRole == 1 || numberInRole < commandCount);
     return hasHeadStart ? role.server().headStart() : Duration.ZERO;
   }
 
@@ -118,7 +121,7 @@ final class ClusterStart {
       RoleDescription role = store.roleOf(node);
       boolean hasComposeRestartPolicy = role.autoRestarts(node) && !role.server().autoRestarts();
       if (hasComposeRestartPolicy) {
-        restartCounts.put(node, 0);
+        exitCounts.put(node, 0);
         servers.node(node).mayEnd(true);
       }
     }
@@ -136,17 +139,17 @@ final class ClusterStart {
     Duration timeout =
         Collections.max(
             nodes.stream().map(node -> store.roleOf(node).server().startTimeout()).toList());
-    String step =
+    String activity =
         store.hasRoles() ? "waiting for " + roleNames(nodes) : "waiting until the nodes serve";
     Optional<String> timeoutMessage =
         readiness.await(
-            step,
+            activity,
             timeout,
             () -> {
               restartExited();
               pendingNodes.removeIf(isDone);
               if (!pendingNodes.isEmpty()) {
-                progress.at(step, "not ready: " + String.join(" ", pendingNodes));
+                progress.at(activity, "not ready: " + String.join(" ", pendingNodes));
               }
               return pendingNodes.isEmpty();
             });
@@ -158,11 +161,11 @@ final class ClusterStart {
   }
 
   private void restartExited() {
-    for (String name : List.copyOf(restartCounts.keySet())) {
+    for (String name : List.copyOf(exitCounts.keySet())) {
       ServerNode node = servers.node(name);
       try {
         if (node.state() == Node.State.GONE) {
-          int exitCount = restartCounts.merge(name, 1, Integer::sum);
+          int exitCount = exitCounts.merge(name, 1, Integer::sum);
           if (exitCount > RESTARTS_MAX) {
             node.mayEnd(false);
           } else {
@@ -181,21 +184,23 @@ final class ClusterStart {
         .collect(Collectors.joining(", "));
   }
 
-  private void perform(SetupStep step, String node) throws ClusterFailed {
-    AtomicReference<String> problem = new AtomicReference<>("");
-    RealTime clock = new RealTime();
-    Optional<String> unused =
+  /** Retries the step until it succeeds or its time is up. */
+  private void runSetupStep(SetupStep step, String node) throws ClusterFailed {
+    AtomicReference<String> lastProblem = new AtomicReference<>("");
+    RealTime stopwatch = new RealTime();
+    Optional<String> unusedTimeoutMessage =
         readiness.await(
             "setting up " + node + " (" + step.location() + ")",
             step.retryTimeout(),
             () -> {
-              problem.set(attempt(step, node));
-              return problem.get().isEmpty() || clock.nanos() >= step.retryTimeout().toNanos();
+              lastProblem.set(attempt(step, node));
+              return lastProblem.get().isEmpty()
+                  || stopwatch.nanos() >= step.retryTimeout().toNanos();
             });
-    if (!problem.get().isEmpty()) {
+    if (!lastProblem.get().isEmpty()) {
       throw new ClusterFailed(
           "%s: this step of 'setup' failed on %s: %s"
-              .formatted(step.location(), node, problem.get()));
+              .formatted(step.location(), node, lastProblem.get()));
     }
   }
 
@@ -203,7 +208,7 @@ final class ClusterStart {
   private String attempt(SetupStep step, String node) {
     RequestDescription call = step.request();
     if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> script)) {
-      // Fill in only the cluster's placeholders; the shell fills in those of the server.
+      // Fill in only the cluster's placeholders; ServerShell fills in those of the server.
       Map<String, String> clusterValues = probe.placeholders().ofServer(node).asStrings();
       clusterValues
           .keySet()

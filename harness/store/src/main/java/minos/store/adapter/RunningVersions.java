@@ -20,7 +20,7 @@ final class RunningVersions implements NodeVersions {
   private final StoreDescription store;
   private final Predicate<String> isServing;
   private final StoreWorld.Upgrade upgrader;
-  private final Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
+  private final Map<String, StoreVersion> chosenVersionByNode = new ConcurrentHashMap<>();
 
   /**
    * Starts with every node at its initial version.
@@ -53,7 +53,7 @@ final class RunningVersions implements NodeVersions {
   }
 
   private StoreVersion version(String node) {
-    return upgraded.getOrDefault(node, store.roleOf(node).initialVersion(node));
+    return chosenVersionByNode.getOrDefault(node, store.roleOf(node).initialVersion(node));
   }
 
   @Override
@@ -67,16 +67,16 @@ final class RunningVersions implements NodeVersions {
   public void choose(String node, String version) throws FaultNotInjected {
     StoreVersion chosen = store.roleOf(node).versions().named(version);
     upgrader.prepare(node, chosen);
-    upgraded.put(node, chosen);
+    chosenVersionByNode.put(node, chosen);
   }
 
   @Override
   public void awaitService(Node node) throws FaultNotInjected {
-    boolean endedInTime =
-        Polling.until(
+    boolean timedOut =
+        !Polling.until(
             version(node.name()).server().startTimeout(),
             () -> node.state().isGone() || isServing.test(node.name()));
-    if (!endedInTime || node.state().isGone()) {
+    if (timedOut || node.state().isGone()) {
       throw new FaultNotInjected(
           "%s does not serve with version %s: %s"
               .formatted(node.name(), version(node.name()).name(), node.lastWords()));

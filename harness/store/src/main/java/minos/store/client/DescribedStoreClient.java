@@ -23,7 +23,7 @@ import minos.time.Time;
  * <p>It retries only requests that carry a deduplication id. The retry goes to the next server.
  */
 public final class DescribedStoreClient implements Client {
-  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * Reads get more time, since a partitioned node may wait for its leader before it returns a stale
@@ -35,14 +35,14 @@ public final class DescribedStoreClient implements Client {
   private static final int ATTEMPTS_MAX = 2;
 
   /** How much of a request or an answer the history keeps. */
-  private static final int RECORDED_LENGTH = 500;
+  private static final int RECORDED_LENGTH_MAX = 500;
 
   private final StoreDescription store;
   private final List<ServerLocation> servers;
   private final List<String> nodeNames;
   private final RequestSender sender;
   private final Time time;
-  private int currentServer;
+  private int serverIndex;
 
   /**
    * Creates a client for the given servers.
@@ -59,19 +59,20 @@ public final class DescribedStoreClient implements Client {
     this.servers = servers;
     this.nodeNames = servers.stream().map(ServerLocation::node).toList();
     this.sender = sender;
-    this.currentServer = firstServer % servers.size();
+    this.serverIndex = firstServer % servers.size();
     this.time = time;
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    currentServer = Client.position(invocation, nodeNames, currentServer);
-    ExchangeLog log = new ExchangeLog(RECORDED_LENGTH);
+    // The invocation may name a node to switch to.
+    serverIndex = Client.position(invocation, nodeNames, serverIndex);
+    ExchangeLog log = new ExchangeLog(RECORDED_LENGTH_MAX);
     send(invocation, /* attempt= */ 1, log, completion -> done.accept(log.attachTo(completion)));
   }
 
   private void send(Op op, int attempt, ExchangeLog log, Consumer<Completion> done) {
-    ServerLocation server = servers.get(currentServer);
+    ServerLocation server = servers.get(serverIndex);
     RequestDescription call = store.clients().requestFor(op);
     Map<String, String> placeholders = placeholderValues(server, call.request(), op);
     Duration timeout =
@@ -79,8 +80,8 @@ public final class DescribedStoreClient implements Client {
             .clients()
             .connection()
             .timeout()
-            .orElse(call.mayChangeState() ? CHANGE_TIMEOUT : READ_TIMEOUT);
-    // Parse off the event loop, since large answers are slow to parse.
+            .orElse(call.mayChangeState() ? WRITE_TIMEOUT : READ_TIMEOUT);
+    // Send and parse off the event loop; large answers are slow to parse.
     time.offload(
         () ->
             call.completion(
@@ -101,13 +102,13 @@ public final class DescribedStoreClient implements Client {
       ExchangeLog log,
       Completion completion,
       Consumer<Completion> done) {
-    boolean isRetry = attempt > 1;
-    boolean isInDoubt = isRetry || completion.type() == Op.Type.INFO;
+    boolean isUnsuccessfulRetry = attempt > 1 && completion.type() != Op.Type.OK;
+    boolean isInDoubt = isUnsuccessfulRetry || completion.type() == Op.Type.INFO;
     boolean isUnreadable = completion.extra().containsKey(UnreadableAnswerException.MARKER_FIELD);
-    if (completion.type() == Op.Type.OK || !isInDoubt || !request.isRetryable()) {
+    if (!isInDoubt || !request.isRetryable()) {
       done.accept(completion);
     } else if (attempt < ATTEMPTS_MAX && !isUnreadable) {
-      currentServer = (currentServer + 1) % servers.size();
+      serverIndex = (serverIndex + 1) % servers.size();
       send(op, attempt + 1, log, done);
     } else {
       done.accept(new Completion(Op.Type.INFO, completion.value(), completion.extra()));

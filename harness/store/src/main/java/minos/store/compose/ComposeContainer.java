@@ -62,6 +62,10 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
     return !mount.source().isEmpty();
   }
 
+  private static boolean isReadOnlyFolder(ComposeService.Mount mount) {
+    return mount.readOnly() && Files.isDirectory(Path.of(mount.source()));
+  }
+
   static boolean isMissingOrEmpty(Path folder) {
     try {
       return !Files.exists(folder) || Folders.children(folder).isEmpty();
@@ -78,10 +82,10 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
    */
   public ContainerSettings settings(List<String> dataFolders, List<ServerFile> copiedFiles) {
     Map<String, String> readOnly = new LinkedHashMap<>();
-    for (ComposeService.Mount mount : bindMounts(dataFolders)) {
-      boolean isCopied =
+    for (ComposeService.Mount mount : bindMountsExcept(dataFolders)) {
+      boolean hasCopiedFile =
           copiedFiles.stream().anyMatch(file -> file.path().startsWith(mount.target()));
-      if (!isCopied || (mount.readOnly() && Files.isDirectory(Path.of(mount.source())))) {
+      if (!hasCopiedFile || isReadOnlyFolder(mount)) {
         readOnly.put(mount.target(), mount.source());
       }
     }
@@ -99,7 +103,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
    * folders are mounted read-only instead.
    */
   public List<ServerFile> filesToCopy(List<String> dataFolders) {
-    return bindMounts(dataFolders).stream()
+    return bindMountsExcept(dataFolders).stream()
         .filter(mount -> !mount.readOnly())
         .flatMap(mount -> filesToCopy(Path.of(mount.source()), Path.of(mount.target())).stream())
         .toList();
@@ -114,11 +118,11 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
       }
       return ServerFile.copies(files, source, target);
     } catch (IOException | UncheckedIOException e) {
-      return List.of(); // The Docker engine may still have permission to read the source.
+      return List.of(); // Mount the source instead: the engine may have permission to read it.
     }
   }
 
-  private List<ComposeService.Mount> bindMounts(List<String> dataFolders) {
+  private List<ComposeService.Mount> bindMountsExcept(List<String> dataFolders) {
     return service.mounts().stream()
         .filter(mount ->
             isBindMount(mount) && !dataFolders.contains(Path.of(mount.target()).toString()))

@@ -12,7 +12,8 @@ import minos.text.TextFiles;
 final class EnvironmentFile {
   /**
    * Matches {@code NAME}, {@code NAME=value} or {@code export NAME="value"}. A quoted value may
-   * span lines.
+   * span lines. The groups {@code double} and {@code single} hold a value in such quotes, and
+   * {@code plain} the rest of the line.
    */
   private static final Pattern ENTRY =
       Pattern.compile(

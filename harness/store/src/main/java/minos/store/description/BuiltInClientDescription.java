@@ -49,6 +49,7 @@ public record BuiltInClientDescription(
     }
   }
 
+  /** A dummy host, port, or both (as for {@code {client.all}}), to make the address parsable. */
   private static String exampleValue(String placeholder) {
     if (placeholder.endsWith(Placeholders.ALL_SUFFIX)) {
       return "127.0.0.1:1";
@@ -59,7 +60,7 @@ public record BuiltInClientDescription(
   /**
    * Creates a driver for the given servers.
    *
-   * @param prefix see {@link DriverSettings}
+   * @param prefix the prefix of the run's keys, see {@link DriverSettings}
    */
   public StoreDriver connect(
       ClusterPlaceholders cluster, List<ServerLocation> servers, String prefix, Time time) {

@@ -39,7 +39,7 @@ final class EtcdGateway implements AutoCloseable {
   /**
    * A response of the gateway.
    *
-   * @param body a missing node if the response is not JSON
+   * @param body Jackson's {@code MissingNode} if the response is not JSON
    */
   record Answer(int status, JsonNode body) {
     /** Formats the error. etcd 3.6 gives the reason only as {@code message}. */
@@ -72,7 +72,7 @@ final class EtcdGateway implements AutoCloseable {
     return settings.timeout();
   }
 
-  /** Sends a streaming request, with the auth token of the latest successful request. */
+  /** Sends a streaming request, with the server's cached auth token, if any; never logs in. */
   InputStream stream(DriverSettings.Server server, String path, String body) throws IOException {
     String token =
         Optional.ofNullable(tokens.get(server.node()))
@@ -86,7 +86,7 @@ final class EtcdGateway implements AutoCloseable {
    */
   JsonNode call(DriverSettings.Server server, String path, JsonNode request) throws IOException {
     Answer answer = send(server, path, request.toString());
-    boolean succeeded = answer.body().has("header");
+    boolean succeeded = answer.body().has("header"); // Errors have no header.
     if (!succeeded) {
       throw new IOException(answer.error());
     }
@@ -105,13 +105,13 @@ final class EtcdGateway implements AutoCloseable {
     CompletableFuture<String> newToken = new CompletableFuture<>();
     CompletableFuture<String> cachedToken = tokens.putIfAbsent(server.node(), newToken);
     CompletableFuture<String> token = Objects.requireNonNullElse(cachedToken, newToken);
-    boolean isAccepted = false;
+    boolean keepsToken = false;
     try {
       if (cachedToken == null) {
         logIn(server, newToken);
       }
       Answer answer = post(server, path, body, token.join());
-      isAccepted = answer.status() == OK;
+      keepsToken = answer.status() == OK;
       return answer;
     } catch (CompletionException e) {
       throw (ConnectException)
@@ -119,7 +119,7 @@ final class EtcdGateway implements AutoCloseable {
               .initCause(e);
     } finally {
       // Log in again next time: tokens expire, and a restarted server has forgotten them.
-      if (!isAccepted) {
+      if (!keepsToken) {
         tokens.remove(server.node(), token);
       }
     }

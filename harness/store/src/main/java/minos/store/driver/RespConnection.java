@@ -66,8 +66,8 @@ final class RespConnection implements AutoCloseable {
   }
 
   /**
-   * Sends several commands together, and returns their replies. Synchronize on this object to block
-   * other senders.
+   * Sends several commands together, and returns their replies. A caller can keep other senders out
+   * between two calls by synchronizing on this object.
    */
   List<@Nullable Object> send(List<List<String>> commands) throws IOException {
     CompletableFuture<Boolean> ownRepliesRead = new CompletableFuture<>();

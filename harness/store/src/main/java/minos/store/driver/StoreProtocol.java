@@ -99,6 +99,7 @@ public enum StoreProtocol {
    */
   public Optional<String> addressProblem(String address) {
     try {
+      // The first two cases throw if the address is unusable.
       switch (this) {
         case REDIS -> {
           var ignored = RedisConnection.parseAddress(address);

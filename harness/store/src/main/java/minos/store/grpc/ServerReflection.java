@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * to avoid depending on grpc-services.
  */
 record ServerReflection(GrpcConnection server, Map<String, String> headers, Duration timeout) {
-  private static final List<String> VERSIONS = List.of("v1", "v1alpha");
+  private static final List<String> REFLECTION_API_VERSIONS = List.of("v1", "v1alpha");
   // Field numbers in gRPC's reflection.proto.
   private static final int FILE_BY_FILENAME = 3;
   private static final int FILE_CONTAINING_SYMBOL = 4;
@@ -71,7 +71,7 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
             .mergeLengthDelimitedField(requestField, ByteString.copyFromUtf8(name))
             .build()
             .toByteArray();
-    for (String version : VERSIONS) {
+    for (String version : REFLECTION_API_VERSIONS) {
       GrpcConnection.Reply reply =
           server.call(
               "grpc.reflection." + version + ".ServerReflection/ServerReflectionInfo",

@@ -24,9 +24,9 @@ final class StreamLimitSocketFactory extends SocketFactory {
   private static final int SETTING_BYTES = 6;
 
   private static final byte SETTINGS_FRAME = 4;
-  private static final short MAX_CONCURRENT_STREAMS = 3;
+  private static final short MAX_CONCURRENT_STREAMS_ID = 3;
 
-  /** Reads the first frame of HTTP/2, which has the server's settings. */
+  /** Reads the first frame of HTTP/2, which has the server's settings, and clamps the limit. */
   private static byte[] readPatchedFirstFrame(InputStream in) throws IOException {
     byte[] header = in.readNBytes(HEADER_BYTES);
     if (header.length < HEADER_BYTES || header[FRAME_TYPE_OFFSET] != SETTINGS_FRAME) {
@@ -40,7 +40,7 @@ final class StreamLimitSocketFactory extends SocketFactory {
         offset + SETTING_BYTES <= frame.limit();
         offset += SETTING_BYTES) {
       int valueOffset = offset + Short.BYTES;
-      if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS && frame.getInt(valueOffset) < 0) {
+      if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS_ID && frame.getInt(valueOffset) < 0) {
         frame.putInt(valueOffset, Integer.MAX_VALUE);
       }
     }

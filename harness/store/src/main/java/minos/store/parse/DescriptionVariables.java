@@ -48,6 +48,7 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
           variedVariables.put(name, choices);
         }
         String value = overrides.getOrDefault(name, choices.getFirst());
+        // Only a plain list restricts --var; a single value or "vary" allows any other value.
         boolean allowsOnlyChoices = section.node(name).orElseThrow() instanceof YamlNode.Sequence;
         if (allowsOnlyChoices && !choices.contains(value)) {
           throw new IllegalArgumentException(
@@ -93,6 +94,7 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
                 (first, second) -> first));
   }
 
+  /** Replaces each reference such as {@code {var.sync}} in a tree with its value. */
   YamlNode substitute(String file, YamlNode node) {
     return switch (node) {
       case YamlNode.Scalar(int line, String text, boolean isNull) ->

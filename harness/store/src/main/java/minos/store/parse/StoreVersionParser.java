@@ -19,7 +19,7 @@ import minos.yaml.YamlNode;
 /**
  * Parses the versions of a store. Each version inherits the enclosing keys, and may override them.
  *
- * @param root the keys of a role
+ * @param root the YAML keys of a role: one kind of server in the store
  * @param services the compose services, which supply the default image
  */
 record StoreVersionParser(
@@ -55,7 +55,7 @@ record StoreVersionParser(
       }
       YamlFields versionKeys = root.section(name, asMapping(each.getValue().value()));
       versionKeys.requireKnownKeys(PER_VERSION_KEYS);
-      String imageName = hasImage(versionKeys) ? storeName + "-" + name : storeName;
+      String imageName = hasImageKey(versionKeys) ? storeName + "-" + name : storeName;
       versions.add(version(name, merge(root, versionKeys), imageName));
     }
     if (versions.size() < 2) {
@@ -69,10 +69,10 @@ record StoreVersionParser(
 
   private StoreVersion version(String name, YamlFields fields, String imageName) {
     Optional<StoreImage> ownImage = image(fields, imageName, context.folder());
-    boolean hasImage = ownImage.isPresent() || !services.isEmpty();
+    boolean hasAnyImage = ownImage.isPresent() || !services.isEmpty();
     return new StoreVersion(
         name,
-        new ServerDescriptionParser(fields, services, rolePlaceholders).parse(context, hasImage),
+        new ServerDescriptionParser(fields, services, rolePlaceholders).parse(context, hasAnyImage),
         ownImage);
   }
 
@@ -85,7 +85,7 @@ record StoreVersionParser(
         : version;
   }
 
-  private static boolean hasImage(YamlFields version) {
+  private static boolean hasImageKey(YamlFields version) {
     return IMAGE_KEYS.stream().anyMatch(version::has);
   }
 
@@ -95,7 +95,7 @@ record StoreVersionParser(
    */
   static YamlFields merge(YamlFields outer, YamlFields overrides) {
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(outer.mapping().entries());
-    if (hasImage(overrides)) {
+    if (hasImageKey(overrides)) {
       IMAGE_KEYS.forEach(entries::remove);
     }
     entries.putAll(overrides.mapping().entries());
@@ -130,9 +130,9 @@ record StoreVersionParser(
    * Returns the image defined by {@code build} or {@code image}; either may name a folder with a
    * Dockerfile.
    *
-   * @param store the store's name, used to name a built image
+   * @param imageName the basis of the name of a built image
    */
-  private static Optional<StoreImage> image(YamlFields root, String store, Path folder) {
+  private static Optional<StoreImage> image(YamlFields root, String imageName, Path folder) {
     Optional<String> image = root.string("image");
     Optional<String> build = root.string("build");
     if (image.isPresent() && build.isPresent()) {
@@ -144,7 +144,8 @@ record StoreVersionParser(
             .or(() -> image)
             .map(folder::resolve)
             .filter(buildFolder -> Files.isRegularFile(buildFolder.resolve(ImageBuild.DOCKERFILE)))
-            .map(buildFolder -> StoreImage.fromBuild(store, new ImageBuild(buildFolder), location));
+            .map(buildFolder ->
+                StoreImage.fromBuild(imageName, new ImageBuild(buildFolder), location));
     if (build.isPresent() && built.isEmpty()) {
       throw root.error("build", "is '" + build.get() + "', a folder without a Dockerfile");
     }

@@ -66,7 +66,8 @@ public final class PodWorld implements StoreWorld {
 
   @Override
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
-    return Pods.unavailableFaults(store.flatMap(StoreDescription::attachment).isPresent());
+    boolean usesExistingPods = store.flatMap(StoreDescription::attachment).isPresent();
+    return Pods.unavailableFaults(usesExistingPods);
   }
 
   @Override
@@ -86,13 +87,14 @@ public final class PodWorld implements StoreWorld {
     ServerContainerSpecs specs =
         new ServerContainerSpecs(
             effectiveStore, setup, VersionImages.ensureIfPossible(effectiveStore, setup));
-    Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
+    Map<String, StoreVersion> upgradedVersionByNode = new ConcurrentHashMap<>();
     Pods.Launcher launcher =
         (node, addresses) ->
             serverLaunch(
                 specs.container(
                     node,
-                    upgraded.getOrDefault(node, effectiveStore.roleOf(node).initialVersion(node)),
+                    upgradedVersionByNode.getOrDefault(
+                        node, effectiveStore.roleOf(node).initialVersion(node)),
                     addresses));
     List<PodSpec> podSpecs = new ArrayList<>();
     for (String node : setup.nodes()) {
@@ -105,14 +107,16 @@ public final class PodWorld implements StoreWorld {
       pods.markUnavailable("Minos cannot give a pod another image", Capability.UPGRADE);
     }
     List<ServerLocation> internalLocations = specs.locations(pods.addresses());
+    Upgrade upgrade =
+        (node, version) -> {
+          upgradedVersionByNode.put(node, version);
+          pods.node(node).setLaunch(launcher.launch(node, pods.addresses()));
+        };
     return new PreparedServers(
         pods,
         new ClusterPlaceholders(
             effectiveStore, internalLocations, pods.toClientLocations(internalLocations)),
-        (node, version) -> {
-          upgraded.put(node, version);
-          pods.node(node).setLaunch(launcher.launch(node, pods.addresses()));
-        });
+        upgrade);
   }
 
   private static boolean versionsDifferInImage(RoleDescription role) {
@@ -142,7 +146,9 @@ public final class PodWorld implements StoreWorld {
     NodeSpec spec = container.spec();
     List<ServerFile> files = new ArrayList<>();
     for (Map.Entry<String, String> mount : spec.settings().readOnly().entrySet()) {
-      files.addAll(mountedFiles(Path.of(mount.getValue()), Path.of(mount.getKey())));
+      files.addAll(
+          mountedFiles(
+              /* source= */ Path.of(mount.getValue()), /* target= */ Path.of(mount.getKey())));
     }
     files.addAll(container.files());
     return new ServerLaunch(
@@ -193,7 +199,7 @@ public final class PodWorld implements StoreWorld {
         internalLocations.add(
             role.location(
                 node,
-                internalLocations.size() + 1,
+                /* number= */ internalLocations.size() + 1,
                 address,
                 /* data= */ Path.of("/"),
                 role.portNumbers(node, /* firstPort= */ 0)));

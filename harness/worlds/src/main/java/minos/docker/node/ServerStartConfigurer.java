@@ -55,8 +55,8 @@ final class ServerStartConfigurer {
   }
 
   /**
-   * The command that runs a program from the tools folder, using that folder's loader and
-   * libraries.
+   * The command that runs a program from Minos's tools folder in the container, using that folder's
+   * loader and libraries instead of the image's.
    */
   private static LocalProgram tool(String name) {
     String folder = ServerClocks.TOOLS_FOLDER;

@@ -97,6 +97,7 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
     }
   }
 
+  /** Returns whether a run with partitions looks possible. Tries faults if there is an image. */
   private boolean checkImagesAndFaults(Engine engine) {
     Optional<String> baseImageId = Images.id(engine, Images.BASE);
     List<String> builtImages = Images.built(engine);
