@@ -58,7 +58,8 @@ public record ConsoleTestRun(
   }
 
   /**
-   * Installs the Ctrl-C handlers: the first press stops, the second aborts, the third halts.
+   * Installs the Ctrl-C handlers: the first press runs {@code stop}, the second runs {@code abort},
+   * and the third exits the JVM at once.
    *
    * @param stopMessage shown on the first press
    */

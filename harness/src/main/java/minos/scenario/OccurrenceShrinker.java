@@ -47,7 +47,7 @@ public record OccurrenceShrinker(
       return shrunk
           .scenario(Optional.of(targetFinding.get().symptomClass().fingerprint()))
           .map(it -> withShrunkRun(it, shrunk, occurrence))
-          .orElseGet(() -> withWholeRun(occurrence, (int) shrunk.runCount()));
+          .orElseGet(() -> withWholeRun(occurrence, /* passedRuns= */ (int) shrunk.runCount()));
     }
   }
 
@@ -64,12 +64,15 @@ public record OccurrenceShrinker(
   private Occurrence withWholeRun(Occurrence occurrence, int passedRuns) {
     Test test = recorded.testWithoutUnusedBallast();
     Optional<FaultScript> faults =
-        RecordedFailure.schedule(recorded, system).script(false).map(FaultScript::withoutConflicts);
+        RecordedFailure.schedule(recorded, system)
+            .script(/* repeats= */ false)
+            .map(FaultScript::withoutConflicts);
     Test scripted =
         test.with(test.faults().withScript(faults))
             .withNodeChecks(occurrence.symptom().kind() == Finding.Kind.CRASH);
     Scenario scenario =
-        Scenario.of(scripted, /* failedRuns= */ 0, passedRuns, /* finding= */ Optional.empty());
+        Scenario.of(
+            scripted, /* failedRuns= */ 0, /* runs= */ passedRuns, /* finding= */ Optional.empty());
     return occurrence.withScenario(Optional.of(scenario));
   }
 

@@ -34,7 +34,7 @@ final class ComparePage {
     MarkupWriter markup = PageLayout.begin("Compare runs");
     writeTable(markup, query, "Verdict", verdictRows(a.get()), verdictRows(b.get()));
     writeTable(markup, query, "Statistics", statisticsRows(a.get()), statisticsRows(b.get()));
-    writeTable(markup, query, "Test", testRows(a.get()), testRows(b.get()));
+    writeTable(markup, query, "Test", testSettingRows(a.get()), testSettingRows(b.get()));
     return WebResponse.page(PageLayout.end(markup));
   }
 
@@ -73,7 +73,7 @@ final class ComparePage {
     return rows;
   }
 
-  private static Map<String, String> testRows(Path run) throws IOException {
+  private static Map<String, String> testSettingRows(Path run) throws IOException {
     Map<String, String> rows = new TreeMap<>();
     JsonNode info = readJson(run, StoredJsonFormat.RUN);
     addFieldRows(/* prefix= */ "", info.path("test"), rows);

@@ -18,7 +18,7 @@ import minos.text.UrlPath;
 final class FilesPage {
   private static final int LISTED_FILES_MAX = 2_000;
 
-  /** Pages written by Minos; other files are sent as plain text. */
+  /** Pages written by Minos; no other file is sent as HTML. */
   private static final List<String> PAGES = List.of("report.html", "trace.html");
 
   /**
@@ -33,7 +33,7 @@ final class FilesPage {
   private static final long UNKNOWN_LENGTH = -1;
   private static final String REPORT_SUFFIX = "/report.html";
   private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
-  private static final Map<String, String> CONTENT_TYPES =
+  private static final Map<String, String> DOWNLOAD_TYPES_BY_EXTENSION =
       Map.of(".zip", "application/zip", ".gz", "application/gzip", ".png", "image/png");
 
   private FilesPage() {}
@@ -70,7 +70,7 @@ final class FilesPage {
     boolean isPage = PAGES.contains(name);
     int dot = name.lastIndexOf('.');
     String extension = dot < 0 ? "" : name.substring(dot);
-    String type = CONTENT_TYPES.getOrDefault(extension, PLAIN_TEXT);
+    String type = DOWNLOAD_TYPES_BY_EXTENSION.getOrDefault(extension, PLAIN_TEXT);
     String downloadName = type.equals(PLAIN_TEXT) ? "" : name;
     return new WebResponse(
         200,

@@ -35,7 +35,7 @@ final class PageLayout {
   }
 
   static String end(MarkupWriter markup) {
-    return markup.close().close().document();
+    return markup.close().close().document(); // closes body and html
   }
 
   /** Writes a search form, which keeps the sort order. */

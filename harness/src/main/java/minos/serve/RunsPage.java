@@ -48,7 +48,7 @@ final class RunsPage {
     markup.close().open("div", "class", "wide").open("table");
     writeHeadings(markup, query);
     shown.forEach(run -> writeRow(markup, run));
-    markup.close().close().close();
+    markup.close().close().close(); // table, div and form
     return PageLayout.end(markup);
   }
 

@@ -41,7 +41,7 @@ final class RequestRouting {
     backoffUntil = now;
   }
 
-  /** Resets the backoff to its minimum. */
+  /** Makes the next backoff the shortest one; does not end the current backoff. */
   void resetBackoff() {
     backoffLimit = BACKOFF_MIN_NANOS;
   }

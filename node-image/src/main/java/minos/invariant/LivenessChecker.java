@@ -109,6 +109,7 @@ public final class LivenessChecker {
             && received.message() instanceof Message.TimeoutNow;
     boolean startedElection = after.term() != before.term() && after.role() != Role.FOLLOWER;
     boolean neededPreVote = startedElection && !receivedTimeoutNow;
+    // To win a Pre-Vote, the server must at least have heard from a majority recently.
     PropertyViolationError.throwUnless(
         !neededPreVote
             || lastContact.hasHeardFromMajority(server, before.membership(), preVoteMaxNanos)
@@ -134,7 +135,8 @@ public final class LivenessChecker {
     if (heardAt == null) {
       return;
     }
-    // A server detects a pause if its timeout, a random time between MIN and MAX, is well overdue.
+    // A server detects a pause if its election timeout is overdue by the threshold. That timeout is
+    // random, so the shortest one says when it may detect a pause, and the longest when it must.
     long pauseThresholdNanos = ELECTION_TIMEOUT_MIN / 2;
     long silentNanos = server.monotonicNanos() - heardAt;
     boolean mayDetectPause = silentNanos >= ELECTION_TIMEOUT_MIN + pauseThresholdNanos;

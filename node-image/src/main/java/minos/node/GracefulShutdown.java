@@ -55,6 +55,7 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
     return pending.isEmpty() || (pending.get() == 0 && clients.areResponsesSent());
   }
 
+  /** Passes the transfer's response to the callback; empty if this server is not the leader. */
   private static void transferIfLeader(
       Replica replica, Consumer<Optional<ClientResponse>> callback) {
     if (replica.status().role() == Role.LEADER) {

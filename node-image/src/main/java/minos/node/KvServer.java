@@ -105,11 +105,11 @@ public final class KvServer implements AutoCloseable {
     ServerSocket socket = resources.listen(options.listenAddress());
     this.admin = openAdmin();
     admin.ifPresent(resources::add);
-    UnaryOperator<Disk> wrapDisk =
+    UnaryOperator<Disk> combinedDiskWrapper =
         options.logAndSecurity().acceptsFaultCommands()
             ? disk -> enableFaultCommands(diskWrapper.apply(disk))
             : diskWrapper;
-    DataFolder folder = new DataFolder(options, wrapDisk, recorder, log);
+    DataFolder folder = new DataFolder(options, combinedDiskWrapper, recorder, log);
     DataFolder.Contents folderContents = folder.open(rules, resources);
     this.reactor =
         resources.add(
@@ -162,6 +162,7 @@ public final class KvServer implements AutoCloseable {
     }
     HostPort address = options.admin().get();
     try {
+      // A lambda instead of report::metrics, since the constructor has not assigned report yet.
       return Optional.of(
           new AdminEndpoint(address.resolve(), this::status, () -> report.metrics()));
     } catch (IOException | IllegalArgumentException e) {
@@ -179,6 +180,7 @@ public final class KvServer implements AutoCloseable {
 
   private static long timeNanos(RaftRules rules) {
     long wallNanos = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+    // The correct rule returns the monotonic time; only a planted flaw uses the wall clock.
     return rules.timeNanos(System.nanoTime(), wallNanos);
   }
 

@@ -21,7 +21,10 @@ final class SegmentPreallocator {
   private final DurableLog log;
   private final Runnable onSpaceChanged;
   private final Consumer<Throwable> onFailure;
+
+  /** Starts with one permit, so that the thread checks at once whether a segment is needed. */
   private final Semaphore wakeUps = new Semaphore(1);
+
   private final Thread thread;
   private volatile boolean stopping;
 

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Leadership transfer (dissertation §3.10). The leader stops accepting requests, catches the target
- * up, and sends it TimeoutNow. If the target has not taken over after about an election timeout,
- * the leader resumes. The operator gets an answer once the new leader is known.
+ * Leadership transfer (Ongaro's dissertation, §3.10). The leader stops accepting requests, catches
+ * the target up, and sends it TimeoutNow. If the target has not taken over after about an election
+ * timeout, the leader resumes. The operator gets an answer once the new leader is known.
  */
 final class LeadershipTransfer {
   /**
@@ -103,8 +103,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Asks a fully caught-up voter to start an election; {@code attempt} selects the voter
-   * round-robin.
+   * Asks a fully caught-up voter to start an election, because this leader's disk is full. {@code
+   * attempt} selects the voter round-robin.
    */
   void offerLeadership(LeaderState leadership, int attempt) {
     List<NodeId> upToDateVoters =
@@ -154,6 +154,7 @@ final class LeadershipTransfer {
             activeTransfer.get().request(), "the leader lost its leadership before the transfer");
       }
     }
+    // Only a planted flaw keeps the transfer active.
     if (activeTransfer.isPresent() && server.rules().transferEndsOnStepDown()) {
       activeTransfer = Optional.empty();
     }

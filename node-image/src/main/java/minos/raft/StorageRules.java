@@ -3,7 +3,8 @@ package minos.raft;
 /**
  * Rules on what a server may do with its disk, one per method; a part of {@link RaftRules}. All
  * follow from "Persistent state on all servers (Updated on stable storage before responding to
- * RPCs)" (figure 2). Each default is the correct rule, which a planted flaw may override.
+ * RPCs)" (figure 2 of the Raft paper). Each default is the correct rule, which a planted flaw may
+ * override.
  */
 public interface StorageRules {
   /**
@@ -23,6 +24,7 @@ public interface StorageRules {
    * leader also holds all earlier entries, including those it had lost (Alagappan et al.,
    * "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018).
    *
+   * @param last the last entry of the server's log
    * @param damagedInTerm term in which the damage was found; 0 if never
    */
   default boolean mayVoteWith(EntryId last, long damagedInTerm) {
@@ -79,8 +81,8 @@ public interface StorageRules {
   }
 
   /**
-   * "If an existing entry conflicts with a new one, delete the existing entry and all that follow
-   * it" (figure 2), on the disk as well.
+   * Whether conflicting entries are also deleted on the disk: "If an existing entry conflicts with
+   * a new one, delete the existing entry and all that follow it" (figure 2).
    */
   default boolean deletesConflictsOnDisk() {
     return true;

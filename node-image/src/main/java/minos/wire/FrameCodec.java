@@ -17,9 +17,10 @@ import minos.client.SubscriptionEnd;
 import minos.raft.NodeId;
 
 /**
- * Encodes frames, without the length prefix. A number is the tag byte of a subtype. The tag of a
- * request or response is also the tag of its frame. A string such as {@code "id command"} lists a
- * record's components in the order of encoding.
+ * Encodes frames, without the length prefix. In the tables below, each {@code add} begins with the
+ * tag byte that identifies a subtype. The tag of a request or response is also the tag of its
+ * frame. The last argument, such as {@code "id command"}, lists the record's components in the
+ * order of encoding.
  */
 public final class FrameCodec {
   private static final int HELLO_TAG = 1;

@@ -25,10 +25,10 @@ public final class ApplicationCommands implements SubcommandSource {
         TryCommand::new,
         InitCommand::new,
         console -> new MaelstromCommand(),
-        new Child(/* parent= */ "maelstrom", MaelstromTestCommand::new));
+        new NestedSubcommand(/* parent= */ "maelstrom", MaelstromTestCommand::new));
   }
 
-  private record Child(String parent, Subcommand child) implements Subcommand {
+  private record NestedSubcommand(String parent, Subcommand child) implements Subcommand {
     @Override
     public Object command(Console console) {
       return child.command(console);

@@ -98,8 +98,8 @@ record GalleryFileParser(YamlFields root, Path folder) {
   /**
    * Parses a version.
    *
-   * @param packages the fields that list its packages; a variant inherits them from its base
-   *     version
+   * @param packages the fields that list its packages; a variant such as {@code 10.11-sync} that
+   *     lists none inherits them from {@code 10.11}
    */
   private GalleryVersion parseVersion(String name, YamlFields fields, YamlFields packages) {
     fields.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION, VARIABLES));
@@ -156,7 +156,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
         new KnownBug(
             section.requiredString("violation", /* example= */ "reads return old values"),
             section.requiredString("report", /* example= */ "https://example.org/issues/1")),
-        new GalleryBug.Symptoms(anomalies, section.strings("needs")),
+        new GalleryBug.Symptoms(anomalies, /* triggerFaults= */ section.strings("needs")),
         section.string("fixed").orElse(""),
         options,
         parseCount(section, ATTEMPTS, /* defaultValue= */ 3),
@@ -164,6 +164,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
         section.flag("quick"));
   }
 
+  /** Parses the control run, which must not show the bug. It inherits from the bug's own run. */
   private static GalleryBug.CleanRun parseCleanRun(
       YamlFields section, String version, Map<String, String> options, List<String> versions) {
     List<YamlFields> sections = section.sections(CLEAN);

@@ -28,12 +28,12 @@ record ObjectWorkload(
     LongFunction<Invocation> readFactory,
     ChangeFactory changeFactory)
     implements Workload {
-  /** Draws the changes of objects. */
+  /** Draws the changes of objects: the operations other than reads. */
   interface ChangeFactory {
     /**
      * Draws the next change of an object.
      *
-     * @param newValue an unused value
+     * @param newValue a value that no earlier change has used
      * @param lastValue value of the last requested change; 0 if there is none
      */
     Invocation draw(long key, long newValue, long lastValue, Seed seed);
@@ -75,8 +75,8 @@ record ObjectWorkload(
   public Generator generator(Options options) {
     Generator operations = ObjectOperationGenerator.of(options, this);
     // These two settings are read only to reject invalid values.
-    boolean unusedChoice = options.settings().readsFromAll();
-    OptionalInt unusedReads = options.settings().readsPerNode();
+    boolean unusedReadsFromAll = options.settings().readsFromAll();
+    OptionalInt unusedReadsPerNode = options.settings().readsPerNode();
     int readsPerWrite = options.settings().count(ReadsAfterWrites.SETTING, 0);
     return readsPerWrite == 0 ? operations : new ReadsAfterWrites(this, readsPerWrite, operations);
   }

@@ -17,7 +17,12 @@ import minos.model.Register;
 import minos.run.Workload;
 import org.jspecify.annotations.Nullable;
 
-/** The workloads on a few objects of one kind, each of which must be linearizable. */
+/**
+ * The workloads on a few objects of one kind, each of which must be linearizable.
+ *
+ * <p>A change is an operation other than a read. {@code lastValue} is the value of the last
+ * requested change, or 0 if there was none.
+ */
 public final class ObjectWorkloads {
   /** One in this many changes of {@link #CAS_REGISTER} is a plain write. */
   private static final int WRITES_ONE_IN = 8;
@@ -26,7 +31,7 @@ public final class ObjectWorkloads {
   private static final int DELETES_ONE_IN = 4;
 
   /**
-   * Clients read, write and compare-and-set a few registers; half of the updates are
+   * Clients read, write and compare-and-set a few registers; half of the changes are
    * compare-and-sets.
    */
   public static final Workload REGISTER = registerWorkload("register", /* summarySuffix= */ "");

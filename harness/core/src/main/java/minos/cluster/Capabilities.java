@@ -10,7 +10,10 @@ import java.util.Set;
  * other capabilities one by one.
  */
 public final class Capabilities {
-  /** Capabilities that need only the operating system; see {@link Capability#needsHelp}. */
+  /**
+   * Capabilities that need only the operating system. The last four depend on the store, but matter
+   * only together with capabilities outside this set; see {@link Capability#needsHelp}.
+   */
   public static final Set<Capability> OS_LEVEL =
       Set.of(
           Capability.PARTITION,

@@ -13,8 +13,9 @@ public final class LogLineState {
   private LogLineState() {}
 
   /**
-   * Extracts the server state from a line, keyed by the names in {@link ServerLogFormat}; often
-   * empty.
+   * Extracts the server state from a line, keyed by the names in {@link ServerLogFormat}. Uses the
+   * first pattern that captures anything, and the JSON fields of the line. Empty if the line
+   * reports no state.
    */
   public static Map<String, String> parse(ServerLogFormat format, String line) {
     Map<String, String> state = new HashMap<>();
@@ -36,8 +37,8 @@ public final class LogLineState {
   }
 
   /**
-   * A cheap filter before the slow JSON parse. Lines with Unicode escapes pass, since these may
-   * encode a field name.
+   * Whether the line may contain a JSON field of the format: a cheap filter before the slow JSON
+   * parse. Lines with Unicode escapes pass, since these may encode a field name.
    */
   public static boolean mayHaveField(ServerLogFormat format, String line) {
     if (format.fields().isEmpty() || line.indexOf('{') < 0) {

@@ -36,7 +36,8 @@ public final class OperationArguments {
   }
 
   /**
-   * Returns the old and the new value of a compare-and-set.
+   * Returns the operation's value as a pair, such as the old and the new value of a
+   * compare-and-set.
    *
    * @throws IllegalArgumentException if the value is not a pair
    */

@@ -42,11 +42,12 @@ public enum Trouble {
     this.summary = summary;
   }
 
+  /** The capability that a world must have to inject this fault. */
   public Capability needs() {
     return capability;
   }
 
-  /** The unit of the fault's strength. */
+  /** The unit of the fault's amount, which says how strongly packets are disturbed. */
   public String unit() {
     return unit;
   }
@@ -56,12 +57,12 @@ public enum Trouble {
     return this == HALF_OPEN || this == HOLD;
   }
 
-  /** The lower bound for a random strength. */
+  /** The lower bound for a random amount. */
   public long least() {
     return minAmount;
   }
 
-  /** The upper bound for a random strength. */
+  /** The upper bound for a random amount. */
   public long most() {
     return maxAmount;
   }

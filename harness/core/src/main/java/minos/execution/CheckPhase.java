@@ -44,7 +44,7 @@ final class CheckPhase {
   private volatile boolean checking;
   private volatile boolean stopRequested;
 
-  private record CheckedHistory(History history, Verdict verdict, long nanos) {}
+  private record CheckedHistory(History history, Verdict verdict, long checkNanos) {}
 
   CheckPhase(RunRequest request, RunListener listener) {
     this.request = request;
@@ -52,7 +52,7 @@ final class CheckPhase {
     this.timedCheck = new TimedCheck(request.limits());
   }
 
-  /** Cancels a running history check, and skips the rerun of the seed. Thread-safe. */
+  /** Cancels a running history check, and skips {@link #checkRepeatability}. Thread-safe. */
   void cancelIfStarted() {
     stopRequested = true;
     if (checking) {
@@ -91,10 +91,10 @@ final class CheckPhase {
         outcome
             .mapStrings(request.system().secrets()::mask)
             .withHistoryVerdict(checked.verdict(), checked.history().operations());
-    Coverage coverage = withAssertionGaps(loadResult.coverage(), assertions);
+    Coverage coverage = withUntestedAssertions(loadResult.coverage(), assertions);
     folder.write(
         "verdict.json",
-        VerdictJson.toJson(outcome, checked.nanos(), coverage, loadResult.faults()));
+        VerdictJson.toJson(outcome, checked.checkNanos(), coverage, loadResult.faults()));
     Verdict verdict = outcome.verdict();
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
     Optional<KnownBug> matchedBug = knownBug(outcome, loadResult.faults());
@@ -103,11 +103,19 @@ final class CheckPhase {
       info.writeTo(folder);
     }
     return new FinishedRun(
-        folder, info, checked.history(), outcome, loadResult.faults(), coverage, checked.nanos());
+        folder,
+        info,
+        checked.history(),
+        outcome,
+        loadResult.faults(),
+        coverage,
+        checked.checkNanos());
   }
 
-  private static Coverage withAssertionGaps(Coverage coverage, AntithesisAssertions assertions) {
-    // An aborted run has no list of gaps. A partial one would say that all else was tested.
+  private static Coverage withUntestedAssertions(
+      Coverage coverage, AntithesisAssertions assertions) {
+    // An aborted run has no list of what it did not test. Listing only the assertions would imply
+    // that everything else was tested.
     if (coverage.equals(Coverage.NONE)) {
       return coverage;
     }
@@ -134,6 +142,7 @@ final class CheckPhase {
                 workload, outcome.anomalies(), outcome.verdict().reasons(), injectedFaults));
   }
 
+  /** Runs a simulation again with the same seed, to check that it yields the same history. */
   private Outcome checkRepeatability(Outcome outcome, History history) {
     boolean skipsRerun =
         !request.rerunsSeed()
@@ -150,7 +159,8 @@ final class CheckPhase {
   }
 
   /**
-   * Checks the recorded history; if that does not fit in memory, uses the result of the live check.
+   * Checks the recorded history; if that does not fit in memory, uses the result of the check that
+   * ran during the load.
    */
   private CheckedHistory checkHistory(RunFolder folder, Optional<LiveChecker> live)
       throws FileAccessException {
@@ -173,7 +183,7 @@ final class CheckPhase {
           live.map(liveChecker -> liveChecker.fallbackVerdict(List.of(why)))
               .orElseGet(
                   () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
-      return new CheckedHistory(new History(List.of()), verdict, /* nanos= */ 0);
+      return new CheckedHistory(new History(List.of()), verdict, /* checkNanos= */ 0);
     }
   }
 
@@ -182,7 +192,7 @@ final class CheckPhase {
     try {
       return HistoryReader.read(folder.historyFile(), names);
     } catch (HistoryTooLongException e) {
-      throw e;
+      throw e; // Keeps the catch clauses below from wrapping it.
     } catch (IOException e) {
       throw FileAccessException.readError(folder.historyFile(), e);
     } catch (MalformedHistoryException e) {

@@ -56,6 +56,7 @@ public record Scenario(
     ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
     description.forEach(root.putArray("about")::add);
     finding.ifPresent(fingerprint -> root.put("finding", fingerprint));
+    // Store the default rule, too: read() takes a missing rule to mean POSIX.
     TestJson.write(
         withDefaultPowerLossRule(test, PowerLossRule.LINUX),
         root.put("failed", failedRuns).put("runs", runs).putObject("test"));
@@ -100,7 +101,10 @@ public record Scenario(
             Optional.ofNullable(root.path("finding").textValue())));
   }
 
-  /** Sets the rule for what a power loss discards, if the test has power losses but no rule yet. */
+  /**
+   * Sets the rule for what a power loss discards, if the test has power losses of plain processes
+   * but no rule yet.
+   */
   private static Test withDefaultPowerLossRule(Test test, PowerLossRule rule) {
     boolean losesPower =
         test.faults().script().stream()
@@ -114,9 +118,10 @@ public record Scenario(
   }
 
   /**
-   * Overrides the scenario's options with the user's options. Ignores the user's script, node
-   * count, workload and shorter time: they would change the test, and suites and JUnit pass them by
-   * default. The result names the script's fault types; {@link #completeTest} adds the script.
+   * Overrides the scenario's options with the user's options. Ignores the user's script, node count
+   * and workload, and a time that is shorter than the scenario's: they would change the test, and
+   * suites and JUnit pass them by default. The result names the script's fault types; {@link
+   * #completeTest} adds the script.
    */
   public RunDescription mergeOptions(RunDescription userOptions) {
     boolean isShorter =
@@ -141,7 +146,8 @@ public record Scenario(
         RunDescription.of(test)
             .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
             .with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
-    // The script replaces the schedule. Keep the dense schedule, since it also affects the load.
+    // The script replaces the schedule. Keep only the dense schedule, since it also adapts the
+    // load to the store's speed.
     return test.faults().timing().isDense()
         ? options
         : options.without(RunOptions.FAULT_SCHEDULE, RunOptions.FAULT_INTERVAL);
@@ -152,7 +158,7 @@ public record Scenario(
     Deployment deployment =
         fromOptions
             .deployment()
-            .apart(test.deployment().latency())
+            .apart(/* newLatency= */ test.deployment().latency())
             .numberedFrom(test.deployment().firstNode());
     ClientPlan clients = fromOptions.clients();
     return fromOptions

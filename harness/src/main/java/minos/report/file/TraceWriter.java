@@ -82,11 +82,11 @@ public final class TraceWriter {
    */
   public static TraceWindow selectWindow(RecordedRun run, long from, OptionalLong to)
       throws FileAccessException {
-    List<Long> anchorTimes =
+    List<Long> contradictionTimes =
         readCounterexample(run.folder()).stream()
             .flatMap(span -> Stream.of(span.from(), span.lastKnownTime()))
             .toList();
-    return TraceWindow.of(run.history().ops(), from, to, anchorTimes);
+    return TraceWindow.of(run.history().ops(), from, to, contradictionTimes);
   }
 
   /**
@@ -109,10 +109,10 @@ public final class TraceWriter {
       throw FileAccessException.writeError(ndjsonFile, e);
     }
     List<OperationSpan> counterexample = readCounterexample(folder);
-    Set<Long> illegalIndices = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
-    // Ignore illegal operations on objects other than the counterexample's.
-    illegalIndices.retainAll(counterexample.stream().map(OperationSpan::index).toList());
-    TraceFocus focus = new TraceFocus(reasons(folder), counterexample, illegalIndices, from, to);
+    Set<Long> rejectedOpIndices = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
+    // The checker may have rejected operations on several objects; keep the counterexample's.
+    rejectedOpIndices.retainAll(counterexample.stream().map(OperationSpan::index).toList());
+    TraceFocus focus = new TraceFocus(reasons(folder), counterexample, rejectedOpIndices, from, to);
     List<NodeLogs.Line> allLines = logs(run).linesBetween(from, to);
     List<NodeLogs.Line> shownLines = NodeActivity.nearestLines(allLines, anchorTimes(trace, focus));
     int omittedLines = allLines.size() - shownLines.size();

@@ -82,10 +82,11 @@ final class ContradictionText {
     String title = isExcerpt ? "part of the smallest contradiction" : "the smallest contradiction";
     lines.add(title + (contradiction.key() == null ? "" : ", key " + contradiction.key()));
     List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
-    // Without times, the indices of the events show what was concurrent.
-    boolean hasTimes =
+    // If all times would print the same, show the indices of the events instead, from which the
+    // reader can still see what was concurrent.
+    boolean showsTimes =
         !formatSeconds(contradiction.startNanos()).equals(formatSeconds(contradiction.endNanos()));
-    shown.forEach(span -> rows.add(row(span, hasTimes)));
+    shown.forEach(span -> rows.add(row(span, showsTimes)));
     List<String> table = TextTable.formatRows(rows);
     lines.add(paint.quiet(INDENT + table.getFirst()));
     for (int i = 0; i < shown.size(); i++) {
@@ -111,18 +112,18 @@ final class ContradictionText {
     return lines;
   }
 
-  private static String formatEnd(OperationSpan span, boolean hasTimes) {
+  private static String formatEnd(OperationSpan span, boolean showsTimes) {
     Op completion = span.completion();
     if (completion == null || completion.type() == Op.Type.INFO) {
       return "open";
     }
-    return hasTimes ? formatSeconds(completion.time()) : "op " + completion.index();
+    return showsTimes ? formatSeconds(completion.time()) : "op " + completion.index();
   }
 
-  private static List<String> row(OperationSpan span, boolean hasTimes) {
+  private static List<String> row(OperationSpan span, boolean showsTimes) {
     return List.of(
-        hasTimes ? formatSeconds(span.from()) : "op " + span.index(),
-        formatEnd(span, hasTimes),
+        showsTimes ? formatSeconds(span.from()) : "op " + span.index(),
+        formatEnd(span, showsTimes),
         Integer.toString(span.process()),
         Paint.harmless(span.node()),
         Paint.harmless(span.callText()),

@@ -22,7 +22,10 @@ import minos.text.MinosCommandName;
 import minos.text.TextTable;
 import minos.untested.NotTestedText;
 
-/** Formats the report of a run for a terminal. */
+/**
+ * Formats the report of a run for a terminal. {@link Paint#harmless} escapes control characters in
+ * untrusted text.
+ */
 public final class TerminalReport {
 
   private static final String INDENT = "  ";
@@ -59,7 +62,7 @@ public final class TerminalReport {
       int width = columns - INDENT.length();
       ContradictionText.briefTable(contradiction.get(), FULL_LIST_HINT, paint, width)
           .forEach(line -> lines.add(INDENT + line));
-      faults(run, contradiction.get(), width).forEach(line -> lines.add(INDENT + line));
+      faultContext(run, contradiction.get(), width).forEach(line -> lines.add(INDENT + line));
       lines.add("");
     } else {
       eventTable(run).forEach(line -> lines.add(INDENT + line));
@@ -91,7 +94,7 @@ public final class TerminalReport {
     List<String> lines =
         new ArrayList<>(
             labelled("faults", StatisticsText.faultCounts(run).stream().toList(), columns));
-    // Maelstrom's challenges set targets for these numbers.
+    // Maelstrom's challenges set targets for the replication statistics.
     if (run.test().deployment().system().equals("maelstrom")) {
       lines.addAll(replication(run, columns));
     }
@@ -185,7 +188,7 @@ public final class TerminalReport {
         .forEach(it -> lines.add(Paint.harmless(run.formatWithTimes(it))));
     lines.add("");
     lines.addAll(ContradictionText.table(contradiction, contradiction.operations(), Paint.NONE));
-    lines.addAll(faults(run, contradiction, UNLIMITED_WIDTH));
+    lines.addAll(faultContext(run, contradiction, UNLIMITED_WIDTH));
     lines.add("");
     lines.addAll(
         ContradictionText.explanation(contradiction, run::formatWithTimes, UNLIMITED_WIDTH));
@@ -212,7 +215,11 @@ public final class TerminalReport {
     return lines;
   }
 
-  private static List<String> faults(RunReport run, Contradiction contradiction, int columns) {
+  /**
+   * The table of events or, if there is none, a description of the faults near the contradiction.
+   */
+  private static List<String> faultContext(
+      RunReport run, Contradiction contradiction, int columns) {
     List<String> table = eventTable(run);
     return table.isEmpty()
         ? WordWrap.wrap(Paint.harmless(run.timeline().describeFaultsAround(contradiction)), columns)
@@ -228,6 +235,9 @@ public final class TerminalReport {
         .toList();
   }
 
+  /**
+   * Lists events with the state of each node; empty if there are too few faults or too many nodes.
+   */
   private static List<String> eventTable(RunReport run) {
     Story story = Story.of(run, EVENTS_MAX);
     // A contradiction with a single fault needs no table; the fault is just named.

@@ -61,6 +61,9 @@ public final class ProgramWorkload implements Workload {
     return checker;
   }
 
+  /**
+   * Applies each of the first operations to the initial state, to see whether the model crashes.
+   */
   private static <S> void dryRun(Model<S> model, Generator operations) {
     Generator current = operations;
     for (int tried = 0; tried < DRY_RUN_OPS; tried++) {

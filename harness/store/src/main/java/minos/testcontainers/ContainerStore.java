@@ -39,8 +39,9 @@ import org.testcontainers.containers.GenericContainer;
  *     .write((driver, key, value) -> driver.put(key, value));
  * }
  *
- * <p>Containers that are not running are started before the run and stopped after it; the others
- * are left running. Each run has keys of its own, so the store need not be empty.
+ * <p>Containers that are not running are started before the run and stopped after it; those that
+ * were already running are left running. Each run has keys of its own, so the store need not be
+ * empty.
  *
  * <p>If an operation throws, its outcome is unknown, and the driver is closed and replaced. Give
  * the driver a timeout of a second or two, and turn its retries off: a write that is sent twice
@@ -218,6 +219,7 @@ public final class ContainerStore<D> implements SystemUnderTest {
     return missing;
   }
 
+  /** The injection mechanism of each capability that has several. */
   @Override
   public Map<Capability, String> means(World world) {
     return Kernel.of(ToolsImage.NAME).means();
@@ -264,6 +266,7 @@ public final class ContainerStore<D> implements SystemUnderTest {
     return labels;
   }
 
+  /** Runs and removes the clean-ups, so that each runs only once, even with concurrent callers. */
   private static void runOnce(List<Runnable> cleanUps) {
     for (Runnable cleanUp : List.copyOf(cleanUps)) {
       if (cleanUps.remove(cleanUp)) {

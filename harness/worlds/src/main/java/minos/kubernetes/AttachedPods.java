@@ -149,7 +149,10 @@ final class AttachedPods implements PodSource {
         .toList();
   }
 
-  /** Sorted so that {@code etcd-2} comes before {@code etcd-10}. */
+  /**
+   * The running pods that lack the tools container of this run, sorted so that {@code etcd-2} comes
+   * before {@code etcd-10}.
+   */
   private List<PodStatus> unattachedPods() throws FaultNotInjected {
     return PodStatus.list(kubectl, selector).stream()
         .filter(pod -> pod.isUp() && !attachedUids.contains(pod.uid()))
@@ -165,8 +168,8 @@ final class AttachedPods implements PodSource {
   }
 
   /**
-   * Does nothing: ephemeral containers cannot be removed. Each exits after the watchdog that heals
-   * its pod's faults.
+   * Does nothing: ephemeral containers cannot be removed. Each exits by itself once its watchdog,
+   * which heals the pod's faults, has ended.
    */
   @Override
   public void close() {}

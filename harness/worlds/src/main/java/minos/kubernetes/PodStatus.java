@@ -12,7 +12,7 @@ import minos.cluster.FaultNotInjected;
 public record PodStatus(JsonNode json) {
   private static final Set<String> PULL_ERRORS =
       Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull");
-  private static final Set<String> OTHER_ERRORS =
+  private static final Set<String> CONTAINER_START_ERRORS =
       Set.of("CreateContainerError", "CreateContainerConfigError", "RunContainerError");
   private static final Set<String> PERSISTENT_VOLUME_TYPES =
       Set.of("persistentVolumeClaim", "hostPath", "nfs", "iscsi");
@@ -44,7 +44,7 @@ public record PodStatus(JsonNode json) {
    * Why deleting this pod would do lasting damage; empty if it would be recreated with its data.
    */
   Optional<String> whyNotDeletable() {
-    // A Node does not count as a controller: it owns static pods, and ignores their deletion.
+    // A Kubernetes Node is no real controller: it owns static pods, and ignores their deletion.
     boolean hasController =
         json.at("/metadata/ownerReferences")
             .valueStream()
@@ -130,7 +130,7 @@ public record PodStatus(JsonNode json) {
               .formatted(
                   container.path("image").asText(), imageSetting(container.path("name").asText())));
     }
-    if (OTHER_ERRORS.contains(waiting.path("reason").asText())) {
+    if (CONTAINER_START_ERRORS.contains(waiting.path("reason").asText())) {
       return Optional.of(waiting.path("message").asText());
     }
     JsonNode terminated = container.at("/state/terminated");

@@ -61,7 +61,7 @@ public final class SubmittedJob {
   private final Path localFolder;
   private final Consumer<String> lineSink;
 
-  /** The thread that serves each pod, by pod UID. */
+  /** The thread that runs {@link #superviseShard} for each pod, by pod UID. */
   private final Map<String, Thread> podThreads = new HashMap<>();
 
   private final Set<Path> resultFolders = new ConcurrentSkipListSet<>();
@@ -152,11 +152,16 @@ public final class SubmittedJob {
         .withArray("env")
         .addPOJO(Map.of("name", TemporaryNamespace.PARENT_VARIABLE, "value", namespaceReference))
         .addPOJO(Map.of("name", Pods.TOOLS_IMAGE_ENV, "value", Pods.toolsImage()));
-    if (!request.runsClusters) {
-      return List.of(job);
-    }
+    return request.runsClusters
+        ? withClusterPermissions(job, namespace, namespaceReference)
+        : List.of(job);
+  }
+
+  /** The job, preceded by the role and binding that let its pods create test clusters. */
+  private static List<Object> withClusterPermissions(
+      JsonNode job, TemporaryNamespace namespace, String namespaceReference) {
     String name = namespace.kubectl().namespace();
-    String group = "rbac.authorization.k8s.io";
+    String rbacApiGroup = "rbac.authorization.k8s.io";
     Map<String, Object> metadata =
         Map.of(
             "name",
@@ -172,12 +177,13 @@ public final class SubmittedJob {
             "namespace",
             name);
     return List.of(
-        Kubectl.newManifest(group + "/v1", "ClusterRole")
+        Kubectl.newManifest(rbacApiGroup + "/v1", "ClusterRole")
             .putPOJO("metadata", metadata)
             .putPOJO("rules", KubernetesRights.OWN_PODS.rules()),
-        Kubectl.newManifest(group + "/v1", "ClusterRoleBinding")
+        Kubectl.newManifest(rbacApiGroup + "/v1", "ClusterRoleBinding")
             .putPOJO("metadata", metadata)
-            .putPOJO("roleRef", Map.of("apiGroup", group, "kind", "ClusterRole", "name", name))
+            .putPOJO(
+                "roleRef", Map.of("apiGroup", rbacApiGroup, "kind", "ClusterRole", "name", name))
             .putPOJO("subjects", List.of(account)),
         job);
   }
@@ -189,12 +195,12 @@ public final class SubmittedJob {
       List<PodStatus> pods = PodStatus.list(kubectl, Kubectl.NO_SELECTOR);
       for (PodStatus pod : pods) {
         if (pod.hasPullError()) {
-          throw new FaultNotInjected(pod.failure(any -> true).orElseThrow());
+          throw new FaultNotInjected(pod.failure(anyContainer -> true).orElseThrow());
         }
         if (pod.isUp()) {
           lastActiveNanos = time.nanos();
           podThreads.computeIfAbsent(
-              pod.uid(), any -> Thread.ofPlatform().daemon().start(() -> serveShard(pod)));
+              pod.uid(), any -> Thread.ofPlatform().daemon().start(() -> superviseShard(pod)));
         }
       }
       if (time.nanos() - lastActiveNanos > IDLE_TIMEOUT.toNanos()) {
@@ -222,7 +228,7 @@ public final class SubmittedJob {
    * Uploads the files, prints the pod's output, and fetches its results. A pod that retries a shard
    * replaces the earlier results.
    */
-  private void serveShard(PodStatus pod) {
+  private void superviseShard(PodStatus pod) {
     int shardIndex =
         pod.json()
             .at("/metadata/annotations")

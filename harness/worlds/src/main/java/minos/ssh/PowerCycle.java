@@ -69,6 +69,7 @@ final class PowerCycle {
     return awaitDown(mayStillGoDown ? limits.lateOffTimeout : Duration.ZERO);
   }
 
+  /** Whether the machine goes down within the timeout; false at once if 'off' has not been run. */
   private boolean awaitDown(Duration timeout) {
     if (!isDown && offResult.isPresent()) {
       isDown = Polling.untilWithBackoff(timeout, () -> !isReachable.getAsBoolean());

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client of the reference store over sockets. Up to {@link ClientCore#CALLS_MAX} calls may be
- * in progress at a time, all changes in one session. It opens a connection to a server when needed
- * and keeps it. Each connection uses two virtual threads, and all clients share one timer.
+ * in progress at a time, and all writes share one Raft client session. The client opens a
+ * connection to a server when needed and keeps it. Each connection uses two virtual threads, and
+ * all clients share one timer.
  *
  * <pre>{@code
  * for (String key : keys) { // sends all changes at once, over one connection

@@ -34,10 +34,10 @@ public final class AdminEndpoint implements Closeable {
       throws IOException {
     this.server = HttpServer.create(address, /* backlog= */ 0);
     server.setExecutor(executor);
-    server.createContext("/", exchange -> respond(exchange, status, metrics));
+    server.createContext("/", exchange -> serveStatusOrMetrics(exchange, status, metrics));
   }
 
-  private static void respond(
+  private static void serveStatusOrMetrics(
       HttpExchange exchange, Supplier<String> status, Supplier<String> metrics) throws IOException {
     String path = exchange.getRequestURI().getPath();
     if (!path.equals("/status") && !path.equals("/metrics")) {
@@ -45,20 +45,20 @@ public final class AdminEndpoint implements Closeable {
     } else if (!exchange.getRequestMethod().equals("GET")) {
       respond(exchange, 405, JSON_TYPE, "{\"error\":\"use GET\"}\n");
     } else {
-      boolean asJson = path.equals("/status");
+      boolean isStatus = path.equals("/status");
       String body;
       try {
-        body = asJson ? status.get() + "\n" : metrics.get();
+        body = isStatus ? status.get() + "\n" : metrics.get();
       } catch (IllegalStateException e) {
         respond(exchange, 503, JSON_TYPE, errorJson(e));
         return;
       }
-      respond(exchange, 200, asJson ? JSON_TYPE : METRICS_TYPE, body);
+      respond(exchange, 200, isStatus ? JSON_TYPE : METRICS_TYPE, body);
     }
   }
 
   /**
-   * Enables commands at {@code POST /sabotage}.
+   * Enables commands that make the server fail, at {@code POST /sabotage}.
    *
    * @param commandHandler executes a command and returns JSON; throws IllegalArgumentException with
    *     a one-line message for an unknown command

@@ -58,7 +58,7 @@ public final class ServerCounters implements Consumer<NodeEvent> {
   }
 
   /**
-   * Counts an answered request.
+   * Counts a request by the outcome in its response.
    *
    * @param nanos the time since the request was accepted
    */

@@ -32,8 +32,8 @@ public final class JsonReader {
    * Parses one JSON value.
    *
    * @param inputName the name of the input, for error messages
-   * @return a map, list, string, boolean or {@link Literal}; nested values are wrapped in {@link
-   *     Located}
+   * @return a map, list, string, boolean or {@link Literal}; it and all nested values are wrapped
+   *     in {@link Located}
    * @throws IllegalArgumentException with the message {@code name:line:column: problem}
    */
   public static Located read(String inputName, String text) {

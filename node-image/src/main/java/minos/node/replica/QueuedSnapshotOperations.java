@@ -72,7 +72,10 @@ public final class QueuedSnapshotOperations {
         : new StateMachine(rules);
   }
 
-  /** Queues a write for a local snapshot. A write error cancels the snapshot. */
+  /**
+   * Queues a write for a snapshot that this server takes itself. A write error cancels the
+   * snapshot.
+   */
   private void queueWriteStep(Step step) {
     diskExecutor.accept(() -> {
       try {
@@ -190,7 +193,7 @@ public final class QueuedSnapshotOperations {
     }
     boolean isValid = store.finishReceived(metadata);
     return isValid
-        ? new Event.SnapshotReceived(metadata, nextOffset)
+        ? new Event.SnapshotReceived(metadata, /* bytes= */ nextOffset)
         : new Event.ChunkStored(lastIncluded, 0); // the leader must start over at offset 0
   }
 

@@ -28,7 +28,7 @@ final class LogTerms {
   }
 
   void truncateFrom(long index) {
-    termByFirstIndex.tailMap(index, true).clear();
+    termByFirstIndex.tailMap(index, /* inclusive= */ true).clear();
     lastIndex = index - 1;
   }
 

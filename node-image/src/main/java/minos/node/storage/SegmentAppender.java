@@ -46,6 +46,7 @@ final class SegmentAppender implements AutoCloseable {
     return endOffset >= capacity - capacity / 4;
   }
 
+  /** The offset after the records in the file; buffered ones count only after {@link #flush}. */
   long endOffset() {
     return endOffset;
   }

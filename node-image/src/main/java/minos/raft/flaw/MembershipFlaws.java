@@ -6,8 +6,9 @@ import minos.raft.NodeId;
 
 /**
  * Flaws in changes of membership. Each flaw has an id, a title, where the bug was seen, the
- * violated property, how to trigger it, and who can observe it. Its comment states the correct
- * rule, then what goes wrong here.
+ * violated property, how to trigger it, and who can observe it: the invariant checks after each
+ * step ({@code STEPS}), or clients, through wrong replies ({@code CLIENTS}) or slow or missing ones
+ * ({@code SERVICE}). The comment above a flaw states the correct rule, then what goes wrong here.
  */
 final class MembershipFlaws {
   static final List<Flaw> ALL =

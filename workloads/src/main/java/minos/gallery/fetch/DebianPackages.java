@@ -23,7 +23,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
           "apt-get",
           RegistryClient.FETCHING,
           "this store needs a machine with Debian, or a container with it");
-  private static final RegistryClient UNPACKER =
+  private static final RegistryClient DPKG_DEB =
       new RegistryClient(
           "dpkg-deb",
           "unpacking the store",
@@ -48,11 +48,11 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
     // All stores of a release share apt's lists.
     CacheLock.withLock(aptFolder, () -> download(packages, version, archives));
     Path root = folder.resolve("root");
-    // The stores' Dockerfiles copy both folders, but newer packages do not create lib.
+    // The stores' Dockerfiles copy lib and usr, but newer packages do not create lib.
     Files.createDirectories(root.resolve("lib"));
     Files.createDirectories(root.resolve("usr"));
     for (Path file : Folders.children(archives)) {
-      runner.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
+      runner.run(DPKG_DEB, folder, List.of("-x", file.toString(), root.toString()));
     }
     Folders.delete(archives);
     UnpackedPrograms.writeWrappers(root, folder);
@@ -65,6 +65,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
     Files.writeString(aptFolder.resolve("status"), DebianBasePackages.dpkgStatus());
     Files.writeString(aptFolder.resolve("sources.list"), aptSource());
     runApt(aptFolder, "update");
+    // A simulated install resolves the dependencies and their versions.
     List<String> downloadArgs = new ArrayList<>();
     List<String> simulateArgs = new ArrayList<>(List.of("--simulate", "install"));
     simulateArgs.addAll(packages);

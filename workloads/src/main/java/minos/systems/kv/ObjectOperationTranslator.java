@@ -23,7 +23,8 @@ import minos.systems.kv.KvRequest.Answer.FollowUp;
 import minos.systems.kv.KvRequest.Answer.Ok;
 
 /**
- * Translates an operation on a stored object. All values are integers.
+ * Translates an operation on a stored object into a request for the reference store. All values are
+ * integers.
  *
  * @param name the object's name
  */
@@ -142,16 +143,16 @@ record ObjectOperationTranslator(Op op, String name) {
 
   /** Looks up the queue's id, creating the queue if needed, and then sends the request. */
   private KvRequest withQueueId(LongFunction<KvRequest> request) {
-    Function<Reply.QueueId, Answer> proceed =
+    Function<Reply.QueueId, Answer> sendWithId =
         it -> new FollowUp(request.apply(it.id().orElseThrow()));
-    KvRequest create = change(new StoredQueue.Create(name), Reply.QueueId.class, proceed);
+    KvRequest create = change(new StoredQueue.Create(name), Reply.QueueId.class, sendWithId);
     return query(
         new StoredQueue.IdOf(name),
         Reply.QueueId.class,
-        it -> it.id().isPresent() ? proceed.apply(it) : new FollowUp(create.asPreparation()));
+        it -> it.id().isPresent() ? sendWithId.apply(it) : new FollowUp(create.asPreparation()));
   }
 
-  /** A change that returns its own argument. */
+  /** A change whose result in the history is the value of its invocation. */
   private KvRequest write(Change change, Class<? extends Reply> expected) {
     return change(change, expected, reply -> new Ok(op.value()));
   }

@@ -52,7 +52,8 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
    * @param runStart when the run began
    */
   static Optional<LogTimestamp> find(String line, Instant runStart) {
-    // An unanchored regex search would dominate the time to read a long log.
+    // An unanchored regex search would dominate the time to read a long log. So try the
+    // pattern only at positions where its first colon would match.
     for (int at = 0; at <= START_COLUMN_MAX && at + FIRST_COLON_INDEX < line.length(); at++) {
       if (line.charAt(at + FIRST_COLON_INDEX) == ':') {
         Matcher time = DATE_AND_TIME.matcher(line).region(at, line.length());

@@ -11,7 +11,7 @@ import java.util.List;
  * @param width the width of each lane
  */
 record TraceLanes(List<String> names, double left, double width) {
-  private static final double TOTAL_WIDTH_MAX = 970;
+  private static final double PREFERRED_TOTAL_WIDTH = 970;
   private static final double WIDTH_MIN = 104;
 
   /** With wider lanes, a phone screen would show only the clients. */
@@ -28,7 +28,7 @@ record TraceLanes(List<String> names, double left, double width) {
     excerpt.clients().forEach(client -> names.add(TraceExcerpt.CLIENT_PREFIX + client));
     names.addAll(excerpt.nodes());
     return new TraceLanes(
-        names, left, Math.clamp(TOTAL_WIDTH_MAX / names.size(), WIDTH_MIN, WIDTH_MAX));
+        names, left, Math.clamp(PREFERRED_TOTAL_WIDTH / names.size(), WIDTH_MIN, WIDTH_MAX));
   }
 
   static boolean isClient(String name) {

@@ -13,8 +13,8 @@ import minos.results.logs.NodeLogs;
 import minos.trace.RunTrace;
 
 /**
- * Writes {@code trace.html}. Messages are a {@link SpaceTimeDiagram} with a checkbox for each type;
- * logs are a {@link TimelineTable}.
+ * Writes {@code trace.html}. Shows messages in a {@link SpaceTimeDiagram} with a checkbox for each
+ * type, and logs in a {@link TimelineTable}.
  */
 public final class TracePage {
   private static final String CSS =
@@ -97,10 +97,10 @@ public final class TracePage {
     }
     new SpaceTimeDiagram(trace, excerpt, focus, types, markup).draw();
     markup.textTag("output", "", "id", "chosen", "aria-live", "polite");
-    Html.note(markup, caption(trace, excerpt, focus));
+    Html.note(markup, diagramCaption(trace, excerpt, focus));
   }
 
-  private static String caption(RunTrace trace, TraceExcerpt excerpt, TraceFocus focus) {
+  private static String diagramCaption(RunTrace trace, TraceExcerpt excerpt, TraceFocus focus) {
     int hiddenNodes = trace.nodes().size() - excerpt.nodes().size();
     return "%,d messages between %s and %s"
             .formatted(

@@ -24,7 +24,10 @@ final class FaultCommandInjector implements CustomFaults {
   /** How long to poll a fault's proof command, since many stores act on requests asynchronously. */
   private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A command may return before the exit that it causes, as {@code consul leave} does. */
+  /**
+   * How long to wait for the server's exit. A command may return before the exit that it causes, as
+   * {@code consul leave} does.
+   */
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 
   private static final MinosLog LOG = MinosLog.of(FaultCommandInjector.class);
@@ -46,7 +49,8 @@ final class FaultCommandInjector implements CustomFaults {
       try {
         boolean wasStillPending = pendingHeals.remove(pending);
         if (wasStillPending) {
-          LOG.warn("{}", runHeal(pending));
+          String observations = runHeal(pending);
+          LOG.warn("{}", observations);
         }
       } catch (FaultNotInjected e) {
         LOG.warn("not healed: {}", e.getMessage());
@@ -69,7 +73,7 @@ final class FaultCommandInjector implements CustomFaults {
       pendingHeals.add(new PendingHeal(faultCommand.heal().get(), node.name()));
     }
     if (faultCommand.mayCrashServer()) {
-      node.mayEnd(true);
+      node.mayEnd(/* mayExit= */ true);
     }
     List<String> observations = new ArrayList<>();
     observations.add(requireSuccess(shell.run(faultCommand.command(), node.name()), node.name()));
@@ -86,7 +90,7 @@ final class FaultCommandInjector implements CustomFaults {
     if (faultCommand.mayCrashServer()) {
       boolean unused = Polling.until(EXIT_TIMEOUT, () -> node.state().isGone());
       node.start();
-      node.mayEnd(false);
+      node.mayEnd(/* mayExit= */ false);
       observations.add(node.name() + ": " + node.state());
     }
     Optional<TextTemplate> heal = faultCommand.heal();
@@ -104,17 +108,17 @@ final class FaultCommandInjector implements CustomFaults {
   }
 
   private String awaitProof(TextTemplate proof, Node node) throws FaultNotInjected {
-    ServerShell.FinishedCommand[] last = {shell.run(proof, node.name())};
+    ServerShell.FinishedCommand[] lastAttempt = {shell.run(proof, node.name())};
     boolean unused =
         Polling.until(
             PROOF_TIMEOUT,
             () -> {
-              if (!last[0].succeeded()) {
-                last[0] = shell.run(proof, node.name());
+              if (!lastAttempt[0].succeeded()) {
+                lastAttempt[0] = shell.run(proof, node.name());
               }
-              return last[0].succeeded();
+              return lastAttempt[0].succeeded();
             });
-    return "proof: " + requireSuccess(last[0], node.name());
+    return "proof: " + requireSuccess(lastAttempt[0], node.name());
   }
 
   /** Returns the command and its output as a line of evidence, or throws if it failed. */

@@ -42,17 +42,20 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
 
   /** Whether a server has started; its first answer may be slow. */
   boolean hasStarted(String node) {
-    return hasFinished(node)
+    return isFinishedHelper(node)
         || (!role(node).startup().isJob() && isServing(node, ServerProbe::startTimeout));
   }
 
   /** Whether a server meets the condition that {@code depends_on} in a compose file waits for. */
   boolean isHealthy(String node) {
-    return hasFinished(node) || (!role(node).startup().isJob() && passesHealthCheck(node));
+    return isFinishedHelper(node) || (!role(node).startup().isJob() && passesHealthCheck(node));
   }
 
-  /** Whether a helper service has exited for good, as a one-off job does. */
-  private boolean hasFinished(String node) {
+  /**
+   * Whether the node is a helper (a service that faults never hit) and has exited for good, as a
+   * one-off job does.
+   */
+  private boolean isFinishedHelper(String node) {
     try {
       return isHelper(node) && servers.node(node).state() == Node.State.LOST;
     } catch (FaultNotInjected e) {
@@ -61,7 +64,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   /**
-   * Without a {@code ready} request, the server must accept connections and pass its health check.
+   * Whether the {@code ready} request succeeds. If the description has none, the server must accept
+   * connections and pass its health check.
    */
   private boolean isServing(String node, Function<RequestDescription, Duration> timeout) {
     return role(node)
@@ -72,8 +76,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   /**
-   * Returns the ports that refuse connections. For a helper service, ignores ports that come only
-   * from the compose file.
+   * Returns the ports that refuse connections. For a helper service, ignores the ports of the
+   * compose file unless the description has {@code ports}.
    */
   private List<String> closedPorts(String node) {
     boolean isHelperWithoutOwnPorts = isHelper(node) && role(node).yaml().node("ports").isEmpty();
@@ -121,7 +125,10 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
             .formatted(role.sourceLine("ports"), node, closed.getFirst());
   }
 
-  /** Asks once more, since the answer often names the cause while the server logs nothing. */
+  /**
+   * Sends the {@code ready} request once more, since the answer often names the cause while the
+   * server logs nothing.
+   */
   private String whyNotReady(RequestDescription ready, String node) {
     RequestResult result = send(ready, node, startTimeout(ready));
     String detail = ready.isOk(result) ? "in time" : "(" + result.describe() + ")";
@@ -146,8 +153,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   /**
-   * Sends the {@code leads} request. If Minos is partitioned from the server, sends it from the
-   * server's own host.
+   * Asks a server whether it leads, with the description's {@code leads} request. If Minos is
+   * partitioned from the server, sends it from the server's own host.
    */
   OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
     Optional<Host> host = servers.host(node);
@@ -185,7 +192,10 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     }
   }
 
-  /** Sends a request that changes nothing, so that the server does some work. */
+  /**
+   * Sends a request that changes nothing, to warm up a client or to keep the server active while a
+   * clock fault is verified.
+   */
   void sendNoOpRequest(String node) {
     RequestDescription call = role(node).requests().readyCheck().orElse(null);
     // Without a 'ready' request, read key 0. In an attached store, that key may be real data.

@@ -39,6 +39,7 @@ final class LogClient extends OffsetTrackingClient {
   public void invoke(Op op, Consumer<Completion> done) {
     List<?> arguments = op.value() instanceof List<?> list ? list : List.of();
     switch (op.f()) {
+      // A plain send has one [log, message] pair; a transactional send has a list of pairs.
       case "send" -> send(op, List.of(arguments), done);
       case "send-commit", "send-abort" -> send(op, arguments, done);
       case "poll" -> readOnce(new Poll(op, positions), done);
@@ -46,6 +47,7 @@ final class LogClient extends OffsetTrackingClient {
         Map<String, Long> fromBeginning = startOffsets(endOffsets.keySet(), /* known= */ Map.of());
         readToEnd(new Poll(op, fromBeginning), done);
       }
+      // The only other operation is "assign", whose arguments are the logs.
       default -> assign(op, startOffsets(arguments, positions), done);
     }
   }

@@ -19,7 +19,7 @@ import minos.untested.NotTested;
  * Describes a store: how to start its servers, and how to read and write.
  *
  * @param name the name of the store in reports
- * @param roles in node order; a single unnamed role if all servers are alike
+ * @param roles the kinds of servers, in node order; a single unnamed role if all servers are alike
  * @param promises the guarantees to check
  * @param profile the settings that runs and checkers need
  * @param failoverTime how long the store may be unavailable after losing its leader
@@ -82,7 +82,10 @@ public record StoreDescription(
     return roles.getFirst().startup().attached();
   }
 
-  /** Why an operation could touch existing data in an attached store; empty if it is safe. */
+  /**
+   * Why an operation could touch existing data in a store that Minos did not start; empty if it is
+   * safe.
+   */
   public Optional<String> whyUnsafe(Op op) {
     if (attachment().isEmpty()) {
       return Optional.empty();
@@ -110,7 +113,7 @@ public record StoreDescription(
     return hasRoles() ? role(nodeRoles().roleOf(node).name()) : roles.getFirst();
   }
 
-  /** See {@link Roles#mainRole}. */
+  /** The role whose leader a run tracks; see {@link Roles#mainRole}. */
   public RoleDescription mainRole() {
     return role(nodeRoles().mainRole().name());
   }
@@ -120,7 +123,7 @@ public record StoreDescription(
     return roles.stream().filter(role -> !hasRoles() || role.nodeRole().isFaultTarget()).toList();
   }
 
-  /** The nodes of a role, and then its spares. */
+  /** The nodes of a role, and then its spares, which start only when a fault adds them. */
   public List<String> nodesAndSpares(RoleDescription role) {
     return Stream.concat(
             Stream.of(role),
@@ -141,7 +144,7 @@ public record StoreDescription(
             .anyMatch(mainRole().server()::refersToPeers);
   }
 
-  /** A copy in which all roles except helpers use the given image. */
+  /** A copy in which all roles use the given image, except helpers, which faults never hit. */
   public StoreDescription withImage(String imageName) {
     StoreImage chosen =
         new StoreImage(imageName, /* build= */ Optional.empty(), "--image " + imageName);

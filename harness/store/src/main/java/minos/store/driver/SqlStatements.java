@@ -42,7 +42,10 @@ final class SqlStatements {
   private final SqlTables tables;
   private boolean hasSentWrite;
 
-  /** Selects which variant of the statements the current operation uses. */
+  /**
+   * Selects the statements of the current operation. Odd variants write by upsert. All variants but
+   * the two named above read by primary key.
+   */
   private long variant;
 
   SqlStatements(Connection connection, SqlTables tables) {
@@ -61,10 +64,10 @@ final class SqlStatements {
     if (op.f().equals("txn")) {
       return transaction(op);
     }
-    String object =
+    String objectKind =
         op.extra().containsKey(Client.BALLAST) ? Client.BALLAST : StoreOperations.objectKind(op);
     Object key = op.key();
-    return switch (object + " " + op.f()) {
+    return switch (objectKind + " " + op.f()) {
       case "register read", "register get" -> readValue("minos_register", key);
       case "register cas" -> compareAndSet(op);
       case "ballast read" -> readBallast(key);
@@ -76,7 +79,9 @@ final class SqlStatements {
       case "bank transfer" -> transfer(op);
       case "bank read" -> readCounters();
       case "monotonic inc" ->
-          Map.of(OperationArguments.stringValue(op), addToCounter(op.value(), 1));
+          Map.of(
+              OperationArguments.stringValue(op),
+              addToCounter(/* key= */ op.value(), /* amount= */ 1));
       case "monotonic read" -> MapValuedOps.requestedCounters(op, readCounters());
       case "rows insert" -> insertIfAbsent(op);
       case "id generate" -> {
@@ -91,14 +96,14 @@ final class SqlStatements {
       case "log poll" ->
           MapValuedOps.pollResult(
               op, (log, from) -> readList(Long.valueOf(log)).stream().skip(from).toList());
-      default -> mutate(op, object);
+      default -> mutate(op, objectKind);
     };
   }
 
   /** Performs a write, and returns {@code op.value()}. */
-  private @Nullable Object mutate(Op op, String object) throws SQLException {
+  private @Nullable Object mutate(Op op, String objectKind) throws SQLException {
     Object key = op.key();
-    switch (object + " " + op.f()) {
+    switch (objectKind + " " + op.f()) {
       case "register write", "register put" ->
           updateOrInsert(
               "minos_register",
@@ -114,7 +119,7 @@ final class SqlStatements {
       case "list append" -> append(key, op.value());
       default ->
           throw new IllegalArgumentException(
-              "the jdbc client does not support %s on a %s".formatted(op.f(), object));
+              "the jdbc client does not support %s on a %s".formatted(op.f(), objectKind));
     }
     return op.value();
   }
@@ -207,7 +212,7 @@ final class SqlStatements {
   private void updateOrInsert(
       String table, String updateExpression, @Nullable Object key, @Nullable Object value)
       throws SQLException {
-    updateOrInsert(table, updateExpression, key, value, value);
+    updateOrInsert(table, updateExpression, key, /* initialValue= */ value, /* operand= */ value);
   }
 
   /**
@@ -257,6 +262,7 @@ final class SqlStatements {
     if (variant == KEY_RANGE_VARIANT && key instanceof Long id) {
       values = query(select + "id BETWEEN ? AND ? AND id + 0 = ?", id - 1, id + 1, id);
     } else if (variant == SECONDARY_INDEX_VARIANT && table.equals("minos_register")) {
+      // The condition on val only serves to select the index on that column.
       values = query(select + "val > ? AND id + 0 = ?", Long.MIN_VALUE, key);
     } else {
       values = query(select + "id = ?", key);

@@ -77,7 +77,8 @@ record ComposeSelectionParser(Optional<ComposeFile> composeFile, List<String> pr
     } else if (names.isEmpty() && file.serviceNames().contains(role)) {
       names = List.of(role);
     }
-    if (names.isEmpty() && role.isEmpty()) {
+    boolean foundNoLikelyNodes = names.isEmpty() && role.isEmpty();
+    if (foundNoLikelyNodes) {
       throw fields.error(
           COMPOSE,
           "has services with different images (%s); name the nodes, such as 'nodes: [%s]', or define 'roles'"

@@ -34,29 +34,29 @@ final class ShellQuoting {
     if (NEEDS_NO_QUOTES.matcher(value).matches()) {
       return value;
     }
-    String escaped = value.replace("'", "'\\''");
-    return switch (openQuote(before)) {
-      case '\'' -> escaped;
+    String escapedForSingleQuotes = value.replace("'", "'\\''");
+    return switch (unclosedQuote(before)) {
+      case '\'' -> escapedForSingleQuotes;
       case '"' -> value.replaceAll("[\"\\\\$`]", "\\\\$0");
-      default -> "'" + escaped + "'";
+      default -> "'" + escapedForSingleQuotes + "'";
     };
   }
 
   /**
    * The unclosed quote character at the end of a script. {@code $( )} starts a new quoting context.
    */
-  private static char openQuote(String script) {
+  private static char unclosedQuote(String script) {
     Deque<Character> enclosingQuotes = new ArrayDeque<>();
     char quote = NO_QUOTE;
     for (int i = 0; i < script.length(); i++) {
       char character = script.charAt(i);
       boolean isUnquoted = quote == NO_QUOTE;
-      boolean followsDollarInQuotes = quote == '"' && script.startsWith("$", i - 1);
+      boolean followsDollarInDoubleQuotes = quote == '"' && script.startsWith("$", i - 1);
       if (!isUnquoted && character == quote) {
         quote = NO_QUOTE;
       } else if (character == '\\' && quote != '\'') {
         i++; // Skip the escaped character.
-      } else if (character == '(' && (isUnquoted || followsDollarInQuotes)) {
+      } else if (character == '(' && (isUnquoted || followsDollarInDoubleQuotes)) {
         enclosingQuotes.push(quote);
         quote = NO_QUOTE;
       } else if (isUnquoted && character == ')' && !enclosingQuotes.isEmpty()) {

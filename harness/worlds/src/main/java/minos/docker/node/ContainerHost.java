@@ -58,7 +58,8 @@ record ContainerHost(
    */
   @Override
   public Set<String> allAddresses() {
-    // Only for an adopted container does the tools container join the server's network.
+    // A container that Minos created has the tools itself, or uses its sidecar's network. One that
+    // the user created owns its network, which the sidecar joins.
     boolean isCreatedByMinos = tools.equals(server) || server.hasNetworkOwner();
     if (isCreatedByMinos) {
       return Set.of();

@@ -10,7 +10,7 @@ import minos.text.MinosCommandName;
 
 /** Tests in a container which network and clock faults are available. */
 final class FaultSupportProbe {
-  private static final String IPTABLES = "iptables in a container";
+  private static final String IPTABLES_LABEL = "iptables in a container";
 
   /**
    * A feature to test: its key in the script's output, its label for users, a command that uses it,
@@ -22,7 +22,7 @@ final class FaultSupportProbe {
       List.of(
           new Feature(
               "iptables",
-              IPTABLES,
+              IPTABLES_LABEL,
               "iptables -w -A INPUT -s 192.0.2.1 -j DROP",
               "needed for partitions: use a Linux kernel with netfilter"),
           new Feature(
@@ -86,7 +86,7 @@ final class FaultSupportProbe {
    */
   static boolean supportsPartitions(List<DoctorFinding> findings) {
     return findings.stream()
-        .anyMatch(f -> f.subject().equals(IPTABLES) && f.status() == DoctorFinding.Status.OK);
+        .anyMatch(f -> f.subject().equals(IPTABLES_LABEL) && f.status() == DoctorFinding.Status.OK);
   }
 
   static String script() {

@@ -33,7 +33,7 @@ import minos.time.Polling;
 public record ClusterStatus(
     SortedMap<NodeId, ServerStatus> statuses, SortedMap<NodeId, String> errors) {
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(10);
 
   /** Sorts server names by their numbers: n2 before n10. */
   public static final Comparator<NodeId> BY_NUMBER =
@@ -73,7 +73,7 @@ public record ClusterStatus(
       ShellCluster cluster, Function<ClusterStatus, Optional<T>> extractor) {
     AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
     Polling.until(
-        ELECTION_TIMEOUT,
+        AWAIT_TIMEOUT,
         () -> {
           Optional<T> value = extractor.apply(query(cluster));
           result.set(value);
@@ -107,7 +107,7 @@ public record ClusterStatus(
     return mostUpToDate().map(ServerStatus::learners).orElse(Set.of());
   }
 
-  /** Status of the server with the newest log. */
+  /** Status of the server with the highest term and, among those, the longest log. */
   private Optional<ServerStatus> mostUpToDate() {
     return statuses.values().stream()
         .max(
