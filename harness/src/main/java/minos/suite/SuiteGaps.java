@@ -10,7 +10,7 @@ import minos.run.Coverage;
 import minos.untested.NotTested;
 import minos.untested.Subjects;
 
-/** Finds out what no case of a suite has tested. */
+/** Finds a suite's gaps: what none of its cases has tested. */
 final class SuiteGaps {
   private SuiteGaps() {}
 
@@ -46,7 +46,8 @@ final class SuiteGaps {
     if (!couldHaveTested(run, gap)) {
       return false;
     }
-    // Only dense runs list missed situations, so check what the run reached.
+    // The gap may be a Situation: a cluster state that takes several faults. Only runs with the
+    // dense schedule list those as gaps, so check whether this run reached it.
     return Stream.of(Situation.values())
         .filter(situation -> situation.description().equals(gap.subject()))
         .findFirst()

@@ -23,11 +23,11 @@ public final class TraceJsonLines {
 
   /** Formats the lines lazily, without line breaks. */
   public static Stream<String> of(RunTrace trace) {
-    record Line(long nanos, Supplier<ObjectNode> node) {}
+    record LazyLine(long nanos, Supplier<ObjectNode> node) {}
     return Stream.concat(
-            trace.events().stream().map(event -> new Line(event.nanos(), () -> node(event))),
-            trace.ops().stream().map(op -> new Line(op.time(), () -> node(op))))
-        .sorted(Comparator.comparingLong(Line::nanos)) // Stable: ties keep their order.
+            trace.events().stream().map(event -> new LazyLine(event.nanos(), () -> node(event))),
+            trace.ops().stream().map(op -> new LazyLine(op.time(), () -> node(op))))
+        .sorted(Comparator.comparingLong(LazyLine::nanos)) // Stable: ties keep their order.
         .map(line -> line.node().get().toString());
   }
 

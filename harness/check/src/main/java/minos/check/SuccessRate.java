@@ -20,6 +20,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   private static final int MIN_SUCCESSES = 10;
 
   private static final int LONG_HISTORY_OPERATIONS = 100;
+  private static final int SMALL_EXAMPLE_OPERATIONS = 10;
 
   /** Below this many attempts, zero successes may be a coincidence. */
   public static final int MIN_ATTEMPTS = 30;
@@ -32,16 +33,16 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
 
   /** Counts the operations of a recorded history. */
   public static SuccessRate of(Columns columns) {
-    int functionCount = columns.fs();
-    int outcomeCount = Columns.OPEN + 1;
-    long[][] countsByFunction = new long[functionCount][outcomeCount];
+    int nameCount = columns.fs();
+    int outcomeCount = Columns.OPEN + 1; // OPEN (never completed) is the highest outcome code
+    long[][] countsByNameAndOutcome = new long[nameCount][outcomeCount];
     for (int operation = 0; operation < columns.size(); operation++) {
-      countsByFunction[columns.f(operation)][columns.outcome(operation)]++;
+      countsByNameAndOutcome[columns.f(operation)][columns.outcome(operation)]++;
     }
     Map<String, Counts> counts = new TreeMap<>();
     Map<String, String> errors = new TreeMap<>();
-    for (int f = 0; f < countsByFunction.length; f++) {
-      long[] byOutcome = countsByFunction[f];
+    for (int f = 0; f < countsByNameAndOutcome.length; f++) {
+      long[] byOutcome = countsByNameAndOutcome[f];
       long invoked =
           byOutcome[Columns.OK]
               + byOutcome[Columns.FAIL]
@@ -85,7 +86,8 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
    */
   public Optional<String> lowSuccessReason() {
     Counts total = total();
-    boolean isSmallExample = total.fail() == total.invoked() && total.invoked() < MIN_SUCCESSES;
+    boolean isSmallExample =
+        total.fail() == total.invoked() && total.invoked() < SMALL_EXAMPLE_OPERATIONS;
     return isSmallExample
         ? Optional.empty()
         : lowSuccessReason(/* ignoredSuccesses= */ 0, /* phase= */ "");

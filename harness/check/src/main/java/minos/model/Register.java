@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** A register with {@code read} and {@code write}. A null read means nil, the initial value. */
 public final class Register extends OneValue {
   public Register() {
-    this(null, NilReads.ABSENT);
+    this(/* initial= */ null, NilReads.ABSENT);
   }
 
   /**

@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The {@linkplain FaultGroups groups} that a selection excludes. Stronger faults are excluded too:
- * {@code available,-kill} also excludes power losses.
+ * The {@linkplain FaultGroups groups of faults} that {@code --faults} excludes. Stronger faults are
+ * excluded too: {@code available,-kill} also excludes power losses.
  */
 public record ExcludedFaults(List<String> groups) {
   private static final String EXCLUSION_PREFIX = "-";

@@ -5,8 +5,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Groups the fault types that reveal the same bugs. Usually a family is one group, but each custom
- * fault is its own. Group names appear in finding fingerprints, so they must never change.
+ * Groups the fault types that reveal the same bugs. Usually a {@link Fault.Family} is one group,
+ * but each custom fault is its own. Group names appear in finding fingerprints, so they must never
+ * change.
  */
 public final class FaultGroups {
   public static final String KILL = BuiltInFaultType.KILL.label();

@@ -13,7 +13,8 @@ import minos.generate.Seed;
  *
  * @param time duration of the load; virtual in the simulation
  * @param seed random seed
- * @param partSeeds random seeds of single parts, if they differ from {@code seed}
+ * @param partSeeds separate seeds for faults, operations or network, if they differ from {@code
+ *     seed}
  */
 public record Test(
     Deployment deployment,
@@ -78,7 +79,7 @@ public record Test(
     return new Test(deployment, clients, other, time, seed, partSeeds);
   }
 
-  /** A copy that also checks the nodes, if the flag is true. */
+  /** A copy in which node failures make the run invalid if {@code isEnabled}; else unchanged. */
   public Test withNodeChecks(boolean isEnabled) {
     return with(faults.withNodeChecks(isEnabled));
   }

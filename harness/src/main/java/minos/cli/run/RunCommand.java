@@ -230,7 +230,7 @@ public final class RunCommand implements Callable<Integer> {
     try {
       finished = new ConsoleTestRun(console, this::repeatCommand, verbose).execute(request);
     } catch (ClusterFailed e) {
-      // Tell the parent suite process, if any, to skip this case.
+      // If a suite has started this process, the report tells it to skip this case.
       if (reports.isRequested() && FaultUnavailableException.isCauseOf(e)) {
         long wallNanos = clock.nanos() - startNanos;
         reportBuilder.add(

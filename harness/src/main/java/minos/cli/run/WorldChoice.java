@@ -39,7 +39,8 @@ record WorldChoice(World world, String reason, boolean isUserChoice) {
                 + obstacle.get()
                 + simulationHint(system, requested));
       }
-      // The requested world may be the system's default: versioned stores default to processes.
+      // The request may come from the system's default for --in, not from the command line: stores
+      // with a version default to processes.
       boolean isSystemDefault = requested.label().equals(system.defaultOptions().get("in"));
       return new WorldChoice(
           requested,

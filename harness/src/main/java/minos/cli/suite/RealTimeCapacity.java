@@ -27,17 +27,17 @@ final class RealTimeCapacity {
   private static final long SAMPLE_INTERVAL_NANOS = 900_000_000;
 
   /**
-   * A store that needs this many CPU samples to start is slow, and gets only one run per processor.
-   * Such a store, often a JVM, also burns CPU on each restart, and samples between faults miss
-   * that.
+   * A store that needs this many sample intervals to start is slow, and gets only one run per
+   * processor. Such a store, often a JVM, also burns CPU on each restart, and samples between
+   * faults miss that.
    */
   private static final int SLOW_START_SAMPLES = 5;
 
   private final OptionalInt fixedLimit;
   private final DoubleSupplier cpuLoad;
   private final LongSupplier clock;
-  private long sampledAt;
-  private boolean wasSteady;
+  private long lastSampleNanos;
+  private boolean wasSteadyAtLastSample;
   private int startupSamples;
   private boolean hasStartedQuickly;
 
@@ -75,17 +75,18 @@ final class RealTimeCapacity {
       return true;
     }
 
-    if (clock.getAsLong() - sampledAt < SAMPLE_INTERVAL_NANOS) {
+    if (clock.getAsLong() - lastSampleNanos < SAMPLE_INTERVAL_NANOS) {
       return false;
     }
     double load = cpuLoad.getAsDouble();
     trackStartupTime(isSteady);
     // A sample is meaningless if a cluster was starting during it.
-    boolean isSampleUsable = isSteady && wasSteady && load >= 0;
+    boolean isSampleUsable = isSteady && wasSteadyAtLastSample && load >= 0;
     boolean hasCapacity =
         canShare && isSampleUsable && load < cpuLoadMax(running) && running < runsMax();
-    sampledAt = clock.getAsLong();
-    wasSteady = isSteady && !hasCapacity; // an admitted case starts during the next sample
+    lastSampleNanos = clock.getAsLong();
+    // An admitted case starts during the next sample.
+    wasSteadyAtLastSample = isSteady && !hasCapacity;
     if (hasCapacity) {
       startupSamples = 0;
     }

@@ -58,12 +58,13 @@ final class SuiteRunner {
   /** The time used before the suite was interrupted. */
   private Duration elapsedBeforeResume = Duration.ZERO;
 
-  private int graceIndex;
+  private int expiredGracePeriods;
   private volatile @Nullable String stopReason;
   private volatile boolean interrupted;
 
   /**
-   * The cases of a suite and the limits for running them. Replays run first, then must-run cases.
+   * The cases of a suite and the limits for running them. Replays of earlier findings run first,
+   * then the cases that the suite file marks as must-run.
    *
    * @param suite the parsed suite file
    * @param budget overrides the budget in the file
@@ -202,7 +203,7 @@ final class SuiteRunner {
             testCase,
             CaseStatus.ERROR,
             obstacle + " (to skip this case instead, set 'if-available: true')",
-            List.of());
+            /* attempts= */ List.of());
   }
 
   private boolean hasCapacity(SuiteCase testCase) throws BadArguments {
@@ -216,12 +217,13 @@ final class SuiteRunner {
     if (simulated) {
       return pool.activeJobs().size() < config.parallel();
     }
-    boolean canShare = runFactory.canRunInParallel(testCase);
+    boolean canShareMachine = runFactory.canRunInParallel(testCase);
     for (ActiveRun other : pool.activeJobs()) {
-      canShare &= runFactory.canRunInParallel(config.cases().get(other.index()));
+      canShareMachine &= runFactory.canRunInParallel(config.cases().get(other.index()));
     }
-    boolean isSteady = pool.activeJobs().stream().noneMatch(other -> other.run().isStarting());
-    return config.capacity().tryAdmit(pool.activeJobs().size(), isSteady, canShare);
+    boolean haveAllStarted =
+        pool.activeJobs().stream().noneMatch(other -> other.run().isStarting());
+    return config.capacity().tryAdmit(pool.activeJobs().size(), haveAllStarted, canShareMachine);
   }
 
   private boolean fitsBudget(SuiteCase testCase) {
@@ -238,7 +240,7 @@ final class SuiteRunner {
 
   /**
    * Reserves time to shrink the attempt's findings. A quarantined finding gets time only if fewer
-   * than half of the cases must run, so that it takes no time from them.
+   * than half of the cases must run, so that it takes no time from the must-run cases.
    */
   private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
     boolean hasSpareTime = config.suite().requiredCases().minFraction() < 0.5;
@@ -256,7 +258,6 @@ final class SuiteRunner {
   }
 
   private List<Integer> casesToReplace(int index) {
-
     SuiteCase testCase = config.cases().get(index);
     int count = longerRuns.casesToReplace(testCase);
     while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count))) {
@@ -286,8 +287,8 @@ final class SuiteRunner {
   }
 
   /**
-   * Whether the run hit a quarantined bug whose trigger has since become known. A retry can then
-   * avoid that trigger.
+   * Whether the run hit a quarantined bug whose trigger (the faults that provoke it) has since
+   * become known. A retry can then avoid that trigger.
    */
   private boolean canNowAvoidBug(ActiveRun ended) {
     return caseAttempts.report(ended.index()).status() == CaseStatus.QUARANTINED
@@ -306,10 +307,12 @@ final class SuiteRunner {
     CaseRunResult attempt = result.orThrow(FileAccessException.class);
     SuiteCase testCase = config.cases().get(index);
     if (stopReason != null && attempt.ending() != CaseRunResult.Ending.INVALID) {
+      boolean reportsEarlierAttempts =
+          isReplay(index)
+              || caseAttempts.attempts(index).stream().anyMatch(it -> it.finding().isPresent());
       finish(
           index,
-          isReplay(index)
-                  || caseAttempts.attempts(index).stream().anyMatch(it -> it.finding().isPresent())
+          reportsEarlierAttempts
               ? reportUnfinished(index)
               : CaseReport.notRun(testCase, "stopped early: " + stopReason));
       return;
@@ -366,13 +369,14 @@ final class SuiteRunner {
   /** Ends runs that exceed the budget: stops their clients, then their checks, then aborts them. */
   private void enforceBudget() {
     if (config.budget().isEmpty()
-        || graceIndex == GRACE_PERIODS.size()
-        || elapsed().compareTo(config.budget().get().plus(GRACE_PERIODS.get(graceIndex))) < 0) {
+        || expiredGracePeriods == GRACE_PERIODS.size()
+        || elapsed().compareTo(config.budget().get().plus(GRACE_PERIODS.get(expiredGracePeriods)))
+            < 0) {
       return;
     }
-    graceIndex++;
-    if (graceIndex < GRACE_PERIODS.size()) {
-      stop("the budget was used up");
+    expiredGracePeriods++;
+    if (expiredGracePeriods < GRACE_PERIODS.size()) {
+      stop("the budget was used up"); // the second call stops the checks, too
     } else {
       abandon();
     }

@@ -153,8 +153,8 @@ public record RunReport(
   }
 
   /**
-   * A note on whether an undetected planted flaw ever took effect; empty if not applicable or
-   * unknown.
+   * If a bug planted with {@code --flaw} went undetected, a note on whether it ever took effect;
+   * empty if not applicable or unknown.
    */
   public Optional<String> missedFlawNote() {
     OptionalLong deviations = info().flawDeviations();
@@ -201,9 +201,9 @@ public record RunReport(
     if (contradiction.isEmpty() || outcome().findingsOf(RunCheck.BALLAST).isEmpty()) {
       return spans;
     }
-    long lastIndex = spans.isEmpty() ? -1 : spans.getLast().index();
+    long lastHistoryIndex = spans.isEmpty() ? -1 : spans.getLast().index();
     Stream<OperationSpan> ballast =
-        contradiction.get().operations().stream().filter(span -> span.index() > lastIndex);
+        contradiction.get().operations().stream().filter(span -> span.index() > lastHistoryIndex);
     return Stream.concat(spans.stream(), ballast)
         .sorted(Comparator.comparingLong(OperationSpan::from))
         .toList();

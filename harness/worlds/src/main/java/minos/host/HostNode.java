@@ -36,7 +36,7 @@ public class HostNode implements ServerNode {
   private Optional<Pattern> expectedExitPattern = Optional.empty();
   private boolean isExitRecorded;
   private volatile boolean mayExit;
-  private volatile boolean isLost;
+  private volatile boolean isDownForGood;
   private volatile boolean mayExitCleanly;
 
   /** The kind of disk that the server reports; it decides what survives a kill. Empty at first. */
@@ -63,7 +63,7 @@ public class HostNode implements ServerNode {
     return host.name();
   }
 
-  /** Sets the listener, before the first start. */
+  /** Sets the listener; call this before the first start. */
   public void setStartListener(StartListener newListener) {
     startListener = Optional.of(newListener);
   }
@@ -79,7 +79,7 @@ public class HostNode implements ServerNode {
   }
 
   /**
-   * Enables disk faults.
+   * Enables disk faults on loop disks: the node's private file systems, each backed by a file.
    *
    * @param folders the mount points of the node's loop disks on this machine, keyed by the paths
    *     that the server sees
@@ -132,6 +132,7 @@ public class HostNode implements ServerNode {
     try {
       start();
     } catch (FaultNotInjected e) {
+      // start() sets shouldBeRunning only once the process has been launched.
       boolean isToleratedExit = mayExit && shouldBeRunning;
       if (!isToleratedExit) {
         throw e;
@@ -178,20 +179,20 @@ public class HostNode implements ServerNode {
 
   @Override
   public State state() throws FaultNotInjected {
-    if (isLost) {
+    if (isDownForGood) {
       return State.LOST;
     }
     State current = process.state();
     if (current == State.GONE && shouldBeRunning && mayExitCleanly) {
       awaitExit();
-      isLost = process.exitedCleanly();
+      isDownForGood = process.exitedCleanly();
     }
-    return isLost ? State.LOST : current;
+    return isDownForGood ? State.LOST : current;
   }
 
   @Override
   public void keepDown(boolean down) {
-    isLost = down;
+    isDownForGood = down;
   }
 
   @Override
@@ -255,7 +256,7 @@ public class HostNode implements ServerNode {
   @Override
   public void killForGood() throws FaultNotInjected {
     kill();
-    isLost = true;
+    isDownForGood = true;
   }
 
   /**
@@ -311,7 +312,7 @@ public class HostNode implements ServerNode {
     mayExit = isAllowed;
   }
 
-  /** Pauses the server before a power loss, if it has a loop disk. */
+  /** Pauses the server if it has a loop disk. Returns false, so that it is not resumed. */
   @Override
   public boolean preparePowerLoss() throws FaultNotInjected {
     if (loopDisk.isPresent()) {

@@ -31,7 +31,7 @@ public final class ClusterPrograms implements AutoCloseable {
 
   private final ProgramOutput outputFiles;
   private final List<ProcessNode> nodes;
-  private final OutputArrivalRecorder arrivals;
+  private final OutputArrivalRecorder outputArrivals;
   private final Time time;
   private final CleanupWatchdog watchdog;
   private final Optional<Path> logFolder;
@@ -53,10 +53,10 @@ public final class ClusterPrograms implements AutoCloseable {
     this.watchdog = new CleanupWatchdog(folder);
     this.outputFiles = new ProgramOutput(folder);
     this.launcher = launcherFactory.apply(outputFiles);
-    this.arrivals = new OutputArrivalRecorder(outputFiles, setup.nodes());
+    this.outputArrivals = new OutputArrivalRecorder(outputFiles, setup.nodes());
     this.nodes =
         setup.nodes().stream()
-            .map(name -> new ProcessNode(name, launcher, outputFiles, arrivals))
+            .map(name -> new ProcessNode(name, launcher, outputFiles, outputArrivals))
             .toList();
   }
 
@@ -145,7 +145,7 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   private void pollOutput() {
-    arrivals.poll();
+    outputArrivals.poll();
     time.after(OUTPUT_POLL_INTERVAL.toNanos(), this::pollOutput);
   }
 
@@ -161,7 +161,7 @@ public final class ClusterPrograms implements AutoCloseable {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
   }
 
-  /** See {@link VdsoClock#selfTest()}. */
+  /** Throws unless the clocks of these nodes can be changed; see {@link VdsoClock#selfTest()}. */
   public void testClocks(List<String> names) throws FaultNotInjected {
     ParallelTasks.forEach(
         names, FaultNotInjected.class, name -> processNode(name).clock().selfTest());
@@ -176,6 +176,7 @@ public final class ClusterPrograms implements AutoCloseable {
     return nodes.stream().allMatch(ProcessNode::hasDiedPermanently);
   }
 
+  /** One line for each program that has exited unexpectedly or violated its protocol. */
   public List<String> diagnoses() {
     return nodes.stream().flatMap(node -> node.diagnosis().stream()).toList();
   }
@@ -193,7 +194,7 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   public void copyOutput(Path target) throws IOException {
-    arrivals.flush();
+    outputArrivals.flush();
     for (ProcessNode node : nodes) {
       outputFiles.copyTo(target, node.name());
     }
@@ -207,7 +208,7 @@ public final class ClusterPrograms implements AutoCloseable {
   @Override
   public void close() {
     killAll();
-    arrivals.close();
+    outputArrivals.close();
     watchdog.close();
     Folders.deleteTemporary(outputFiles.folder());
   }

@@ -88,13 +88,13 @@ public final class TryCommand implements Callable<Integer> {
   private final class Printer implements StoreTrial.Listener {
     private static final int LABEL_WIDTH = 14;
 
-    private String step = "";
+    private String lastStartupPhase = "";
 
-    /** Prints each step once, although it may be reported repeatedly. */
+    /** Prints each phase of the cluster's start once, although it may be reported repeatedly. */
     @Override
     public void at(String next, String detail) {
-      if (!next.equals(step)) {
-        step = next;
+      if (!next.equals(lastStartupPhase)) {
+        lastStartupPhase = next;
         console.say("  " + next);
       }
     }

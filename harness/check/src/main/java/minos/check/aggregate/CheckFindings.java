@@ -157,7 +157,8 @@ public final class CheckFindings {
    * Adds a violation if the ordering constraints form a cycle.
    *
    * @param format the message, with a placeholder for the cycle's operations
-   * @param order the constraints, as {@link DependencyGraph#WR} edges
+   * @param order a graph whose "transactions" are operations, with a {@link DependencyGraph#WR}
+   *     edge for each constraint
    */
   public void checkAcyclic(
       String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {

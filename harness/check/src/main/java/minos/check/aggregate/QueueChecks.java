@@ -31,7 +31,7 @@ final class QueueChecks {
    * How many more dequeues of each element Jepsen's {@code queue} check allows. It counts failed
    * enqueues, too.
    */
-  private final Map<Object, Integer> allowedDequeues = new HashMap<>();
+  private final Map<Object, Integer> dequeuesJepsenAllows = new HashMap<>();
 
   /** How often each element can still be dequeued from a correct queue. */
   private final Map<Object, Integer> queuedCounts = new HashMap<>();
@@ -91,7 +91,7 @@ final class QueueChecks {
       boolean isCompletion = Events.isCompletion(event);
       if (history.f(operation).equals("enqueue")) {
         if (!isCompletion) {
-          allowedDequeues.merge(history.element(operation), 1, Integer::sum);
+          dequeuesJepsenAllows.merge(history.element(operation), 1, Integer::sum);
           int enqueued = history.isFailed(operation) ? 0 : 1;
           queuedCounts.merge(history.element(operation), enqueued, Integer::sum);
         }
@@ -126,7 +126,7 @@ final class QueueChecks {
     } else if (history.f(operation).equals("drain")) {
       isAllowedByJepsen = true;
     } else {
-      isAllowedByJepsen = tryDecrement(allowedDequeues, element);
+      isAllowedByJepsen = tryDecrement(dequeuesJepsenAllows, element);
     }
     if (wasQueued) {
       return;
@@ -154,23 +154,23 @@ final class QueueChecks {
     if (allEnqueuesFailed.getOrDefault(element, false)) {
       return "whose enqueue failed";
     }
-    return allowedDequeues.containsKey(element)
+    return dequeuesJepsenAllows.containsKey(element)
         ? "which had already been dequeued as often as it was enqueued"
         : "which nobody had enqueued by then";
   }
 
   private void checkForLoss() {
     Map<Object, Integer> enqueuesMinusDequeues = new HashMap<>();
-    Map<Object, Integer> lastEnqueue = new LinkedHashMap<>();
+    Map<Object, Integer> lastEnqueueByElement = new LinkedHashMap<>();
     int lastEmptyAt = NEVER;
-    int unknownDequeues = 0;
+    int unknownDequeueCount = 0;
     boolean hasIndeterminateDrain = false;
     for (int operation : history.operations().toArray()) {
       boolean ok = history.isOk(operation);
       if (history.f(operation).equals("enqueue")) {
         if (ok) {
           enqueuesMinusDequeues.merge(history.element(operation), 1, Integer::sum);
-          lastEnqueue.merge(history.element(operation), operation, this::lastCompleted);
+          lastEnqueueByElement.merge(history.element(operation), operation, this::lastCompleted);
         }
         continue;
       }
@@ -178,7 +178,7 @@ final class QueueChecks {
         dequeuedElements(operation)
             .forEach(element -> enqueuesMinusDequeues.merge(element, -1, Integer::sum));
       }
-      unknownDequeues += history.isUnknown(operation) ? 1 : 0;
+      unknownDequeueCount += history.isUnknown(operation) ? 1 : 0;
       hasIndeterminateDrain |=
           history.f(operation).equals("drain")
               && history.isUnknown(operation)
@@ -188,37 +188,42 @@ final class QueueChecks {
       }
     }
     List<Object> lost = new ArrayList<>();
-    for (Object element : lastEnqueue.keySet()) {
+    for (Object element : lastEnqueueByElement.keySet()) {
       int lostCopies = Math.max(0, enqueuesMinusDequeues.getOrDefault(element, 0));
       lost.addAll(Collections.nCopies(lostCopies, element));
     }
     if (hasIndeterminateDrain) {
       findings.addDoubt("A drain has an unknown outcome, so it is unknown which elements it took.");
     } else if (provenLossOnly && !lost.isEmpty()) {
-      reportProvenLoss(lost, lastEnqueue, lastEmptyAt, unknownDequeues);
+      reportProvenLoss(lost, lastEnqueueByElement, lastEmptyAt, unknownDequeueCount);
     } else if (!lost.isEmpty()) {
-      int lostEnqueue = Objects.requireNonNull(lastEnqueue.get(lost.getFirst()));
-      reportLost(lost, lostEnqueue, lastEmptyAt, unknownDequeues);
-    } else if (lastEnqueue.isEmpty() && !anyDequeueSucceeded) {
+      int lostEnqueue = Objects.requireNonNull(lastEnqueueByElement.get(lost.getFirst()));
+      reportLost(lost, lostEnqueue, lastEmptyAt, unknownDequeueCount);
+    } else if (lastEnqueueByElement.isEmpty() && !anyDequeueSucceeded) {
       findings.addDoubt("Not checked: no enqueue was acknowledged, and no dequeue completed.");
     }
   }
 
   private void reportProvenLoss(
-      List<Object> lost, Map<Object, Integer> lastEnqueue, int lastEmptyAt, int unknownDequeues) {
+      List<Object> lost,
+      Map<Object, Integer> lastEnqueueByElement,
+      int lastEmptyAt,
+      int unknownDequeueCount) {
     List<Object> missingWhenEmpty = new ArrayList<>();
     for (Object element : lost) {
-      if (history.completedAt(Objects.requireNonNull(lastEnqueue.get(element))) < lastEmptyAt) {
+      if (history.completedAt(Objects.requireNonNull(lastEnqueueByElement.get(element)))
+          < lastEmptyAt) {
         missingWhenEmpty.add(element);
       }
     }
-    if (missingWhenEmpty.size() > unknownDequeues) {
-      int lostEnqueue = Objects.requireNonNull(lastEnqueue.get(missingWhenEmpty.getFirst()));
-      reportLost(missingWhenEmpty, lostEnqueue, lastEmptyAt, unknownDequeues);
+    if (missingWhenEmpty.size() > unknownDequeueCount) {
+      int lostEnqueue =
+          Objects.requireNonNull(lastEnqueueByElement.get(missingWhenEmpty.getFirst()));
+      reportLost(missingWhenEmpty, lostEnqueue, lastEmptyAt, unknownDequeueCount);
     } else if (!missingWhenEmpty.isEmpty()) {
       findings.addDoubt(
           "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; have the client report 'fail' when a dequeue definitely failed."
-              .formatted(ObjectHistory.summarize(missingWhenEmpty), unknownDequeues));
+              .formatted(ObjectHistory.summarize(missingWhenEmpty), unknownDequeueCount));
     } else {
       findings.addDoubt(
           "Not checked: the queue was not drained, and may still have "
@@ -244,15 +249,16 @@ final class QueueChecks {
    * Reports elements that were never dequeued.
    *
    * @param lastEmptyAt the invocation of the last operation that may have found the queue empty
-   * @param unknownDequeues number of dequeues of unknown outcome
+   * @param unknownDequeueCount number of dequeues of unknown outcome
    */
   private void reportLost(
-      List<Object> lost, int lostEnqueue, int lastEmptyAt, int unknownDequeues) {
+      List<Object> lost, int lostEnqueue, int lastEmptyAt, int unknownDequeueCount) {
     String hint = "";
     if (history.completedAt(lostEnqueue) > lastEmptyAt) {
       hint = " It may still be in the queue: end the test by draining it.";
-    } else if (unknownDequeues > 0) {
-      hint = " Dequeues of unknown outcome (%,d) may have taken some.".formatted(unknownDequeues);
+    } else if (unknownDequeueCount > 0) {
+      hint =
+          " Dequeues of unknown outcome (%,d) may have taken some.".formatted(unknownDequeueCount);
     }
     findings.addViolation(
         Reason.of("Never dequeued: %s. The first was enqueued by %s.%s")

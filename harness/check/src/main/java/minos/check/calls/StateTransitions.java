@@ -55,8 +55,8 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   }
 
   /**
-   * Requests the transitions of several kinds in advance, for a model that is faster in batches;
-   * negative kinds are skipped.
+   * Requests the transitions of {@code kinds(0)} to {@code kinds(count - 1)} in advance, for a
+   * model that is faster in batches; negative kinds are skipped.
    */
   default void prefetch(int state, int count, IntUnaryOperator kinds) {}
 
@@ -65,15 +65,15 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
     return Optional.empty();
   }
 
-  /** Whether some state number represents several states; {@link #describe} shows only one. */
+  /** Whether some state id represents several states; {@link #describe} shows only one. */
   boolean mergesStates();
 
   /** The estimated memory of all states so far. */
   long estimatedBytes();
 
   /**
-   * Frees all states except the given ones and the initial one; callers must not use the freed
-   * numbers again.
+   * Frees all states except the given ones and the initial one; callers must not use the freed ids
+   * again.
    */
   default void retainOnly(BitSet states) {}
 
@@ -96,7 +96,8 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
         return values.afterPrefix(calls);
       }
     }
-    // Future calls may observe any string, so pass no calls: then no strings are merged.
+    // Strings that are no prefix of an observed one normally share a state id. But future calls may
+    // observe any string, so pass no calls, which turns that merging off.
     ObservedStrings withoutMerging = new ObservedStrings(model, List.of());
     MemoizedTransitions<S> transitions = new MemoizedTransitions<>(model, kinds, withoutMerging);
     List<Integer> startIds = starts.stream().map(transitions::intern).toList();

@@ -10,6 +10,7 @@ import minos.history.Operation;
 /**
  * Explains a violation of a user-defined model, without assuming what its operations mean.
  *
+ * @param operations the operations that the explanation lists
  * @param refused the non-linearizable operation
  * @param possibleStates the last states in which the non-linearizable operation was tried
  * @param isConfirmed whether a second, exhaustive search confirmed the violation
@@ -21,8 +22,8 @@ public record CustomModelExplanation(
     List<String> possibleStates,
     Optional<ModelRejection> rejection,
     boolean isConfirmed) {
-  private static final String RULE = "no order";
-  private static final int STATES_MAX = 3;
+  private static final String ANOMALY_NAME = "no order";
+  private static final int STATES_SHOWN_MAX = 3;
 
   /**
    * A summary of the earlier, unlisted operations.
@@ -44,7 +45,7 @@ public record CustomModelExplanation(
                 formatStates(possibleStates),
                 rejection.map(this::quoteRejection).orElse(""),
                 describeOmitted());
-    return new Certificate.InProse(RULE, operations, explanation, /* isTitled= */ true);
+    return new Certificate.InProse(ANOMALY_NAME, operations, explanation, /* isTitled= */ true);
   }
 
   /**
@@ -54,7 +55,7 @@ public record CustomModelExplanation(
    */
   public List<Reason> explainInFull(List<Step> order) {
     List<Reason> lines =
-        new ArrayList<>(List.of(Reason.of("Cause: " + RULE + "." + describeOmitted())));
+        new ArrayList<>(List.of(Reason.of("Cause: " + ANOMALY_NAME + "." + describeOmitted())));
     for (Step step : order) {
       boolean isFirstStep = lines.size() == 1;
       lines.add(
@@ -108,9 +109,10 @@ public record CustomModelExplanation(
   }
 
   private static String formatStates(List<String> states) {
-    Stream<String> others = states.size() > STATES_MAX ? Stream.of("others") : Stream.empty();
+    Stream<String> others = states.size() > STATES_SHOWN_MAX ? Stream.of("others") : Stream.empty();
     return OperationFormatter.joinWithOr(
-        Stream.concat(states.stream().limit(STATES_MAX).map(OperationFormatter::truncate), others)
+        Stream.concat(
+                states.stream().limit(STATES_SHOWN_MAX).map(OperationFormatter::truncate), others)
             .toList());
   }
 }

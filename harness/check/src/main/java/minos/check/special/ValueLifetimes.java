@@ -12,7 +12,7 @@ import minos.history.Indices;
 /**
  * When each value of a queue or stack was put (added) and taken (removed). Only the events up to
  * {@code lastRank} are visible; a rank is the position of an event. Moment n lies between events n
- * and n + 1.
+ * and n + 1. Calls and values are numbered, and methods such as {@link #putBegan} return ranks.
  *
  * <p>A value is certainly present from its put's return to its take's invocation. If the take is
  * invoked first, that interval is empty.
@@ -50,8 +50,8 @@ public final class ValueLifetimes {
   }
 
   /**
-   * Adds the results of takes that return after the last visible event; changes and returns this
-   * object.
+   * Also matches values with the takes that return after the last visible event; changes and
+   * returns this object.
    */
   public ValueLifetimes addLaterTakes() {
     for (int call = 0; call < valueCalls.valueByCall().length; call++) {

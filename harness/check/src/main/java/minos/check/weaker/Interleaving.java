@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A partial interleaving of the processes' operations, which preserves process order. Operations
- * can be appended and undone.
+ * can be appended to this order and undone.
  */
 final class Interleaving<S> {
   static final int NONE = -1;
@@ -51,9 +51,9 @@ final class Interleaving<S> {
   private long hashLow;
 
   /** The readers and writers of each register value that are pending: not yet in the order. */
-  private final Map<RegisterValue, NavigableSet<Integer>> readers = new HashMap<>();
+  private final Map<RegisterValue, NavigableSet<Integer>> pendingReaders = new HashMap<>();
 
-  private final Map<RegisterValue, NavigableSet<Integer>> writers = new HashMap<>();
+  private final Map<RegisterValue, NavigableSet<Integer>> pendingWriters = new HashMap<>();
 
   private record RegisterValue(int object, Optional<Object> value) {}
 
@@ -70,8 +70,8 @@ final class Interleaving<S> {
     statesBefore = new int[history.size()];
     history
         .sequences()
-        .forEach(program ->
-            Arrays.stream(program)
+        .forEach(processOperations ->
+            Arrays.stream(processOperations)
                 .forEach(operation -> setPending(operation, /* isPending= */ true)));
   }
 
@@ -86,9 +86,9 @@ final class Interleaving<S> {
 
   /** The next operation of a process; {@link #NONE} after its last one. */
   int next(int process) {
-    int[] program = history.sequences().get(process);
-    return nextIndexByProcess[process] < program.length
-        ? program[nextIndexByProcess[process]]
+    int[] processOperations = history.sequences().get(process);
+    return nextIndexByProcess[process] < processOperations.length
+        ? processOperations[nextIndexByProcess[process]]
         : NONE;
   }
 
@@ -130,7 +130,10 @@ final class Interleaving<S> {
     }
   }
 
-  /** The next operation of each process, if it completed ok; an order may omit crashed ones. */
+  /**
+   * The next operation of each process, if it completed ok; an order may omit those of unknown
+   * outcome.
+   */
   int[] nextRequired() {
     return IntStream.range(0, nextIndexByProcess.length)
         .map(this::next)
@@ -185,10 +188,10 @@ final class Interleaving<S> {
         .access(operation)
         .ifPresent(access -> {
           if (access.finds() && history.isOk(operation)) {
-            updateIndex(readers, operation, access.found(), isPending);
+            updateIndex(pendingReaders, operation, access.found(), isPending);
           }
           if (access.leaves()) {
-            updateIndex(writers, operation, access.left(), isPending);
+            updateIndex(pendingWriters, operation, access.left(), isPending);
           }
         });
   }
@@ -220,12 +223,13 @@ final class Interleaving<S> {
       return 0;
     }
     Optional<?> currentValue = (Optional<?>) states.get(currentStates[object]);
+    // The map only widens the type to Optional<Object>.
     RegisterValue registerValue = new RegisterValue(object, currentValue.map(value -> value));
-    Optional<Integer> reader = firstPending(readers, registerValue, /* except= */ update);
+    Optional<Integer> reader = firstPending(pendingReaders, registerValue, /* except= */ update);
     if (reader.isEmpty()) {
       return 0;
     }
-    return firstPending(writers, registerValue, /* except= */ update)
+    return firstPending(pendingWriters, registerValue, /* except= */ update)
         .map(writer -> Math.max(0, history.invokedAt(writer) - history.completedAt(reader.get())))
         .orElse(FOREVER);
   }

@@ -44,9 +44,7 @@ public record IgnoredResults(Columns columns) {
       case VersionedKeyValue model -> Optional.empty();
       case EtcdStore store -> findSuccessfulCall(call -> !EtcdCalls.isFullyCheckable(call));
       case AddAndGetCounter counter -> findNilRead();
-      case OldValueStore store ->
-          findUnusedUpdateResult(
-              call -> new KeyValue().deed(call.f()).orElse(null) == store.returning());
+      case OldValueStore store -> findUnusedUpdateResult(call -> returnsOldValue(store, call));
       case FencedLock lock -> findUnusedUpdateResult(call -> call.f().equals("acquire"));
       case Elements set ->
           findUnusedUpdateResult(ModelInference::returnsChangedFlag).or(this::findNilRead);
@@ -85,6 +83,10 @@ public record IgnoredResults(Columns columns) {
     return Optional.of(zeroCas.get() + ", which may mean that it was refused: record that as fail");
   }
 
+  private static boolean returnsOldValue(OldValueStore store, Call call) {
+    return new KeyValue().deed(call.f()).orElse(null) == store.returning();
+  }
+
   private Optional<String> findSuccessfulCall(Predicate<Call> isIgnored) {
     return describeFirst(
         IntStream.range(0, columns.size())
@@ -95,7 +97,7 @@ public record IgnoredResults(Columns columns) {
 
   /** For models that check no result of an update. */
   private Optional<String> findAnyUpdateResult() {
-    return findUnusedUpdateResult(call -> false);
+    return findUnusedUpdateResult(/* isUsed= */ call -> false);
   }
 
   /**
@@ -107,6 +109,7 @@ public record IgnoredResults(Columns columns) {
     return findInformativeUpdate(isUsed.negate());
   }
 
+  /** Finds a matching update that returned neither its argument nor a mere acknowledgement. */
   private Optional<String> findInformativeUpdate(Predicate<Call> condition) {
     return describeFirst(
         UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().stream()
@@ -146,8 +149,8 @@ public record IgnoredResults(Columns columns) {
   }
 
   /**
-   * Finds a read of a value that was never written. A subkey such as 4_1 counts as written if 4
-   * was.
+   * Finds a read of a value that was never written. In the workload {@code sequential}, a subkey
+   * such as 4_1 counts as written if 4 was.
    */
   private Optional<String> findUnwrittenValue() {
     Set<String> writtenValues = new HashSet<>(Set.of(INITIAL_ROW));

@@ -35,8 +35,8 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
 
   static QueueModelEvidence of(Columns columns) {
     int[] enqueueOf = matchEnqueues(columns);
-    int[] lastDequeue = new int[columns.keys()];
-    Arrays.fill(lastDequeue, NONE);
+    int[] lastDequeueByQueue = new int[columns.keys()];
+    Arrays.fill(lastDequeueByQueue, NONE);
     // For each operation, the last dequeue on its queue that completed before its invocation.
     int[] previousDequeue = new int[columns.size()];
     int fifoViolations = 0;
@@ -45,9 +45,9 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
       int operation = Events.operationOf(columns.event(event));
       int key = columns.key(operation);
       if (Events.isInvocation(columns.event(event))) {
-        previousDequeue[operation] = lastDequeue[key];
+        previousDequeue[operation] = lastDequeueByQueue[key];
       } else if (enqueueOf[operation] != NONE) {
-        lastDequeue[key] = operation;
+        lastDequeueByQueue[key] = operation;
         int earlierDequeue = previousDequeue[operation];
         // Count the pair only if both elements were certainly queued at the first dequeue.
         if (earlierDequeue != NONE
@@ -67,13 +67,13 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
   }
 
   private static boolean enqueuesAreSequentialAndSorted(Columns columns) {
-    int[] lastEnqueue = new int[columns.keys()];
-    Arrays.fill(lastEnqueue, NONE);
-    int dequeueId = dequeueNameIndex(columns);
+    int[] lastEnqueueByQueue = new int[columns.keys()];
+    Arrays.fill(lastEnqueueByQueue, NONE);
+    int dequeueNameId = findDequeueNameId(columns);
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.f(operation) != dequeueId && !columns.isFailed(operation)) {
-        int last = lastEnqueue[columns.key(operation)];
-        lastEnqueue[columns.key(operation)] = operation;
+      if (columns.f(operation) != dequeueNameId && !columns.isFailed(operation)) {
+        int last = lastEnqueueByQueue[columns.key(operation)];
+        lastEnqueueByQueue[columns.key(operation)] = operation;
         if (last != NONE && !followsInOrder(columns, last, operation)) {
           return false;
         }
@@ -89,21 +89,21 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
   }
 
   /** The id of the operation name {@code dequeue}; an unused id if there is none. */
-  private static int dequeueNameIndex(Columns columns) {
-    int dequeueId = 0;
-    while (dequeueId < columns.fs() && !columns.fAt(dequeueId).equals("dequeue")) {
-      dequeueId++;
+  private static int findDequeueNameId(Columns columns) {
+    int dequeueNameId = 0;
+    while (dequeueNameId < columns.fs() && !columns.fAt(dequeueNameId).equals("dequeue")) {
+      dequeueNameId++;
     }
-    return dequeueId;
+    return dequeueNameId;
   }
 
   /** Maps each successful dequeue to its element's enqueue; NONE unless there is exactly one. */
   private static int[] matchEnqueues(Columns columns) {
-    int dequeueId = dequeueNameIndex(columns);
+    int dequeueNameId = findDequeueNameId(columns);
     DenseNumbering elements = new DenseNumbering();
     int[] enqueueByElement = new int[columns.size()];
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.f(operation) != dequeueId && !columns.isFailed(operation)) {
+      if (columns.f(operation) != dequeueNameId && !columns.isFailed(operation)) {
         int knownCount = elements.size();
         int element =
             elements.intern(packQueueAndValue(columns, operation, columns.argument(operation)));
@@ -115,7 +115,7 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     int[] enqueueOf = new int[columns.size()];
     Arrays.fill(enqueueOf, NONE);
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.f(operation) == dequeueId && columns.isOk(operation)) {
+      if (columns.f(operation) == dequeueNameId && columns.isOk(operation)) {
         int element =
             elements.intern(packQueueAndValue(columns, operation, columns.result(operation)));
         boolean wasEnqueued = element < enqueuedCount;

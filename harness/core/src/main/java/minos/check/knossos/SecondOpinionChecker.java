@@ -46,7 +46,8 @@ public record SecondOpinionChecker(Linearizability minos, Knossos knossos) imple
           Knossos.NAME, "Knossos cannot use the model " + model.name() + " of this workload.");
     }
     try {
-      return knossos.check(history, new KnossosModel(model.name(), null, nilReads(model)), budget);
+      return knossos.check(
+          history, new KnossosModel(model.name(), /* initial= */ null, nilReads(model)), budget);
     } catch (KnossosMissingException e) {
       return Verdict.unknown(Knossos.NAME, e.getMessage() + ".");
     }

@@ -40,7 +40,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
       leader.start();
     }
     killedLeaders.clear();
-    node.mayEnd(true);
+    node.mayEnd(/* mayExit= */ true);
     Optional<String> setupError = trySetCrashPoint(node, point);
     // A busy node may reach the point and exit before it confirms the command.
     if (setupError.isPresent() && !awaitExit(node, EXIT_TIMEOUT)) {
@@ -48,7 +48,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     }
     String electionNote = needsElection(point) ? forceElection(node) : "";
     if (!awaitExit(node, CRASH_TIMEOUT)) {
-      Saboteur.Report ignored = node.saboteur().desist();
+      Saboteur.Report ignored = node.saboteur().desist(); // clears the crash point
       throw new FaultNotApplicableException(
           "%s did not reach crash point %s within %d s"
               .formatted(node.name(), pointLabel, CRASH_TIMEOUT.toSeconds()));
@@ -67,7 +67,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     return cluster.await(timeout, () -> NodeReadinessWait.isGone(node));
   }
 
-  /** Sets the crash point; returns the error if that fails. */
+  /** Sets the crash point through the node's built-in fault injector; returns any error. */
   private Optional<String> trySetCrashPoint(Node node, CrashPoint point) {
     try {
       // The node may still be starting, if it was the leader killed to force an election.
@@ -84,6 +84,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     }
   }
 
+  /** Whether the point lies at the fsync ("force") of the term and vote ("ballot"). */
   private static boolean needsElection(CrashPoint point) {
     return point == CrashPoint.BEFORE_BALLOT_FORCE || point == CrashPoint.AFTER_BALLOT_FORCE;
   }
@@ -111,7 +112,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
           ? ""
           : "; it was the leader; " + transferLeadership(successor.get());
     }
-    if (!canLoseOneNode()) {
+    if (!keepsMajorityAfterKill()) {
       return "; " + leader.get().name() + " was the leader; " + transferLeadership(voter);
     }
     leader.get().kill();
@@ -119,7 +120,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     return "; " + leader.get().name() + " was the leader, and was killed";
   }
 
-  private boolean canLoseOneNode() throws FaultNotInjected {
+  private boolean keepsMajorityAfterKill() throws FaultNotInjected {
     return 2 * (countRunning() - 1) > cluster.nodes().size();
   }
 
@@ -146,16 +147,16 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
    */
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
-    List<Node> down = new ArrayList<>(killedLeaders);
-    down.add(node);
+    List<Node> nodesToRestart = new ArrayList<>(killedLeaders);
+    nodesToRestart.add(node);
     killedLeaders.clear();
-    for (Node each : down) {
+    for (Node each : nodesToRestart) {
       if (each.state() == State.GONE && !stillFaulty.contains(each.name())) {
         each.start();
       }
     }
     boolean isCleared = NodeReadinessWait.awaitSaboteur(cluster, node).desist().armed().isEmpty();
-    node.mayEnd(false);
+    node.mayEnd(/* mayExit= */ false);
     if (!isCleared) {
       throw new FaultNotInjected(node.name() + " still has a crash point set");
     }

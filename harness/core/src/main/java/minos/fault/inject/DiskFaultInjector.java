@@ -14,7 +14,10 @@ import minos.cluster.Saboteur;
 import minos.cluster.Saboteur.Report;
 import minos.fault.NodeChange;
 
-/** Makes a node's disk slow, full or faulty, or corrupts its files. */
+/**
+ * Makes a node's disk slow, full or faulty, or corrupts its files. The node's {@link Saboteur}
+ * injects the first three; in its methods, "force" means fsync, and "desist" ends all faults.
+ */
 final class DiskFaultInjector implements SingleNodeFaultInjector {
   private static final Duration EFFECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);

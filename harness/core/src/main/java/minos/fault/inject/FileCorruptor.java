@@ -29,7 +29,7 @@ final class FileCorruptor {
   /** How long to wait for the target file to exist; a store's first snapshot takes a while. */
   private static final Duration FILE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** How long to wait for a server to reject its files, if it cannot be queried. */
+  /** How long to wait for a server to reject its files, if it does not report its readiness. */
   private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(2);
 
   /** The minimum time that a node runs between copying a file and reverting it. */
@@ -44,14 +44,14 @@ final class FileCorruptor {
   /**
    * The nodes that may have loaded damaged data, and so may exit at any time, even after healing.
    */
-  private final Set<String> damagedNodes = new HashSet<>();
+  private final Set<String> nodesWithLoadedDamage = new HashSet<>();
 
   FileCorruptor(Cluster cluster) {
     this.cluster = cluster;
   }
 
   boolean hasDamagedData(String node) {
-    return damagedNodes.contains(node);
+    return nodesWithLoadedDamage.contains(node);
   }
 
   Injected inject(Node node, NodeChange change) throws FaultNotInjected {
@@ -66,7 +66,7 @@ final class FileCorruptor {
         throw noFileError(node, corruption.kind());
       }
     }
-    node.mayEnd(true);
+    node.mayEnd(/* mayExit= */ true);
     node.kill();
     if (change instanceof NodeChange.Corruption corruption && corruption.kind().reverts()) {
       return restartDamaged(node, change, revertFile(node, corruption));
@@ -97,9 +97,9 @@ final class FileCorruptor {
       node.kill();
       StoredFiles files = node.files();
       for (String name : new Seed(change.seed()).shuffle(files.list(kind))) {
-        byte[] older = copies.get(name);
-        if (older != null && !Arrays.equals(older, files.read(name))) {
-          return DamagedFile.revert(node, files, name, older);
+        byte[] olderCopy = copies.get(name);
+        if (olderCopy != null && !Arrays.equals(olderCopy, files.read(name))) {
+          return DamagedFile.revert(node, files, name, olderCopy);
         }
       }
     }
@@ -175,7 +175,8 @@ final class FileCorruptor {
   /**
    * Restores the original bytes, unless the server has handled the corrupted file itself.
    *
-   * @return how the node was healed; empty if the evidence must come from its {@link Saboteur}
+   * @return how the node was healed; empty if it was no target of this class, or if its server was
+   *     built for tests. The caller then heals it through its {@link Saboteur}
    */
   Optional<String> heal(Node node) throws FaultNotInjected {
     DamagedFile damagedFile = damageByNode.remove(node.name());
@@ -194,12 +195,12 @@ final class FileCorruptor {
     }
     if (damagedFile == null || isRestored) {
       node.start();
-      node.mayEnd(false);
+      node.mayEnd(/* mayExit= */ false);
       return Optional.of(
           isRestored ? "the file was restored, and the node started" : "no file was damaged");
     }
     // A server that has loaded damaged data may legitimately exit at any later time.
-    damagedNodes.add(node.name());
+    nodesWithLoadedDamage.add(node.name());
     if (!hasRejectedFile) {
       boolean isBitRestored = damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile);
       return Optional.of(
@@ -207,6 +208,7 @@ final class FileCorruptor {
               ? "the node kept running; the bit was restored"
               : "the node kept running; the file was not restored");
     }
+    // The server has exited, but had changed the file, so the file could not be restored.
     boolean staysUp = tryStart(node) && !awaitRejection(node);
     if (staysUp) {
       return Optional.of("the node has changed the file, and started with it");

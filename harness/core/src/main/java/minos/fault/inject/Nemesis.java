@@ -30,8 +30,8 @@ import minos.time.Time;
  */
 public final class Nemesis {
   /**
-   * The outcome of a data-loss fault before any request has succeeded. It is skipped, since a
-   * bootstrapping store may need every node to confirm that its data is intact.
+   * The outcome of a data-loss fault before any request has succeeded. Such a fault is skipped,
+   * since a bootstrapping store may need every node to confirm that its data is intact.
    */
   private static final FaultOutcome TOO_EARLY =
       FaultOutcome.notApplicable("no client request has succeeded yet");
@@ -80,7 +80,7 @@ public final class Nemesis {
   }
 
   /**
-   * Performs an action and returns its outcome.
+   * Starts an action, and passes its outcome to {@code done}.
    *
    * @param done called once, on the loop, with type INFO; {@code extra.evidence} holds what was
    *     observed, {@code extra.error} what did not work
@@ -114,9 +114,7 @@ public final class Nemesis {
     log.abandonHealings();
   }
 
-  /**
-   * Cancels the wait of an armed fault, which waits for its system call while other faults proceed.
-   */
+  /** Cancels any armed fault: one that waits for its system call while other faults proceed. */
   public void disarm() {
     injector.setDisarmed(true);
   }
@@ -202,7 +200,7 @@ public final class Nemesis {
     boolean tooEarly = isTooEarly(fault);
     ActiveFaults active = log.activeExcept(index);
     time.offload(
-        () -> tooEarly ? TOO_EARLY : rejectIfEmpty(inject(fault, active, faultSeed)),
+        () -> tooEarly ? TOO_EARLY : markIfHitNoNode(inject(fault, active, faultSeed)),
         attempt -> {
           FaultOutcome outcome = excuseIfOverlapped(fault, index, outcomeOf(attempt));
           log.recordInjection(index, outcome, progress, cluster.roles());
@@ -233,7 +231,7 @@ public final class Nemesis {
    * Marks a fault that hit no node as not applicable, even if it has evidence: that may come from
    * links that other partitions cut.
    */
-  private static FaultOutcome rejectIfEmpty(FaultOutcome outcome) {
+  private static FaultOutcome markIfHitNoNode(FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
     boolean hitNoNode = outcome.isSuccess() && faultValue != null && faultValue.nodes().isEmpty();
     boolean isAlreadyMarked = FaultValue.Nodes.EMPTY.equals(faultValue);

@@ -15,7 +15,7 @@ import minos.generate.Seed;
  */
 public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) {
   public static final FaultTiming DEFAULT =
-      new FaultTiming(SchedulePattern.TURNS, Optional.empty());
+      new FaultTiming(SchedulePattern.TURNS, /* interval= */ Optional.empty());
 
   /** Creates the schedule of a run. */
   public FaultSchedule schedule(List<NamedFaults> kinds, Roles roles, Duration runTime, Seed seed) {

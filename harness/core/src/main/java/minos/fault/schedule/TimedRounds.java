@@ -8,7 +8,8 @@ import minos.fault.schedule.FaultSchedule.Step;
 import minos.generate.Seed;
 
 /**
- * Rounds whose steps have fixed times; several faults of a round may be active at once.
+ * Rounds of faults whose steps (injections and healings) have fixed times; several faults of a
+ * round may be active at once.
  *
  * @param roundsNeeded the number of rounds after which each selected fault has been injected
  * @param nextRound the number of the next round, from 0
@@ -32,8 +33,8 @@ record TimedRounds(
     /** These steps, stably sorted by time, followed by a pause. */
     static Round withPause(List<Step> steps, Pace pace, Seed seed) {
       List<Step> sorted = steps.stream().sorted(Comparator.comparingLong(Step::nanos)).toList();
-      long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
-      return new Round(sorted, sorted.getLast().nanos() + quiet);
+      long pauseNanos = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
+      return new Round(sorted, sorted.getLast().nanos() + pauseNanos);
     }
   }
 

@@ -32,7 +32,7 @@ final class BallastReadBack implements AutoCloseable {
   private final long timeoutNanos;
   private final List<NodeReads> nodes = new ArrayList<>();
   private final Set<BallastLedger.Key> keysReadAtAnyNode = new HashSet<>();
-  private long anyNodeProgressNanos;
+  private long lastReadAtAnyNodeNanos;
 
   /**
    * Starts the reads at all nodes.
@@ -50,7 +50,7 @@ final class BallastReadBack implements AutoCloseable {
     this.ledger = ledger;
     this.violations = violations;
     this.timeoutNanos = timeout.toNanos();
-    this.anyNodeProgressNanos = elapsedNanos();
+    this.lastReadAtAnyNodeNanos = elapsedNanos();
     for (String name : context.nodes()) {
       NodeReads node = new NodeReads(name, responsiveNodes.contains(name));
       nodes.add(node);
@@ -64,12 +64,12 @@ final class BallastReadBack implements AutoCloseable {
         new SideReaders(context.plan().clients(), context.clients(), context.time(), this);
     private final Map<Invocation, BallastLedger.Key> unread = new LinkedHashMap<>();
     private final Map<Invocation, Long> startTimes = new HashMap<>();
-    private long nodeProgressNanos = elapsedNanos();
-    private boolean hasAnswered;
+    private long lastReadAtThisNodeNanos = elapsedNanos();
+    private boolean hasEverAnswered;
 
-    NodeReads(String name, boolean hasAnswered) {
+    NodeReads(String name, boolean hasEverAnswered) {
       this.name = name;
-      this.hasAnswered = hasAnswered;
+      this.hasEverAnswered = hasEverAnswered;
     }
 
     void start() {
@@ -89,7 +89,7 @@ final class BallastReadBack implements AutoCloseable {
     public ReadBackLoop.Decision onAnswer(Invocation request, Completion completion) {
       BallastLedger.Key key = Objects.requireNonNull(unread.get(request));
       boolean isOk = completion.type() == Op.Type.OK;
-      hasAnswered |= isOk;
+      hasEverAnswered |= isOk;
       BallastCall read =
           BallastCall.of(
               name, Objects.requireNonNull(startTimes.remove(request)), elapsedNanos(), completion);
@@ -102,11 +102,11 @@ final class BallastReadBack implements AutoCloseable {
         violation.ifPresent(violations::add);
         keysReadAtAnyNode.add(key);
         unread.remove(request);
-        nodeProgressNanos = elapsedNanos();
-        anyNodeProgressNanos = nodeProgressNanos;
+        lastReadAtThisNodeNanos = elapsedNanos();
+        lastReadAtAnyNodeNanos = lastReadAtThisNodeNanos;
         return ReadBackLoop.Decision.CONTINUE;
       }
-      if (shouldRetry(isOk)) {
+      if (shouldRetry(/* wasStaleAnswer= */ isOk)) {
         return ReadBackLoop.Decision.RETRY;
       }
       violation.ifPresent(
@@ -118,13 +118,13 @@ final class BallastReadBack implements AutoCloseable {
      * Keeps retrying a failing node until every key was read somewhere; it may end up as the only
      * node that answers.
      */
-    private boolean shouldRetry(boolean hasAnsweredNow) {
+    private boolean shouldRetry(boolean wasStaleAnswer) {
       boolean hasUnreadKeys = keysReadAtAnyNode.size() < ledger.keys().size();
-      if (!hasAnsweredNow && hasUnreadKeys) {
-        return elapsedNanos() - anyNodeProgressNanos < timeoutNanos;
+      if (!wasStaleAnswer && hasUnreadKeys) {
+        return elapsedNanos() - lastReadAtAnyNodeNanos < timeoutNanos;
       }
-      return elapsedNanos() - nodeProgressNanos
-          < (hasAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
+      return elapsedNanos() - lastReadAtThisNodeNanos
+          < (hasEverAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
     }
   }
 

@@ -17,7 +17,8 @@ import minos.run.RunResult;
  *
  * @param endNanos when the final reads ended, on the event loop's clock
  * @param violatedInvariant the first invariant that the nodes violated, if invariants were checked
- * @param settlingFailure why the nodes did not settle, as a sentence, if only settling was checked
+ * @param settlingFailure why the nodes did not settle (one may still lag after healing), as a
+ *     sentence, if only settling was checked
  * @param livenessFailure the result of {@link ClusterRecoveryCheck#checkLiveness}, if liveness was
  *     checked
  * @param requiredAvailability the share of operations that must succeed
@@ -31,7 +32,7 @@ public record RunObservations(
     Optional<Double> requiredAvailability) {
 
   /**
-   * Returns the outcome of the run itself.
+   * Returns the outcome of the run without the check of its history.
    *
    * @param checksNodes whether failures that clients may not notice make the run invalid: a
    *     violated invariant, a liveness failure, or a node that exited by itself

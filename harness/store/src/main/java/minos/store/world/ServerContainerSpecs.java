@@ -107,8 +107,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .orElse(ContainerSettings.NONE)
             .withMoreData(dataPaths.subList(1, dataPaths.size()))
             .withImage(images.image(node, version).name());
-    // Not with --keep: the servers would outlive Minos, which intercepts their system calls, and
-    // their writes would fail.
+    // Do not intercept system calls with --keep: the servers would outlive Minos, and their writes
+    // would then fail.
     boolean watchesSyscalls = needsFaultSupport(node, Capability.SYSTEM_CALLS) && !setup.keep();
     settings = watchesSyscalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
@@ -166,7 +166,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     return store.roleOf(node).service(node);
   }
 
-  /** The folders that disk faults affect; the first one is {@code {data}}. */
+  /** The folders that disk faults affect; the first one fills the placeholder {@code {data}}. */
   private List<String> dataFolders(String node, ImageDefaults image) {
     List<String> configuredFolders = store.roleOf(node).server().files().dataFolders();
     if (!configuredFolders.isEmpty()) {

@@ -13,8 +13,8 @@ import minos.cluster.Node;
 import minos.cluster.Saboteur;
 
 /**
- * Injects disk faults into a node from outside, through the {@link LoopDisk}s of all its data
- * folders.
+ * Injects disk faults into a node from outside, through the {@link LoopDisk}s (file systems backed
+ * by files) of all its data folders. In method names, "force" means fsync.
  */
 public final class LoopDiskSaboteur implements Saboteur {
   private static final String SLOW_PREFIX = "slow ";
@@ -24,7 +24,7 @@ public final class LoopDiskSaboteur implements Saboteur {
   private final List<LoopDisk> disks;
   private final List<DiskWriteCounter> counters;
   private final List<SlowDisk> slowDisks = new ArrayList<>();
-  private final Map<LoopDisk, UnsyncedTails> tails = new LinkedHashMap<>();
+  private final Map<LoopDisk, UnsyncedTails> snapshotByDisk = new LinkedHashMap<>();
 
   /** The lost bytes that {@link #tearWrites} put back after the latest power loss. */
   private long restoredBytes;
@@ -125,7 +125,7 @@ public final class LoopDiskSaboteur implements Saboteur {
   /** Copies the files of a paused server, for {@link #tearWrites}. */
   public synchronized void snapshotFiles() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
-      tails.put(disk, UnsyncedTails.snapshotOf(disk.folder()));
+      snapshotByDisk.put(disk, UnsyncedTails.snapshotOf(disk.folder()));
     }
   }
 
@@ -134,17 +134,17 @@ public final class LoopDiskSaboteur implements Saboteur {
    * down.
    */
   public synchronized void tearWrites() throws FaultNotInjected {
-    for (Map.Entry<LoopDisk, UnsyncedTails> entry : tails.entrySet()) {
+    for (Map.Entry<LoopDisk, UnsyncedTails> entry : snapshotByDisk.entrySet()) {
       LoopDisk disk = entry.getKey();
       UnsyncedTails snapshot = entry.getValue();
       restoredBytes += disk.withTemporaryMount(snapshot::tear);
     }
-    tails.clear();
+    snapshotByDisk.clear();
   }
 
   /**
-   * Shuts the file systems down and stops the process of each {@link SlowDisk}. A running process
-   * would keep the broken file system open across the node's restart.
+   * Shuts the file systems down and stops the helper process of each {@link SlowDisk}. A running
+   * process would keep the broken file system open across the node's restart.
    */
   private void shutDown() throws FaultNotInjected {
     for (LoopDisk disk : disks) {

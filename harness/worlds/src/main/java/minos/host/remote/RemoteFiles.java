@@ -17,7 +17,7 @@ import minos.host.cluster.FileGlob;
  * @param tempFile a local temporary file for uploads and downloads
  */
 record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implements StoredFiles {
-  private static final long MAX_FILE_BYTES = 256L << 20;
+  private static final long MAX_READ_BYTES = 256L << 20;
 
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
@@ -46,12 +46,13 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
 
   @Override
   public byte[] read(String name) throws FaultNotInjected {
-    if (Long.parseLong(host.runOrFail("stat -c %s " + path(name))) > MAX_FILE_BYTES) {
+    if (Long.parseLong(host.runOrFail("stat -c %s " + path(name))) > MAX_READ_BYTES) {
       throw new FaultNotInjected("file " + name + " has more than 256 MB; leave it out of 'files'");
     }
     // Compress the file for the transfer: preallocated logs are mostly zeros.
     host.download("gzip -1 <" + path(name), tempFile);
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(tempFile), 1 << 16)) {
+    try (InputStream in =
+        new GZIPInputStream(Files.newInputStream(tempFile), /* size= */ 1 << 16)) {
       return in.readAllBytes();
     } catch (IOException e) {
       throw new FaultNotInjected("file " + name + ": " + e.getMessage(), e);

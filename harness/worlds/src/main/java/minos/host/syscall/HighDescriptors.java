@@ -49,9 +49,10 @@ final class HighDescriptors {
   }
 
   /**
-   * Answers a call that opens a file for writing.
+   * Answers an intercepted system call that opens a file for writing.
    *
-   * @return false if the caller gets a low descriptor instead
+   * @return false if the caller gets a low descriptor; true if it gets a high one, or if the file
+   *     cannot be opened
    */
   static boolean openFor(CallListener.Call call, FileCall openCall) throws IOException {
     OptionalInt fd = findFreeFd(call);
@@ -87,8 +88,8 @@ final class HighDescriptors {
 
   /**
    * Finds a free high descriptor. Empty if the caller relies on getting the lowest free number, as
-   * after {@code close(1)}. Also empty if so many are open that another thread could take the same
-   * number.
+   * after {@code close(1)}. Also empty if so many are open that the kernel could give the same
+   * number to another thread.
    */
   private static OptionalInt findFreeFd(CallListener.Call call) {
     boolean areStandardFdsOpen = IntStream.of(0, 1, 2).allMatch(fd -> isOpen(call, fd));

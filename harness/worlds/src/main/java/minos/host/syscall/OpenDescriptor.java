@@ -6,11 +6,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import minos.host.unsynced.UnsyncedData;
 
-/** The position and the flags of the descriptor that a call uses. */
+/** The position and the flags of the file descriptor that a system call uses. */
 record OpenDescriptor(long position, long flags) {
   private static final int O_APPEND = 0x400;
   private static final int RWF_DSYNC_OR_SYNC = 6;
   private static final int RWF_APPEND = 0x10;
+  private static final int OFFSET_ARGUMENT = 3;
+  private static final int PWRITEV2_FLAGS_ARGUMENT = 5;
 
   static OpenDescriptor of(CallListener.Call call) throws IOException {
     // As in "pos:\t12\nflags:\t0100001\n".
@@ -18,7 +20,7 @@ record OpenDescriptor(long position, long flags) {
     long flags = Long.parseLong(value(lines[1]), 8);
     if (call.syscall == SystemCall.PWRITEV2) {
       // The flags of this one call act like flags of the descriptor.
-      long callFlags = call.argument(5);
+      long callFlags = call.argument(PWRITEV2_FLAGS_ARGUMENT);
       flags |= (callFlags & RWF_DSYNC_OR_SYNC) == 0 ? 0 : FileCall.O_DSYNC;
       flags |= (callFlags & RWF_APPEND) == 0 ? 0 : O_APPEND;
     }
@@ -58,10 +60,12 @@ record OpenDescriptor(long position, long flags) {
   private static long explicitOffset(CallListener.Call call) throws IOException {
     if (call.syscall == SystemCall.SPLICE || call.syscall == SystemCall.COPY_FILE_RANGE) {
       // These calls take a pointer to the offset, which may be null.
-      return call.argument(3) == 0 ? -1 : call.readLongs(3, 1)[0];
+      return call.argument(OFFSET_ARGUMENT) == 0
+          ? -1
+          : call.readLongs(OFFSET_ARGUMENT, /* count= */ 1)[0];
     }
     return Set.of(SystemCall.PWRITE, SystemCall.PWRITEV, SystemCall.PWRITEV2).contains(call.syscall)
-        ? call.argument(3)
+        ? call.argument(OFFSET_ARGUMENT)
         : -1;
   }
 }

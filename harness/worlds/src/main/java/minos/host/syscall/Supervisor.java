@@ -12,11 +12,13 @@ import minos.cluster.SystemCalls;
 
 /**
  * Intercepts one server's system calls, across restarts. Counts them by {@link CallStatistics
- * kind}, and blocks the call that a {@link CallTrap} targets. Subclasses answer all other calls.
+ * kind}, such as {@code fsync *.wal after write}, and blocks the call that a fault's {@link
+ * CallTrap} waits for. Subclasses answer all other calls: they let them proceed, or supply a
+ * result.
  */
 public abstract sealed class Supervisor implements AutoCloseable
     permits ContainerSupervisor, ProcessSupervisor {
-  /** Setting this variable to 0 silences Perl's locale warnings. */
+  /** Setting this environment variable to 0 silences Perl's locale warnings. */
   public static final String PERL_BADLANG = "PERL_BADLANG";
 
   static final int ENOSPC = 28;
@@ -125,6 +127,7 @@ public abstract sealed class Supervisor implements AutoCloseable
     return Optional.of(statistics.recordCall(name, file, lastCallByFilePattern, hasSteadyLeader));
   }
 
+  /** Uses the second path, such as a rename's target, if the first is outside the data folder. */
   private Path relativePath(FileCall call) {
     return dataFolder.relativize(
         call.file().startsWith(dataFolder) ? call.file() : call.secondPath());

@@ -28,7 +28,10 @@ final class DiskPages {
 
   private final BitSet knownPages = new BitSet();
 
-  /** The content by page number. Omits all-zero pages, which are common in preallocated logs. */
+  /**
+   * The content by page number. A known page without an entry is all zeros, as is common in
+   * preallocated logs.
+   */
   private final NavigableMap<Integer, byte[]> content = new TreeMap<>();
 
   /** The number of pages needed for {@code bytes}. */
@@ -41,7 +44,7 @@ final class DiskPages {
     return pageCount(offset + 1) - 1;
   }
 
-  /** Forgets the pages that overlap a byte range, so that they are never reverted. */
+  /** Forgets the pages that overlap a byte range, so that {@link #restore} leaves them alone. */
   void forget(long from, long to) {
     int first = pageAt(from);
     knownPages.clear(first, pageCount(to));
@@ -58,7 +61,7 @@ final class DiskPages {
   }
 
   /**
-   * Copies the unknown pages within the first {@code bytes} bytes of a file.
+   * Copies the unknown pages within the first {@code bytes} bytes of a file into memory.
    *
    * @param budget the maximum number of bytes to keep
    * @return the remaining budget; negative if it did not suffice
@@ -105,8 +108,10 @@ final class DiskPages {
   }
 
   /**
-   * Restores known pages within the first {@code bytes} bytes of a file, and returns the number of
-   * restored bytes.
+   * Reverts known pages within the first {@code bytes} bytes of a file to their on-disk content,
+   * and returns the number of reverted bytes.
+   *
+   * @param losesPage decides for each changed page whether it is reverted
    */
   long restore(Path file, RandomAccessFile target, long bytes, BooleanSupplier losesPage)
       throws IOException {
@@ -130,7 +135,7 @@ final class DiskPages {
 
   /**
    * Reads a range of a file, using the on-disk content of known pages and the current content of
-   * the rest.
+   * the rest. A page that begins before {@code from} counts as unknown.
    */
   byte[] readOnDisk(Path file, long from, long to) throws IOException {
     byte[] bytes = new byte[(int) (to - from)];

@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 import minos.app.init.project.DescriptionText;
 
 /**
- * The ports of watched servers, and how a description lists them.
+ * The ports of the servers that {@code minos init} has watched, and how the store description lists
+ * them.
  *
  * @param byServer for each server, its port numbers by name
  */

@@ -40,13 +40,13 @@ record AnomalyText(Transactions transactions) {
                       explainLink(links.get(at), next, fromName, toName));
             })
             .toList();
-    List<Reason> names =
+    List<Reason> nameDefinitions =
         IntStream.range(0, size)
             .mapToObj(at ->
                 Reason.of("T%d is %s")
                     .formatted(at + 1, transactions.describe(links.get(at).transaction())))
             .toList();
-    return Reason.of(Reason.join("; ", clauses), ". ", Reason.join(", ", names));
+    return Reason.of(Reason.join("; ", clauses), ". ", Reason.join(", ", nameDefinitions));
   }
 
   /** Explains why no version order of a key is valid. Omits the final period. */
@@ -92,7 +92,7 @@ record AnomalyText(Transactions transactions) {
   private Reason explainLink(Cycle.Link link, int next, String fromName, String toName) {
     if (link.kinds() == DependencyGraph.VISIBILITY) {
       StepColumns steps = transactions.steps();
-      int read = link.key(); // This kind of link stores a step in place of a key.
+      int read = link.key(); // This kind of link stores a read's step number in place of a key.
       return Reason.of(
               "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key")
           .formatted(

@@ -11,7 +11,8 @@ import minos.check.anomaly.transaction.Transactions;
  * <p>A transaction sees a prefix of each process's transactions, so a vector clock would describe
  * its past. To avoid storing vector clocks, this class computes one component at a time, in one
  * pass per process. A pass runs from the process's first write to the last read of any key it
- * wrote.
+ * wrote. The "current process" is that of the pass. A step is one read or write of a transaction,
+ * and the source of a read is the transaction that wrote its value.
  */
 final class CausalPast {
   private static final int NO_TRANSACTION = -1;
@@ -91,7 +92,7 @@ final class CausalPast {
 
   /**
    * Calls the visitor with each read and the process's last write to that key that the reader sees.
-   * Skips the write if the author of the value read had already seen it.
+   * Skips the write if the read's source had already seen it.
    *
    * @param lastTxn the last transaction of the process
    */
@@ -172,7 +173,7 @@ final class CausalPast {
     return lastSeenTxn;
   }
 
-  /** The latest transaction of the current process that the author of the value read sees. */
+  /** The latest transaction of the current process that the read's source sees. */
   private int seenBySource(int read) {
     int source = readSources.source(read);
     if (source < 0) {
@@ -191,11 +192,11 @@ final class CausalPast {
         long firstUnseen = pack(key, steps.endOfSteps(lastSeenTxn));
         int searchResult =
             Arrays.binarySearch(writes, writeStarts[key], writeEnds[key], firstUnseen);
-        int firstUnseenAt = searchResult < 0 ? -searchResult - 1 : searchResult;
-        int lastSeenAt = firstUnseenAt - 1;
-        if (lastSeenAt >= writeStarts[key]
-            && steps.transaction(stepOf(writes[lastSeenAt])) > seenBySource(step)) {
-          visitor.visit(step, stepOf(writes[lastSeenAt]));
+        int firstUnseenWriteIndex = searchResult < 0 ? -searchResult - 1 : searchResult;
+        int lastSeenWriteIndex = firstUnseenWriteIndex - 1;
+        if (lastSeenWriteIndex >= writeStarts[key]
+            && steps.transaction(stepOf(writes[lastSeenWriteIndex])) > seenBySource(step)) {
+          visitor.visit(step, stepOf(writes[lastSeenWriteIndex]));
         }
       } else if (isObservedAppend(step)) {
         int version = readSources.version(step);

@@ -31,6 +31,10 @@ import minos.history.DenseNumbering;
  * visible to each transaction. If write A to a key is visible but the transaction read write B,
  * then A must have committed before B. The history is valid if one order satisfies all these
  * constraints.
+ *
+ * <p>A step is one read or write of a transaction. The source of a read is the transaction that
+ * wrote its value. It is negative for a read of the initial value, and for a step without a source;
+ * see {@link ReadSources}.
  */
 final class VisibilityCheck {
   private static final int NONE = -1;
@@ -44,7 +48,7 @@ final class VisibilityCheck {
   /** Each transaction's predecessor in its process, if session order applies. */
   private final int[] previousInProcess;
 
-  private final Map<Integer, Integer> lastOfProcess = new TreeMap<>();
+  private final Map<Integer, Integer> lastTxnByProcess = new TreeMap<>();
 
   /** A read that misses a visible write under every version order. */
   private int staleRead = NONE;
@@ -84,7 +88,7 @@ final class VisibilityCheck {
     return check.readCommittedOrder().map(order -> check.applyRules(order, isTimedOut));
   }
 
-  /** An order of commits that satisfies read committed. */
+  /** An order of commits that satisfies read committed; empty if none was found. */
   private Optional<int[]> readCommittedOrder() {
     for (int transaction = 0; transaction < transactions.size(); transaction++) {
       if (readSources.tookEffect(transaction)) {
@@ -116,7 +120,7 @@ final class VisibilityCheck {
     Integer previous =
         isolation.order() == Isolation.Order.NONE
             ? null
-            : lastOfProcess.put(transactions.process(transaction), transaction);
+            : lastTxnByProcess.put(transactions.process(transaction), transaction);
     if (previous != null) {
       previousInProcess[transaction] = previous;
       graph.addEdge(previous, transaction, DependencyGraph.PROCESS, /* key= */ 0);
@@ -155,7 +159,7 @@ final class VisibilityCheck {
     }
     if (violation.isEmpty() && isolation.level() == Isolation.Level.CAUSAL) {
       CausalPast past = new CausalPast(transactions, readSources, order, previousInProcess);
-      for (int lastTxn : lastOfProcess.values()) {
+      for (int lastTxn : lastTxnByProcess.values()) {
         if (isTimedOut.getAsBoolean() && staleRead == NONE) {
           return new IsolationResult.Undecided(UniqueValueHistoryChecker.TIMEOUT_REASON);
         }
@@ -229,22 +233,22 @@ final class VisibilityCheck {
   /** Applies the rule that a transaction sees the earlier transactions of its process. */
   private void markSessionVisible(int[] order) {
     DenseNumbering processKeyIds = new DenseNumbering();
-    int[] lastWriteByPair = new int[steps.size()];
+    int[] lastWriteByProcessKey = new int[steps.size()];
     for (int transaction : order) {
       long processBits = (long) transactions.process(transaction) << 32;
       int end = steps.endOfSteps(transaction);
       for (int step = steps.firstStep(transaction); step < end; step++) {
-        int pairId =
+        int processKeyId =
             readSources.source(step) == ReadSources.NONE
                 ? NONE
                 : processKeyIds.find(processBits | steps.key(step));
-        if (pairId >= 0) {
-          markVisible(step, lastWriteByPair[pairId]);
+        if (processKeyId >= 0) {
+          markVisible(step, lastWriteByProcessKey[processKeyId]);
         }
       }
       for (int step = steps.firstStep(transaction); step < end; step++) {
         if (!steps.isRead(step)) {
-          lastWriteByPair[processKeyIds.intern(processBits | steps.key(step))] = step;
+          lastWriteByProcessKey[processKeyIds.intern(processBits | steps.key(step))] = step;
         }
       }
     }
@@ -268,6 +272,8 @@ final class VisibilityCheck {
   }
 
   /**
+   * Finds a stale read, or a cycle through the visibility edges added so far.
+   *
    * @param howSeen a phrase that says why the missed write is visible to the reader
    */
   private Optional<FoundAnomaly> findViolation(
@@ -295,7 +301,7 @@ final class VisibilityCheck {
     return cycles.stream()
         .findFirst()
         .map(cycle -> {
-          // The rw links are visibility edges, whose key field holds the step of the read.
+          // Only VISIBILITY edges have the RW bit here. Their key field holds the step of the read.
           List<Integer> readers =
               cycle.links().stream()
                   .filter(Cycle.Link::isRw)

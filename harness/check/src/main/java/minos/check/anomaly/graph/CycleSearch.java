@@ -12,7 +12,7 @@ import java.util.Optional;
  * FilteredDependencyGraph}.
  */
 public final class CycleSearch {
-  /** The step limit across all components; about 0.1 s of work. */
+  /** The step limit: how many edges to examine across all components; about 0.1 s of work. */
   private static final long STEPS_MAX = 10_000_000;
 
   private static final int NO_PARENT = -1;
@@ -22,7 +22,7 @@ public final class CycleSearch {
   private final DependencyGraph graph;
   private final int requiredKind;
   private final StronglyConnectedComponents components;
-  private final int[] visitedInSearch;
+  private final int[] lastSearchIdByState;
   private final int[] parent;
   private final int[] parentEdge;
   private final int[] queue;
@@ -40,7 +40,7 @@ public final class CycleSearch {
     this.requiredKind = requiredKind;
     graph = view.graph();
     components = StronglyConnectedComponents.of(view);
-    visitedInSearch = new int[view.stateCount()];
+    lastSearchIdByState = new int[view.stateCount()];
     parent = new int[view.stateCount()];
     parentEdge = new int[view.stateCount()];
     queue = new int[view.stateCount()];
@@ -90,21 +90,21 @@ public final class CycleSearch {
   }
 
   /** A shortest cycle through an edge, if it is shorter than the limit. */
-  private Optional<Cycle> shortestThrough(int source, int edge, int target, int limit) {
+  private Optional<Cycle> shortestThrough(int source, int edge, int target, int lengthLimit) {
     searchId++;
     parent[target] = NO_PARENT;
-    visitedInSearch[target] = searchId;
+    lastSearchIdByState[target] = searchId;
     queue[0] = target;
     queueSize = 1;
     int levelStart = 0;
-    for (int length = 1; length < limit && levelStart < queueSize; length++) {
-      // Auxiliary nodes add nothing to the length of a path.
+    for (int length = 1; length < lengthLimit && levelStart < queueSize; length++) {
+      // Auxiliary nodes only bundle edges, so their successors belong to the same level.
       for (int at = levelStart; at < queueSize; at++) {
         if (!isTransaction(queue[at])) {
           expand(queue[at]);
         }
       }
-      if (visitedInSearch[source] == searchId) {
+      if (lastSearchIdByState[source] == searchId) {
         return Optional.of(traceCycle(source, edge));
       }
       int levelEnd = queueSize;
@@ -128,9 +128,9 @@ public final class CycleSearch {
       steps++;
       int next = view.targetState(state, edge);
       if (next != FilteredDependencyGraph.NONE
-          && visitedInSearch[next] != searchId
+          && lastSearchIdByState[next] != searchId
           && components.inSameComponent(state, next)) {
-        visitedInSearch[next] = searchId;
+        lastSearchIdByState[next] = searchId;
         parent[next] = state;
         parentEdge[next] = edge;
         queue[queueSize++] = next;

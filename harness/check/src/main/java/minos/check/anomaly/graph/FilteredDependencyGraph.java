@@ -4,10 +4,12 @@ import minos.check.anomaly.Isolation;
 
 /**
  * A view of a dependency graph with only some edge kinds. Its vertices are called states. With
- * snapshots, node n splits into the start state 2n and the commit state 2n + 1. An rw edge leads
- * from a start to a commit, so no path has two rw edges in a row.
+ * snapshots, node n (a transaction, or an auxiliary node that bundles edges) splits into the start
+ * state 2n and the commit state 2n + 1. An rw edge leads from a start to a commit, so no path has
+ * two rw edges in a row.
  *
- * @param kinds the visible kinds; an edge of several kinds is visible only if all of them are
+ * @param kinds a bit mask of the visible edge kinds; an edge of several kinds is visible only if
+ *     all of them are
  * @param hasSnapshots whether cycles with adjacent {@link DependencyGraph#RW} edges are excluded
  */
 public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean hasSnapshots) {
@@ -95,7 +97,7 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
       return target;
     }
     boolean isFromCommit = isCommitState(state);
-    if (edgeKinds == 0) { // An auxiliary node passes its kind of state on.
+    if (edgeKinds == 0) { // Edges from auxiliary nodes lead start to start, commit to commit.
       return isFromCommit ? commitState(target) : startState(target);
     }
     boolean isRw = (edgeKinds & DependencyGraph.RW) != 0;

@@ -11,6 +11,7 @@ import java.util.List;
  */
 public final class StronglyConnectedComponents {
   private static final int UNSEEN = -1;
+  private static final int NOT_IN_CYCLE = -1;
 
   private final FilteredDependencyGraph view;
   private final DependencyGraph graph;
@@ -23,7 +24,7 @@ public final class StronglyConnectedComponents {
   private int stackSize;
   private int nextIndex;
 
-  /** The component of each state; {@link #UNSEEN} if the state is alone in its component. */
+  /** The component of each state; {@link #NOT_IN_CYCLE} if it is alone in its component. */
   private final int[] component;
 
   private final List<int[]> cyclicComponents = new ArrayList<>();
@@ -39,7 +40,7 @@ public final class StronglyConnectedComponents {
     stack = new int[stateCount];
     component = new int[stateCount];
     Arrays.fill(index, UNSEEN);
-    Arrays.fill(component, UNSEEN);
+    Arrays.fill(component, NOT_IN_CYCLE);
   }
 
   public static StronglyConnectedComponents of(FilteredDependencyGraph view) {
@@ -59,7 +60,7 @@ public final class StronglyConnectedComponents {
 
   /** Whether two different states are in the same component. */
   boolean inSameComponent(int one, int other) {
-    return component[one] != UNSEEN && component[one] == component[other];
+    return component[one] != NOT_IN_CYCLE && component[one] == component[other];
   }
 
   private void visit(int root) {
@@ -102,8 +103,8 @@ public final class StronglyConnectedComponents {
     int componentStart = stackSize;
     do {
       componentStart--;
-      lowLink[stack[componentStart]] =
-          Integer.MAX_VALUE; // Replaces Tarjan's "is on the stack" test.
+      // A popped state then lowers no other low link, so Tarjan's "on the stack" test is needless.
+      lowLink[stack[componentStart]] = Integer.MAX_VALUE;
     } while (stack[componentStart] != state);
     if (stackSize - componentStart > 1) {
       int[] members = Arrays.copyOfRange(stack, componentStart, stackSize);

@@ -8,8 +8,9 @@ import minos.history.Values;
 
 /**
  * The list state of a store that runs transactions serially. The longest read of a list gives its
- * append order; unread appends came later. Versions are numbered across all keys. Each key's range
- * starts with the empty list and ends with one version for all unread appends.
+ * append order; unread appends came later. A step is one read or append of a transaction, and a
+ * version is a prefix of a list. Versions are numbered across all keys. Each key's range starts
+ * with the empty list and ends with one version for all unread appends.
  */
 final class ListStoreState implements SerialOrderSearch.StoreState {
   /** The empty list, and the version for all unread appends. */
@@ -22,10 +23,10 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
    * The version that each step read or appended to. Reads exclude the transaction's own appends.
    * Unread appends map to the longest version read.
    */
-  private final int[] versions;
+  private final int[] versionByStep;
 
   /** For each version, the transaction whose append created it; {@link Values#NONE} if unknown. */
-  private final int[] writers;
+  private final int[] writerByVersion;
 
   /** For each key, its version after the transactions that the search has applied so far. */
   private final int[] currentVersions;
@@ -42,19 +43,19 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     this.transactions = transactions;
     steps = transactions.steps();
     int keyCount = transactions.keyCount();
-    versions = new int[steps.size()];
-    writers = new int[steps.size() + EXTRA_VERSIONS_PER_KEY * keyCount];
+    versionByStep = new int[steps.size()];
+    writerByVersion = new int[steps.size() + EXTRA_VERSIONS_PER_KEY * keyCount];
     currentVersions = new int[keyCount];
-    Arrays.fill(writers, Values.NONE);
+    Arrays.fill(writerByVersion, Values.NONE);
     int[] lengths = transactions.values().lengths();
     int[] appendByValue = new int[lengths.length];
     for (int key = 0; key < keyCount && !hasImpossibleRead; key++) {
       numberVersions(key, lengths, appendByValue);
     }
     pendingReads = new OpenSteps(steps.size(), versionCount);
-    for (int step = 0; step < versions.length && !hasImpossibleRead; step++) {
+    for (int step = 0; step < versionByStep.length && !hasImpossibleRead; step++) {
       if (steps.isRead(step)) {
-        pendingReads.add(versions[step], step);
+        pendingReads.add(versionByStep[step], step);
       }
     }
   }
@@ -90,7 +91,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
         length = lengths[steps.value(step)] - steps.ownWritesBefore(step);
       }
       hasImpossibleRead |= length < 0;
-      versions[step] = emptyVersion + Math.max(0, length);
+      versionByStep[step] = emptyVersion + Math.max(0, length);
     }
     currentVersions[key] = emptyVersion;
     if (lengths[longestRead] > 0) {
@@ -102,16 +103,17 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   private void orderAppends(int key, int[] longestRead, int[] appendByValue) {
     int version = currentVersions[key];
     for (int element : longestRead) {
-      int append = appendByValue[element];
+      int append = appendByValue[element]; // may be unset, or left over from another key
       if (steps.value(append) != element || !steps.writes(append, key)) {
         hasImpossibleRead = true;
         return;
       }
-      versions[append] = version++;
-      writers[version] = steps.transaction(append);
+      versionByStep[append] = version++;
+      writerByVersion[version] = steps.transaction(append);
     }
   }
 
+  /** Returns a transaction that must be applied first, or {@code READY}, or {@code IMPOSSIBLE}. */
   @Override
   public int blocker(int transaction, int now) {
     if (hasImpossibleRead) {
@@ -129,22 +131,22 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
 
   private int blockerOfRead(int step) {
     int currentVersion = currentVersions[steps.key(step)];
-    int version = versions[step];
+    int version = versionByStep[step];
     if (currentVersion == version) {
       return READY;
     }
-    return currentVersion > version ? IMPOSSIBLE : writers[version];
+    return currentVersion > version ? IMPOSSIBLE : writerByVersion[version];
   }
 
   private int blockerOfAppend(int step, int transaction) {
     int currentVersion = currentVersions[steps.key(step)];
-    int version = versions[step];
+    int version = versionByStep[step];
     if (currentVersion < version) {
       // a transaction never blocks itself
-      return writers[version] == transaction ? READY : writers[version];
+      return writerByVersion[version] == transaction ? READY : writerByVersion[version];
     }
     if (currentVersion > version) {
-      boolean isUnread = writers[version + 1] == Values.NONE;
+      boolean isUnread = writerByVersion[version + 1] == Values.NONE;
       return isUnread ? READY : IMPOSSIBLE;
     }
     // The append must wait for the other transactions that read the current version.
@@ -161,7 +163,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
       if (steps.isRead(step)) {
         pendingReads.remove(step);
       } else {
-        currentVersions[steps.key(step)] = versions[step] + 1;
+        currentVersions[steps.key(step)] = versionByStep[step] + 1;
       }
     }
   }

@@ -10,21 +10,21 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * The writer and readers of each value, up to an event. Written values must be unique and differ
- * from the initial value.
+ * The writer and readers of each value of a register, in a prefix of its history. Written values
+ * must be unique and differ from the initial value.
  *
- * <p>A crashed call took effect if its written value was read, at any time after its invocation.
- * Otherwise it can be ignored.
+ * <p>If the value of a crashed call (one of unknown outcome) was read, the call took effect at some
+ * time after its invocation. Otherwise it can be ignored.
  */
 final class ReadsFromRelation {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   final Calls calls;
 
-  /** The value that each call read, or {@link RegisterTransitions#ANY}. */
+  /** The value that each call read; {@link RegisterTransitions#ANY} if it read none. */
   final int[] expected;
 
-  /** The value that each call wrote, or {@link RegisterTransitions#ANY}. */
+  /** The value that each call wrote; {@link RegisterTransitions#ANY} if it wrote none. */
   final int[] written;
 
   final int initial;
@@ -35,7 +35,7 @@ final class ReadsFromRelation {
   /** For each value, a call that read it, which proves the write. */
   final int[] provingRead;
 
-  /** For each value, the pure read that returned first. */
+  /** For each value, the pure read (not a compare-and-set) that returned first. */
   final int[] firstReader;
 
   /** For each value, the pure read that was invoked last. */

@@ -36,10 +36,11 @@ import minos.history.Operation;
  * at that moment, at most one per client, are candidates for the bottom.
  *
  * <p>A push of unknown outcome happened if its value was popped; otherwise it is omitted. A pop of
- * unknown outcome may have taken a value that no other pop returned; such a value must be gone
- * before a value below it is popped. {@link UnknownTakeMatcher} matches these pops with values,
- * which reduces the problem to the case above. The matching finds most orders, but not all;
- * inconclusive cases go to the general search. Shared code calls a push a put, and a pop a take.
+ * unknown outcome (a crashed pop) may have taken a value that no other pop returned; such a value
+ * must be gone before a value below it is popped. {@link UnknownTakeMatcher} matches these pops
+ * with values, which reduces the problem to the case above. The matching finds most orders, but not
+ * all; inconclusive cases go to the general search. Shared code calls a push a put, and a pop a
+ * take.
  */
 public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
@@ -55,7 +56,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     return DistinctValueCalls.of(calls, "push", "pop")
         .map(StackAlgorithm::new)
         .filter(PutAndTakeAlgorithm::isConclusive)
-        .map(algorithm -> algorithm);
+        .map(SpecializedAlgorithm.class::cast);
   }
 
   @Override
@@ -67,8 +68,9 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     StackNesting nesting = nesting(lifetimes, /* includeUnknownTakes= */ false);
     for (int pop : lifetimes.emptyTakes()) {
       if (firstEmptyMomentSinceInvocation(nesting, pop) >= calls().returned()[pop]) {
-        int[] cover = nesting.minimalCover(calls().invoked()[pop], calls().returned()[pop]);
-        return Optional.of(neverEmptyContradiction(lifetimes, pop, cover));
+        int[] blockingValues =
+            nesting.minimalCover(calls().invoked()[pop], calls().returned()[pop]);
+        return Optional.of(neverEmptyContradiction(lifetimes, pop, blockingValues));
       }
     }
     if (!nesting.tryNest()) {
@@ -93,8 +95,8 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Computes each value's deadline. A value must be gone before a later pop returns a deeper value
-   * or nothing.
+   * Computes a deadline for each value that only a crashed pop can have taken. It must be gone
+   * before a later pop returns a deeper value or finds the stack empty.
    */
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
@@ -113,9 +115,9 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
         int deeperValue = byPushReturn[next++];
         deeperPopReturns.add(lifetimes.takeBegan(deeperValue), lifetimes.takeEnded(deeperValue));
       }
-      int pushed = lifetimes.putEnded(value);
+      int pushEnded = lifetimes.putEnded(value);
       deadlines[value] =
-          Math.min(emptyPopReturns.minimumFrom(pushed), deeperPopReturns.minimumFrom(pushed));
+          Math.min(emptyPopReturns.minimumFrom(pushEnded), deeperPopReturns.minimumFrom(pushEnded));
     }
     return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
   }
@@ -124,8 +126,9 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     return nesting.firstEmptyMoment(calls().invoked()[pop]);
   }
 
-  private Contradiction neverEmptyContradiction(ValueLifetimes lifetimes, int pop, int[] cover) {
-    BitSet involvedCalls = lifetimes.callsOfValues(cover);
+  private Contradiction neverEmptyContradiction(
+      ValueLifetimes lifetimes, int pop, int[] blockingValues) {
+    BitSet involvedCalls = lifetimes.callsOfValues(blockingValues);
     List<Operation> blockingOperations = calls().operations(involvedCalls);
     involvedCalls.set(pop);
     return new Contradiction(
@@ -146,7 +149,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Tries to nest all values.
+   * Tries to find an order in which the lifetimes of all values nest, as a stack requires.
    *
    * @param includeUnknownTakes as in {@link #nesting}
    */
