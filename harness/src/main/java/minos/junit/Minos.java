@@ -58,7 +58,7 @@ public final class Minos {
               ready.countDown();
               ready.await();
               body.run(thread);
-              return thread;
+              return thread; // makes this a Callable, which may throw
             }));
       }
       for (Future<?> each : all) {

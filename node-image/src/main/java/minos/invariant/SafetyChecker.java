@@ -20,8 +20,8 @@ import minos.raft.TermAndVote;
 
 /**
  * Checks Raft's safety properties after every step of every server, over the whole history. This
- * class checks terms, votes and logs, {@link CommitChecker} committed entries, and {@link
- * MembershipChecker} membership changes.
+ * class checks terms, votes and logs, {@link CommitChecker} checks committed entries, and {@link
+ * MembershipChecker} checks membership changes.
  */
 public final class SafetyChecker {
   /**
@@ -42,9 +42,9 @@ public final class SafetyChecker {
   private final Map<NodeId, ObservedLog> logs = new HashMap<>();
   private final Map<NodeId, TermAndVote> termsAndVotes = new HashMap<>();
   private final Map<NodeId, RaftCore.Status> lastStatus = new HashMap<>();
-  private final Map<ServerTerm, NodeId> votes = new HashMap<>();
+  private final Map<ServerTerm, NodeId> votedFor = new HashMap<>();
   private final Map<ServerTerm, EntryId> candidateLastEntries = new HashMap<>();
-  private final Map<Candidacy, Set<NodeId>> votesReceived = new HashMap<>();
+  private final Map<Candidacy, Set<NodeId>> votersByCandidacy = new HashMap<>();
 
   /**
    * Creates a checker for a cluster.
@@ -186,7 +186,10 @@ public final class SafetyChecker {
         .ifPresent(candidate -> onVote(server, candidate, termAndVote.term()));
   }
 
-  /** "The voter denies its vote if its own log is more up-to-date" (§5.4.1). */
+  /**
+   * Checks the election restriction: "The voter denies its vote if its own log is more up-to-date"
+   * (§5.4.1).
+   */
   private void onVote(NodeId voter, NodeId candidate, long term) {
     EntryId candidateLast =
         candidateLastEntries.get(new ServerTerm(server(candidate).incarnation(), term));
@@ -227,10 +230,11 @@ public final class SafetyChecker {
   }
 
   /**
-   * "Receives votes from a majority of the servers in the full cluster for the same term" (§5.2).
+   * Checks that a new leader "receives votes from a majority of the servers in the full cluster for
+   * the same term" (§5.2).
    */
   private void assertElected(NodeId leader, long term, Membership membership) {
-    Set<NodeId> voters = votesReceived.getOrDefault(new Candidacy(leader, term), Set.of());
+    Set<NodeId> voters = votersByCandidacy.getOrDefault(new Candidacy(leader, term), Set.of());
     PropertyViolationError.throwUnless(
         MembershipChecker.hasQuorum(
             membership, voter -> voter.equals(leader) || voters.contains(voter)),
@@ -269,14 +273,14 @@ public final class SafetyChecker {
           senderAndTerm,
           to,
           persisted);
-      NodeId previous = votes.putIfAbsent(senderAndTerm, to);
+      NodeId previous = votedFor.putIfAbsent(senderAndTerm, to);
       PropertyViolationError.throwUnless(
           previous == null || previous.equals(to),
           "A server must not vote twice in a term",
           senderAndTerm,
           previous,
           to);
-      votesReceived
+      votersByCandidacy
           .computeIfAbsent(new Candidacy(to, reply.term()), candidacy -> new TreeSet<>())
           .add(from.id());
     } else if (message instanceof Message.VoteRequest request) {

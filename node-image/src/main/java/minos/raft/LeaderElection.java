@@ -79,15 +79,16 @@ final class LeaderElection {
       } else if (rules.usesPreVote()) {
         startPreVote();
       } else {
-        startElection(false);
+        startElection(/* byTransfer= */ false);
       }
     }
   }
 
   /**
    * Whether this server may start an election. A voter that is being removed still may: "it might
-   * still be needed until the C-new entry is committed" (dissertation §4.2.2). A server whose disk
-   * was wiped (new incarnation) may not, because it has forgotten its votes.
+   * still be needed until the C-new entry is committed" (dissertation §4.2.2; C-new is the new
+   * membership). A server whose disk was wiped (new incarnation) may not, because it has forgotten
+   * its votes.
    */
   private boolean mayCampaign() {
     Membership membership = server.membership();
@@ -112,13 +113,13 @@ final class LeaderElection {
 
   private void startElectionIfPreVoteWon(CampaignVotes preVote) {
     if (hasEnoughVotes(preVote, /* selfVotes= */ 1)) {
-      startElection(false);
+      startElection(/* byTransfer= */ false);
     }
   }
 
   /**
-   * Whether the votes win. Where disks may be wiped, a candidate with an empty log needs all votes;
-   * see {@link MembershipRules#isMajorityEnough}.
+   * Whether these votes are enough to win. Where disks may be wiped, a candidate with an empty log
+   * needs all votes; see {@link MembershipRules#isMajorityEnough}.
    */
   private boolean hasEnoughVotes(CampaignVotes tally, int selfVotes) {
     ToIntFunction<NodeId> votes =
@@ -246,7 +247,7 @@ final class LeaderElection {
         && server.role() == Role.FOLLOWER
         && server.hasEnoughDiskSpace()
         && mayCampaign()) {
-      startElection(true);
+      startElection(/* byTransfer= */ true);
     }
   }
 

@@ -94,6 +94,7 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
   /** Extends the lease according to the newest round that a majority has answered. */
   private void extendLease(LeaderState leadership) {
     if (leadership.lease().isEnabled()) {
+      // The leader has no FollowerProgress of its own; it counts as confirming the newest round.
       long newestRound = leadership.reads().newestRound();
       ToLongFunction<NodeId> confirmedRoundOf =
           id -> leadership.progressOf(id).map(FollowerProgress::confirmedRound).orElse(newestRound);

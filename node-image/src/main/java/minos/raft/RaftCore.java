@@ -19,7 +19,7 @@ public final class RaftCore {
   private final LeaderElection election;
   private final LogReplication replication;
   private final AppendEntriesHandler appendEntries;
-  private final CommitIndexUpdater commitIndex;
+  private final CommitIndexUpdater commitUpdater;
   private final LinearizableReads reads;
   private final LogCompaction compaction;
   private final SnapshotTransfer snapshots;
@@ -41,7 +41,7 @@ public final class RaftCore {
     election = new LeaderElection(server);
     replication = new LogReplication(server);
     appendEntries = new AppendEntriesHandler(server, rules);
-    commitIndex = new CommitIndexUpdater(server, rules);
+    commitUpdater = new CommitIndexUpdater(server, rules);
     reads = new LinearizableReads(server, rules, replication);
     compaction = new LogCompaction(server);
     snapshots = new SnapshotTransfer(server, compaction);
@@ -186,7 +186,7 @@ public final class RaftCore {
   private void doLeaderWork(LeaderState leadership) {
     snapshots.sendChunks(leadership);
     replication.sendNewEntries(leadership);
-    commitIndex.advanceOnLeader(leadership);
+    commitUpdater.advanceOnLeader(leadership);
     reconfiguration.advance(leadership);
     boolean isStillLeader = server.leaderState().isPresent(); // a removed leader steps down
     if (isStillLeader) {
@@ -247,12 +247,12 @@ public final class RaftCore {
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
     boolean isFromCurrentLeader = tryAcceptLeader(from, request);
     if (!isFromCurrentLeader || !fullDisk.accepts(request)) {
-      return; // the current leader will retry
+      return; // a stale leader was rejected; the current one retries what the disk cannot take
     }
     long matchIndex = appendEntries.onRequest(from, request);
     boolean logsMatch = matchIndex >= 0;
     if (logsMatch) {
-      commitIndex.onLeaderCommit(request.commitIndex(), matchIndex);
+      commitUpdater.onLeaderCommit(request.commitIndex(), matchIndex);
     } else {
       snapshots.onAppendRejected(from);
     }
@@ -305,7 +305,7 @@ public final class RaftCore {
     return server.rules();
   }
 
-  /** The current state of this server, for drivers and tests. */
+  /** The current state of this server, for the code that runs the core and for tests. */
   public Status status() {
     return new Status(
         server.self(),

@@ -27,9 +27,9 @@ import minos.raft.NodeId;
 import minos.raft.Role;
 
 /**
- * Codecs for admin requests (to the cluster or to one server) and their responses. A number is the
- * tag byte of a subtype. A string such as {@code "from max"} lists a record's components in the
- * order of encoding.
+ * Codecs for admin requests (to the cluster or to one server) and their responses. In the tables
+ * below, each {@code add} begins with the tag byte that identifies a subtype. A string such as
+ * {@code "from max"} lists a record's components in the order of encoding.
  */
 final class AdminCodecs {
   static final Codec<NodeId> NODE_ID = RecordLayout.of(NodeId.class, "name");

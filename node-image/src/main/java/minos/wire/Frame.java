@@ -74,6 +74,7 @@ public sealed interface Frame {
 
   record Answer(ClientResponse response) implements Frame {}
 
+  /** An admin request to this one server; an {@link AdminAnswer} carries the response. */
   record Admin(ServerAdminRequest request) implements Frame {}
 
   record AdminAnswer(ServerAdminResponse response) implements Frame {}

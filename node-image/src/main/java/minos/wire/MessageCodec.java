@@ -17,9 +17,9 @@ import minos.raft.SnapshotChunk;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Codecs for Raft messages, log entries and snapshot metadata. A number is the tag byte of a
- * message. A string such as {@code "term index"} lists a record's components in the order of
- * encoding.
+ * Codecs for Raft messages, log entries and snapshot metadata. In the table of messages, each
+ * {@code add} begins with the tag byte that identifies the type. A string such as {@code "term
+ * index"} lists a record's components in the order of encoding.
  */
 public final class MessageCodec {
   private static final Codec<EntryId> ENTRY_ID = RecordLayout.of(EntryId.class, "term index");

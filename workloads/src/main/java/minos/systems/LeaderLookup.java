@@ -68,7 +68,7 @@ public final class LeaderLookup implements AutoCloseable {
         new StatusRequest(
             "GET",
             "/status",
-            "",
+            /* body= */ "",
             status ->
                 status.path("role").asText().equalsIgnoreCase("leader")
                     ? OptionalLong.of(status.path("term").asLong())

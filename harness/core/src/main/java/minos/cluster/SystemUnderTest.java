@@ -70,7 +70,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   /**
    * Removes what killed runs left behind; touches only resources that Minos has labeled.
    *
-   * @param killedRuns killed runs with active faults; clusters that the user kept are healed
+   * @param killedRuns runs that were killed while faults were active; if the user kept their
+   *     clusters, these are healed instead of removed
    * @return the actions taken, one line each
    * @throws ClusterFailed if something could not be removed
    */
@@ -132,9 +133,10 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Checks whether the system supports a workload.
+   * Refuses a workload that the system does not support.
    *
-   * @return empty if it does; otherwise the supported workloads, for the user
+   * @return empty if the workload is supported; otherwise a text for the user that lists the
+   *     supported workloads
    */
   default Optional<String> refuses(String workload) {
     return Optional.empty();
@@ -177,7 +179,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
     return Optional.empty();
   }
 
-  /** A description for lists and help, in one sentence. */
+  /** A description of the system for lists and help, in one sentence. */
   String summary();
 
   /** The store's name in reports. A user-provided program may supply its own name. */

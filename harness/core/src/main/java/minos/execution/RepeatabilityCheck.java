@@ -35,7 +35,8 @@ record RepeatabilityCheck(RunnableTest run) {
 
   Verdict check(History recorded) {
     List<String> threadCreators = new ArrayList<>();
-    // The JDK calls childValue on the thread that creates a new thread.
+    // Records who creates threads during the reruns. The value is true only on this thread, and the
+    // JDK passes it to childValue, on the creator's stack, for each new thread.
     InheritableThreadLocal<Boolean> threadDetector =
         new InheritableThreadLocal<>() {
           @Override

@@ -9,8 +9,8 @@ import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 
 /**
- * Reads and writes the results of a hunt as JSON: for each flaw, which detectors caught it and how
- * often.
+ * Reads and writes the results of a hunt as JSON: for each planted flaw, which detectors caught it
+ * and how often.
  */
 public final class HuntResultJson {
 
@@ -22,11 +22,11 @@ public final class HuntResultJson {
   public static String toJson(Iterable<FlawResult> flawResults) {
     ObjectNode root = StoredJsonFormat.HUNT.newObject();
     ArrayNode array = root.putArray("flaws");
-    flawResults.forEach(flawResult -> fill(array.addObject(), flawResult));
+    flawResults.forEach(flawResult -> putFlawResult(array.addObject(), flawResult));
     return root.toPrettyString();
   }
 
-  private static void fill(ObjectNode node, FlawResult flawResult) {
+  private static void putFlawResult(ObjectNode node, FlawResult flawResult) {
     node.put("flaw", flawResult.flaw())
         .put("caught", flawResult.caught())
         .put("trials", flawResult.trials())
@@ -46,7 +46,7 @@ public final class HuntResultJson {
     flawResult
         .firstExample()
         .ifPresent(example ->
-            fill(node.putObject("example"), example.conditions())
+            putConditions(node.putObject("example"), example.conditions())
                 .put("seed", example.test().seed())
                 .put("partSeeds", example.test().partSeeds().label())
                 .put("firstBy", example.firstDetector().label())
@@ -55,12 +55,12 @@ public final class HuntResultJson {
     flawResult
         .conditions()
         .forEach(result ->
-            fill(allConditions.addObject(), result.conditions())
+            putConditions(allConditions.addObject(), result.conditions())
                 .put("caught", result.caught())
                 .put("trials", result.trials()));
   }
 
-  private static ObjectNode fill(ObjectNode node, TrialConditions conditions) {
+  private static ObjectNode putConditions(ObjectNode node, TrialConditions conditions) {
     return node.put("workload", conditions.workload()).put("faults", conditions.faults());
   }
 

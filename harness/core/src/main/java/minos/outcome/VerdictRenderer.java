@@ -30,6 +30,7 @@ record VerdictRenderer(Outcome outcome) {
   }
 
   Verdict renderRun() {
+    // A store failure is a failed server or a cluster that did not recover.
     Comparator<Finding> storeFailuresLast =
         Comparator.comparing(it -> StoreFailure.forCheck(it.check()).isPresent());
     List<Finding> findings =
@@ -59,7 +60,7 @@ record VerdictRenderer(Outcome outcome) {
     List<Doubt> doubts = outcome.doubts().stream().filter(doubt -> doubt.check() == check).toList();
     Validity validity = Outcome.validity(findings, doubts);
     List<String> reasons = reasons(findings, doubts);
-    // The public format reports a crash or a hang as a nested verdict.
+    // verdict.json reports a crash or a hang as a nested verdict.
     List<Verdict> failureVerdicts =
         findings.isEmpty()
             ? List.of()

@@ -36,7 +36,7 @@ import minos.text.TextFiles;
 public record RunFolder(Path path) {
   public static final String LATEST = "latest";
 
-  /** The latest run with a violation. */
+  /** The alias for the latest run with a violation. */
   static final String LATEST_FAILED = "latest-failed";
 
   private static final DateTimeFormatter TIMESTAMP_FORMAT =

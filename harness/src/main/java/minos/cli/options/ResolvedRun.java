@@ -121,11 +121,11 @@ public record ResolvedRun(
         nodes >= system.minNodes(),
         "--nodes %d: %s needs at least %d nodes"
             .formatted(nodes, system.name(), system.minNodes()));
-    int definedNodes = system.definedNodes().orElse(NODES_MAX);
+    int nodeLimit = system.definedNodes().orElse(NODES_MAX);
     BadArguments.unless(
-        nodes <= definedNodes,
+        nodes <= nodeLimit,
         "--nodes %d: must be at most %d, the number of nodes in the --program file; drop --nodes"
-            .formatted(nodes, definedNodes));
+            .formatted(nodes, nodeLimit));
   }
 
   private void validateOptions() throws BadArguments {
@@ -143,12 +143,12 @@ public record ResolvedRun(
     if (isRemote && options.get(KEEP)) {
       throw new BadArguments("--keep works only with --in docker; drop it");
     }
-    // If the system refuses the workload, it names those that it supports instead.
-    Optional<String> refusal = system.refuses(workload.name());
+    // Present only if the system refuses the workload.
+    Optional<String> supportedWorkloads = system.refuses(workload.name());
     BadArguments.unless(
-        refusal.isEmpty(),
+        supportedWorkloads.isEmpty(),
         "--workload %s: %s supports only %s"
-            .formatted(workload.name(), system.name(), refusal.orElse("")));
+            .formatted(workload.name(), system.name(), supportedWorkloads.orElse("")));
     BadArguments.unless(
         system.needsProgram() || options.get(PROGRAM).isEmpty(),
         "--program does not apply to %s; use --system exec, maelstrom or cs3700 for a program of your own"
@@ -189,7 +189,7 @@ public record ResolvedRun(
         test.deployment()
             .running(splitCommand(options.get(PROGRAM)))
             .numberedFrom(FirstNodeNumber.choose(system, nodes, selection))
-            .of(system)
+            .of(system) // adds its roles and variables
             .on(HostsOption.forNodes(options, world, nodes));
     Isolation isolation =
         system.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE);

@@ -65,7 +65,8 @@ final class StatisticsJson {
         .forEach(
             fault -> writeFault(faults.addObject(), fault, run.availability().impactOf(fault)));
     run.contradiction()
-        .ifPresent(violation -> writeContradiction(root.putObject(CONTRADICTION), violation, run));
+        .ifPresent(
+            contradiction -> writeContradiction(root.putObject(CONTRADICTION), contradiction, run));
     return JsonTrees.prettyPrint(root);
   }
 
@@ -82,11 +83,12 @@ final class StatisticsJson {
             nanos -> node.put("recoveryNanos", nanos), () -> node.putNull("recoveryNanos"));
   }
 
-  private static void writeContradiction(ObjectNode node, Contradiction violation, RunReport run) {
-    node.put("rule", violation.anomaly());
-    node.set("key", JsonTrees.toTree(violation.key()));
-    node.put("seenNanos", violation.endNanos());
-    node.put(SENTENCE, run.formatWithTimes(violation.sentenceWithKey()));
+  private static void writeContradiction(
+      ObjectNode node, Contradiction contradiction, RunReport run) {
+    node.put("rule", contradiction.anomaly());
+    node.set("key", JsonTrees.toTree(contradiction.key()));
+    node.put("seenNanos", contradiction.endNanos());
+    node.put(SENTENCE, run.formatWithTimes(contradiction.sentenceWithKey()));
   }
 
   /**

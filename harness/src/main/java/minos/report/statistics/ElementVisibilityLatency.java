@@ -21,23 +21,24 @@ import org.jspecify.annotations.Nullable;
  * of the last read that misses it. Lost and never-read elements are ignored.
  */
 final class ElementVisibilityLatency {
-  private static final Set<String> ADDS = Set.of("add", "broadcast");
-  private static final Set<String> READS = Set.of("read", "read-all");
+  private static final Set<String> ADD_FUNCTIONS = Set.of("add", "broadcast");
+  private static final Set<String> READ_FUNCTIONS = Set.of("read", "read-all");
 
   private ElementVisibilityLatency() {}
 
   /**
-   * Measures all elements; empty if no element was read, or if the elements belong to several
-   * objects.
+   * Measures all elements; empty if no element was read, or if the elements may belong to several
+   * objects, because operations have keys.
    */
   static Optional<Percentiles> measure(List<OperationSpan> spans) {
-    if (spans.stream().noneMatch(span -> ADDS.contains(span.invocation().f()))
+    if (spans.stream().noneMatch(span -> ADD_FUNCTIONS.contains(span.invocation().f()))
         || spans.stream().anyMatch(span -> span.invocation().key() != null)) {
       return Optional.empty();
     }
     List<OperationSpan> reads =
         spans.stream()
-            .filter(span -> span.outcome() == Op.Type.OK && READS.contains(span.invocation().f()))
+            .filter(span ->
+                span.outcome() == Op.Type.OK && READ_FUNCTIONS.contains(span.invocation().f()))
             .filter(span -> !returnedLists(span).isEmpty())
             .sorted(Comparator.comparingLong(OperationSpan::from).reversed())
             .toList();
@@ -59,7 +60,9 @@ final class ElementVisibilityLatency {
     Map<Object, Long> knownAtNanos = new HashMap<>();
     for (OperationSpan span : spans) {
       Object element = span.invocation().value();
-      if (span.outcome() == Op.Type.OK && ADDS.contains(span.invocation().f()) && element != null) {
+      if (span.outcome() == Op.Type.OK
+          && ADD_FUNCTIONS.contains(span.invocation().f())
+          && element != null) {
         knownAtNanos.merge(element, span.latestEffectTime(), Math::min);
       }
     }
@@ -89,7 +92,7 @@ final class ElementVisibilityLatency {
         if (lists.stream().allMatch(list -> list.contains(element.getKey()))) {
           seenInLaterReads.add(element.getKey());
         } else {
-          // This is the last read that misses the element.
+          // This is the last read that misses the element. If no later read has it, it is lost.
           iterator.remove();
           if (seenInLaterReads.contains(element.getKey())) {
             latencies.add(Math.max(0, read.from() - element.getValue()));

@@ -137,17 +137,20 @@ public record StoreTrial(StoreDescription store) {
     }
     OptionalInt definedCount = new DescribedStoreSystem(store).definedNodes();
     String noRole = "";
+    // The count is the first of: --nodes, the count in the description, 1 if the servers form no
+    // cluster, the number of --hosts, and the default of --nodes.
     int optionCount = options.get(RunOptions.NODES).getOrDefault(noRole, 1);
     int defaultCount =
         store.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(optionCount) : 1;
     int nodes = options.has(RunOptions.NODES) ? optionCount : definedCount.orElse(defaultCount);
-    int defined = definedCount.orElse(0);
+
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
     }
-    if (defined > 0 && nodes > defined) {
+    if (definedCount.isPresent() && nodes > definedCount.getAsInt()) {
       throw new IllegalArgumentException(
-          "--nodes %d: %s defines only %d".formatted(nodes, store.source().file(), defined));
+          "--nodes %d: %s defines only %d"
+              .formatted(nodes, store.source().file(), definedCount.getAsInt()));
     }
     return nodes;
   }
@@ -215,20 +218,22 @@ public record StoreTrial(StoreDescription store) {
       clientNodes.sort(leaderFirst);
       StoreTrialSender sender =
           new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
-      Optional<StoreTrialStep> probe = StoreTrialStep.probe(steps);
+      Optional<StoreTrialStep> probeWrite = StoreTrialStep.probe(steps);
       Optional<String> servingNode =
-          probe.isEmpty() ? Optional.empty() : sender.findServingNode(clientNodes, probe.get());
+          probeWrite.isEmpty()
+              ? Optional.empty()
+              : sender.findServingNode(clientNodes, probeWrite.get());
       String targetNode = servingNode.orElse(clientNodes.getFirst());
       boolean asExpected = sender.tryAll(targetNode, steps);
       boolean wroteProbeKey =
-          servingNode.isPresent() && probe.orElseThrow().op().f().equals("write");
+          servingNode.isPresent() && probeWrite.orElseThrow().op().f().equals("write");
       if (asExpected && wroteProbeKey && store.hasPeers()) {
         asExpected = sender.isReplicated(clientNodes);
       }
       cluster.removeOwnData().ifPresent(line -> listener.at(line, /* progress= */ ""));
-      List<String> deaths = new ArrayList<>(cluster.deaths());
-      if (!deaths.isEmpty()) {
-        throw new ClusterFailed(deaths.getFirst());
+      List<String> unexpectedExits = new ArrayList<>(cluster.deaths());
+      if (!unexpectedExits.isEmpty()) {
+        throw new ClusterFailed(unexpectedExits.getFirst());
       }
       if (!asExpected) {
         String lastOutput = cluster.nodes().get(setup.nodes().indexOf(targetNode)).lastWords();

@@ -22,7 +22,9 @@ record StoreTrialSender(
   /** A new cluster may need several rounds to elect its first leader. */
   private static final int ELECTION_ROUNDS_MAX = 5;
 
-  /** Finds a node that accepts changes; in many stores only the leader does. */
+  /**
+   * Retries the probe, a test write, until a node accepts it; in many stores only the leader does.
+   */
   Optional<String> findServingNode(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
     listener.at("waiting for the first successful " + probe.op().f(), /* progress= */ "");
     List<String> serving = new ArrayList<>();
@@ -82,8 +84,8 @@ record StoreTrialSender(
   }
 
   /**
-   * Whether the probe write is visible on every node. No other step detects servers that never
-   * formed a cluster.
+   * Whether the write of {@link #findServingNode} is visible on every node. No other step detects
+   * servers that never formed a cluster.
    */
   boolean isReplicated(List<String> nodes) throws ClusterFailed {
     for (String node : nodes) {
@@ -122,7 +124,7 @@ record StoreTrialSender(
     StoreTrialClient.Exchange exchange =
         client.perform(
             new Op(
-                requestIds.incrementAndGet(),
+                /* index= */ requestIds.incrementAndGet(),
                 op.time(),
                 op.process(),
                 op.type(),
@@ -138,7 +140,7 @@ record StoreTrialSender(
         secrets.mask(exchange.answer()),
         secrets.mask(describe(completion, step)),
         secrets.mask(step.describeMismatch(completion)),
-        completion.type() == Op.Type.OK && completion.value() == null);
+        /* isNil= */ completion.type() == Op.Type.OK && completion.value() == null);
   }
 
   private static String describe(Completion completion, StoreTrialStep step) {

@@ -29,26 +29,29 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
   private static final Object ANY = new Object();
 
   /** Operations on a plain register name no kind of object. */
-  private static final String PLAIN = "";
+  private static final String PLAIN_REGISTER = "";
 
   private static final long REGISTER_KEY = 1;
   private static final long SET_KEY = 2;
   private static final long LIST_KEY = 3;
   private static final long QUEUE_KEY = 4;
 
-  /** A key that no other step uses. */
+  /** The key of the write that tests whether the cluster is ready; no other step uses it. */
   private static final long PROBE_KEY = 9;
 
-  static final StoreTrialStep PROBE_READ = expectResult(PLAIN, "read", PROBE_KEY, ANY);
+  static final StoreTrialStep PROBE_READ = expectResult(PLAIN_REGISTER, "read", PROBE_KEY, ANY);
 
-  /** Returns a write to {@link #PROBE_KEY}, which can be retried until the cluster is ready. */
+  /**
+   * Copies the first write among the steps to {@link #PROBE_KEY}, so that it can be retried until
+   * the cluster is ready without affecting them.
+   */
   static Optional<StoreTrialStep> probe(List<StoreTrialStep> steps) {
     return steps.stream()
         .filter(StoreTrialStep::isBuiltInWrite)
         .map(StoreTrialStep::op)
         .map(op ->
             expectOk(
-                (String) op.extra().getOrDefault("object", PLAIN),
+                (String) op.extra().getOrDefault("object", PLAIN_REGISTER),
                 op.f(),
                 PROBE_KEY,
                 op.value(),
@@ -56,29 +59,37 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
         .findFirst();
   }
 
-  /** Whether this step writes to one key, and is not a sample of a workload's operations. */
+  /**
+   * Whether this step writes to one key, and does not come from {@link #addSamples}, whose steps
+   * expect {@link #ANY}.
+   */
   private boolean isBuiltInWrite() {
     return !ANY.equals(expectedValue) && op.key() != null && op.value() != null;
   }
 
   /** An operation that must succeed, and returns nothing. */
-  private static StoreTrialStep update(String object, String f, long key, @Nullable Object value) {
-    return expectOk(object, f, key, value, /* expectedValue= */ null);
+  private static StoreTrialStep update(
+      String objectKind, String f, long key, @Nullable Object value) {
+    return expectOk(objectKind, f, key, value, /* expectedValue= */ null);
   }
 
   /** An operation without an argument that must return this value. */
   private static StoreTrialStep expectResult(
-      String object, String f, long key, @Nullable Object expectedValue) {
-    return expectOk(object, f, key, /* value= */ null, expectedValue);
+      String objectKind, String f, long key, @Nullable Object expectedValue) {
+    return expectOk(objectKind, f, key, /* value= */ null, expectedValue);
   }
 
   private static StoreTrialStep expectOk(
-      String object, String f, long key, @Nullable Object value, @Nullable Object expectedValue) {
-    return new StoreTrialStep(op(object, f, key, value), Set.of(Op.Type.OK), expectedValue);
+      String objectKind,
+      String f,
+      long key,
+      @Nullable Object value,
+      @Nullable Object expectedValue) {
+    return new StoreTrialStep(op(objectKind, f, key, value), Set.of(Op.Type.OK), expectedValue);
   }
 
-  private static Op op(String object, String f, long key, @Nullable Object value) {
-    Map<String, Object> extra = object.isEmpty() ? Map.of() : Map.of("object", object);
+  private static Op op(String objectKind, String f, long key, @Nullable Object value) {
+    Map<String, Object> extra = objectKind.isEmpty() ? Map.of() : Map.of("object", objectKind);
     return new Invocation(f, f.equals("txn") ? null : key, value, extra)
         .op(/* index= */ 0, /* nanos= */ 0, /* process= */ 0);
   }
@@ -114,8 +125,9 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
       List<Object> completed = List.of(List.of("w", 7L, 5L), List.of("r", 7L, 5L));
       steps.add(expectOk("register", "txn", /* key= */ 7, requested, completed));
     }
+    boolean hasBuiltInClient = workloads.store().clients().driver().isPresent();
     // With a built-in client, the steps above are enough, if there are any.
-    if (workloads.store().clients().driver().isEmpty() || steps.isEmpty()) {
+    if (!hasBuiltInClient || steps.isEmpty()) {
       workloads.runnableNames().forEach(workload -> addSamples(workloads, workload, steps));
     }
     return steps;
@@ -150,26 +162,26 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
     Op.Type absentKeyOutcome = read != null && read.failsIfAbsent() ? Op.Type.FAIL : Op.Type.OK;
     StoreTrialStep absentKeyRead =
         new StoreTrialStep(
-            op(PLAIN, "read", REGISTER_KEY, /* value= */ null),
+            op(PLAIN_REGISTER, "read", REGISTER_KEY, /* value= */ null),
             Set.of(absentKeyOutcome),
             /* expectedValue= */ null);
     List<StoreTrialStep> steps =
         new ArrayList<>(
             List.of(
                 absentKeyRead,
-                update(PLAIN, "write", REGISTER_KEY, 7L),
-                expectResult(PLAIN, "read", REGISTER_KEY, 7L)));
+                update(PLAIN_REGISTER, "write", REGISTER_KEY, 7L),
+                expectResult(PLAIN_REGISTER, "read", REGISTER_KEY, 7L)));
     if (workloads.canRun("register")) {
-      steps.add(update(PLAIN, "cas", REGISTER_KEY, List.of(7L, 8L)));
-      Op staleCas = op(PLAIN, "cas", REGISTER_KEY, List.of(7L, 9L));
+      steps.add(update(PLAIN_REGISTER, "cas", REGISTER_KEY, List.of(7L, 8L)));
+      Op staleCas = op(PLAIN_REGISTER, "cas", REGISTER_KEY, List.of(7L, 9L));
       steps.add(new StoreTrialStep(staleCas, Set.of(Op.Type.FAIL), /* expectedValue= */ null));
-      steps.add(expectResult(PLAIN, "read", REGISTER_KEY, 8L));
+      steps.add(expectResult(PLAIN_REGISTER, "read", REGISTER_KEY, 8L));
     }
     boolean canDelete =
         workloads.store().clients().operations().contains("delete")
             && workloads.store().whyUnsafe(RunKeys.deleteOp(REGISTER_KEY)).isEmpty();
     if (workloads.canRun("key-value") || canDelete) {
-      steps.add(update(PLAIN, "delete", REGISTER_KEY, /* value= */ null));
+      steps.add(update(PLAIN_REGISTER, "delete", REGISTER_KEY, /* value= */ null));
       steps.add(absentKeyRead);
     }
     return steps;

@@ -27,7 +27,16 @@ final class DriverAdapter implements StoreAdapter {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   /** A read of the key "probe"; it is not part of any history. */
-  private static final Op PROBE = new Op(0, 0, 0, Op.Type.INVOKE, "read", "probe", null, Map.of());
+  private static final Op PROBE =
+      new Op(
+          /* index= */ 0,
+          /* time= */ 0,
+          /* process= */ 0,
+          Op.Type.INVOKE,
+          "read",
+          "probe",
+          /* value= */ null,
+          Map.of());
 
   private final List<DriverSettings.Server> servers;
   private final StoreConnection.Opener opener;

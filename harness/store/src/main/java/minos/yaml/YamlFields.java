@@ -153,6 +153,7 @@ public record YamlFields(
 
   /** The mapping under a key, or the first mapping of its list. The key must exist. */
   public YamlFields firstSection(String key) {
+    // For an empty list, section() throws the error that a mapping is expected.
     return sections(key).stream().findFirst().orElseGet(() -> section(key));
   }
 

@@ -26,14 +26,17 @@ public final class SabotagedDisk extends ForwardingDisk {
   private final Consumer<DiskCrashPoint> crash;
   private final LongConsumer sleeper;
 
+  /** The point at which the server will crash, as set by the command {@code crash}. */
   private volatile Optional<DiskCrashPoint> armed = Optional.empty();
+
   private volatile long fsyncDelayNanos;
   private volatile boolean full;
-  private final AtomicLong slowed = new AtomicLong();
-  private final AtomicLong failed = new AtomicLong();
+  private final AtomicLong slowFsyncs = new AtomicLong();
+  private final AtomicLong failedOperations = new AtomicLong();
 
   /**
-   * The number of fsyncs that succeed before the injected failure; negative if no failure is armed.
+   * The number of fsyncs that succeed before the injected failure; negative if no failure is
+   * pending.
    */
   private final AtomicLong fsyncsBeforeFailure = new AtomicLong(-1);
 
@@ -141,18 +144,21 @@ public final class SabotagedDisk extends ForwardingDisk {
         armed.map(DiskCrashPoint::label).orElse(""),
         Duration.ofNanos(fsyncDelayNanos).toMillis(),
         full,
-        slowed.get(),
-        failed.get());
+        slowFsyncs.get(),
+        failedOperations.get());
   }
 
-  /** Records a deferred fsync of this file. An armed before-fsync crash point fires immediately. */
+  /**
+   * Records that an fsync of this file was requested, and will be carried out later. If the server
+   * is to crash before that fsync, it crashes now.
+   */
   void recordDeferredFsync(String name) {
     crashIfArmed(DiskCrashPoint.ofFsync(roleOfFile.apply(name), /* before= */ true));
     deferredFsyncs.add(name);
   }
 
   private IOException recordFailure(String reason) {
-    failed.incrementAndGet();
+    failedOperations.incrementAndGet();
     return new IOException(reason);
   }
 
@@ -210,7 +216,7 @@ public final class SabotagedDisk extends ForwardingDisk {
     public void fsync() throws IOException {
       long delayNanos = fsyncDelayNanos;
       if (delayNanos > 0) {
-        slowed.incrementAndGet();
+        slowFsyncs.incrementAndGet();
         sleeper.accept(delayNanos);
       }
       boolean wasDeferred = deferredFsyncs.remove(name);

@@ -66,7 +66,7 @@ public record Kubectl(String context, String namespace) {
               .output()
               .strip()
               .lines()
-              .reduce((first, second) -> second)
+              .reduce((earlier, later) -> later)
               .orElse("no answer within " + COMMAND_TIMEOUT.toSeconds() + " s");
       throw new FaultNotInjected("kubectl " + arguments[0] + ": " + lastLine);
     }

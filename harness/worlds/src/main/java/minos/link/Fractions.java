@@ -14,7 +14,7 @@ public final class Fractions {
    * @throws IllegalArgumentException if it is out of range
    */
   public static void requireFraction(String name, double fraction) {
-    if (!(fraction >= 0 && fraction <= 1)) {
+    if (!(fraction >= 0 && fraction <= 1)) { // also rejects NaN
       throw new IllegalArgumentException(name + " is a fraction from 0 to 1, not " + fraction);
     }
   }

@@ -39,8 +39,8 @@ public interface SimSystem<P extends SimProgram> {
   /**
    * Called after each step of a node: its start, a message, a request or a timer. It must not
    * change the node. If the step has called a blocking fsync, the check waits until that has
-   * completed, and is dropped if the node dies before. So record shared state here, not during the
-   * step.
+   * completed, and is dropped if the node dies before. So record what the invariants compare across
+   * nodes here, not during the step.
    *
    * @throws AssertionError if an invariant is violated, with a message such as {@code Election
    *     Safety: n1 and n2 lead in term 3}; the run is then invalid

@@ -18,7 +18,7 @@ record CanaryFiles(RemoteHost host) {
   void startWriting() throws FaultNotInjected {
     host.runOrFail("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
     host.launch(List.of("bash", host.folder() + "/node", "write_unsynced"));
-    // The files are numbered. Wait until the first one has been written.
+    // The files are numbered. Once file 2 exists, file 1 has been written.
     host.runOrFail("until [ -e %s/2 ]; do sleep 0.02; done".formatted(folder()));
   }
 
@@ -36,7 +36,8 @@ record CanaryFiles(RemoteHost host) {
   }
 
   void remove() throws FaultNotInjected {
-    // Move the folder first, so that the writer cannot add files while it is removed.
+    // Move the folder first, so that the writer cannot add files while it is removed. If the move
+    // fails, as it does for a missing folder, the command still succeeds.
     host.runOrFail("! mv %1$s %1$s.old 2>/dev/null || rm -r %1$s.old".formatted(folder()));
   }
 }

@@ -77,6 +77,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
     }
   }
 
+  /** The address at which Minos reaches the machine's port: directly, or through an SSH tunnel. */
   InetSocketAddress forwardIfNeeded(int port) throws FaultNotInjected, IOException {
     if (isDirectlyReachable()) {
       return new InetSocketAddress(addresses().address(), port);

@@ -84,7 +84,7 @@ public final class FolderDisk implements Disk {
 
   private static void fsyncDirectory(Path folder) throws IOException {
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
+      channel.force(/* metaData= */ true);
     }
   }
 
@@ -133,7 +133,7 @@ public final class FolderDisk implements Disk {
       }
       // Stays set if force() throws: a failed fsync may drop the dirty pages, so no retry is safe.
       fsyncFailed = true;
-      channel.force(false);
+      channel.force(/* metaData= */ false);
       fsyncFailed = false;
     }
 

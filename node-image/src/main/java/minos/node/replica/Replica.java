@@ -22,9 +22,9 @@ import minos.raft.SnapshotMetadata;
 
 /**
  * Connects a server's Raft core with its state machine. Executes the core's effects, and holds
- * pending messages, entries and client requests ({@link ClientRequestHandler}). It uses no threads,
- * clocks, sockets or files itself: it passes such effects to its {@link ReplicaEnvironment} in
- * order. Not thread-safe.
+ * messages that wait for the disk, entries that wait for the state machine, and pending client
+ * requests ({@link ClientRequestHandler}). It uses no threads, clocks, sockets or files itself: it
+ * passes such effects to its {@link ReplicaEnvironment} in order. Not thread-safe.
  */
 public final class Replica {
   /** The maximum number of pending requests; further ones are rejected at once. */
@@ -117,7 +117,7 @@ public final class Replica {
     step(new Event.Received(from, incarnation, message));
   }
 
-  /** Called when all writes up to this number are durable. */
+  /** Called when all disk writes up to this number are durable. */
   public void onPersisted(long writeNumber) {
     boolean isNewlyDurable = heldMessages.releaseUpTo(writeNumber);
     if (isNewlyDurable) {

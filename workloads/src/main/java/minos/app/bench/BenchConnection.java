@@ -35,7 +35,7 @@ final class BenchConnection implements AutoCloseable {
   private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final long session;
 
-  /** The start time of each outstanding request, by pipeline slot. */
+  /** The start time of each outstanding request, by slot. A slot holds one request at a time. */
   private long[] startNanos = {};
 
   /** The session's sequence number of each outstanding write, by slot; 0 if there is none. */

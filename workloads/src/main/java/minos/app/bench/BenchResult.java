@@ -25,7 +25,7 @@ record BenchResult(double opsPerSecond, double p50, double p99, double cpuMicros
         failed);
   }
 
-  /** Combines several rounds by taking the median of each metric. */
+  /** Combines several rounds by taking the median of each metric, but the sum of the failures. */
   static BenchResult median(List<BenchResult> rounds) {
     return new BenchResult(
         median(rounds, BenchResult::opsPerSecond),

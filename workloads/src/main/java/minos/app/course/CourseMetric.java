@@ -2,7 +2,7 @@ package minos.app.course;
 
 import java.util.Locale;
 
-/** A value that the course measures in each test; lower is better. */
+/** A value that the course CS3700 measures in each test; lower is better. */
 enum CourseMetric {
   /** The number of messages between replicas; a broadcast counts once for each receiver. */
   TOTAL_MSGS("messages"),

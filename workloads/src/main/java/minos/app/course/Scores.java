@@ -11,11 +11,11 @@ import java.util.OptionalLong;
 import minos.app.course.CourseTestConfiguration.Load;
 
 /**
- * The scores of a test, computed from the message log in the same way as the course does. The final
- * reads, which the course does not have, do not count.
+ * The scores of a test, computed from the message log in the same way as the course CS3700 does.
+ * The final reads, which the course does not have, do not count.
  *
  * @param messages number of messages between replicas
- * @param requests number of requests, by type ({@code get} and {@code put})
+ * @param requests number of requests in the message log, by type ({@code get} and {@code put})
  * @param unanswered number of requests without an answer, by type
  * @param failReplies number of requests that were answered with {@code fail}
  * @param duplicates number of repeated answers
@@ -91,7 +91,7 @@ record Scores(
     private long duplicates;
 
     /** A request and whether it was answered. */
-    private record SentRequest(String requestType, long nanos, boolean answered) {}
+    private record SentRequest(String requestType, long sentNanos, boolean answered) {}
 
     Accumulator(List<String> nodes) {
       this.nodes = nodes;
@@ -120,9 +120,10 @@ record Scores(
         duplicates++;
       } else if (request != null) {
         requestsById.put(
-            messageId, new SentRequest(request.requestType, request.nanos, /* answered= */ true));
+            messageId,
+            new SentRequest(request.requestType, request.sentNanos, /* answered= */ true));
         failReplies += messageType.equals("fail") ? 1 : 0;
-        latencies.add(nanos - request.nanos);
+        latencies.add(nanos - request.sentNanos);
       }
     }
 

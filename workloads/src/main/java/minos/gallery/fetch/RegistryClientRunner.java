@@ -82,7 +82,7 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
   private List<String> awaitOutput(RegistryClient client, Process process)
       throws IOException, InterruptedException, PackagesUnavailableException {
     String step = client.progressLabel() + " with " + client.program();
-    progress.at(step, "");
+    progress.at(step, /* progress= */ "");
     List<String> lines = new ArrayList<>();
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
       process.getOutputStream().close();

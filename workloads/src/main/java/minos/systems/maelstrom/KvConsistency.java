@@ -42,7 +42,7 @@ sealed interface KvConsistency {
    * state, and brings the writer up to date.
    */
   final class Sequential implements KvConsistency {
-    /** Number of states to keep. */
+    /** A read sees one of this many most recent states. */
     private static final long RETAINED_STATES = 32;
 
     private final RandomGenerator random;
@@ -86,7 +86,7 @@ sealed interface KvConsistency {
       // Drop the versions that no retained state can see.
       Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
       if (oldest != null) {
-        keyVersions.headMap(oldest, false).clear();
+        keyVersions.headMap(oldest, /* inclusive= */ false).clear();
       }
       lastSeenByClient.put(client, latestState);
     }

@@ -52,6 +52,7 @@ final class MaelstromClient implements Client {
     PendingOperation operation =
         new PendingOperation(invocation, new HashMap<>(), new TreeMap<>(), done);
     pending = operation;
+    // Switch nodes if the operation names one.
     nodeIndex = Client.position(invocation, protocol.nodes(), nodeIndex);
     List<String> targets =
         WorkloadRpcTranslator.isReadAll(invocation)
@@ -62,7 +63,7 @@ final class MaelstromClient implements Client {
           operation,
           target,
           kafkaClient
-              .map(each -> each.startOperation(invocation))
+              .map(kafka -> kafka.startOperation(invocation))
               .orElseGet(() -> protocol.translator().request(invocation)));
     }
   }
@@ -133,6 +134,7 @@ final class MaelstromClient implements Client {
       complete(operation, completion);
       return;
     }
+    // A read-all succeeds once every node has answered.
     operation.answers.put(request.node, Objects.requireNonNullElse(completion.value(), List.of()));
     if (operation.openRequests.isEmpty()) {
       complete(operation, new Completion(Op.Type.OK, operation.answers, Map.of()));

@@ -22,7 +22,10 @@ import minos.raft.NodeId;
  * history can be checked as well.
  */
 final class InvariantMonitor {
-  /** The property that an unexpected exception violates; fingerprints depend on this name. */
+  /**
+   * The property that an unexpected exception violates; keep the name, since the fingerprints that
+   * identify findings depend on it.
+   */
   private static final String NO_EXCEPTIONS_PROPERTY = "Sanity";
 
   private final Map<NodeId, MonitoredServer> servers = new TreeMap<>();
@@ -34,7 +37,7 @@ final class InvariantMonitor {
   /**
    * Creates the monitor for these servers.
    *
-   * @param clusterClock clock of the cluster
+   * @param clusterClock the simulated time in nanoseconds, for the timestamp of a violation
    */
   InvariantMonitor(List<NodeId> ids, TimingAssumptions timing, LongSupplier clusterClock) {
     this.liveness = new LivenessChecker(safety, timing);

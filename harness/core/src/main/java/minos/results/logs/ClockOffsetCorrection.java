@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import minos.history.History;
 
 /**
- * The nodes' clock offsets, measured inside the nodes during clock faults. At other times the
- * clocks were accurate.
+ * Corrects the timestamps in node logs by the nodes' clock offsets, which were measured inside the
+ * nodes during clock faults. At other times the clocks were accurate.
  */
 public final class ClockOffsetCorrection {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -58,6 +58,8 @@ public final class ClockOffsetCorrection {
   long toRunTime(String node, long nodeNanos, long previousNanos) {
     // No streams, since this runs for each line of a log.
     long lowerBound = previousNanos - TOLERANCE_NANOS;
+    // The candidates: the reading itself, if the clock was right then, and the reading minus each
+    // offset that was measured near the resulting time.
     long earliestMatch =
         nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : NO_MATCH;
     for (Map.Entry<Long, Long> offsetAtTime : offsetsOf(node).entrySet()) {

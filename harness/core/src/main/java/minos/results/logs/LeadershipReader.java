@@ -17,12 +17,12 @@ import minos.results.RunInfo;
 import minos.text.KeywordFilter;
 
 /**
- * Finds out which node was leader when. Tries the nodes' events, then the run's leader queries,
- * then the nodes' logs.
+ * Finds out which node was leader when. Uses the first source that tells: the nodes' {@code
+ * events.jsonl}, the leaders that the run recorded in its history, or the text of the nodes' logs.
  */
 public final class LeadershipReader {
   /** Matches events with which a node begins or ends its leadership. */
-  private static final Pattern EVENT =
+  private static final Pattern LEADERSHIP_EVENT =
       Pattern.compile("\"event\":\"(?:election-won|stepped-down|started)\"");
 
   /**
@@ -85,7 +85,8 @@ public final class LeadershipReader {
       throws FileAccessException {
     NodeLogs logs = NodeLogs.of(folder, info, history);
     List<Traced> events =
-        logs.events(line -> EVENT.matcher(line).find(), /* eventFilter= */ event -> true);
+        logs.events(
+            line -> LEADERSHIP_EVENT.matcher(line).find(), /* eventFilter= */ event -> true);
     if (events.isEmpty()) {
       events = fromHistory(history);
     }

@@ -43,7 +43,7 @@ final class LogLineReader implements AutoCloseable {
     boolean endsWithCr = length > 0 && buffer[start + length - 1] == '\r';
     String line =
         new String(buffer, start, endsWithCr ? length - 1 : length, StandardCharsets.UTF_8);
-    int consumed = Math.min(length + 1, end - start);
+    int consumed = Math.min(length + 1, end - start); // with the line break, if there is one
     start += consumed;
     position += consumed;
     return line;
@@ -74,7 +74,7 @@ final class LogLineReader implements AutoCloseable {
     return count > 0;
   }
 
-  /** The number of bytes up to the end of the last line. */
+  /** The number of bytes up to the end of the line that was returned last. */
   long position() {
     return position;
   }

@@ -87,26 +87,29 @@ final class RunCache {
     // The fields are in the order of RunSummary.fields().
     Iterator<String> values = fields.iterator();
     return new RunSummary(
-        values.next(),
-        Long.parseLong(values.next()),
-        values.next(),
+        /* path= */ values.next(),
+        /* modifiedMillis= */ Long.parseLong(values.next()),
+        /* started= */ values.next(),
         new RunSummary.TestSetup(
-            values.next(),
-            values.next(),
-            values.next(),
-            Integer.parseInt(values.next()),
-            values.next(),
-            values.next(),
-            Long.parseLong(values.next()),
-            values.next()),
-        new RunSummary.Outcome(values.next(), values.next(), values.next()),
+            /* system= */ values.next(),
+            /* workload= */ values.next(),
+            /* world= */ values.next(),
+            /* nodes= */ Integer.parseInt(values.next()),
+            /* faults= */ values.next(),
+            /* flaws= */ values.next(),
+            /* seed= */ Long.parseLong(values.next()),
+            /* version= */ values.next()),
+        new RunSummary.Outcome(
+            /* verdict= */ values.next(),
+            /* firstReason= */ values.next(),
+            /* anomaly= */ values.next()),
         new RunSummary.Metrics(
-            Long.parseLong(values.next()),
-            doubleOrNull(values.next()),
-            longOrNull(values.next()),
-            longOrNull(values.next()),
-            longOrNull(values.next()),
-            Long.parseLong(values.next())));
+            /* ops= */ Long.parseLong(values.next()),
+            /* availability= */ doubleOrNull(values.next()),
+            /* p99Nanos= */ longOrNull(values.next()),
+            /* recoveryNanos= */ longOrNull(values.next()),
+            /* detectedNanos= */ longOrNull(values.next()),
+            /* checkMillis= */ Long.parseLong(values.next())));
   }
 
   private static @Nullable Double doubleOrNull(String text) {

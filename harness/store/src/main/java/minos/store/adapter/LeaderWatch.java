@@ -18,8 +18,9 @@ import minos.time.Time;
  */
 final class LeaderWatch implements AutoCloseable {
   private static final long PAUSE_MIN_NANOS = 100_000_000;
-  private static final long FAST_PAUSE_NANOS = 10_000_000;
+  private static final long FAST_POLLING_PAUSE_MIN_NANOS = 10_000_000;
   private static final long PAUSE_MAX_NANOS = 3_000_000_000L;
+  private static final long FAST_POLLING_DURATION_NANOS = PAUSE_MIN_NANOS;
 
   /** A claim expires when a poll is unanswered for longer than max(this, 3 * usual latency). */
   private static final long OVERDUE_NANOS = 1_000_000_000;
@@ -31,7 +32,7 @@ final class LeaderWatch implements AutoCloseable {
   private final Time time;
   private volatile boolean closed;
   private volatile long fastPollingUntil;
-  private volatile Consumer<String> onClaim = node -> {};
+  private volatile Consumer<String> claimListener = node -> {};
   private boolean hasStarted;
 
   /** Asks a server whether it leads; may block. */
@@ -83,7 +84,7 @@ final class LeaderWatch implements AutoCloseable {
 
   /** Sets the listener that is called, on any thread, when a server starts or stops leading. */
   void onClaim(Consumer<String> listener) {
-    onClaim = listener;
+    claimListener = listener;
   }
 
   /** Polls a server at once. */
@@ -93,9 +94,9 @@ final class LeaderWatch implements AutoCloseable {
         .forEach(server -> server.wakeUp.release());
   }
 
-  /** Briefly polls the followers more often. */
+  /** Briefly polls the followers more often, because an election is expected. */
   void pollFaster() {
-    fastPollingUntil = time.nanos() + PAUSE_MIN_NANOS;
+    fastPollingUntil = time.nanos() + FAST_POLLING_DURATION_NANOS;
   }
 
   @Override
@@ -125,7 +126,7 @@ final class LeaderWatch implements AutoCloseable {
           OptionalLong term = query.leaderTerm(node);
           recordAnswer(term);
           if (wasLeader != term.isPresent()) {
-            onClaim.accept(node);
+            claimListener.accept(node);
           }
           boolean unused = wakeUp.tryAcquire(pauseNanos(), TimeUnit.NANOSECONDS);
           wakeUp.drainPermits();
@@ -141,7 +142,7 @@ final class LeaderWatch implements AutoCloseable {
      */
     private long pauseNanos() {
       if (time.nanos() < fastPollingUntil && claim().isEmpty()) {
-        return Math.clamp(2 * latencyNanos(), FAST_PAUSE_NANOS, PAUSE_MAX_NANOS);
+        return Math.clamp(2 * latencyNanos(), FAST_POLLING_PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
       }
       boolean followsLeader = claim().isEmpty() && claims().findAny().isPresent();
       int slowdown = followsLeader ? 5 : 1;
@@ -155,7 +156,7 @@ final class LeaderWatch implements AutoCloseable {
     private synchronized void recordAnswer(OptionalLong term) {
       long now = time.nanos();
       long elapsedNanos = now - pollStartedAt.orElse(now);
-      // The latency at most doubles, since a fault may have delayed this answer.
+      // The estimate at most doubles, since a fault may have delayed this answer.
       latencyNanos = latencyNanos < 0 ? elapsedNanos : Math.min(elapsedNanos, 2 * latencyNanos);
       pollStartedAt = OptionalLong.empty();
       long since = claim.map(Claim::since).orElse(now);

@@ -80,6 +80,10 @@ public abstract class OffsetTrackingClient implements Client {
         });
   }
 
+  /**
+   * Reads until nothing new arrives. While acknowledged data is missing, retries for up to {@link
+   * #LAG_NANOS_MAX}.
+   */
   final void readToEnd(Cursor cursor, Consumer<Completion> done) {
     readToEnd(cursor, time.nanos(), done);
   }

@@ -71,7 +71,7 @@ record ComposeServiceParser(
             service.string("user"),
             service.string("working_dir")),
         mounts(),
-        new ComposeService.Network(ports(), hostNames(), address()),
+        new ComposeService.Network(ports(), hostNames(), fixedAddress()),
         parseStartup(),
         ignoredKeys());
   }
@@ -101,7 +101,9 @@ record ComposeServiceParser(
   private ComposeService.Startup parseStartup() {
     Optional<String> replicas = service.string("scale");
     for (YamlFields deploy : mappings(service, "deploy")) {
-      replicas = replicas.isPresent() ? replicas : deploy.string("replicas");
+      if (replicas.isEmpty()) {
+        replicas = deploy.string("replicas");
+      }
     }
     if (!replicas.orElse("1").matches("\\d{1,2}")) {
       throw service.error(
@@ -141,7 +143,7 @@ record ComposeServiceParser(
     return names("networks").isEmpty() ? Set.of("default") : Set.copyOf(names("networks"));
   }
 
-  private Optional<String> address() {
+  private Optional<String> fixedAddress() {
     for (String network : names("networks")) {
       for (String address : nestedValues("networks", network, "ipv4_address")) {
         if (!address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
@@ -357,6 +359,7 @@ record ComposeServiceParser(
       case "NONE" -> List.of();
       case "CMD" -> argv.subList(1, argv.size());
       case "CMD-SHELL" -> List.of("/bin/sh", "-c", argv.getLast());
+      // A single string instead of a list is a shell command.
       default -> List.of("/bin/sh", "-c", argv.getFirst());
     };
   }

@@ -41,6 +41,8 @@ public record ServerDescription(
     MachineSetup machine) {
 
   private static final String PREPARED_MARKER_FILE = ".minos-prepared";
+
+  /** Runs a command in a user namespace, where it sees itself as an ordinary user. */
   private static final List<String> DROP_ROOT_PREFIX =
       List.of("unshare", "--user", "--map-user=1000", "--map-group=1000");
 
@@ -48,7 +50,8 @@ public record ServerDescription(
    * The program that a server runs.
    *
    * @param folder the working directory of commands
-   * @param serverFolder the working directory of a plain server process, if it differs
+   * @param serverFolder the working directory of a server that runs as a plain process, if it
+   *     differs from {@code folder}
    * @param commands one per server; remaining servers use the last command
    * @param arguments extra arguments; in a container, they follow the entry point
    * @param environment variables added to Minos's own environment
@@ -72,7 +75,7 @@ public record ServerDescription(
   /** Whether servers connect to their peers, or to other roles, through Minos's relays. */
   public boolean usesRelays() {
     // Matches the placeholders for ports of other servers, such as {db.client} or {peer.all}.
-    // Excludes {n1.client}, and a role's members, address and ip.
+    // Excludes {n1.client}, {db.members}, {db.address} and {db.ip}.
     return Stream.concat(memberTemplate.stream(), templates())
         .flatMap(it -> it.placeholders().stream())
         .anyMatch(name -> name.matches("(?!n\\d+\\.).*\\.(?!members|address|ip$)\\w.*"));

@@ -48,7 +48,7 @@ final class EtcdClientWatch implements AutoCloseable {
     }
     return changes.stream()
         .filter(EtcdWatch::isChange)
-        .<List<?>>map(change -> change.subList(0, 2))
+        .<List<?>>map(change -> change.subList(0, 2)) // drops the key
         .toList();
   }
 
@@ -75,7 +75,7 @@ final class EtcdClientWatch implements AutoCloseable {
             /* extraWatches= */ 0);
     current = Optional.of(watch);
     currentNode = server.node();
-    if (closed) {
+    if (closed) { // Another thread may have called close() before the new watch was stored.
       watch.close();
     }
     return watch;

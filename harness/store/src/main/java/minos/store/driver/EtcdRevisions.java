@@ -73,8 +73,8 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   /**
-   * Returns {@code max(compacted, latest - back)}. This favors the oldest remaining revision, where
-   * bugs are common.
+   * Goes back from the latest revision, but not past the last compaction. So the result is often
+   * the oldest remaining revision, where bugs are common.
    */
   private long resolveRevision(JsonNode argument) {
     return Math.max(compactedRevision.get(), latestRevision.get() - argument.path("back").asLong());
@@ -129,6 +129,8 @@ final class EtcdRevisions implements AutoCloseable {
     try {
       EtcdWatch watch = slot.watch;
       if (watch == null || watch.hasEnded() || argument.has("back")) {
+        // Start anew at the requested revision, or resume an ended watch where it stopped, skipping
+        // compacted revisions.
         long afterRevision =
             watch == null || argument.has("back")
                 ? startRevision(argument) - 1
@@ -162,12 +164,13 @@ final class EtcdRevisions implements AutoCloseable {
    * the stream) mimics a reconnecting client that is unaware of compactions. The revision may then
    * be compacted already, so that the store has to cancel the watches.
    */
-  private long startRevision(JsonNode watch) {
-    return watch.has("others")
-        ? Math.max(1, latestRevision.get() - watch.path("back").asLong())
-        : resolveRevision(watch);
+  private long startRevision(JsonNode argument) {
+    return argument.has("others")
+        ? Math.max(1, latestRevision.get() - argument.path("back").asLong())
+        : resolveRevision(argument);
   }
 
+  /** Collects all changes from the last compaction up to the last acknowledged change. */
   private Object watchAll(DriverSettings.Server server) throws IOException, InterruptedException {
     long afterRevision = compactedRevision.get();
     long targetRevision = lastChangeRevision.get();

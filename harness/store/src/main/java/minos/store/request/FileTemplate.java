@@ -50,6 +50,6 @@ public record FileTemplate(String target, String text) {
     return new ServerFile(
         dataFolder.resolve(target),
         () -> fill(values.asStrings()).getBytes(StandardCharsets.UTF_8),
-        text.startsWith("#!"));
+        /* isExecutable= */ text.startsWith("#!"));
   }
 }

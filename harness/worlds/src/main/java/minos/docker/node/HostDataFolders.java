@@ -19,7 +19,8 @@ public final class HostDataFolders {
 
   /**
    * Maps each data folder's container path to its Docker host path. If the spec lists no data
-   * folders, as in a kept cluster, uses all Minos volumes except the tools volume.
+   * folders, as in a cluster that an earlier run left running, uses all Minos volumes except the
+   * tools volume.
    */
   public static SequencedMap<String, Path> byContainerPath(Engine engine, ContainerNode node)
       throws FaultNotInjected {
@@ -64,7 +65,9 @@ public final class HostDataFolders {
             foldersByPrefix.put(namePrefix, hostPath);
           });
       return new DataFolderFiles(
-          foldersByPrefix, node.spec().layout()::is, node.loopDisk().isPresent());
+          foldersByPrefix,
+          node.spec().layout()::is,
+          /* areLoopDisks= */ node.loopDisk().isPresent());
     } catch (RuntimeException e) {
       throw new FaultNotInjected(node.name() + ": its volume: " + Engine.reason(e), e);
     }

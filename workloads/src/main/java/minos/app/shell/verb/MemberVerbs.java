@@ -92,7 +92,7 @@ final class MemberVerbs {
         requireUsage(nodes.size() == 1 || isLearner, ADD_USAGE);
         yield applyChange(
             session,
-            NO_CHANGE,
+            /* removal= */ NO_CHANGE,
             parseNewServers(nodes.subList(0, 1)),
             isLearner ? MembershipChange::addLearner : MembershipChange::add);
       }
@@ -151,7 +151,12 @@ final class MemberVerbs {
         table(view.membership()));
   }
 
-  /** Starts new servers before the change, and stops them again if it is rejected. */
+  /**
+   * Starts new servers before the change, and stops them again if it is rejected.
+   *
+   * @param addition creates the change that adds one of {@code newServers}, from its name and
+   *     address
+   */
   private static VerbResult applyChange(
       ShellSession session,
       MembershipChange removal,
