@@ -97,7 +97,7 @@ final class ConvertCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     Optional<ExportTarget> tool = Optional.ofNullable(targetFormat).flatMap(ExportTarget::named);
-    // Elle is the only tool that needs a printer; the other tools get a folder.
+    // Of the tools, only Elle gets a file. The others get a folder, and leave the printer unused.
     HistoryPrinter printer = tool.isPresent() ? HistoryConverter::writeForElle : printer(format());
     boolean writesFolder = tool.isPresent() && tool.get() != ExportTarget.ELLE;
     if (writesFolder && output.equals(STDIO_ARGUMENT)) {

@@ -34,7 +34,7 @@ public final class RetryWithoutDamage {
     if (!hasFailedHealing || FaultRecord.unhealedDamagedNodes(records).isEmpty()) {
       return retry;
     }
-    // Unlike the entries of a written script, the records name the nodes that were hit.
+    // Unlike the entries of a user's script, the records name the nodes that were hit.
     List<FaultScript.Entry> applied =
         records.stream().flatMap(it -> FaultScript.Entry.of(it).stream()).toList();
     History history = RunFolder.readHistory(unknownRun.historyFile());
@@ -46,8 +46,8 @@ public final class RetryWithoutDamage {
             .toList();
     FaultScript script = new FaultScript(FaultScript.SHRUNK_SOURCE, faults).withoutConflicts();
     FaultSelection selected = retry.test().faults();
-    // Keep the selected names, which withScript replaces. If the name is "available", a crash point
-    // that the retry does not reach again does not make the verdict unknown.
+    // Keep the selected names, which withScript replaces. With --faults available, the verdict then
+    // does not become unknown just because the retry misses one of the recorded crash points.
     return retry.with(
         retry.test().with(selected.withScript(Optional.of(script)).withNames(selected.names())));
   }

@@ -15,7 +15,10 @@ import minos.suite.report.FindingText;
 import minos.text.MinosCommandName;
 import org.jspecify.annotations.Nullable;
 
-/** Shows each suite as tables: a row per finding or group of cases, a column per suite run. */
+/**
+ * Shows each suite as tables: a row per finding or group of cases, a column per suite run. The CSS
+ * class {@code s} marks a status, and {@code v} a verdict.
+ */
 final class SuitesPage {
   private static final int TIMESTAMP_CHARS = "2026-11-20 14:30".length();
 

@@ -9,7 +9,11 @@ import minos.bytes.MalformedBytesException;
 import minos.raft.RaftRules;
 import org.jspecify.annotations.Nullable;
 
-/** Restores the state machine from a snapshot, fed in chunks of any size. */
+/**
+ * Restores the state machine from a snapshot, fed in chunks of any size. A snapshot is a sequence
+ * of length-prefixed blocks, each with tagged records; the header record comes first, and only
+ * once.
+ */
 public final class SnapshotDecoder {
   private static final int LENGTH_BYTES = 4;
 
@@ -20,7 +24,7 @@ public final class SnapshotDecoder {
   private byte[] pendingBytes = new byte[0];
   private @Nullable StoredObject currentObject;
   private long appliedIndex;
-  private long recordsRead;
+  private long sessionsAndObjectsRead;
   private boolean sawHeader;
   private boolean sawEnd;
 
@@ -81,13 +85,13 @@ public final class SnapshotDecoder {
         case SnapshotEncoder.SESSION -> {
           long sessionId = decoder.varint();
           sessions.restore(sessionId, decoder);
-          recordsRead++;
+          sessionsAndObjectsRead++;
         }
         case SnapshotEncoder.OBJECT -> {
           String name = decoder.string();
           currentObject = decodeObject(name, decoder);
           objects.put(name, currentObject);
-          recordsRead++;
+          sessionsAndObjectsRead++;
         }
         case SnapshotEncoder.ELEMENTS -> decodeMoreElements(decoder);
         case SnapshotEncoder.END -> decodeEnd(decoder);
@@ -134,9 +138,9 @@ public final class SnapshotDecoder {
 
   private void decodeEnd(Decoder decoder) throws MalformedBytesException {
     long count = decoder.varint();
-    if (count != recordsRead) {
+    if (count != sessionsAndObjectsRead) {
       throw decoder.malformed(
-          "the snapshot should have " + count + " records, but has " + recordsRead);
+          "the snapshot should have " + count + " records, but has " + sessionsAndObjectsRead);
     }
     sawEnd = true;
   }
@@ -148,7 +152,8 @@ public final class SnapshotDecoder {
    */
   public StateMachine finish() throws MalformedBytesException {
     if (!sawEnd || pendingBytes.length > 0) {
-      throw new MalformedBytesException("the snapshot ends after " + recordsRead + " records");
+      throw new MalformedBytesException(
+          "the snapshot ends after " + sessionsAndObjectsRead + " records");
     }
     return new StateMachine(rules, new NamedObjects(objects), sessions, appliedIndex);
   }

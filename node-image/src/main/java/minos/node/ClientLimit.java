@@ -23,6 +23,7 @@ final class ClientLimit {
   }
 
   static int maxClients(long descriptors) {
+    // Even if the limit is too low for the reserve, clients get a quarter of it.
     long clientFds = Math.max(descriptors - RESERVED_DESCRIPTORS, descriptors / 4);
     return (int) Math.min(MAX_CLIENTS, clientFds);
   }

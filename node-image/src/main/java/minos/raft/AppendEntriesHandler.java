@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles AppendEntries on a follower (figure 2, receiver implementation). A follower acknowledges
- * only entries that are on its disk.
+ * Handles AppendEntries on a follower (Raft paper, figure 2, receiver implementation). A follower
+ * acknowledges only entries that are on its disk.
  */
 record AppendEntriesHandler(ServerState server, RaftRules rules) {
   /** The result of {@link #onRequest} if the logs do not match. */
@@ -25,7 +25,8 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   /**
    * Appends a leader's entries to the log.
    *
-   * @return the index of the last entry on which both logs agree, or -1 if the request was rejected
+   * @return the index of the last entry on which both logs agree, or {@link #REJECTED} if the
+   *     request was rejected
    */
   long onRequest(NodeId leader, Message.AppendRequest request) {
     Log log = server.log();
@@ -39,7 +40,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
     }
     long localTerm = log.idAt(previous.index()).term();
     if (!rules.isConsistent(previous, localTerm, log.last().term())) {
-      // The hint lets the leader skip the whole conflicting term at once (§5.3).
+      // The index in the reply lets the leader skip the whole conflicting term at once (§5.3).
       reply(leader, request, /* matched= */ false, log.lastIndexBeforeTerm(localTerm));
       return REJECTED;
     }
@@ -66,8 +67,8 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
 
   /**
    * Renumbers a request's entries consecutively from prevLogIndex + 1. A server with a planted flaw
-   * does this to mimic most stores, which send no per-entry index and so cannot notice a skipped
-   * entry.
+   * (a deliberate bug) does this to mimic most stores, which send no per-entry index and so cannot
+   * notice a skipped entry.
    */
   private static List<Entry> renumbered(Message.AppendRequest request) {
     List<Entry> renumbered = new ArrayList<>();

@@ -1,6 +1,9 @@
 package minos.raft;
 
-/** Advances the commit index, on leaders and on followers (§5.3, §5.4.2). */
+/**
+ * Advances the commit index, on leaders and on followers (Raft paper, §5.3, §5.4.2). Decisions go
+ * through {@code rules}, which a planted flaw (a deliberate bug) may override.
+ */
 record CommitIndexUpdater(ServerState server, RaftRules rules) {
 
   /**
@@ -44,7 +47,8 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
         rules.followerCommit(server.commitIndex(), leaderCommit, lastNewIndex, lastIndex);
     // A planted flaw may have truncated committed entries. Such a server skips an index past the
     // end of its log; a correct one would halt in commitUpTo.
-    if (rules.stopsOnViolation() || newCommitIndex <= lastIndex) {
+    boolean hasPlantedFlaw = !rules.stopsOnViolation();
+    if (!hasPlantedFlaw || newCommitIndex <= lastIndex) {
       server.commitUpTo(newCommitIndex);
     }
   }

@@ -44,7 +44,8 @@ final class MembershipHistory {
   }
 
   /**
-   * Removes the memberships from this index on, so the server falls back to the previous one (§6).
+   * Removes the memberships from this index on, so the server falls back to the previous one (Raft
+   * paper, §6).
    */
   void truncateFrom(long index) {
     while (lastIndex() >= index) {
@@ -72,7 +73,10 @@ final class MembershipHistory {
     return memberships.getLast().index();
   }
 
-  /** The membership that the server uses: the latest one, unless a planted flaw skips it. */
+  /**
+   * The membership that the server uses: the latest one, unless a deliberate bug in the rules skips
+   * it.
+   */
   Membership current(long commitIndex) {
     int position = memberships.size() - 1;
     while (position > 0

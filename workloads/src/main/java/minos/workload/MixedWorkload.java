@@ -97,9 +97,9 @@ public final class MixedWorkload {
   }
 
   /**
-   * Draws each operation from a random kind's generator. Read-only clients use only registers and
-   * counters. The generators of the other kinds would make them write, and a write can redirect a
-   * client to another server.
+   * Draws each operation from a random kind's generator. Some clients only read, since a write can
+   * redirect a client to another server. They use only registers and counters, since the generators
+   * of the other kinds would make them write.
    */
   private record RandomKindGenerator(Seed seed, int concurrency, List<Generator> generators)
       implements Generator {
@@ -141,7 +141,7 @@ public final class MixedWorkload {
     }
   }
 
-  /** Maps keys to {@code key * kinds + kind}, so that kinds share no key. */
+  /** Maps keys to {@code key * KINDS.size() + kind}, so that kinds share no key. */
   private record RenumberingGenerator(int kind, Generator generator) implements Generator {
     @Override
     public Next next(Context context) {

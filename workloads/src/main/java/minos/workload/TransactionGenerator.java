@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param writeFunction the write step's name, such as {@code append}
  * @param keys the active keys
  * @param writeCounts each key's write count, which is also its last value
- * @param nextUnusedKey the next unused key
+ * @param nextUnusedKey replaces the next key that reaches its write limit
  */
 public record TransactionGenerator(
     String writeFunction,

@@ -24,8 +24,8 @@ public record Disturbance(Trouble trouble, Map<String, Long> amounts) {
   }
 
   /**
-   * The fault's strength on a link: max(source, target), or the target's amount if one-way. 0 if
-   * undisturbed.
+   * The fault's strength on a link: the larger amount of its two nodes, or the target's amount if
+   * one-way. 0 if undisturbed.
    */
   public long on(String source, String target) {
     return trouble.isOneWay()

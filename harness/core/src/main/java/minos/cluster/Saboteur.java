@@ -1,6 +1,6 @@
 package minos.cluster;
 
-/** Injects faults inside a node that was built for tests. */
+/** Injects faults into the disk operations of a node. In method names, a "force" is an fsync. */
 public interface Saboteur {
   /**
    * Executes a command: {@code crash POINT}, {@code slow MILLIS}, {@code full}, {@code fail},

@@ -22,8 +22,8 @@ import minos.outcome.Finding;
 import minos.results.FileAccessException;
 
 /**
- * Masks secrets in a run's files. In JSON, only store output is masked, so a password such as
- * {@code read} cannot corrupt a history.
+ * Masks secrets in a run's files. In JSON, only store output is masked, so a password that happens
+ * to be {@code read} does not mask the names of operations.
  */
 record SecretMasker(Secrets secrets) {
   private static final int CHUNK_BYTES = 1 << 20;

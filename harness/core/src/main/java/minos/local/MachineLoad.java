@@ -49,7 +49,7 @@ public record MachineLoad(double load, int processors) {
     }
   }
 
-  /** How much longer nodes may take to start. */
+  /** How much longer than their start timeout nodes may take to start under this load. */
   public Duration extraStartTime() {
     return isHeavy() ? EXTRA_START_TIME : Duration.ZERO;
   }

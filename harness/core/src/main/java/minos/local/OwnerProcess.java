@@ -43,7 +43,10 @@ public record OwnerProcess(long pid, long startTime, String machine) {
     return pid + "@" + startTime + "@" + machine;
   }
 
-  /** Whether the process has certainly ended; always false for another machine. */
+  /**
+   * Whether the process has certainly ended; false for another machine, and true for an earlier
+   * boot of this one.
+   */
   public boolean hasExited() {
     return machine.equals(MachineIdentity.CURRENT.name())
         ? !startTime(pid).equals(Optional.of(startTime))
@@ -57,7 +60,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
       String[] afterCommand = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       return Optional.of(
           Long.parseLong(afterCommand[START_TIME_FIELD - FIRST_FIELD_AFTER_COMMAND]));
-    } catch (IOException e) {
+    } catch (IOException e) { // The process has ended, or this system has no /proc.
       return ProcessHandle.of(processId)
           .filter(ProcessHandle::isAlive)
           .flatMap(process -> process.info().startInstant())

@@ -69,7 +69,7 @@ public final class ProcessGroups {
   public static synchronized void killAll() {
     try {
       if (watchdog != null) {
-        watchdog.getOutputStream().close();
+        watchdog.getOutputStream().close(); // At EOF, it kills the groups and exits.
       }
     } catch (IOException e) {
       // The watchdog has already exited.
@@ -88,8 +88,8 @@ public final class ProcessGroups {
   public static Process start(LocalProgram program, UnaryOperator<ProcessBuilder> redirects)
       throws IOException {
     List<String> commandLine = new ArrayList<>(program.commandLine());
-    // Skip setsid if the program cannot start, so the caller gets an exception instead of an exit
-    // code.
+    // detached() below creates the group through setsid. Skip that if the program cannot start, so
+    // that the caller gets an exception instead of an exit code.
     Optional<File> executable =
         ScriptInterpreter.findProgram(
                 commandLine.getFirst(), program.folder().toAbsolutePath().toFile())

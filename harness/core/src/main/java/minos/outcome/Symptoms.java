@@ -24,7 +24,7 @@ public final class Symptoms {
    * Anomalies in which a read misses a write. The checker's name for one depends on the key's
    * previous value.
    */
-  private static final Set<String> STALE_READ_RULES =
+  private static final Set<String> READ_MISSES_WRITE_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
   /**
@@ -45,16 +45,18 @@ public final class Symptoms {
           "failed check of ballast",
           "failed check of replicas");
 
-  /** A store that loses everything has a contradiction for each of thousands of keys. */
+  /**
+   * A limit, since a store that loses everything has a contradiction for each of thousands of keys.
+   */
   private static final int COUNTEREXAMPLES_MAX = 50;
 
   private Symptoms() {}
 
-  /** See {@link Finding#symptomClass}. */
+  /** Maps all symptoms of a missing write to one signature; see {@link Finding#symptomClass}. */
   static Signature classOf(Signature symptom) {
-    return STALE_READ_RULES.contains(symptom.reason())
+    return READ_MISSES_WRITE_RULES.contains(symptom.reason())
             || MISSING_WRITE_SYMPTOMS.contains(symptom.reason())
-        ? new Signature("missing write", List.of())
+        ? new Signature("missing write", /* frames= */ List.of())
         : symptom;
   }
 
@@ -89,18 +91,19 @@ public final class Symptoms {
     return bySymptom.entrySet().stream()
         .map(each ->
             genericFinding.with(
-                new Signature(each.getKey(), List.of()),
+                new Signature(each.getKey(), /* frames= */ List.of()),
                 Finding.Evidence.of(Optional.of(each.getValue()))))
         .toList();
   }
 
   /**
-   * Names the symptom. If a later read returns the missed write, it is a stale read; otherwise a
-   * lost write. Empty if a newer write makes this undecidable.
+   * Names the symptom, usually by the violated rule. A read that missed a write is a stale read if
+   * a later read returns that write, and otherwise shows a lost write. Empty if a concurrent or
+   * later write, or a read of yet another value, makes this undecidable.
    */
   private static Optional<String> symptom(
       Counterexample counterexample, List<Operation> operations) {
-    if (!STALE_READ_RULES.contains(counterexample.certificate().rule())) {
+    if (!READ_MISSES_WRITE_RULES.contains(counterexample.certificate().rule())) {
       return Optional.of(counterexample.certificate().rule());
     }
     Operation wrongReadOperation = counterexample.refused();

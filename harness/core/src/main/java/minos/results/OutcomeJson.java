@@ -50,13 +50,13 @@ final class OutcomeJson {
     return verdict.parts().stream()
         .filter(part -> part.checker().equals(RunCheck.RUN.label()))
         .findFirst()
-        .map(run -> readRun(run, root));
+        .map(runVerdict -> readRun(runVerdict, root));
   }
 
-  private static Outcome readRun(Verdict run, JsonNode root) {
+  private static Outcome readRun(Verdict runVerdict, JsonNode root) {
     Outcome outcome = Outcome.EMPTY;
-    List<String> runOnlyReasons = new ArrayList<>(run.reasons());
-    for (Verdict part : run.parts()) {
+    List<String> runOnlyReasons = new ArrayList<>(runVerdict.reasons());
+    for (Verdict part : runVerdict.parts()) {
       RunCheck check = RunCheck.fromLabel(part.checker());
       runOnlyReasons.removeAll(part.reasons());
       if (isFinding(check, part)) {
@@ -65,19 +65,25 @@ final class OutcomeJson {
       } else if (part.validity() == Validity.UNKNOWN) {
         // Skip reasons that the run's verdict omitted as side effects of another problem.
         List<String> reportedReasons =
-            part.reasons().stream().filter(run.reasons()::contains).toList();
+            part.reasons().stream().filter(runVerdict.reasons()::contains).toList();
         Doubt.Rank rank = check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT;
         outcome = outcome.withDoubts(Doubt.of(check, rank, reportedReasons));
       } else {
         outcome = outcome.withChecks(check);
       }
     }
-    boolean partsExplainVerdict = outcome.validity() == run.validity();
+    boolean partsExplainVerdict = outcome.validity() == runVerdict.validity();
     if (!partsExplainVerdict) {
       return outcome.withCheckResult(
-          RunCheck.RUN, new Verdict(run.validity(), run.checker(), run.reasons(), List.of()));
+          RunCheck.RUN,
+          new Verdict(
+              runVerdict.validity(),
+              runVerdict.checker(),
+              runVerdict.reasons(),
+              /* parts= */ List.of()));
     }
-    return run.validity() == Validity.VALID
+    // Reasons that no part gives are about the run as a whole.
+    return runVerdict.validity() == Validity.VALID
         ? outcome
         : outcome.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, runOnlyReasons));
   }

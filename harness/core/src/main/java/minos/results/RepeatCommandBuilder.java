@@ -118,7 +118,7 @@ public final class RepeatCommandBuilder {
     if (!system.equals(RunDescription.EMPTY.get(SYSTEM))) {
       options.addAll(List.of(WORKLOAD, NODES));
     }
-    // The dense schedule and versioned stores such as nats@2.9.10 have their own load defaults.
+    // Versioned stores (nats@2.9.10) and the fault schedule "dense" have their own load defaults.
     if (system.contains("@") || test.faults().timing().isDense()) {
       options.addAll(List.of(TIME, CONCURRENCY, RATE, KEYS));
     }

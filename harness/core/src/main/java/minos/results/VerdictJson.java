@@ -55,7 +55,7 @@ public final class VerdictJson {
             .put("changed", readBack.changed())
             .put("readBack", readBack.anywhere());
     readBack.byNode().forEach(objects.putObject("readBackAt")::put);
-    fill(tested, coverage.background());
+    fillBackground(tested, coverage.background());
     NotTestedText.sentences(coverage.notTested()).forEach(tested.putArray("advice")::add);
     NotTestedJson.write(coverage.notTested(), root);
     return JsonTrees.prettyPrint(root);
@@ -64,11 +64,12 @@ public final class VerdictJson {
   private static ObjectNode tree(Verdict verdict, Optional<StoreFailure> failure, long checkNanos) {
     ObjectNode root = StoredJsonFormat.VERDICT.newObject();
     failure.ifPresent(it -> root.put(FAILURE, it.label()));
-    fill(root, verdict);
+    fillVerdict(root, verdict);
     fillSecondOpinion(root, verdict);
     return root.put("checkMillis", checkNanos / 1_000_000);
   }
 
+  /** Adds the verdict of Knossos, if it checked the history, too. */
   private static void fillSecondOpinion(ObjectNode root, Verdict verdict) {
     SecondOpinion.findIn(verdict)
         .ifPresent(opinion ->
@@ -110,7 +111,7 @@ public final class VerdictJson {
       ObjectNode omitted = root.putObject("omitted");
       checkedFile.omissions().byLabel().forEach(omitted::put);
     }
-    fill(root, verdict);
+    fillVerdict(root, verdict);
     fillSecondOpinion(root, verdict);
     checkedFile
         .jepsen()
@@ -163,16 +164,16 @@ public final class VerdictJson {
     return readVerdict(folder).map(Verdict::reasons).orElse(List.of());
   }
 
-  /** Whether the store acknowledged any ballast; false without a verdict.json. */
+  /**
+   * Whether the store acknowledged any ballast (background writes); false without a verdict.json.
+   */
   static boolean hasBallast(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.VERDICT, root -> root.path("tested").has("ballast"))
         .orElse(false);
   }
 
-  /**
-   * The end times of the first wrong read of ballast (background data), and of the write it missed.
-   */
+  /** The end times of the first wrong read of ballast, and of the write it missed. */
   public static List<Long> wrongBallastNanos(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.VERDICT, root -> root.at("/tested/ballast").findValues("nanos"))
@@ -194,7 +195,7 @@ public final class VerdictJson {
     return folder.readJson(StoredJsonFormat.VERDICT, VerdictJson::read);
   }
 
-  private static void fill(ObjectNode tested, BackgroundResults background) {
+  private static void fillBackground(ObjectNode tested, BackgroundResults background) {
     if (background.ballast().changes() > 0) {
       tested.set("ballast", JSON.valueToTree(background.ballast()));
     }
@@ -215,20 +216,25 @@ public final class VerdictJson {
         .forEach(node -> tested.withArrayProperty("agreeing").add(node));
   }
 
-  private static void fill(ObjectNode node, Verdict verdict) {
+  private static void fillVerdict(ObjectNode node, Verdict verdict) {
     node.put("verdict", label(verdict.validity())).put("checker", verdict.checker());
     verdict.reasons().forEach(node.putArray("reasons")::add);
     verdict
         .counterexample()
-        .ifPresent(counterexample -> fill(node.putObject("counterexample"), counterexample));
+        .ifPresent(
+            counterexample -> fillCounterexample(node.putObject("counterexample"), counterexample));
     if (!verdict.parts().isEmpty()) {
       var parts = node.putArray("parts");
-      verdict.parts().forEach(part -> fill(parts.addObject(), part));
+      verdict.parts().forEach(part -> fillVerdict(parts.addObject(), part));
     }
   }
 
-  /** Identifies operations by the index of their invocation in the history. */
-  private static void fill(ObjectNode node, Counterexample counterexample) {
+  /**
+   * Identifies operations by the index of their invocation in the history. {@code refused} is the
+   * operation that fits no legal order, {@code core} lists the contradicting operations, and {@code
+   * possible} the states that the object could have had.
+   */
+  private static void fillCounterexample(ObjectNode node, Counterexample counterexample) {
     node.put("refused", counterexample.refused().invocation().index());
     var core = node.putArray("core");
     counterexample.core().forEach(operation -> core.add(operation.invocation().index()));

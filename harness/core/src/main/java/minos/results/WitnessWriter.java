@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a linearization of a history as JSON lines: the operations on each object, in the order in
- * which they took effect. If no witness is added, no file is left.
+ * which they took effect. If no witness (one object's order) is added, no file is left.
  */
 public final class WitnessWriter implements AutoCloseable {
   private final Path file;

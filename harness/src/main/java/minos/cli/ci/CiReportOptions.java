@@ -53,12 +53,12 @@ public final class CiReportOptions {
         || reportFolder != null
         || markdown != null
         || json != null
-        || isGitHub();
+        || isStandaloneOnGitHub();
   }
 
   /**
-   * Overwrites old reports with an error, so that CI sees no stale result if this command is
-   * killed.
+   * Replaces the old JUnit XML and report folder with an error, and deletes the other reports, so
+   * that CI sees no stale result if this command is killed.
    */
   public void replaceOldReports() throws FileAccessException {
     new CiErrorReport(Optional.ofNullable(junitXml), Optional.ofNullable(this.reportFolder))
@@ -80,7 +80,7 @@ public final class CiReportOptions {
     write(junitXml, JUnitXml.of(report));
     write(markdown, MarkdownSummary.of(report));
     write(json, SuiteJson.format(report));
-    if (isGitHub()) {
+    if (isStandaloneOnGitHub()) {
       GitHubAnnotations.of(report).forEach(console::annotate);
       String stepSummaryFile = System.getenv().getOrDefault("GITHUB_STEP_SUMMARY", "");
       if (!stepSummaryFile.isEmpty()) {
@@ -93,7 +93,7 @@ public final class CiReportOptions {
     }
   }
 
-  private static boolean isGitHub() {
+  private static boolean isStandaloneOnGitHub() {
     return StandaloneProcess.isStandalone() && "true".equals(System.getenv("GITHUB_ACTIONS"));
   }
 

@@ -24,8 +24,8 @@ public final class ResultsOption {
   }
 
   /**
-   * Prepares the folder for new runs. If the default folder is not writable, warns and uses a
-   * temporary folder.
+   * Unless the user chose a folder, prepares the default one for new runs, and from then on treats
+   * it as chosen. If the default folder is not writable, warns and uses a temporary folder.
    */
   public void prepareFolder(Console console) throws FileAccessException {
     if (explicitFolder().isPresent()) {

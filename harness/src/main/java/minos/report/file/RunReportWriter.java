@@ -61,8 +61,8 @@ public final class RunReportWriter {
   }
 
   /**
-   * Formats the contradiction as a standalone history. {@code minos check} finds the same violation
-   * in it.
+   * Formats the contradiction as a standalone history, with the writes of the values that it
+   * mentions. {@code minos check} finds the same violation in it.
    */
   public static String jsonLines(Contradiction contradiction, List<OperationSpan> all) {
     List<Operation> core =

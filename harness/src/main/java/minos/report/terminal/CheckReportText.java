@@ -36,6 +36,7 @@ public final class CheckReportText {
    * @param property the checked property, such as {@code linearizable}
    * @param model the model's name, and how it was chosen
    * @param omissions the ignored events in malformed lines
+   * @param nanos how long the check took
    */
   public record Summary(
       String name,

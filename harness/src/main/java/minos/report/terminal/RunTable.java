@@ -25,8 +25,8 @@ public final class RunTable {
   /**
    * Formats a heading and one line per run; empty if there are no runs.
    *
-   * @param columns the width at which to truncate the reason column; errors of unreadable runs stay
-   *     whole
+   * @param columns the line width; only the reason column is truncated to fit, and errors of
+   *     unreadable runs stay whole
    */
   public static List<String> of(List<RunSummary> runs, Paint paint, int columns) {
     if (runs.isEmpty()) {
@@ -80,8 +80,10 @@ public final class RunTable {
     String reason = row.getLast();
     boolean keepsWholeLine = verdict.equals(RunSummary.UNREADABLE) || reason.isEmpty();
     int reasonStart = line.length() - reason.length();
-    int max = Math.max(columns, reasonStart + REASON_WIDTH_MIN);
-    return keepsWholeLine || line.length() <= max ? line : line.substring(0, max - 1) + "…";
+    int lineWidthMax = Math.max(columns, reasonStart + REASON_WIDTH_MIN);
+    return keepsWholeLine || line.length() <= lineWidthMax
+        ? line
+        : line.substring(0, lineWidthMax - 1) + "…";
   }
 
   private static String colourVerdict(String line, RunSummary run, Paint paint) {

@@ -13,7 +13,10 @@ import minos.host.remote.RemoteHost;
 import minos.host.remote.RemoteNode;
 import minos.time.Polling;
 
-/** A node in a pod, which may be deleted. */
+/**
+ * A node in a pod, which a fault may delete. The node is "attached" if Minos does not launch its
+ * server.
+ */
 public final class PodNode extends RemoteNode {
   private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 

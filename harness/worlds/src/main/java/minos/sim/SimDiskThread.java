@@ -32,7 +32,8 @@ public final class SimDiskThread {
   }
 
   /**
-   * Runs work now. Its last fsync stays pending until the next fsync starts or a commit completes.
+   * Runs work now. Its last fsync stays pending until the next fsync starts or a {@link #commit}
+   * completes.
    */
   public void run(Work work) {
     disk.beginSlowFsyncs();
@@ -74,7 +75,8 @@ public final class SimDiskThread {
    */
   public void queue(Work work) {
     queued.addLast(work);
-    if (queued.size() == 1) {
+    boolean wasIdle = queued.size() == 1;
+    if (wasIdle) {
       host.after(fsyncNanos.getAsLong(), this::runQueued);
     }
   }

@@ -46,7 +46,7 @@ final class SimMachine implements Resources {
 
   @Override
   public Evidence limitCpu(double share) {
-    if (!(share > 0)) {
+    if (!(share > 0)) { // Also rejects NaN.
       throw new IllegalArgumentException("the share of a processor must be above 0, not " + share);
     }
     cpuShare = Math.min(1, share);

@@ -15,6 +15,8 @@ public final class MachineNode extends RemoteNode {
   /** The pause between logins, since many logins in a short time trigger brute-force protection. */
   private static final Duration LOGIN_PAUSE = Duration.ofSeconds(2);
 
+  private static final Duration REACHABILITY_TIMEOUT = Duration.ofSeconds(2);
+
   private final Machine machine;
   private final CanaryFiles canaryFiles;
   private volatile Optional<PowerCycle> powerCycle = Optional.empty();
@@ -32,7 +34,7 @@ public final class MachineNode extends RemoteNode {
 
   /**
    * Cuts the power. The next {@link #start} verifies that the machine rebooted and lost unsynced
-   * data.
+   * data, namely the canary files that it writes until it goes down.
    */
   @Override
   public synchronized void losePower() throws FaultNotInjected {
@@ -48,7 +50,7 @@ public final class MachineNode extends RemoteNode {
   }
 
   private boolean isReachable() {
-    return machine.asRoot("true").run(LOGIN_PAUSE).succeeded();
+    return machine.asRoot("true").run(REACHABILITY_TIMEOUT).succeeded();
   }
 
   @Override
@@ -84,7 +86,10 @@ public final class MachineNode extends RemoteNode {
     }
   }
 
-  /** Switches the machine on again if it is off, and removes the data of the run. */
+  /**
+   * Switches the machine on again if it is off, and removes the data of the run. Returns a message
+   * if something could not be cleaned up.
+   */
   @Override
   public synchronized Optional<String> release() {
     try {

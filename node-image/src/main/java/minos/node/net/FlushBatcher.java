@@ -19,7 +19,7 @@ public final class FlushBatcher {
     batchingThread = Thread.currentThread();
     try {
       iteration.run();
-      batchingThread = null;
+      batchingThread = null; // Frames added during the flushes are sent at once.
       unflushed.forEach(Transport::flush);
     } finally {
       batchingThread = null;

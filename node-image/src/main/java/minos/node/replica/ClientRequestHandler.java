@@ -78,7 +78,9 @@ final class ClientRequestHandler {
     };
   }
 
-  /** Predicts the reply to a command, for planted flaws that answer with a guess. */
+  /**
+   * Predicts the reply to a command, for planted flaws (deliberate bugs) that answer with a guess.
+   */
   private Optional<Reply> predictReply(ClientRequest request) {
     boolean hasPlantedFlaw = !rules.stopsOnViolation();
     return hasPlantedFlaw && request instanceof ClientRequest.Propose(long ignored, Command command)

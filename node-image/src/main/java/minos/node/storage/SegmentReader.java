@@ -10,8 +10,8 @@ import minos.raft.Payload;
 import minos.raft.StorageRules;
 
 /**
- * Reads one segment up to its last complete batch, and classifies any later bytes as a torn write
- * or damage.
+ * Reads one segment (a file of the log) up to its last complete batch, and classifies any later
+ * bytes as a torn write or damage.
  *
  * <p>A batch is the records of one fsync, and ends with a trailer record. Each batch is fsynced
  * before the next starts, so only the last batch can be torn. An invalid batch followed by a later
@@ -27,6 +27,7 @@ import minos.raft.StorageRules;
 final class SegmentReader {
   private static final int WINDOW_BYTES = 4 << 20;
 
+  /** For comparisons; longer than any window, even one that holds the largest record. */
   private static final byte[] ZEROS = new byte[LogRecord.MAX_PAYLOAD_BYTES + (1 << 10)];
 
   private final String name;
@@ -74,12 +75,13 @@ final class SegmentReader {
     }
     rebuilder.discardOpenBatch();
     long nonZeroEnd = nonZeroEnd();
-    // Search behind the first invalid record for trailers, which have a checksum of their own.
+    // Search after the first invalid record for trailers, which have a checksum of their own.
     for (long offset = position;
         offset < nonZeroEnd && offset + LogRecord.BATCH_END_BYTES <= fileSize;
         offset += LogRecord.ALIGNMENT_BYTES) {
       int inWindow = loadWindow(offset, LogRecord.BATCH_END_BYTES);
       if (LogRecord.isBatchEnd(window, inWindow, header, offset)) {
+        // A trailer reuses the term and index fields of a record.
         long batchNumber = LogRecord.term(window, inWindow);
         long batchStart = LogRecord.index(window, inWindow);
         requireTornWrite(batchNumber, batchStart, offset + LogRecord.BATCH_END_BYTES);
@@ -148,18 +150,20 @@ final class SegmentReader {
     for (long from = intactEnd; from < fileSize; from = windowStart + window.capacity()) {
       int start = loadWindow(from, /* length= */ 1);
       byte[] bytes = window.array();
-      int last = bytes.length;
-      boolean hasNonZeroByte = Arrays.mismatch(bytes, start, last, ZEROS, 0, last - start) >= 0;
+      int endInWindow = bytes.length;
+      boolean hasNonZeroByte =
+          Arrays.mismatch(bytes, start, endInWindow, ZEROS, 0, endInWindow - start) >= 0;
       if (hasNonZeroByte) {
-        while (bytes[last - 1] == 0) {
-          last--;
+        while (bytes[endInWindow - 1] == 0) {
+          endInWindow--;
         }
-        end = windowStart + last;
+        end = windowStart + endInWindow;
       }
     }
     return end;
   }
 
+  /** Throws unless the invalid batch at these offsets is torn, rather than damaged. */
   private void requireTornWrite(long batchNumber, long start, long end) throws IOException {
     boolean followsIntactPart = batchNumber == rebuilder.batchCount() + 1 && start == intactEnd;
     boolean isTorn = followsIntactPart && hasUnwrittenSector(end);

@@ -4,9 +4,10 @@ import java.util.List;
 import minos.raft.Role;
 
 /**
- * Flaws in linearizable reads. Each flaw has an id, a title, where the bug was seen, the violated
- * property, how to trigger it, and who can observe it. Its comment states the correct rule, then
- * what goes wrong here.
+ * Deliberate bugs in linearizable reads. Each flaw has an id, a title, where the bug was seen, the
+ * violated property, how to trigger it, and who can observe it ({@code STEPS}: the invariant checks
+ * after each step; {@code SERVICE}: clients, as degraded service). Its comment states the correct
+ * rule, with its place in the Raft paper or dissertation, then what goes wrong here.
  */
 final class ReadFlaws {
   static final List<Flaw> ALL =

@@ -70,14 +70,14 @@ final class EtcdBenchCluster extends BenchCluster {
   @Override
   BenchResult measure(BenchLoad load) throws IOException {
     String leader = Retry.until("an etcd leader", ELECTION_WAIT, this::leaderUrl);
-    long cpuBefore = cpuNanos();
-    Path log = client.run(leader, load);
-    long cpuSpent = cpuNanos() - cpuBefore + client.cpuNanos();
+    long serverCpuNanosBefore = cpuNanos();
+    Path requestLog = client.run(leader, load);
+    long totalCpuNanos = cpuNanos() - serverCpuNanosBefore + client.cpuNanos();
     // CPU time includes the warm-up, which the log leaves out.
     double measuredShare =
         (double) load.duration().toNanos() / load.warmUp().plus(load.duration()).toNanos();
-    try (Stream<String> lines = Files.lines(log)) {
-      return H2loadClient.parseResult(lines, load, (long) (cpuSpent * measuredShare));
+    try (Stream<String> lines = Files.lines(requestLog)) {
+      return H2loadClient.parseResult(lines, load, (long) (totalCpuNanos * measuredShare));
     }
   }
 

@@ -45,8 +45,8 @@ import picocli.CommandLine.Option;
       "255:Minos itself failed"
     })
 final class ShrinkBenchCommand implements Callable<Integer> {
-  private static final int OPERATIONS_MAX = 10;
-  private static final int FAULTS_MAX = 5;
+  private static final int MEDIAN_OPERATIONS_MAX = 10;
+  private static final int MEDIAN_FAULTS_MAX = 5;
   private static final List<String> FAULT_SETS =
       List.of(
           RunDescription.EMPTY.get(RunOptions.FAULTS), "kill-all", "kill-leader,partition-leader");
@@ -106,7 +106,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
         TABLE.formatRow(
             "flaw", "on", "operations", "faults", "nodes", "clients", "ends at", "took"));
     for (String flaw : selectedFlaws) {
-      shrink(flaw, system);
+      findAndShrink(flaw, system);
     }
     if (shrunkRuns.isEmpty()) {
       console.say("no run failed");
@@ -123,7 +123,9 @@ final class ShrinkBenchCommand implements Callable<Integer> {
                 median(RunSchedule::nodeCount),
                 median(RunSchedule::clientCount),
                 Durations.readable(median(RunSchedule::endNanos))));
-    return operations <= OPERATIONS_MAX && faults <= FAULTS_MAX ? ExitCode.VALID : ExitCode.UNKNOWN;
+    return operations <= MEDIAN_OPERATIONS_MAX && faults <= MEDIAN_FAULTS_MAX
+        ? ExitCode.VALID
+        : ExitCode.UNKNOWN;
   }
 
   private List<String> detectableFlaws(SystemUnderTest system) {
@@ -134,10 +136,11 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   }
 
   private static boolean isSeenByClients(String flaw, SystemUnderTest system) {
-    return system.sights().getOrDefault(flaw, Set.of()).contains(SystemUnderTest.CLIENTS);
+    var observers = system.sights().getOrDefault(flaw, Set.of());
+    return observers.contains(SystemUnderTest.CLIENTS);
   }
 
-  private void shrink(String flaw, SystemUnderTest system) throws ClusterFailed {
+  private void findAndShrink(String flaw, SystemUnderTest system) throws ClusterFailed {
     List<Workload> supportedWorkloads =
         extensions.workloads().stream()
             .filter(workload -> system.refuses(workload.name()).isEmpty())

@@ -9,7 +9,10 @@ import minos.raft.flaw.Flaw.Card;
 import minos.raft.flaw.ViolatedProperty;
 import minos.report.WordWrap;
 
-/** Prints the catalogue of flaws as text or JSON. */
+/**
+ * Prints the catalogue of flaws, the reference store's deliberate bugs, as text or JSON. A {@link
+ * Card} describes one flaw.
+ */
 final class FlawText {
   private static final String CARD_INDENT = " ".repeat(8);
   private static final int LABEL_WIDTH = 12;

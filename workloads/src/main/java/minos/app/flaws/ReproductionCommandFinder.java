@@ -6,8 +6,8 @@ import minos.raft.flaw.Flaws;
 import minos.text.MinosCommandName;
 
 /**
- * Finds the command that reproduces a flaw. Prefers {@code minos run}, then {@code minos hunt} or a
- * scenario test.
+ * Finds the command that reproduces a flaw: a deliberate bug in the reference store. Prefers {@code
+ * minos run}, then {@code minos hunt} or a scenario test.
  */
 final class ReproductionCommandFinder {
   /** Flaws that {@code minos run} finds within four seeds of 60 s each. */

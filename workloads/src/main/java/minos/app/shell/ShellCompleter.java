@@ -35,6 +35,7 @@ record ShellCompleter(ShellSession session, ShellCluster cluster) implements Com
         .orElse(List.of());
   }
 
+  /** The words for a parameter in the usage of a command; {@code a|b} lists its own choices. */
   private Collection<String> candidates(String parameter) {
     return switch (parameter) {
       case "NODE" ->

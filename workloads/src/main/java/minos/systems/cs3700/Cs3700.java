@@ -52,6 +52,7 @@ public final class Cs3700 implements ProgramSystemUnderTest {
     return Optional.of(WORKLOAD);
   }
 
+  /** Empty if the workload is supported; otherwise names the supported one, for the user. */
   @Override
   public Optional<String> refuses(String workload) {
     return workload.equals(WORKLOAD) ? Optional.empty() : Optional.of(WORKLOAD);

@@ -23,8 +23,9 @@ import minos.process.message.MessageProtocol;
  *
  * <p>Each has the fields {@code src}, {@code dst}, {@code leader} and {@code type}. An id has four
  * hexadecimal digits; FFFF means all replicas, or an unknown leader. A replica first sends {@code
- * hello}. Clients send {@code get} and {@code put} with a unique {@code MID} and receive {@code
- * ok}, {@code fail} or {@code redirect}. Replicas define the messages between themselves.
+ * hello}. Clients send {@code get} and {@code put} with a unique message id, {@code MID}, and
+ * receive {@code ok}, {@code fail} or {@code redirect}. Replicas define the messages between
+ * themselves.
  */
 final class Cs3700Protocol implements MessageProtocol {
   static final String BROADCAST = "FFFF";
@@ -66,9 +67,9 @@ final class Cs3700Protocol implements MessageProtocol {
 
   /**
    * Picks the replica for a client's next request. Tries the currently reported leader first. Then
-   * tries the leader from the client's last response, as the course does. That leader is often
-   * re-elected, so a short election need not fail the request. If neither is running, spreads the
-   * clients over the running replicas.
+   * tries the leader from the client's last response, as the course's simulator does. That leader
+   * is often re-elected, so a short election need not fail the request. If neither is running,
+   * spreads the clients over the running replicas.
    *
    * @param lastLeader the leader id in the last response to this client
    * @param isRunning whether a replica is still running
@@ -119,7 +120,7 @@ final class Cs3700Protocol implements MessageProtocol {
     }
     sawWrongSrc |= !message.path("src").asText().equals(id(node));
     synchronized (reportedLeaderByNode) {
-      reportedLeaderByNode.remove(node);
+      reportedLeaderByNode.remove(node); // So that the put moves the node to the end.
       reportedLeaderByNode.put(node, message.path("leader").asText());
     }
     if (message.path("type").asText().equals("hello")) {
@@ -189,7 +190,7 @@ final class Cs3700Protocol implements MessageProtocol {
         .toList();
   }
 
-  /** Returns a thread-safe snapshot of {@code leaders}. */
+  /** Returns a copy of {@link #reportedLeaderByNode}; thread-safe. */
   private Map<String, String> reportedLeaders() {
     synchronized (reportedLeaderByNode) {
       return new LinkedHashMap<>(reportedLeaderByNode);

@@ -49,7 +49,10 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   private LongSupplier monotonicClock = () -> 0;
   private RaftCore.@Nullable Status statusBeforeEvent;
   private Optional<SnapshotMetadata> loadingSnapshot = Optional.empty();
+
+  /** The Raft core's latest effect; empty from the arrival of a request until the next effect. */
   private Optional<Effect> currentEffect = Optional.empty();
+
   private Optional<ClientResponse> lastResponse = Optional.empty();
   private DiskSpace diskSpace = DiskSpace.ENOUGH;
 
@@ -61,8 +64,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   private boolean startedWithDamage;
 
-  /** Whether the core rejected a request in this step, although the disk had enough space. */
-  private boolean rejectedInStep;
+  /** Whether the core rejected a request during this event, despite enough disk space. */
+  private boolean rejectedDespiteSpace;
 
   /** Number of client requests without a response. */
   private int openRequests;
@@ -71,7 +74,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     this.id = id;
     this.initialMembership = initialMembership;
     this.monitor = monitor;
-    this.incarnation = new ServerIncarnation(id, 0);
+    this.incarnation = new ServerIncarnation(id, /* number= */ 0);
     this.membership = initialMembership;
   }
 
@@ -155,7 +158,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     filesChangedWhileDown = false;
     monitor.check(() -> {
       safety().membershipChecker().assertAllDurable();
-      if (incarnationNumber != incarnation.number()) {
+      boolean hasNewDisk = incarnationNumber != incarnation.number();
+      if (hasNewDisk) {
         incarnation = new ServerIncarnation(id, incarnationNumber);
         disk = new ExpectedDisk();
       }
@@ -208,9 +212,9 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     openRequests--;
     lastResponse = Optional.of(response);
     monitor.check(() -> {
-      boolean isRejectedWithoutCore =
+      boolean isRejectedBeforeReachingCore =
           currentEffect.isEmpty() && response instanceof ClientResponse.Rejected;
-      if (isRejectedWithoutCore) {
+      if (isRejectedBeforeReachingCore) {
         liveness().onOverloadRejection(openRequests);
       }
       boolean isAbandonedProposal =
@@ -228,7 +232,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   public void beforeEvent(Event event) {
     monitor.check(() -> {
       statusBeforeEvent = raftStatus();
-      rejectedInStep = false;
+      rejectedDespiteSpace = false;
       switch (event) {
         case Event.ReadRequested read ->
             pendingReads.put(
@@ -262,7 +266,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
         safety().afterEffects(after, replica().appliedIndex());
       }
       boolean remainedLeader = isLeader(before) && isLeader(after);
-      if (rejectedInStep && event instanceof Event.Proposed && remainedLeader) {
+      if (rejectedDespiteSpace && event instanceof Event.Proposed && remainedLeader) {
         liveness().leaderChecker().onCommandRejected(this);
       }
       boolean wasAppended =
@@ -274,7 +278,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
           after);
       boolean isClientRequest =
           event instanceof Event.Proposed || event instanceof Event.ReadRequested;
-      if (rejectedInStep && isClientRequest) {
+      if (rejectedDespiteSpace && isClientRequest) {
         liveness().onImmediateRejection(before, openRequests);
       }
       liveness().onStep(this, before, event, after);
@@ -330,7 +334,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
           safety().onLeader(incarnation, transition.term());
         }
       }
-      case Effect.Reject reject -> rejectedInStep = diskSpace == DiskSpace.ENOUGH;
+      case Effect.Reject reject -> rejectedDespiteSpace = diskSpace == DiskSpace.ENOUGH;
       case Effect.Apply apply -> {}
       case Effect.SendChunk chunk -> {}
       case Effect.StoreChunk chunk -> {}

@@ -48,6 +48,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   /**
    * Creates the simulation of one run.
    *
+   * @param rules those of the Raft paper, or a {@link Flaw} that breaks one on purpose
    * @param readsAnywhere whether any server answers reads, instead of only the leader
    * @param clusterClock clock of the cluster; present if invariants are to be checked
    */
@@ -92,6 +93,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     return monitor.flatMap(InvariantMonitor::firstViolation);
   }
 
+  /** How often the flaw decided differently from the paper; empty without a flaw. */
   @Override
   public OptionalLong flawDeviations() {
     return deviationCounter.stream().mapToLong(DeviationCounter::deviations).findFirst();

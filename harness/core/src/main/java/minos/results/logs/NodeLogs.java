@@ -37,16 +37,22 @@ import minos.results.RunInfo;
 public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection correction) {
   private static final int LINE_LENGTH_MAX = 300;
 
-  /** The maximum number of lines from each log, since nobody reads more. */
+  /**
+   * The maximum number of lines from each log, since nobody reads more; not for {@link
+   * #verbatimLogs}.
+   */
   private static final int LINES_PER_LOG_MAX = 20_000;
 
-  /** The files of a node that are not logs: see {@code nodes/} in docs/reference/results.md. */
+  /**
+   * The files of a node that are not logs: see {@code nodesIfRunStarted/} in
+   * docs/reference/results.md.
+   */
   private static final Pattern NON_LOG_FILES = Pattern.compile(".*\\.times|events.*\\.jsonl.*");
 
   /** The maximum delay between writing a line and its arrival, due to buffering. */
   private static final long BUFFER_DELAY_MAX_NANOS = 10_000_000_000L;
 
-  private static final long CLOCK_TOLERANCE_NANOS = 50_000_000;
+  private static final long TIMESTAMP_AFTER_ARRIVAL_MAX_NANOS = 50_000_000;
 
   /** A sentinel time that precedes every line. */
   private static final long EARLIEST_NANOS = Long.MIN_VALUE / 2;
@@ -82,11 +88,14 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   List<Line> lines(Selection selection) throws FileAccessException {
     return read(selection, /* isVerbatim= */ false).stream()
         .flatMap(List::stream)
-        .sorted(Comparator.comparingLong(Line::nanos)) // stable
+        .sorted(Comparator.comparingLong(Line::nanos)) // Ties keep their file order.
         .toList();
   }
 
-  /** The selected lines of each log, untruncated, with their timestamps and in file order. */
+  /**
+   * The selected lines of each log, untruncated, with their timestamps left in the text, and in
+   * file order.
+   */
   public List<List<Line>> verbatimLogs(Selection selection) throws FileAccessException {
     return read(selection, /* isVerbatim= */ true);
   }
@@ -114,7 +123,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   public List<Traced> events(Predicate<String> lineFilter, Predicate<Traced> eventFilter)
       throws FileAccessException {
     List<Traced> events = new ArrayList<>();
-    for (String node : nodes()) {
+    for (String node : nodesIfRunStarted()) {
       Path file = folder.nodesFolder().resolve(node).resolve("events.jsonl");
       if (!Files.exists(file)) {
         continue;
@@ -143,7 +152,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
     return events;
   }
 
-  private List<String> nodes() {
+  private List<String> nodesIfRunStarted() {
     return info.loadStartTime().isPresent() ? info.test().nodeNames() : List.of();
   }
 
@@ -158,7 +167,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   private List<List<Line>> read(Selection selection, boolean isVerbatim)
       throws FileAccessException {
     List<List<Line>> logs = new ArrayList<>();
-    for (String node : nodes()) {
+    for (String node : nodesIfRunStarted()) {
       for (Path file : files(folder.nodesFolder().resolve(node))) {
         try {
           logs.add(
@@ -200,7 +209,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
         Duration.between(Instant.EPOCH, info.loadStartTime().orElseThrow()).toNanos();
     LogArrivalTimes arrivals = LogArrivalTimes.read(file);
     long lastNanos = EARLIEST_NANOS;
-    OptionalLong lastArrival = OptionalLong.empty();
+    OptionalLong lastArrivalNanos = OptionalLong.empty();
     try (LogLineReader in = new LogLineReader(file)) {
       for (String line = in.next();
           line != null && (isVerbatim || selected.size() < LINES_PER_LOG_MAX);
@@ -210,19 +219,19 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
                 ? LogTimestamp.parseSimulated(line)
                 : LogTimestamp.find(line, runStart);
         OptionalLong arrivalEpochMicros = arrivals.microsAt(in.position());
-        OptionalLong arrival =
+        OptionalLong arrivalNanos =
             arrivalEpochMicros.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(arrivalEpochMicros.getAsLong() * 1_000 - runStartEpochNanos);
         String text = line;
-        if (timestamp.isPresent() && isTimestampReliable(node, timestamp.get(), arrival)) {
+        if (timestamp.isPresent() && isTimestampReliable(node, timestamp.get(), arrivalNanos)) {
           lastNanos = correction.toRunTime(node, timestamp.get().nanos(), lastNanos);
           text = isVerbatim ? line : timestamp.get().text();
-        } else if (!arrival.equals(lastArrival)) {
+        } else if (!arrivalNanos.equals(lastArrivalNanos)) {
           // Lines that arrive together, such as a stack trace, keep the first line's time.
-          lastNanos = arrival.orElse(lastNanos);
+          lastNanos = arrivalNanos.orElse(lastNanos);
         }
-        lastArrival = arrival;
+        lastArrivalNanos = arrivalNanos;
         if (selection.prefilter().test(line)) {
           Line candidate = new Line(lastNanos, node, isVerbatim ? text : truncate(text));
           if (selection.filter().test(candidate)) {
@@ -241,14 +250,15 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   /**
    * Whether to use the time that the node wrote, rather than the time at which the line arrived.
    */
-  private boolean isTimestampReliable(String node, LogTimestamp timestamp, OptionalLong arrival) {
-    if (arrival.isEmpty()) {
+  private boolean isTimestampReliable(
+      String node, LogTimestamp timestamp, OptionalLong arrivalNanos) {
+    if (arrivalNanos.isEmpty()) {
       return true;
     }
-    long delayNanos = arrival.getAsLong() - timestamp.nanos();
+    long delayNanos = arrivalNanos.getAsLong() - timestamp.nanos();
     return timestamp.hasMillis()
-        && correction.wasAccurate(node, arrival.getAsLong())
-        && delayNanos > -CLOCK_TOLERANCE_NANOS
+        && correction.wasAccurate(node, arrivalNanos.getAsLong())
+        && delayNanos > -TIMESTAMP_AFTER_ARRIVAL_MAX_NANOS
         && delayNanos < BUFFER_DELAY_MAX_NANOS;
   }
 }

@@ -62,7 +62,7 @@ final class RunSummaryReader {
     JsonNode test = run.path("test");
     JsonNode contradiction = figures.path("contradiction");
     String firstReason = verdict.path("reasons").path(0).asText();
-    String failure = verdict.path(VerdictJson.FAILURE).asText().replace('-', ' ');
+    String storeFailureName = verdict.path(VerdictJson.FAILURE).asText().replace('-', ' ');
     return new RunSummary(
         path,
         modifiedMillis,
@@ -81,7 +81,7 @@ final class RunSummaryReader {
             firstReason.length() <= REASON_LENGTH_MAX
                 ? firstReason
                 : firstReason.substring(0, REASON_LENGTH_MAX) + "…",
-            contradiction.path("rule").asText(failure)),
+            contradiction.path("rule").asText(/* defaultValue= */ storeFailureName)),
         new RunSummary.Metrics(
             figures.path("ops").asLong(),
             figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
@@ -91,6 +91,7 @@ final class RunSummaryReader {
             verdict.path("checkMillis").asLong()));
   }
 
+  /** Null if there were no faults, or if the store never recovered from one of them. */
   private static @Nullable Long longestRecoveryNanos(JsonNode faults) {
     Long longest = null;
     for (JsonNode fault : faults) {

@@ -20,7 +20,8 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static final int DOTS_MAX = 5_000;
   private static final int COLUMNS = 320;
   private static final int ROWS = 60;
-  private static final int RARE_OUTCOME_MAX = 1_000;
+  private static final int RARE_OUTCOME_COUNT_MAX = 1_000;
+  private static final long EMPTY_CHART_NANOS = 1_000_000;
 
   /** If fail or info is frequent, it is drawn only in cells where its share exceeds this. */
   private static final double MIN_SHARE_OF_CELL = 0.25;
@@ -79,7 +80,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     Map<Op.Type, StringBuilder> paths = new EnumMap<>(Op.Type.class);
     grids.forEach((outcome, grid) -> {
       long count = completed.stream().filter(span -> span.outcome() == outcome).count();
-      boolean isAlwaysDrawn = outcome == Op.Type.OK || count <= RARE_OUTCOME_MAX;
+      boolean isAlwaysDrawn = outcome == Op.Type.OK || count <= RARE_OUTCOME_COUNT_MAX;
       double minShare = isAlwaysDrawn ? 0 : MIN_SHARE_OF_CELL;
       paths.put(outcome, cellPath(grid, totals, minShare, width, height));
     });
@@ -104,14 +105,13 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   /** A logarithmic scale in powers of ten, from the lowest latency to the highest. */
   private record Scale(int minExponent, int maxExponent, double top, double bottom) {
     static Scale of(List<OperationSpan> completed, double top, double bottom) {
-      long min = completed.stream().mapToLong(OperationSpan::latency).min().orElse(1_000_000);
-      long max = completed.stream().mapToLong(OperationSpan::latency).max().orElse(1_000_000);
+      long min =
+          completed.stream().mapToLong(OperationSpan::latency).min().orElse(EMPTY_CHART_NANOS);
+      long max =
+          completed.stream().mapToLong(OperationSpan::latency).max().orElse(EMPTY_CHART_NANOS);
       int minExponent = (int) Math.floor(Math.log10((double) Math.max(1, min)));
-      return new Scale(
-          minExponent,
-          Math.max(minExponent + 1, (int) Math.ceil(Math.log10((double) Math.max(1, max)))),
-          top,
-          bottom);
+      int maxExponent = (int) Math.ceil(Math.log10((double) Math.max(1, max)));
+      return new Scale(minExponent, Math.max(minExponent + 1, maxExponent), top, bottom);
     }
 
     double y(long latency) {

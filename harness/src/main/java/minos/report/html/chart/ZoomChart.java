@@ -43,6 +43,9 @@ public final class ZoomChart {
   private static final double LABEL_HEIGHT = 18;
   private static final double NODE_HEIGHT = 13;
   private static final double LANE_HEIGHT = 22;
+  private static final double AXIS_LABELS_HEIGHT = 22;
+  private static final double LABEL_PADDING = 4;
+  private static final double SIDE_LABEL_GAP = 6;
 
   private static final int SIDE_LABEL_CHARS = 24;
   private static final int LANE_NAME_CHARS = 13;
@@ -157,7 +160,7 @@ public final class ZoomChart {
             "data-from", axis.from() / NANOS_PER_MICRO, "data-to", axis.to() / NANOS_PER_MICRO));
     Svg.open(
         markup,
-        bottom + 22,
+        bottom + AXIS_LABELS_HEIGHT,
         "Operations by client over time, with faults and node states; the log and the tables have"
             + " the same data",
         attributes.toArray());
@@ -179,7 +182,7 @@ public final class ZoomChart {
     openGroup(ChartFrame.cssClass(fault, faultRows), fault.from(), fault.to(), fault.label());
     markup.textTag("title", fault.label());
     if (faultRows.isEmpty()) {
-      drawBar(fault.from(), fault.to(), 0, bottom);
+      drawBar(fault.from(), fault.to(), /* top= */ 0, bottom);
     } else {
       double top = LABEL_HEIGHT - 4 + faultRows.get(index) * ChartFrame.STRIP_HEIGHT;
       drawBar(fault.from(), fault.to(), top, ChartFrame.STRIP_HEIGHT - 1);
@@ -187,8 +190,8 @@ public final class ZoomChart {
     double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
     String label = BarLabel.ofFault(fault.label(), fittingCharacters(left, fault.to()));
     if (isVisible(fault.from(), fault.to()) && !label.isEmpty()) {
-      markup.textTag("text", label, "x", left + 4, "y", 10);
-      faultLabelsEnd = left + 4 + label.length() * CHARACTER_WIDTH;
+      markup.textTag("text", label, "x", left + LABEL_PADDING, "y", 10);
+      faultLabelsEnd = left + LABEL_PADDING + label.length() * CHARACTER_WIDTH;
     }
     markup.close();
   }
@@ -228,6 +231,7 @@ public final class ZoomChart {
     markup.close();
   }
 
+  /** In CSS, "core" marks the contradiction, and "refused" its illegal operation. */
   private Layer layer(OperationSpan span) {
     String cssClass = cssClass(span);
     if (cssClass.endsWith(" refused")) {
@@ -306,13 +310,13 @@ public final class ZoomChart {
         BarLabel.ofOperation(label, fittingCharacters(axis.x(span.from()), span.waitedUntil()));
     double left = axis.x(span.from());
     if (!innerLabel.isEmpty()) {
-      markup.textTag("text", innerLabel, "x", left + 4, "y", y);
+      markup.textTag("text", innerLabel, "x", left + LABEL_PADDING, "y", y);
     } else if (isInContradiction(span)) {
       String sideLabel = BarLabel.ofOperation(label, SIDE_LABEL_CHARS);
       double width = sideLabel.length() * CHARACTER_WIDTH;
-      double right = axis.x(span.waitedUntil()) + 6;
+      double right = axis.x(span.waitedUntil()) + SIDE_LABEL_GAP;
       boolean overflowsRight = right + width > ChartFrame.RIGHT;
-      double x = overflowsRight ? left - 6 - width : right;
+      double x = overflowsRight ? left - SIDE_LABEL_GAP - width : right;
       if (labelSpace.tryReserve(lane, x, x + width)) {
         markup.textTag("text", sideLabel, "x", x, "y", y, "class", "over");
       }
@@ -321,7 +325,7 @@ public final class ZoomChart {
 
   /** How many characters fit into the visible part of a bar. */
   private int fittingCharacters(double left, long to) {
-    return (int) ((axis.x(to) - left - 8) / CHARACTER_WIDTH);
+    return (int) ((axis.x(to) - left - 2 * LABEL_PADDING) / CHARACTER_WIDTH);
   }
 
   private void drawLaneNames() {

@@ -61,7 +61,7 @@ record TraceExcerpt(
   private static final int NODE_EVENTS_MAX = 60;
   private static final int CLIENTS_MAX = 4;
   private static final int NODES_MAX = 7;
-  private static final int FALLBACK_OP_COUNT = 3;
+  private static final int OPS_WITHOUT_CONTRADICTION_MAX = 3;
 
   /** A message with its deliveries or its loss. */
   record Message(
@@ -101,17 +101,17 @@ record TraceExcerpt(
         spans.stream().filter(focus::isInContradiction).toList();
     List<OperationSpan> focusOps =
         contradictionSpans.isEmpty()
-            ? spans.stream().limit(FALLBACK_OP_COUNT).toList()
+            ? spans.stream().limit(OPS_WITHOUT_CONTRADICTION_MAX).toList()
             : contradictionSpans;
     Set<Integer> clients = clients(focusOps, focus);
     List<Long> anchorTimes = anchorTimes(trace, focusOps, focus);
     List<Message> nearestFirst =
         sortedByDistance(collectMessages(trace, focus, clients), anchorTimes);
     Set<String> nodes = nodes(trace, nearestFirst);
-    List<Message> eligible =
+    List<Message> messagesWithLanes =
         nearestFirst.stream().filter(message -> hasLanes(message, nodes)).toList();
     List<Message> drawnMessages =
-        eligible.stream()
+        messagesWithLanes.stream()
             .limit(MESSAGES_MAX)
             .sorted(Comparator.comparingLong(message -> message.sent().nanos()))
             .toList();
@@ -119,7 +119,8 @@ record TraceExcerpt(
     eventTimes.addAll(faultBoundaries(trace, eventTimes));
     drawnMessages.forEach(
         message -> message.eventTimes().filter(focus::contains).forEach(eventTimes::add));
-    List<Message> omitted = eligible.subList(drawnMessages.size(), eligible.size());
+    List<Message> omitted =
+        messagesWithLanes.subList(drawnMessages.size(), messagesWithLanes.size());
     List<Cut> cuts = cuts(eventTimes, omitted);
     Period period =
         eventTimes.isEmpty()
@@ -171,24 +172,28 @@ record TraceExcerpt(
    * recently active.
    */
   private static Set<Integer> clients(List<OperationSpan> focusOps, TraceFocus focus) {
+    Comparator<OperationSpan> illegalFirst =
+        Comparator.comparing(span -> !focus.illegalIndices().contains(span.index()));
     return focusOps.stream()
         .sorted(
-            Comparator.comparing(
-                    (OperationSpan span) -> !focus.illegalIndices().contains(span.index()))
-                .thenComparing(Comparator.comparingLong(OperationSpan::from).reversed()))
+            illegalFirst.thenComparing(Comparator.comparingLong(OperationSpan::from).reversed()))
         .map(OperationSpan::process)
         .distinct()
         .limit(CLIENTS_MAX)
         .collect(Collectors.toSet());
   }
 
-  /** The times to focus on: the contradiction's operations and leader changes. */
+  /**
+   * The times to focus on: the starts and ends of these operations, and the leader changes between
+   * them.
+   */
   private static List<Long> anchorTimes(
       RunTrace trace, List<OperationSpan> focusOps, TraceFocus focus) {
     List<Long> anchorTimes = new ArrayList<>();
     for (OperationSpan span : focusOps) {
       anchorTimes.add(span.from());
-      if (span.latestEffectTime() != Long.MAX_VALUE) {
+      boolean hasKnownOutcome = span.latestEffectTime() != Long.MAX_VALUE;
+      if (hasKnownOutcome) {
         anchorTimes.add(span.latestEffectTime());
       }
     }
@@ -209,14 +214,17 @@ record TraceExcerpt(
     Map<Long, Traced.Dropped> dropped = new HashMap<>();
     for (Traced event : trace.events()) {
       switch (event) {
-        case Traced.Sent out -> {
-          if (focus.contains(out.nanos()) && hasRelevantEndpoints(out, trace.nodes(), clients)) {
-            sent.put(out.message(), out);
+        case Traced.Sent sendEvent -> {
+          if (focus.contains(sendEvent.nanos())
+              && hasRelevantEndpoints(sendEvent, trace.nodes(), clients)) {
+            sent.put(sendEvent.message(), sendEvent);
           }
         }
-        case Traced.Received in -> {
-          if (sent.containsKey(in.message())) {
-            received.computeIfAbsent(in.message(), none -> new ArrayList<>()).add(in.nanos());
+        case Traced.Received receiveEvent -> {
+          if (sent.containsKey(receiveEvent.message())) {
+            received
+                .computeIfAbsent(receiveEvent.message(), none -> new ArrayList<>())
+                .add(receiveEvent.nanos());
           }
         }
         case Traced.Dropped drop -> dropped.put(drop.message(), drop);
@@ -224,12 +232,12 @@ record TraceExcerpt(
       }
     }
     return sent.values().stream()
-        .map(out ->
+        .map(sendEvent ->
             new Message(
-                out,
-                RunTrace.messageType(out.body()),
-                received.getOrDefault(out.message(), List.of()),
-                Optional.ofNullable(dropped.get(out.message()))))
+                sendEvent,
+                RunTrace.messageType(sendEvent.body()),
+                received.getOrDefault(sendEvent.message(), List.of()),
+                Optional.ofNullable(dropped.get(sendEvent.message()))))
         .toList();
   }
 

@@ -55,7 +55,7 @@ final class MembershipRequestSender {
         .forEach(node -> memberNames.put(node, placeholders.memberName(node)));
   }
 
-  /** Adds a spare to the servers that receive requests. */
+  /** Adds a spare server to those that receive requests. */
   void addServer(String node) {
     serverOrder.add(node);
   }
@@ -73,7 +73,7 @@ final class MembershipRequestSender {
     Accepted accepted =
         send(
             request, Map.of(MembershipRequests.MEMBER, member, MembershipRequests.MEMBER_ID, node));
-    moveToEnd(node);
+    moveToEnd(node); // Again, since send moves it to the front if it accepted.
     return accepted.node();
   }
 
@@ -85,18 +85,19 @@ final class MembershipRequestSender {
   }
 
   /**
-   * Lists the voters, and waits if no server answers, as during an election. Callers try four or
-   * five times, so that they outlast a failover, but not the time limit of a fault.
+   * Lists the voters, and waits if no server answers, as during an election. Waits at most half the
+   * failover time: callers try four or five times, which must outlast a failover, but not the time
+   * limit of a fault.
    */
   SortedSet<String> awaitVoters(RequestDescription request) throws FaultNotInjected {
     Duration halfFailover = placeholders.store().failoverTime().dividedBy(2);
     Duration timeout = Collections.min(List.of(halfFailover, TIMEOUT));
-    RealTime clock = new RealTime();
+    RealTime stopwatch = new RealTime();
     while (true) {
       try {
         return listVoters(request);
       } catch (FaultNotInjected e) {
-        if (clock.nanos() >= timeout.toNanos()) {
+        if (stopwatch.nanos() >= timeout.toNanos()) {
           throw e;
         }
         Polling.pause(RETRY_DELAY);

@@ -17,9 +17,13 @@ import minos.cluster.ServerLogFormat;
 import minos.cluster.StoreEvent;
 import minos.text.KeywordFilter;
 
-/** Tails the servers' output for leader changes, votes, and the description's trigger lines. */
+/**
+ * Tails the servers' output for leader changes, votes, and the lines after which the store's
+ * description asks for a fault.
+ */
 final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
-  private static final Predicate<String> VOTE = new KeywordFilter("vote", "voting", "candidate");
+  private static final Predicate<String> MENTIONS_VOTE =
+      new KeywordFilter("vote", "voting", "candidate");
 
   private final Optional<ServerLogFormat> format;
   private final Predicate<String> statePrefilter;
@@ -90,7 +94,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
       listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node));
     }
     lineListener.accept(node, line);
-    if (VOTE.test(line)) {
+    if (MENTIONS_VOTE.test(line)) {
       listener.accept(new StoreEvent(StoreEvent.Kind.VOTE, node));
     }
     if (isTrigger.test(line)) {
@@ -98,7 +102,10 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
     }
   }
 
-  /** Derives the term from the server's output, for stores without a {@code leads} request. */
+  /**
+   * Derives the term from the server's output, for stores whose description has no {@code leads}
+   * request to ask for it. Empty unless the server is running and leads.
+   */
   @Override
   public OptionalLong leaderTerm(String name) {
     ensureStarted();

@@ -31,6 +31,7 @@ public final class ExternalProgramClient implements Client {
     this.session = pool.acquire(this.serverIndex);
   }
 
+  /** Warms up the program with a read whose result is ignored. */
   @Override
   public void prepare(Op read, Runnable ready) {
     if (session == null || session.hasEnded()) {
@@ -78,7 +79,7 @@ public final class ExternalProgramClient implements Client {
     }
   }
 
-  /** Returns the program to the pool. */
+  /** Returns the program to the pool at once, abandoning its pending requests. */
   @Override
   public void close() {
     if (session != null) {

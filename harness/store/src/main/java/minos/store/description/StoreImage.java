@@ -55,7 +55,10 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
                 service.image().name().orElseThrow(), /* build= */ Optional.empty(), location));
   }
 
-  /** Builds or pulls the image, unless the engine has it. */
+  /**
+   * Builds the image unless this process has built it from the same files, or pulls it if it is
+   * missing.
+   */
   public ImageDefaults buildOrPull(Engine engine, StartProgress progress) throws ClusterFailed {
     try {
       if (build.isPresent()) {

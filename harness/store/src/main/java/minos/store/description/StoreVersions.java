@@ -7,8 +7,8 @@ import java.util.Optional;
  * The versions of a store.
  *
  * @param all at least one version, in upgrade order; a sole version has no name
- * @param initialVersions the version of each server when the cluster starts; further servers use
- *     the last entry
+ * @param initialVersions the version of each server when the cluster starts; servers beyond the end
+ *     of the list use the last entry
  * @param canDowngrade whether a server can return to an earlier version with its data
  */
 public record StoreVersions(

@@ -93,7 +93,7 @@ final class RedisConnection implements StoreConnection {
 
   /**
    * Fails unless this server is a master, since replicas return stale values. Falls back to HELLO
-   * if ROLE is denied. A store with neither command is assumed to have no replicas.
+   * if ROLE fails. A store with neither command is assumed to have no replicas.
    */
   private void requireMaster() throws IOException, DefiniteFailureException {
     if (!asksRole) {
@@ -118,8 +118,8 @@ final class RedisConnection implements StoreConnection {
   private @Nullable Object roleInHello() throws IOException {
     Object reply = resp.send(List.of(List.of("HELLO", "2"))).getFirst();
     List<?> fields = reply instanceof List<?> list ? list : List.of();
-    int nameIndex = fields.indexOf("role");
-    return nameIndex >= 0 && nameIndex + 1 < fields.size() ? fields.get(nameIndex + 1) : null;
+    int labelIndex = fields.indexOf("role");
+    return labelIndex >= 0 && labelIndex + 1 < fields.size() ? fields.get(labelIndex + 1) : null;
   }
 
   /**
@@ -153,9 +153,9 @@ final class RedisConnection implements StoreConnection {
     if (op.f().equals("txn")) {
       return runExclusively(() -> transaction(op));
     }
-    String object = StoreOperations.objectKind(op);
-    String key = prefix + object + ":" + OperationArguments.key(op);
-    return switch (object + " " + op.f()) {
+    String objectKind = StoreOperations.objectKind(op);
+    String key = prefix + objectKind + ":" + OperationArguments.key(op);
+    return switch (objectKind + " " + op.f()) {
       case "register read", "register get" -> parseValue(call(List.of("GET", key)));
       case "register write", "register put" ->
           mutate(op, "SET", key, OperationArguments.stringValue(op));
@@ -186,7 +186,7 @@ final class RedisConnection implements StoreConnection {
       case "log poll" -> poll(op);
       default ->
           throw new IllegalArgumentException(
-              "the redis client does not support %s on a %s".formatted(op.f(), object));
+              "the redis client does not support %s on a %s".formatted(op.f(), objectKind));
     };
   }
 
@@ -234,8 +234,8 @@ final class RedisConnection implements StoreConnection {
       try {
         return exchange.perform();
       } catch (IOException | DefiniteFailureException e) {
-        boolean isDueToState = e instanceof DefiniteFailureException it && !it.mayWorkElsewhere();
-        if (!isDueToState) {
+        boolean isCasConflict = e instanceof DefiniteFailureException it && !it.mayWorkElsewhere();
+        if (!isCasConflict) {
           // The transaction may still be open, and the server would only queue further commands.
           resp.close();
         }
@@ -268,8 +268,9 @@ final class RedisConnection implements StoreConnection {
       Object ignored = call(List.of("DISCARD"));
       throw DefiniteFailureException.dueToState("found " + currentValue);
     }
-    if (execTransaction(List.of(List.of("SET", key, String.valueOf(expectedAndNew.getLast()))))
-        .isEmpty()) {
+    List<String> set = List.of("SET", key, String.valueOf(expectedAndNew.getLast()));
+    boolean wasAborted = execTransaction(List.of(set)).isEmpty();
+    if (wasAborted) {
       throw DefiniteFailureException.dueToState("the value changed meanwhile");
     }
     return op.value();

@@ -21,8 +21,8 @@ import minos.yaml.YamlFields;
  * {client}}.
  *
  * @param ports the names of a server's ports
- * @param rolePlaceholders the placeholders that refer to the store's roles, such as {@code
- *     etcd.members}
+ * @param rolePlaceholders the placeholders that refer to the store's roles (its kinds of servers),
+ *     such as {@code etcd.members}
  */
 public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   public static final String DATA = "data";
@@ -45,7 +45,10 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   public static final String ALL_SUFFIX = ".all";
 
   public static final String IP = "ip";
+
+  /** The number of a server within its role; {@code {number}} counts through all roles. */
   public static final String INDEX = "index";
+
   public static final String FIRST = "first";
 
   private static final List<String> SERVER_PLACEHOLDERS = List.of("id", "number", "address", DATA);
@@ -109,8 +112,8 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     names.addAll(rolePlaceholders);
     if (hasMembers) {
       names.add(FIRST);
-      for (String group : List.of(MEMBERS, OTHERS)) {
-        names.addAll(List.of(group, group + SPREAD_SUFFIX));
+      for (String listName : List.of(MEMBERS, OTHERS)) {
+        names.addAll(List.of(listName, listName + SPREAD_SUFFIX));
       }
     }
     return names;
@@ -158,10 +161,12 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     } catch (IllegalArgumentException e) {
       throw section.error(key, "is not a command: " + e.getMessage());
     }
-    validatedTemplate(section, key, text, knownNames);
+    validatedTemplate(section, key, text, knownNames); // Throws for an unknown placeholder.
     return IntStream.range(0, argv.size())
-        .mapToObj(
-            i -> new TextTemplate(argv.get(i), ShellQuoting.expectsScript(argv.subList(0, i))))
+        .mapToObj(i -> {
+          boolean isShellScript = ShellQuoting.expectsScript(argv.subList(0, i));
+          return new TextTemplate(argv.get(i), isShellScript);
+        })
         .toList();
   }
 

@@ -138,6 +138,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     return text;
   }
 
+  /** Tries the file of cgroup v1, then that of v2. */
   private String readByShell(CgroupFile file) throws FaultNotInjected {
     String script =
         "cat /%1$s%2$s 2>/dev/null || cut -d' ' -f1 /%1$s%3$s"

@@ -30,8 +30,8 @@ public final class ConnectedCluster implements ShellCluster {
   }
 
   /**
-   * Connects to a cluster and discovers its other servers. Prefers seed addresses, since advertised
-   * addresses may be unreachable from here.
+   * Connects to a cluster and discovers its other servers. Prefers the given addresses, since those
+   * that servers advertise may be unreachable from here.
    *
    * @param seedAddresses at least one address
    * @throws ClusterFailed if no server answers
