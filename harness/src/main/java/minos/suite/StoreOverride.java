@@ -64,11 +64,12 @@ public record StoreOverride(
     boolean hasGeneratedName = testCase.name().equals(SuitePlan.caseName(testCase.options()));
     return Optional.of(
         new SuiteCase(
-            testCase.suite(),
-            hasGeneratedName ? SuitePlan.caseName(newOptions) : testCase.name(),
-            CaseMatrix.withSeedLast(newOptions),
-            testCase.expectation(),
-            /* isOptional= */ true,
-            testCase.location()));
+                testCase.suite(),
+                hasGeneratedName ? SuitePlan.caseName(newOptions) : testCase.name(),
+                CaseMatrix.withSeedLast(newOptions),
+                testCase.expectation(),
+                /* isOptional= */ true,
+                testCase.location())
+            .withAttemptLimit(testCase.validRunLimit()));
   }
 }

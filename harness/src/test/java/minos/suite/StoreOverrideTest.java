@@ -160,6 +160,13 @@ class StoreOverrideTest {
   }
 
   @Test
+  void keeps_the_attempts_of_a_case() {
+    SuiteCase flaky = kill("sim", 1).withAttemptLimit(5);
+
+    assertEquals(5, EXEC.applyTo(flaky).orElseThrow().validRunLimit());
+  }
+
+  @Test
   void keeps_the_variables_of_a_case_if_it_names_the_same_store() {
     SuiteCase one = kill("sim", 1).withVariables(Map.of("cache", "1"));
     Function<String, Map<String, String>> variablesWith =
