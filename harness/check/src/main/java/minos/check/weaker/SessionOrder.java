@@ -26,7 +26,8 @@ final class SessionOrder {
   /** For each register value, the interval that spans all writes that may have produced it. */
   private final Map<KeyAndValue, Span> writeSpans = new HashMap<>();
 
-  private final Set<Integer> decrementedKeys = new HashSet<>();
+  /** The counters and sets that can shrink; their values say nothing about their age. */
+  private final Set<Integer> shrinkingKeys = new HashSet<>();
 
   private final Set<Integer> counterKeys = new HashSet<>();
   private final Set<Integer> registerKeys = new HashSet<>();
@@ -57,8 +58,10 @@ final class SessionOrder {
       if (f(op).equals("add")) {
         counterKeys.add(key);
         if (argument(op) instanceof Long amount && amount < 0) {
-          decrementedKeys.add(key);
+          shrinkingKeys.add(key);
         }
+      } else if (f(op).equals("remove")) {
+        shrinkingKeys.add(key);
       } else if (!history.isFailed(op) && setsRegister(op)) {
         registerKeys.add(key);
         int end = history.isOk(op) ? history.completed(op) : Integer.MAX_VALUE;
@@ -102,10 +105,10 @@ final class SessionOrder {
     int key = history.key(read);
     Object readValue = readOrWrittenValue(read);
     if (readValue instanceof List<?> elements && !registerKeys.contains(key)) {
-      return lacksEarlierElement(elements, earlierOp);
+      return !shrinkingKeys.contains(key) && lacksEarlierElement(elements, earlierOp);
     }
     if (counterKeys.contains(key)) {
-      return !decrementedKeys.contains(key)
+      return !shrinkingKeys.contains(key)
           && isRead.test(earlierOp)
           && readOrWrittenValue(earlierOp) instanceof Long earlierValue
           && readValue instanceof Long count

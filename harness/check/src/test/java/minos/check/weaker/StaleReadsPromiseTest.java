@@ -190,6 +190,16 @@ class StaleReadsPromiseTest {
   }
 
   @Test
+  void may_lack_an_element_that_the_session_has_removed() {
+    done(0, "n1", "add", 1L);
+    done(0, "n1", "remove", 1L);
+    done(0, "n1", "read", List.of());
+    finalRead(9, List.of());
+
+    assertEquals(Validity.VALID, validity("set", /* keepsSessions= */ true));
+  }
+
+  @Test
   void must_not_take_an_element_of_a_set_back_within_a_session() {
     done(0, "n1", "add", 1L);
     done(1, "n2", "read", List.of(1L));
