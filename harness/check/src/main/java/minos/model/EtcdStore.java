@@ -170,7 +170,9 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     if (result.get("found") == null) {
       return true;
     }
-    long limit = range.get("limit") == null ? entriesInRange.size() : asLong(range.get("limit"));
+    // As in etcd, a limit of 0 means none.
+    boolean hasLimit = range.get("limit") != null && asLong(range.get("limit")) > 0;
+    long limit = hasLimit ? asLong(range.get("limit")) : entriesInRange.size();
     List<?> found = asList(result.get("found"));
     return found.size() == Math.min(limit, entriesInRange.size())
         && IntStream.range(0, found.size())

@@ -60,6 +60,16 @@ class EtcdStoreTest {
   }
 
   @Test
+  void takes_a_limit_of_zero_for_none() {
+    EtcdStore.State one = txn(ETCD.initial(), List.of("x", "revision", 0L), true, 2).orElseThrow();
+    Map<String, Object> read = Map.of("from", "a", "limit", 0L);
+
+    assertEquals(
+        Optional.of(one), ETCD.step(one, ok("range", read, found(List.of(List.of("x", "a"))))));
+    assertEquals(Optional.empty(), ETCD.step(one, ok("range", read, found(List.of()))));
+  }
+
+  @Test
   void cannot_check_a_result_of_another_shape() {
     assertFalse(EtcdCalls.isFullyCheckable(ok("txn", Map.of(), List.of(1L))));
     assertFalse(EtcdCalls.isFullyCheckable(ok("txn", Map.of(), Map.of("results", 1L))));
