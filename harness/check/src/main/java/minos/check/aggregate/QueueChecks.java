@@ -179,10 +179,11 @@ final class QueueChecks {
             .forEach(element -> enqueuesMinusDequeues.merge(element, -1, Integer::sum));
       }
       unknownDequeueCount += history.isUnknown(operation) ? 1 : 0;
+      // Jepsen ignores a drain that never completes, although it may have taken everything.
       hasIndeterminateDrain |=
           history.f(operation).equals("drain")
               && history.isUnknown(operation)
-              && history.hasCompletion(operation);
+              && (provenLossOnly || history.hasCompletion(operation));
       if (mayHaveFoundEmpty(operation)) {
         lastEmptyAt = Math.max(lastEmptyAt, history.invokedAt(operation));
       }

@@ -173,6 +173,7 @@ class AggregateChecksTest {
           set-full:strict:linearizable | INVALID | 0 add 1; 0 ok; 0 read; 0 ok []; 0 read; 0 ok [1]
           queue:strict | INVALID | 0 enqueue 1; 0 fail; 1 dequeue; 1 ok 1
           queue:strict | INVALID | 0 enqueue 1; 0 ok; 1 dequeue; 1 ok 1; 1 drain; 1 ok [1]
+          at-least-once | UNKNOWN | 0 enqueue 1; 0 ok; 0 enqueue 2; 0 ok; 1 drain; 2 drain; 2 ok []
           total-queue:strict | VALID   | 0 enqueue 1; 0 ok; 1 drain; 1 ok [1]
           total-queue:strict | INVALID | 0 enqueue 1; 0 ok; 1 drain; 1 ok [1, 1]
           total-queue:strict | INVALID | 1 dequeue; 1 ok 1; 0 enqueue 1; 0 ok
