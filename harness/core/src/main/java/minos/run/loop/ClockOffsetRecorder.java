@@ -37,10 +37,13 @@ final class ClockOffsetRecorder {
    * unless the last reading is still in progress.
    */
   void recordOffsets() {
+    if (isReading) {
+      return;
+    }
     boolean wasFaultActive = isFaultActive;
     isFaultActive = nemesis.hasUnhealed(Family.CLOCK);
     boolean isActiveOrJustHealed = isFaultActive || wasFaultActive;
-    if (isReading || !isActiveOrJustHealed) {
+    if (!isActiveOrJustHealed) {
       return;
     }
     isReading = true;
