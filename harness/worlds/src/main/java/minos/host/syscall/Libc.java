@@ -28,9 +28,6 @@ final class Libc {
 
   static native long syscall(long number, long first, long second, long third);
 
-  static native long syscall(
-      long number, long base, byte[] name, long flags, long mask, byte[] out);
-
   static native int open(byte[] name, int flags, int mode);
 
   static native int prlimit(
