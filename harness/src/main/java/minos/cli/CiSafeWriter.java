@@ -11,7 +11,7 @@ import java.util.Locale;
  */
 final class CiSafeWriter extends PrintWriter {
   /** Starts a GitHub Actions command if it is first on its line, ignoring indentation. */
-  private static final String LINE_MARKER = "::";
+  private static final String LINE_START_MARKER = "::";
 
   /** Markers that begin a GitHub, Azure, TeamCity or GitLab command anywhere in a line. */
   private static final List<String> MARKERS =
@@ -29,7 +29,7 @@ final class CiSafeWriter extends PrintWriter {
   private final StringBuilder lineTail = new StringBuilder();
 
   private CiSafeWriter(PrintWriter target) {
-    super(target, true);
+    super(target, /* autoFlush= */ true);
     this.target = target;
   }
 
@@ -40,8 +40,8 @@ final class CiSafeWriter extends PrintWriter {
   /** Prints a GitHub Actions command; only its leading marker stays unescaped. */
   void printCommand(String command) {
     synchronized (target) {
-      target.write(command, 0, LINE_MARKER.length());
-      println(command.substring(LINE_MARKER.length()));
+      target.write(command, 0, LINE_START_MARKER.length());
+      println(command.substring(LINE_START_MARKER.length()));
     }
   }
 
@@ -58,16 +58,16 @@ final class CiSafeWriter extends PrintWriter {
   @Override
   public void write(String text, int offset, int length) {
     synchronized (target) {
-      int pendingStart = offset;
+      int firstUnwritten = offset;
       for (int index = offset; index < offset + length; index++) {
         boolean completesMarker = appendAndMatch(text.charAt(index));
         if (completesMarker) {
-          target.write(text, pendingStart, index - pendingStart);
+          target.write(text, firstUnwritten, index - firstUnwritten);
           target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(index)));
-          pendingStart = index + 1;
+          firstUnwritten = index + 1;
         }
       }
-      target.write(text, pendingStart, offset + length - pendingStart);
+      target.write(text, firstUnwritten, offset + length - firstUnwritten);
     }
   }
 
@@ -103,6 +103,6 @@ final class CiSafeWriter extends PrintWriter {
         return true;
       }
     }
-    return LINE_MARKER.contentEquals(lineTail);
+    return LINE_START_MARKER.contentEquals(lineTail);
   }
 }

@@ -21,8 +21,8 @@ public final class SimulationTracer {
   private final List<Op> recordedOps;
   private final TraceWindow window;
   private final LongConsumer progress;
-  private int comparedOps;
-  private long reportedNanos;
+  private int comparedOpCount;
+  private long lastProgressNanos;
   private boolean hasDiverged;
 
   /**
@@ -49,7 +49,7 @@ public final class SimulationTracer {
               events.add(event);
             }
           });
-      hasDiverged = comparedOps != recordedOps.size();
+      hasDiverged = comparedOpCount != recordedOps.size();
     } catch (RunAbortedException e) {
       // Thrown by checkNextOp: the history has diverged, or the window has ended.
     }
@@ -57,13 +57,14 @@ public final class SimulationTracer {
   }
 
   private void checkNextOp(Op op) {
-    hasDiverged = comparedOps == recordedOps.size() || !op.equals(recordedOps.get(comparedOps));
-    comparedOps++;
+    hasDiverged =
+        comparedOpCount == recordedOps.size() || !op.equals(recordedOps.get(comparedOpCount));
+    comparedOpCount++;
     if (hasDiverged || op.time() > window.end()) {
       throw new RunAbortedException();
     }
-    if (op.time() - reportedNanos >= PROGRESS_INTERVAL_NANOS) {
-      reportedNanos = op.time();
+    if (op.time() - lastProgressNanos >= PROGRESS_INTERVAL_NANOS) {
+      lastProgressNanos = op.time();
       progress.accept(op.time());
     }
   }

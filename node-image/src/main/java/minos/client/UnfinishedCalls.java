@@ -67,7 +67,7 @@ final class UnfinishedCalls {
     if (isInFlight) {
       inFlight.remove(response.id());
     } else if (hasResult(response)) {
-      boolean ignored = remove(attempt.pending);
+      boolean ignored = remove(attempt.pending); // cancels the retry, queued or in flight
     } else {
       return Optional.empty();
     }

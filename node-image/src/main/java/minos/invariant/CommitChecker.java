@@ -30,6 +30,7 @@ public final class CommitChecker {
 
   private static final long UNKNOWN_DIGEST = 0;
 
+  // These three lists have an element for each committed entry, at its log index minus 1.
   private final List<CommittedEntry> entries = new ArrayList<>();
   private final List<Optional<Reply>> expectedReplies = new ArrayList<>();
   private final List<Long> digests = new ArrayList<>();
@@ -77,6 +78,7 @@ public final class CommitChecker {
     }
   }
 
+  /** Compares a server's reply, and at intervals the hash of its state, with the model's. */
   public void onReply(NodeId server, Entry entry, Reply reply, LongSupplier digest) {
     int position = (int) entry.index() - 1;
     PropertyViolationError.throwUnless(
@@ -113,7 +115,7 @@ public final class CommitChecker {
   private void compareStates(NodeId server, long index, long digest) {
     int position = (int) index - 1;
     long expected = digests.get(position);
-    digests.set(position, digest);
+    digests.set(position, digest); // if it was unknown, later servers must match this one
     PropertyViolationError.throwUnless(
         expected == UNKNOWN_DIGEST || expected == digest, "Equal states", server, index);
   }
@@ -123,6 +125,7 @@ public final class CommitChecker {
     return installedSnapshotCount;
   }
 
+  /** Records that a client was answered for the entry at this index. */
   public void onAcknowledged(long index) {
     acknowledgedIndex = Math.max(acknowledgedIndex, index);
   }
@@ -134,6 +137,9 @@ public final class CommitChecker {
 
   /**
    * Checks the read index, not the value, since a stale read may return the right value by luck.
+   *
+   * @param minReadIndex the {@link #acknowledgedIndex} when the read began
+   * @param appliedIndex the last entry that the read saw, which later reads must see, too
    */
   public void onRead(NodeId server, long minReadIndex, long readIndex, long appliedIndex) {
     PropertyViolationError.throwUnless(

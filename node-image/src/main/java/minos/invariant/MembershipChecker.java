@@ -22,7 +22,7 @@ import minos.raft.NodeId;
  */
 public final class MembershipChecker {
   private final CommitChecker commitChecker;
-  private final Map<ServerIncarnation, PersistentState> disks = new HashMap<>();
+  private final Map<ServerIncarnation, PersistentState> disksByIncarnation = new HashMap<>();
   private final Map<NodeId, PersistentState> currentDisks = new HashMap<>();
   private Optional<EntryId> committedMembershipEntry = Optional.empty();
   private Optional<Membership> committedMembership = Optional.empty();
@@ -33,7 +33,7 @@ public final class MembershipChecker {
   }
 
   public void onStart(ServerIncarnation server, PersistentState disk) {
-    disks.put(server, disk);
+    disksByIncarnation.put(server, disk);
     currentDisks.put(server.id(), disk);
   }
 
@@ -79,6 +79,7 @@ public final class MembershipChecker {
         "Membership changes must not overlap in time",
         before,
         after);
+    // Voters may change only by entering joint consensus, where "outgoing" are the old voters.
     boolean entersJoint =
         !before.isJoint() && after.isJoint() && after.outgoing().equals(before.voters());
     boolean keepsOrDropsOutgoing = before.outgoing().equals(after.outgoing()) || !after.isJoint();
@@ -120,7 +121,7 @@ public final class MembershipChecker {
     return Optional.ofNullable(
         expectedIncarnation == Member.UNKNOWN
             ? currentDisks.get(server)
-            : disks.get(new ServerIncarnation(server, expectedIncarnation)));
+            : disksByIncarnation.get(new ServerIncarnation(server, expectedIncarnation)));
   }
 
   private boolean hasOnDisk(Membership membership, NodeId server, EntryId id) {

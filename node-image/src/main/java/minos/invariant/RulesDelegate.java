@@ -43,7 +43,7 @@ final class RulesDelegate {
   static Constructor<?> constructor(Predicate<Method> matching) {
     try {
       return MethodHandles.lookup()
-          .defineHiddenClass(classFile(matching), true)
+          .defineHiddenClass(classFile(matching), /* initialize= */ true)
           .lookupClass()
           .getConstructor(RaftRules.class, RaftRules.class);
     } catch (ReflectiveOperationException e) {
@@ -67,9 +67,9 @@ final class RulesDelegate {
     String descriptor = "(" + RULES_DESC + RULES_DESC + ")V";
     MethodVisitor code = writer.visitMethod(ACC_PUBLIC, "<init>", descriptor, null, null);
     code.visitVarInsn(ALOAD, 0);
-    code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", false);
-    writeFieldAssignment(code, MATCHING_FIELD, 1);
-    writeFieldAssignment(code, FALLBACK_FIELD, 2);
+    code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", /* isInterface= */ false);
+    writeFieldAssignment(code, MATCHING_FIELD, /* argument= */ 1);
+    writeFieldAssignment(code, FALLBACK_FIELD, /* argument= */ 2);
     code.visitInsn(RETURN);
     code.visitMaxs(0, 0);
   }
@@ -86,12 +86,13 @@ final class RulesDelegate {
     MethodVisitor code = writer.visitMethod(ACC_PUBLIC, rule.getName(), descriptor, null, null);
     code.visitVarInsn(ALOAD, 0);
     code.visitFieldInsn(GETFIELD, CLASS_NAME, field, RULES_DESC);
-    int slot = 1;
+    int slot = 1; // slot 0 holds "this"
     for (Type argument : Type.getArgumentTypes(rule)) {
       code.visitVarInsn(argument.getOpcode(ILOAD), slot);
       slot += argument.getSize();
     }
-    code.visitMethodInsn(INVOKEINTERFACE, RULES, rule.getName(), descriptor, true);
+    code.visitMethodInsn(
+        INVOKEINTERFACE, RULES, rule.getName(), descriptor, /* isInterface= */ true);
     code.visitInsn(Type.getReturnType(rule).getOpcode(IRETURN));
     code.visitMaxs(0, 0);
   }

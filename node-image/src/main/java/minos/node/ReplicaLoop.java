@@ -42,12 +42,13 @@ final class ReplicaLoop {
 
   private record Task(long bytes, Consumer<Replica> action) {}
 
+  /** Does nothing, but makes the inbox non-empty, so that another turn runs. */
   private static final Task WAKE_UP_TASK = new Task(/* bytes= */ 0, replica -> {});
 
   private final BlockingQueue<Task> inbox = new ArrayBlockingQueue<>(INBOX_CAPACITY);
   private final Queue<Consumer<Replica>> urgentTasks = new ConcurrentLinkedQueue<>();
   private final AtomicLong inboxBytes = new AtomicLong();
-  private final AtomicLong lastDurableWrite = new AtomicLong();
+  private final AtomicLong lastDurableWriteNumber = new AtomicLong();
   private final AtomicBoolean hasFailed = new AtomicBoolean();
   private final Consumer<Throwable> onFatal;
   private final LongSupplier clock;
@@ -64,7 +65,7 @@ final class ReplicaLoop {
   private final List<Task> turnTasks = new ArrayList<>();
 
   /** The loop thread's next scheduled wake-up. */
-  private volatile long wakeUpNanos = Long.MIN_VALUE;
+  private volatile long wakeUpAtNanos = Long.MIN_VALUE;
 
   private volatile boolean started;
   private volatile boolean stopping;
@@ -96,7 +97,8 @@ final class ReplicaLoop {
             LockSupport::parkNanos,
             this::fail);
     this.replica = replicaFactory.apply(this);
-    this.loopThread = Thread.ofPlatform().name(name + "-loop").daemon().unstarted(this::run);
+    this.loopThread =
+        Thread.ofPlatform().name(name + "-loop").daemon().unstarted(this::runOnLoopThread);
   }
 
   void start() {
@@ -183,7 +185,7 @@ final class ReplicaLoop {
   }
 
   private void onDurable(long writeNumber) {
-    lastDurableWrite.set(writeNumber);
+    lastDurableWriteNumber.set(writeNumber);
     // Every turn reads this number, so a wake-up lost to a full inbox is harmless.
     boolean ignored = inbox.offer(WAKE_UP_TASK);
     runOnCallerThread();
@@ -219,7 +221,7 @@ final class ReplicaLoop {
     }
   }
 
-  private void run() {
+  private void runOnLoopThread() {
     while (!stopping) {
       turnLock.lock();
       try {
@@ -227,7 +229,7 @@ final class ReplicaLoop {
       } finally {
         turnLock.unlock();
       }
-      long waitNanos = wakeUpNanos - clock.getAsLong();
+      long waitNanos = wakeUpAtNanos - clock.getAsLong();
       if (inbox.isEmpty() && waitNanos > 0 && !stopping) {
         LockSupport.parkNanos(this, waitNanos);
       }
@@ -257,7 +259,7 @@ final class ReplicaLoop {
 
   private void runTasks() {
     replica.tick(clock.getAsLong());
-    replica.onPersisted(lastDurableWrite.get());
+    replica.onPersisted(lastDurableWriteNumber.get());
     replica.diskSpaceChanged(diskThread.space());
     for (Task task : turnTasks) {
       inboxBytes.addAndGet(-task.bytes());
@@ -267,10 +269,11 @@ final class ReplicaLoop {
 
   /** Wakes the loop's thread at this deadline, unless it wakes earlier anyway. */
   private void wakeUpAt(long deadline) {
-    boolean sooner = deadline < wakeUpNanos;
+    boolean sooner = deadline < wakeUpAtNanos;
     boolean isLoopThread = Thread.currentThread().equals(loopThread);
+    // Only the loop's thread may postpone its wake-up.
     if (sooner || isLoopThread) {
-      wakeUpNanos = deadline;
+      wakeUpAtNanos = deadline;
     }
     if (sooner && !isLoopThread) {
       LockSupport.unpark(loopThread);

@@ -108,6 +108,8 @@ final class FollowerProgress {
   /**
    * Records that the follower's log matches up to {@code ackedIndex}; acks may arrive in any order.
    *
+   * @param newMatchIndex the greater of matchIndex and {@code ackedIndex}, unless a planted flaw
+   *     changes that rule
    * @param newestRound the leader's current heartbeat round
    */
   void onAcknowledged(long ackedIndex, long newMatchIndex, long newestRound) {
@@ -115,6 +117,7 @@ final class FollowerProgress {
       roundAtLastAck = newestRound;
     }
     matchIndex = newMatchIndex;
+    // A probe asks whether the follower has the entry before nextIndex.
     boolean confirmsProbe = probing && ackedIndex >= nextIndex - 1;
     if (confirmsProbe) {
       probing = false;
@@ -142,7 +145,7 @@ final class FollowerProgress {
     return true;
   }
 
-  /** Ends probing: the next batch serves as the probe. */
+  /** Resumes sending batches; the reply to the next one shows whether the logs match. */
   void endProbing() {
     probing = false;
   }

@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The members of the cluster (§6). During a change, decisions need separate majorities of the new
- * and the old voters.
+ * The members of the cluster (Raft paper §6). During a change, decisions need separate majorities
+ * of the new and the old voters.
  *
  * @param voters servers whose majority elects leaders and commits entries
  * @param outgoing the old voters while a change is in progress (C-old,new of §6); otherwise empty
  * @param learners non-voting members (dissertation §4.2.1)
- * @param members all of the above, with their addresses and incarnations
+ * @param members all of the above, with their addresses and incarnations (ids of their disks)
  */
 public record Membership(
     SortedSet<NodeId> voters,

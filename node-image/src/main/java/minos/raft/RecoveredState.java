@@ -43,10 +43,12 @@ public record RecoveredState(
   }
 
   private boolean logConnectsTo(EntryId snapshotLast) {
-    long position = snapshotLast.index() - log.getFirst().index();
-    boolean beginsRightAfter = position == -1;
-    boolean containsEntry =
-        position >= 0 && position < log.size() && log.get((int) position).id().equals(snapshotLast);
-    return beginsRightAfter || containsEntry;
+    long positionInLog = snapshotLast.index() - log.getFirst().index();
+    boolean beginsRightAfter = positionInLog == -1;
+    boolean containsSnapshotLast =
+        positionInLog >= 0
+            && positionInLog < log.size()
+            && log.get((int) positionInLog).id().equals(snapshotLast);
+    return beginsRightAfter || containsSnapshotLast;
   }
 }

@@ -1,9 +1,9 @@
 package minos.raft;
 
 /**
- * Raft's rules on snapshots and log compaction (§7), one per method; a part of {@link RaftRules}.
- * Each default is the correct rule, which a planted flaw may override. A parameter that the correct
- * rule ignores is there for a flaw.
+ * Raft's rules on snapshots and log compaction (Raft paper §7), one per method; a part of {@link
+ * RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that
+ * the correct rule ignores is there for a flaw.
  */
 public interface SnapshotRules {
 
@@ -26,8 +26,8 @@ public interface SnapshotRules {
   }
 
   /**
-   * Whether the log may be removed: the state "is written to a snapshot on stable storage, then the
-   * entire log up to that point is discarded" (§7).
+   * Whether the entries that a snapshot covers may be removed: the state "is written to a snapshot
+   * on stable storage, then the entire log up to that point is discarded" (§7).
    */
   default boolean mayCompact(boolean snapshotDurable) {
     return snapshotDurable;
@@ -93,8 +93,9 @@ public interface SnapshotRules {
   }
 
   /**
-   * "If existing log entry has same index and term as snapshot's last included entry, retain log
-   * entries following it"; else "discard the entire log" (figure 13).
+   * Whether a follower that installs a snapshot keeps its later entries: "If existing log entry has
+   * same index and term as snapshot's last included entry, retain log entries following it"; else
+   * "discard the entire log" (figure 13).
    */
   default boolean retainsRest(boolean holdsLastIncluded) {
     return holdsLastIncluded;

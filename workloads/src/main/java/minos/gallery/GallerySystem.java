@@ -110,12 +110,12 @@ final class GallerySystem extends DescribedStoreSystem {
             Map.of("in", (store.needsContainers() ? World.DOCKER : World.PROCESS).label()));
     Optional<Map<String, String>> bugOptions =
         store.bugs(version).stream().map(GalleryBug::options).findFirst();
-    options.putAll(bugOptions.or(this::cleanRunOptions).orElseGet(super::defaultOptions));
+    options.putAll(bugOptions.or(this::controlRunOptions).orElseGet(super::defaultOptions));
     return options;
   }
 
-  /** The options of the first control run that uses this version. */
-  private Optional<Map<String, String>> cleanRunOptions() {
+  /** The options of this version's first control run: a run in which a bug must not show. */
+  private Optional<Map<String, String>> controlRunOptions() {
     return store.bugs().stream()
         .map(GalleryBug::cleanRun)
         .filter(run -> run.version().equals(version.name()))

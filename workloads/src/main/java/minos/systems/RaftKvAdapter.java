@@ -62,7 +62,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
         setup.deployment().flaws().stream()
             .findFirst()
             .flatMap(Flaws::byId)
-            .<RaftRules>map(flaw -> flaw)
+            .map(RaftRules.class::cast) // a flaw is a variant of the rules
             .orElse(RaftRules.OF_THE_PAPER);
     if (needsFaultCommands(setup)) {
       Function<String, NodeControl> control = node -> new HttpNodeControl(node, http);
@@ -132,7 +132,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
       servers.proveClocks();
     }
     if (setup.needsAny(Capability.POWER_LOSS, Capability.TORN_WRITES)) {
-      servers.learnDisks();
+      servers.learnDisks(); // asks each node for its kind of disk
     }
   }
 

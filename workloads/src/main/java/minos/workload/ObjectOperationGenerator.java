@@ -16,12 +16,12 @@ import minos.run.WorkloadSettings;
  * <p>Values are unique, so each read identifies the change that it saw, and counterexamples stay
  * small.
  *
- * <p>Each entry of {@code objects} is a slot. When an object is replaced, the next generation in
- * its slot gets the old key plus the number of slots.
+ * <p>Each entry of {@code objects} is a slot. A new object, the next generation, may replace the
+ * one in a slot. It gets the old key plus the number of slots: 1, 4, 7 with 3 slots.
  *
  * @param nextValue the next unused value
  * @param objects the active objects
- * @param isSurging whether a load surge is active, which directs all operations to the first object
+ * @param isSurging whether the load is raised around a fault; all operations then go to slot 0
  */
 record ObjectOperationGenerator(
     ObjectWorkload workload,
@@ -48,7 +48,7 @@ record ObjectOperationGenerator(
    *
    * @param concurrency number of clients; after an unknown outcome, a client's process number grows
    *     by this much
-   * @param changesPerKey see {@link WorkloadSettings#CHANGES_PER_KEY}; 0 if there is no such limit
+   * @param changesPerKey the mean number of changes until an object is replaced; 0 for no limit
    */
   record Parameters(int concurrency, int changesPerKey) {}
 
@@ -97,7 +97,8 @@ record ObjectOperationGenerator(
 
   @Override
   public Generator surge(int factor) {
-    return new ObjectOperationGenerator(workload, seed, parameters, nextValue, objects, factor > 1);
+    return new ObjectOperationGenerator(
+        workload, seed, parameters, nextValue, objects, /* isSurging= */ factor > 1);
   }
 
   /**
@@ -105,7 +106,7 @@ record ObjectOperationGenerator(
    *
    * <p>Sets and lists are read less often as they grow, to keep the history size linear. For other
    * objects, every third client only reads, so that it can see a partitioned leader's stale reads.
-   * A write would make it switch to another node.
+   * A write would not succeed there, and make the client switch to another node.
    */
   private boolean shouldRead(Context context, long changeCount) {
     if (workload.objectsGrow()) {
@@ -134,9 +135,7 @@ record ObjectOperationGenerator(
             workload, seed.next(), parameters, nextValue, objects, isSurging));
   }
 
-  /**
-   * If objects are being replaced, half of the reads go to an earlier object, usually a recent one.
-   */
+  /** If {@code changesPerKey} is set, half of the reads go to an earlier object, usually recent. */
   private long keyToRead(long activeKey) {
     if (parameters.changesPerKey == 0 || seed.child("replaced").flip()) {
       return activeKey;
@@ -147,21 +146,21 @@ record ObjectOperationGenerator(
   }
 
   private Next change(int slot) {
-    ActiveObject before = objects.get(slot);
-    boolean reachesSizeLimit = workload.objectsGrow() && before.changeCount + 1 == CHANGES_MAX;
+    ActiveObject object = objects.get(slot);
+    boolean reachesSizeLimit = workload.objectsGrow() && object.changeCount + 1 == CHANGES_MAX;
     boolean shouldReplace =
         parameters.changesPerKey > 0
             ? seed.child("last").below(parameters.changesPerKey) == 0
             : reachesSizeLimit;
-    List<ActiveObject> after = new ArrayList<>(objects);
-    after.set(
+    List<ActiveObject> nextObjects = new ArrayList<>(objects);
+    nextObjects.set(
         slot,
         shouldReplace
-            ? ActiveObject.fresh(before.key + objects.size())
-            : new ActiveObject(before.key, before.changeCount + 1, nextValue));
+            ? ActiveObject.fresh(object.key + objects.size())
+            : new ActiveObject(object.key, object.changeCount + 1, nextValue));
     return new Next.Invoke(
-        workload.changeFactory().draw(before.key, nextValue, before.latestValue, seed),
+        workload.changeFactory().draw(object.key, nextValue, object.latestValue, seed),
         new ObjectOperationGenerator(
-            workload, seed.next(), parameters, nextValue + 1, after, isSurging));
+            workload, seed.next(), parameters, nextValue + 1, nextObjects, isSurging));
   }
 }

@@ -9,7 +9,7 @@ import minos.cluster.capability.StoreVariants;
 /**
  * The system under test, its nodes, and where they run: containers, the simulation or processes.
  *
- * @param flaws ids of planted flaws
+ * @param flaws ids of the bugs that are deliberately planted in the system
  * @param image container image; empty for the system's default image
  * @param program the user's command line for starting a node; may be empty
  * @param latency message latency between nodes, if Minos provides the network; empty for a fast
@@ -183,6 +183,7 @@ public record Deployment(
     return with(store.roles(), store.variables());
   }
 
+  /** A copy with these roles and variable values. Named roles also set the number of nodes. */
   public Deployment with(Roles newRoles, Map<String, String> values) {
     int count = newRoles.areNamed() ? newRoles.nodeCount() : nodes;
     return new Deployment(

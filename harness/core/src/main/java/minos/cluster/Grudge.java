@@ -88,12 +88,14 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
     boolean isMajority = 2 * component.size() > nodes.size();
     return isMajority
         && component.stream()
-            .allMatch(node ->
-                nodes.stream()
-                    .allMatch(other ->
-                        component.contains(other)
-                            ? isOpenBothWays(node, other)
-                            : isSymmetric(node, other)));
+            .allMatch(node -> isOpenInsideAndSymmetricOutside(node, component, nodes));
+  }
+
+  private boolean isOpenInsideAndSymmetricOutside(
+      String node, Set<String> component, Collection<String> nodes) {
+    return nodes.stream()
+        .allMatch(other ->
+            component.contains(other) ? isOpenBothWays(node, other) : isSymmetric(node, other));
   }
 
   private boolean isOpenBothWays(String node, String other) {

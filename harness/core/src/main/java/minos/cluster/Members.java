@@ -23,7 +23,10 @@ public interface Members {
     return false;
   }
 
-  /** The expected members: the nodes of one role, plus any spares that joined it. */
+  /**
+   * The nodes that should be members; by default, all given ones. In a store with roles: the nodes
+   * of one role, plus any spares that joined it.
+   */
   default List<String> expected(List<String> nodes) {
     return nodes;
   }

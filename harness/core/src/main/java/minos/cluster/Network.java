@@ -18,7 +18,8 @@ public interface Network {
   Evidence heal() throws FaultNotInjected;
 
   /**
-   * Disturbs packets, in addition to any partition; replaces an earlier disturbance.
+   * Starts a packet fault, such as loss or delay, in addition to any partition; replaces an earlier
+   * disturbance.
    *
    * @return measurements of the effect, and the mechanism used
    * @throws FaultNotInjected if the disturbance is not available here, or had no measurable effect

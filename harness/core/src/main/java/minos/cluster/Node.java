@@ -109,8 +109,9 @@ public interface Node {
   }
 
   /**
-   * What the server wrote to disk and, while it is down after a power loss, what it lost. Empty if
-   * disk faults are injected inside the server process, since those always cover the server's data.
+   * What the server wrote to disk and, while it is down after a power loss, what it lost. This
+   * shows whether disk faults reach the server's data. Empty if they are injected inside the server
+   * process, where they always do.
    */
   default Optional<DiskUse> diskUse() throws FaultNotInjected {
     return Optional.empty();
@@ -161,6 +162,7 @@ public interface Node {
   enum State {
     RUNNING,
     PAUSED,
+    /** The process has ended, and may be restarted. */
     GONE,
     /** The process has ended and is never restarted. */
     LOST;

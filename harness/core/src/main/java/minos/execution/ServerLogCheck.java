@@ -36,8 +36,8 @@ final class ServerLogCheck {
   private final ServerLogFormat format;
   private final List<FaultRecord> faults;
   private final boolean maySelfRestart;
-  private final Map<Long, NodeLogs.Line> leaderByTerm = new HashMap<>();
-  private final Map<String, Commit> commitByNode = new HashMap<>();
+  private final Map<Long, NodeLogs.Line> firstClaimByTerm = new HashMap<>();
+  private final Map<String, Commit> lastCommitByNode = new HashMap<>();
 
   /** A commit index, and the line that states it. */
   private record Commit(long index, NodeLogs.Line line) {}
@@ -58,7 +58,7 @@ final class ServerLogCheck {
       Outcome outcome, ServerLogFormat format, NodeLogs logs, List<FaultRecord> faults)
       throws FileAccessException {
     Roles roles = logs.info().test().deployment().roles();
-    // Each role counts its own terms, so check only the first role that serves clients.
+    // A role (the nodes of one program) has its own terms; check the first that serves clients.
     Predicate<String> isInCheckedRole =
         node ->
             !roles.areNamed()
@@ -68,6 +68,7 @@ final class ServerLogCheck {
                     .orElseThrow()
                     .nodes()
                     .contains(node);
+    // If a server failed or the store did not recover, servers may have restarted without a fault.
     boolean maySelfRestart =
         outcome.findings().stream().anyMatch(it -> StoreFailure.forCheck(it.check()).isPresent());
     ServerLogCheck check = new ServerLogCheck(format, faults, maySelfRestart);
@@ -90,12 +91,12 @@ final class ServerLogCheck {
   Verdict check(List<List<NodeLogs.Line>> logs) {
     boolean hasMatchedLine = false;
     for (List<NodeLogs.Line> log : logs) {
-      commitByNode.clear(); // another log of the same server may begin earlier
+      lastCommitByNode.clear(); // another log of the same server may begin earlier
       for (NodeLogs.Line line : log) {
-        Map<String, String> state = LogLineState.parse(format, line.text());
-        hasMatchedLine |= !state.isEmpty();
+        Map<String, String> fields = LogLineState.parse(format, line.text());
+        hasMatchedLine |= !fields.isEmpty();
         Optional<String> violation =
-            checkSingleLeader(line, state).or(() -> checkCommitIndex(line, state));
+            checkSingleLeader(line, fields).or(() -> checkCommitIndex(line, fields));
         if (violation.isPresent()) {
           return Verdict.invalid(NAME, violation.get());
         }
@@ -106,14 +107,14 @@ final class ServerLogCheck {
         : Verdict.unknown(NAME, "No line of the servers' logs matches 'events'.");
   }
 
-  private Optional<String> checkSingleLeader(NodeLogs.Line line, Map<String, String> state) {
-    Optional<Long> term = LogLineState.longField(state, ServerLogFormat.TERM);
-    String role = state.getOrDefault(ServerLogFormat.ROLE, "");
-    if (term.isEmpty() || !format.leader().matcher(role).find()) {
+  private Optional<String> checkSingleLeader(NodeLogs.Line line, Map<String, String> fields) {
+    Optional<Long> term = LogLineState.longField(fields, ServerLogFormat.TERM);
+    String raftRole = fields.getOrDefault(ServerLogFormat.ROLE, "");
+    if (term.isEmpty() || !format.leader().matcher(raftRole).find()) {
       return Optional.empty();
     }
-    NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), describedNode(line, state), line.text());
-    NodeLogs.Line earlierClaim = leaderByTerm.putIfAbsent(term.get(), claim);
+    NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), describedNode(line, fields), line.text());
+    NodeLogs.Line earlierClaim = firstClaimByTerm.putIfAbsent(term.get(), claim);
     return earlierClaim == null || earlierClaim.node().equals(claim.node())
         ? Optional.empty()
         : Optional.of(
@@ -121,13 +122,13 @@ final class ServerLogCheck {
                 .formatted(term.get(), quoteLine(earlierClaim), quoteLine(claim)));
   }
 
-  private Optional<String> checkCommitIndex(NodeLogs.Line line, Map<String, String> state) {
-    Optional<Long> index = LogLineState.longField(state, ServerLogFormat.COMMIT);
+  private Optional<String> checkCommitIndex(NodeLogs.Line line, Map<String, String> fields) {
+    Optional<Long> index = LogLineState.longField(fields, ServerLogFormat.COMMIT);
     if (index.isEmpty()) {
       return Optional.empty();
     }
-    String node = describedNode(line, state);
-    Commit previous = commitByNode.put(node, new Commit(index.get(), line));
+    String node = describedNode(line, fields);
+    Commit previous = lastCommitByNode.put(node, new Commit(index.get(), line));
     if (previous == null || previous.index() <= index.get()) {
       return Optional.empty();
     }
@@ -140,8 +141,9 @@ final class ServerLogCheck {
                 node, previous.index(), index.get(), quoteLine(previous.line()), quoteLine(line)));
   }
 
-  private static String describedNode(NodeLogs.Line line, Map<String, String> state) {
-    return state.getOrDefault(ServerLogFormat.NODE, line.node());
+  /** The node that the line is about: the one it names, or else the one that logged it. */
+  private static String describedNode(NodeLogs.Line line, Map<String, String> fields) {
+    return fields.getOrDefault(ServerLogFormat.NODE, line.node());
   }
 
   /** Whether a fault may have restarted the server between two lines. */
@@ -158,6 +160,7 @@ final class ServerLogCheck {
 
   static String quoteLine(NodeLogs.Line line) {
     String text = line.text().strip();
+    // A line without a known time has a sentinel that lies far before the run.
     boolean hasTime = line.nanos() > -Duration.ofDays(1).toNanos();
     String excerpt =
         text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "…" : text;

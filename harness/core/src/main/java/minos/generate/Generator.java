@@ -28,8 +28,8 @@ public interface Generator {
   }
 
   /**
-   * Returns a generator with a higher rate on fewer objects, for use around a fault. By default,
-   * returns this generator.
+   * Returns the generator for a surge: a period around a fault, with a higher rate on fewer
+   * objects. By default, returns this generator.
    *
    * @param factor the rate multiplier; 1 ends the surge
    */
@@ -46,7 +46,7 @@ public interface Generator {
    */
   record Context(long nanos, int process) {}
 
-  /** An operation to start. */
+  /** An operation to start; {@code f} is its function, such as {@code read}. */
   record Invocation(
       String f, @Nullable Object key, @Nullable Object value, Map<String, Object> extra) {
     public Invocation(String f, @Nullable Object key, @Nullable Object value) {

@@ -30,8 +30,9 @@ public record ConfidenceInterval(double low, double high) {
   }
 
   /**
-   * How many consecutive misses rule out the whole interval: the smallest n with {@code (1 - low)^n
-   * <= significance}. {@link Long#MAX_VALUE} if {@code low} is 0.
+   * How many unsuccessful trials in a row show that the success rate is below this interval: the
+   * smallest n with {@code (1 - low)^n <= significance}. {@link Long#MAX_VALUE} if {@code low} is
+   * 0.
    */
   public long missesToRuleOut(double significance) {
     return low == 0 ? Long.MAX_VALUE : (long) Math.ceil(Math.log(significance) / Math.log(1 - low));

@@ -17,25 +17,28 @@ import minos.hunt.FlawResult.ConditionsResult;
 import minos.hunt.FlawResult.Cost;
 import minos.run.Test;
 
-/** Collects the results of all trials of one flaw. */
+/** Collects the trials (simulated runs) of one planted flaw. A catch is one that found a bug. */
 final class FlawResultBuilder {
   private static final int EXAMPLES_MAX = 100;
 
   /**
-   * Words that vary between similar reasons, such as {@code kill-leader}, {@code n2} or {@code
-   * 4.5}.
+   * Words that vary between similar reasons for an unknown verdict, such as {@code kill-leader},
+   * {@code n2} or {@code 4.5}.
    */
   private static final Pattern VARIABLE_WORDS = Pattern.compile("\\S*[\\d-]\\S* ?");
 
   private final String flaw;
   private final Map<TrialConditions, ConditionsResult> byConditions = new LinkedHashMap<>();
-  private final Map<BugDetector, Long> byDetector = new EnumMap<>(BugDetector.class);
-  private final Map<BugDetector, Long> firstByDetector = new EnumMap<>(BugDetector.class);
+  private final Map<BugDetector, Long> catchesByDetector = new EnumMap<>(BugDetector.class);
+  private final Map<BugDetector, Long> firstCatchesByDetector = new EnumMap<>(BugDetector.class);
   private final List<Cost> costPerCatch = new ArrayList<>();
   private Cost costSinceCatch = Cost.NONE;
   private long trials;
-  private final Map<String, FlawResult.Doubt> doubts = new LinkedHashMap<>();
+  private final Map<String, FlawResult.Doubt> doubtsByReason = new LinkedHashMap<>();
+
+  /** Counts trials in which the flaw changed a node's behavior; empty if that is unknown. */
   private OptionalLong triggeredTrials = OptionalLong.empty();
+
   private final List<FlawResult.Example> examples = new ArrayList<>();
 
   FlawResultBuilder(String flaw) {
@@ -62,15 +65,18 @@ final class FlawResultBuilder {
 
   private void addDoubt(Test test, String reason) {
     String generalReason = VARIABLE_WORDS.matcher(reason).replaceAll("");
-    doubts.merge(
+    doubtsByReason.merge(
         generalReason,
         new FlawResult.Doubt(/* trials= */ 1, test, reason),
         (sum, added) -> new FlawResult.Doubt(sum.trials() + 1, sum.first(), sum.reason()));
   }
 
   private void addCatch(TrialConditions conditions, Test test, Trial.Result result) {
-    result.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
-    firstByDetector.merge(result.firstDetector(), 1L, Long::sum);
+    result
+        .detections()
+        .keySet()
+        .forEach(detector -> catchesByDetector.merge(detector, 1L, Long::sum));
+    firstCatchesByDetector.merge(result.firstDetector(), 1L, Long::sum);
     costPerCatch.add(costSinceCatch);
     costSinceCatch = Cost.NONE;
     if (examples.size() < EXAMPLES_MAX) {
@@ -95,7 +101,7 @@ final class FlawResultBuilder {
   }
 
   long caughtBy(BugDetector detector) {
-    return byDetector.getOrDefault(detector, 0L);
+    return catchesByDetector.getOrDefault(detector, 0L);
   }
 
   FlawResult result() {
@@ -103,12 +109,12 @@ final class FlawResultBuilder {
         flaw,
         catchCount(),
         trials,
-        doubts.values().stream()
+        doubtsByReason.values().stream()
             .sorted(Comparator.comparingLong(FlawResult.Doubt::trials).reversed())
             .toList(),
         triggeredTrials,
-        Collections.unmodifiableMap(new EnumMap<>(byDetector)),
-        Collections.unmodifiableMap(new EnumMap<>(firstByDetector)),
+        Collections.unmodifiableMap(new EnumMap<>(catchesByDetector)),
+        Collections.unmodifiableMap(new EnumMap<>(firstCatchesByDetector)),
         costPerCatch.isEmpty()
             ? Optional.empty()
             : Optional.of(

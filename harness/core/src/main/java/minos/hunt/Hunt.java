@@ -23,9 +23,10 @@ import minos.time.Attempt;
 import minos.time.RealTime;
 
 /**
- * Measures how reliably planted flaws are caught. Runs each flaw with varying conditions and seeds,
- * until it is caught often enough or time is up. Unused time goes to the other flaws. The number of
- * threads does not affect the results of the trials.
+ * Measures how reliably planted flaws are caught. A flaw is a deliberate bug; a trial is one
+ * simulated run. Each flaw gets trials with varying conditions and seeds, until it is caught often
+ * enough or time is up. Unused time goes to the other flaws. The number of threads does not affect
+ * the results of the trials.
  */
 public final class Hunt {
   /** The control: the store without a flaw. No detector should fire. */
@@ -46,9 +47,9 @@ public final class Hunt {
    * The flaws to hunt, and the hunt's limits.
    *
    * @param flaws ids, or {@link #NO_FLAW}
-   * @param conditions not empty
+   * @param conditions the workloads and faults, which trials use in turn; not empty
    * @param catches the catches required per flaw. For a client-visible flaw, at least one must come
-   *     from the history check. {@link #NO_FLAW} runs for its time share instead
+   *     from the history check. {@link #NO_FLAW} instead runs for its share of the budget
    * @param runs maximum trials per flaw
    * @param budget wall-clock limit for all flaws; unfinished trials do not count
    */
@@ -88,6 +89,7 @@ public final class Hunt {
     List<FlawResultBuilder> unfinished = hunts;
     try {
       do {
+        // Flaws are hunted in parallel, so they share the remaining time of all threads.
         long shareNanos = Math.max(0, deadlineNanos - clock.nanos()) * threads / unfinished.size();
         unfinished = runRound(unfinished, shareNanos, threads, listener);
       } while (!unfinished.isEmpty() && !stopped && clock.nanos() < deadlineNanos);
@@ -116,11 +118,12 @@ public final class Hunt {
         unfinished,
         threads,
         hunt -> continueHunt(hunt, isControl(hunt) ? shareNanos : shareNanos / 2, threadsPerFlaw),
-        (hunt, isOverAttempt) -> {
-          if (isOverAttempt instanceof Attempt.Failed<Boolean>) {
+        (hunt, attempt) -> {
+          if (attempt instanceof Attempt.Failed<Boolean>) {
             stop();
           }
-          if (isOverAttempt.orThrow(ClusterFailed.class)) {
+          boolean isOver = attempt.orThrow(ClusterFailed.class);
+          if (isOver) {
             listener.accept(hunt.result());
           } else {
             remaining.add(hunt);
@@ -139,16 +142,16 @@ public final class Hunt {
   }
 
   /** Continues a hunt for some time, and returns whether it is over. */
-  private boolean continueHunt(FlawResultBuilder hunt, long nanos, int threads)
+  private boolean continueHunt(FlawResultBuilder hunt, long durationNanos, int threads)
       throws ClusterFailed {
-    long endNanos = Math.min(deadlineNanos, clock.nanos() + nanos);
-    while (!stopped && !isDone(hunt) && clock.nanos() < endNanos) {
+    long endNanos = Math.min(deadlineNanos, clock.nanos() + durationNanos);
+    while (!stopped && !hasEnoughTrials(hunt) && clock.nanos() < endNanos) {
       runNextTrials(hunt, threads);
     }
-    return isControl(hunt) || isDone(hunt);
+    return isControl(hunt) || hasEnoughTrials(hunt);
   }
 
-  private boolean isDone(FlawResultBuilder hunt) {
+  private boolean hasEnoughTrials(FlawResultBuilder hunt) {
     return hunt.trials() >= settings.runs || isCaughtOftenEnough(hunt);
   }
 
@@ -182,7 +185,7 @@ public final class Hunt {
         (trialIndex, attempt) -> {
           Optional<Trial.Result> outcome = attempt.orThrow(ClusterFailed.class);
           boolean areEarlierTrialsCounted = trialIndex == hunt.trials();
-          if (outcome.isPresent() && areEarlierTrialsCounted && !isDone(hunt)) {
+          if (outcome.isPresent() && areEarlierTrialsCounted && !hasEnoughTrials(hunt)) {
             hunt.add(conditions(trialIndex), trial(hunt.flaw(), trialIndex).test(), outcome.get());
           }
         });
@@ -196,7 +199,7 @@ public final class Hunt {
     TrialConditions conditions = conditions(trialIndex);
     Workload workload = workload(conditions.workload());
     Map<Capability, String> missingCapabilities = system.lacks(World.SIM);
-    boolean isSwarmTest = conditions.faults().equals(TrialConditions.SWARM);
+    boolean isRandomTest = conditions.faults().equals(TrialConditions.SWARM);
     Test test =
         template
             .with(template.deployment().withFlaws(flaw.equals(NO_FLAW) ? List.of() : List.of(flaw)))
@@ -205,10 +208,10 @@ public final class Hunt {
                 template
                     .faults()
                     .withNames(
-                        isSwarmTest ? List.of() : faultNames(conditions, missingCapabilities)))
+                        isRandomTest ? List.of() : faultNames(conditions, missingCapabilities)))
             .withSeed(template.seed() + trialIndex);
     return new Trial(
-        isSwarmTest ? drawTest(test, workload, missingCapabilities) : test, workload, system);
+        isRandomTest ? drawTest(test, workload, missingCapabilities) : test, workload, system);
   }
 
   private Workload workload(String name) {

@@ -15,12 +15,15 @@ public final class FreePorts {
   private static final int LAST_PORT = 30_000;
   private static final int VALID_PORT_MAX = 65_535;
 
+  /** The distance between the first ports of processes with consecutive pids. */
+  private static final int PORTS_PER_PID = 61;
+
   /**
    * The next port to try; the first one depends on the pid, so that Minos processes start at
    * different ports.
    */
   private static int nextPort =
-      FIRST_PORT + (int) (ProcessHandle.current().pid() * 61 % (LAST_PORT - FIRST_PORT));
+      FIRST_PORT + (int) (ProcessHandle.current().pid() * PORTS_PER_PID % (LAST_PORT - FIRST_PORT));
 
   /** Ports that the counter skips once. */
   private static final Set<Integer> RESERVED = new HashSet<>();

@@ -17,6 +17,7 @@ import minos.outcome.stack.Signature;
  * @param isViolation whether it makes the run invalid. By default, a crash or hang only makes the
  *     verdict unknown
  * @param reasons whole sentences, at least one
+ * @param signature identifies the problem across runs: its message and stack frames
  */
 public record Finding(
     RunCheck check,
@@ -111,8 +112,8 @@ public record Finding(
   }
 
   /**
-   * Whether another finding is the same bug. Compares signatures, or just the checks if this
-   * signature is generic.
+   * Whether another finding is the same bug. Compares the signatures if this one is {@linkplain
+   * #hasSpecificSignature specific}, and otherwise usually just the checks that failed.
    */
   public boolean isSameBugAs(Finding other) {
     // Without stacks, the signature still distinguishes a hung replica from a hung cluster.

@@ -23,22 +23,22 @@ import minos.text.ClosestMatch;
  * keys unless they look misspelt.
  */
 final class FaultScriptJson {
-  private static final String FAULT = "fault";
+  private static final String FAULT_KEY = "fault";
   private static final String START_KEY = "askedNanos";
   private static final String END_KEY = "healedNanos";
-  private static final String VALUE = "value";
+  private static final String VALUE_KEY = "value";
   private static final String TRIGGER_KEY = "after";
-  private static final String LEADER = "leader";
+  private static final String LEADER_KEY = "leader";
   private static final String WAIT_KEY = "waitedNanos";
 
-  /** The keys that affect a script's behaviour. */
-  private static final List<String> SCRIPT_KEYS = List.of(FAULT, START_KEY, END_KEY, VALUE);
+  /** The main keys of a fault, whose misspellings are rejected. */
+  private static final List<String> SCRIPT_KEYS = List.of(FAULT_KEY, START_KEY, END_KEY, VALUE_KEY);
 
-  /** The keys in which a run records its results. */
+  /** The keys in which a run records what happened to a fault. */
   private static final Set<String> RESULT_KEYS =
       Set.of(
           WAIT_KEY,
-          LEADER,
+          LEADER_KEY,
           "appliedNanos",
           "effective",
           "errors",
@@ -62,12 +62,12 @@ final class FaultScriptJson {
   static void write(FaultScript script, ArrayNode array) {
     for (FaultScript.Entry entry : script.entries()) {
       ObjectNode node = array.addObject();
-      node.put(FAULT, entry.fault().label()).put(START_KEY, entry.startNanos());
+      node.put(FAULT_KEY, entry.fault().label()).put(START_KEY, entry.startNanos());
       entry.endNanos().ifPresent(end -> node.put(END_KEY, end));
       entry.trigger().ifPresent(trigger -> write(trigger, node));
-      entry.leader().ifPresent(leader -> node.put(LEADER, leader));
+      entry.leader().ifPresent(leader -> node.put(LEADER_KEY, leader));
       if (entry.fault() instanceof Fault.Resolved resolved) {
-        node.set(VALUE, JsonTrees.toTree(resolved.value().storedForm()));
+        node.set(VALUE_KEY, JsonTrees.toTree(resolved.value().storedForm()));
       }
     }
   }
@@ -136,8 +136,8 @@ final class FaultScriptJson {
     if (key.equals(END_KEY) && !value.isNumber() && !value.isNull()) {
       return Optional.of(END_KEY + " (not a number)");
     }
-    if (key.equals(LEADER) && !value.isTextual() && !value.isNull()) {
-      return Optional.of(LEADER + " (not the name of a node)");
+    if (key.equals(LEADER_KEY) && !value.isTextual() && !value.isNull()) {
+      return Optional.of(LEADER_KEY + " (not the name of a node)");
     }
     if (key.equals(TRIGGER_KEY) || key.equals(WAIT_KEY)) {
       boolean hasTrigger = readTrigger(fault).isPresent();
@@ -155,34 +155,35 @@ final class FaultScriptJson {
    * partition that cut no links.
    */
   private static boolean hitNoNode(JsonNode node) {
-    JsonNode value = node.path(VALUE);
+    JsonNode value = node.path(VALUE_KEY);
     boolean isRecordedObject = value.isObject() && node.has("evidence");
     return value.isEmpty() && (value.isArray() || isRecordedObject);
   }
 
   private static FaultScript.Entry readEntry(JsonNode node) {
-    String label = node.path(FAULT).asText();
-    Fault original =
+    String label = node.path(FAULT_KEY).asText();
+    Fault unresolved =
         Fault.fromRecordedLabel(label)
             .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + label + "'"));
     JsonNode end = node.path(END_KEY);
     return new FaultScript.Entry(
-        node.has(VALUE) ? readResolved(original, node) : original,
-        nanos(node.path(START_KEY), START_KEY),
-        end.isNumber() ? OptionalLong.of(nanos(end, END_KEY)) : OptionalLong.empty(),
+        node.has(VALUE_KEY) ? readResolved(unresolved, node) : unresolved,
+        readNanos(node.path(START_KEY), START_KEY),
+        end.isNumber() ? OptionalLong.of(readNanos(end, END_KEY)) : OptionalLong.empty(),
         readTrigger(node),
-        Optional.ofNullable(node.path(LEADER).textValue()));
+        Optional.ofNullable(node.path(LEADER_KEY).textValue()));
   }
 
-  private static Fault readResolved(Fault original, JsonNode node) {
-    Object value = JsonTrees.toJava(node.path(VALUE));
+  private static Fault readResolved(Fault unresolved, JsonNode node) {
+    Object value = JsonTrees.toJava(node.path(VALUE_KEY));
     if (value == null) {
-      throw new IllegalArgumentException(original.label() + " never took effect: it has no value");
+      throw new IllegalArgumentException(
+          unresolved.label() + " never took effect: it has no value");
     }
-    return Fault.Resolved.fromStored(original, value);
+    return Fault.Resolved.fromStored(unresolved, value);
   }
 
-  private static long nanos(JsonNode node, String field) {
+  private static long readNanos(JsonNode node, String field) {
     if (!node.canConvertToExactIntegral()) {
       throw new IllegalArgumentException(field + " must be a whole number, not '" + node + "'");
     }
@@ -203,8 +204,8 @@ final class FaultScriptJson {
   }
 
   /**
-   * Reads the trigger of a fault. An unknown value of {@code after} is not an error, since earlier
-   * versions ignored the key.
+   * Reads the trigger of a fault: the event in the store that it waited for. An unknown value of
+   * {@code after} is not an error, since earlier versions ignored the key.
    */
   static Optional<FaultTrigger> readTrigger(JsonNode fault) {
     return Stream.of(StoreEvent.Kind.values())

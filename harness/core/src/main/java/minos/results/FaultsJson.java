@@ -58,7 +58,7 @@ public final class FaultsJson {
         });
   }
 
-  /** The keys in a script or scenario that have no effect. */
+  /** The keys in a fault script, or in a scenario of {@code minos shrink}, that have no effect. */
   public static List<String> ignoredKeys(Path file) throws FileAccessException {
     return RunFolder.readJson(
         file, StoredJsonFormat.FAULTS, /* separator= */ ": ", FaultsJson::ignoredKeys);
@@ -81,7 +81,7 @@ public final class FaultsJson {
         .toList();
   }
 
-  /** Whether a run has written this file. */
+  /** Whether a run, rather than a user, has written this file. */
   public static boolean isRecorded(Path file) throws FileAccessException {
     return read(file, FaultsJson::isRecorded);
   }
@@ -94,7 +94,7 @@ public final class FaultsJson {
     return faults.findValues("evidence").stream().anyMatch(evidence -> !evidence.isEmpty());
   }
 
-  /** Reads the faults of an earlier run that took effect. */
+  /** Reads those of an earlier run's faults that took effect. */
   static List<FaultScript.Entry> readInjected(Path file, Collection<String> nodeNames)
       throws FileAccessException {
     return read(
@@ -177,6 +177,7 @@ public final class FaultsJson {
     fault.errors().forEach(node.putArray("errors")::add);
   }
 
+  /** Writes whether the fault had an effect and clients could observe it, or why not. */
   static void fillExposure(ObjectNode node, FaultRecord fault) {
     node.put("effective", fault.effective()).put("observed", fault.observed());
     fault.exposure().ineffectiveReason().ifPresent(reason -> node.put("missed", reason));

@@ -51,10 +51,11 @@ public record RecordedRun(
     long lastOpNanos =
         history.ops().stream().filter(op -> !op.isByNemesis()).mapToLong(Op::time).max().orElse(0);
     boolean scriptRepeats = test.faults().script().filter(FaultScript::repeats).isPresent();
-    boolean mayStartHalfway = test.deployment().nodes() > 1 && !scriptRepeats;
-    // A slow store's ballast often starts at once, so the time alone does not tell.
+    // Ballast starts halfway through the run, but at once with one node or a repeating script.
+    boolean mayBallastStartHalfway = test.deployment().nodes() > 1 && !scriptRepeats;
+    // It often starts at once for a store with slow failover, too; wroteBallast covers that case.
     boolean endedBeforeBallast =
-        mayStartHalfway && lastOpNanos < test.time().toNanos() / 2 && !wroteBallast;
+        mayBallastStartHalfway && lastOpNanos < test.time().toNanos() / 2 && !wroteBallast;
     Map<String, String> withoutBallast = new TreeMap<>(settings.values());
     withoutBallast.put(WorkloadSettings.BALLAST, "off");
     return endedBeforeBallast && settings.ballastBytes().isPresent()
@@ -65,6 +66,7 @@ public record RecordedRun(
   private static List<FaultScript.Entry> faults(RunFolder folder, RunInfo info)
       throws FileAccessException {
     Test test = info.test();
+    // A scenario's nodes and times vary between runs; any other script says what was injected.
     if (test.faults().script().filter(script -> !script.isScenario()).isPresent()) {
       return test.faults().script().get().entries();
     }

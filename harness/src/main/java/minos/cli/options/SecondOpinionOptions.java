@@ -12,13 +12,14 @@ import picocli.CommandLine.Option;
 
 /** Options for double-checking a run's history with Knossos. */
 public final class SecondOpinionOptions {
-  private static final String NAME = "--checker";
+  private static final String CHECKER_OPTION = "--checker";
 
   /** Any values work: they do not affect the type of a workload's checker. */
-  private static final Workload.Options DUMMY_OPTIONS = new Workload.Options(1, 1, 1);
+  private static final Workload.Options DUMMY_OPTIONS =
+      new Workload.Options(/* keys= */ 1, /* concurrency= */ 1, /* seed= */ 1);
 
   @Option(
-      names = NAME,
+      names = CHECKER_OPTION,
       paramLabel = "auto|both",
       description =
           "Checker to use: auto for Minos alone, or both for Minos and Knossos; a history is then"
@@ -68,6 +69,6 @@ public final class SecondOpinionOptions {
     if (!isRequested() || !appliesTo(workload)) {
       return List.of();
     }
-    return Stream.concat(Stream.of(NAME, "both"), knossos.arguments().stream()).toList();
+    return Stream.concat(Stream.of(CHECKER_OPTION, "both"), knossos.arguments().stream()).toList();
   }
 }

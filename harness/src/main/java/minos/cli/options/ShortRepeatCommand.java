@@ -20,8 +20,8 @@ import minos.run.Test;
  */
 public record ShortRepeatCommand(InstalledExtensions extensions) {
   /**
-   * Groups of options to try dropping, in order. {@code --keys} comes before {@code --set}, whose
-   * defaults apply only without it.
+   * Groups of options to try dropping, in order. {@code --keys} comes before {@code --set}, because
+   * the defaults of {@code --set} apply only if {@code --keys} is absent.
    */
   private static final List<List<RunOption<?>>> OPTION_GROUPS =
       List.of(

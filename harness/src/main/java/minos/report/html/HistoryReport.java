@@ -93,9 +93,9 @@ public record HistoryReport(
 
   /** The first operation to draw, chosen to centre the contradiction in a long history. */
   private static int firstDrawn(Columns history, Contradiction contradiction, int drawnMax) {
-    long index = contradiction.operations().getFirst().index();
+    long firstInvocationIndex = contradiction.operations().getFirst().index();
     int operation = 0;
-    while (history.operation(operation).invocation().index() != index) {
+    while (history.operation(operation).invocation().index() != firstInvocationIndex) {
       operation++;
     }
     return Math.clamp(operation - drawnMax / 2, 0, Math.max(0, history.size() - drawnMax));

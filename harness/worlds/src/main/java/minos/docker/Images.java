@@ -32,7 +32,7 @@ import minos.local.Folders;
 import minos.log.MinosLog;
 import minos.text.MinosCommandName;
 
-/** Finds and builds images of an engine. */
+/** Finds and builds images on a Docker engine. */
 public final class Images {
   private static final MinosLog LOG = MinosLog.of(Images.class);
 

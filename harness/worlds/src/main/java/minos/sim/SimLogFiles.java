@@ -16,7 +16,7 @@ final class SimLogFiles {
   static final int LINES_MAX = 10_000;
 
   private final ArrayDeque<Line> lines = new ArrayDeque<>();
-  private final Map<String, List<Supplier<String>>> files = new TreeMap<>();
+  private final Map<String, List<Supplier<String>>> linesByOtherFile = new TreeMap<>();
   private long droppedLines;
 
   void addLogLine(long nanos, String text) {
@@ -38,7 +38,7 @@ final class SimLogFiles {
   }
 
   void addLineToFile(String file, Supplier<String> line) {
-    files.computeIfAbsent(file, name -> new ArrayList<>()).add(line);
+    linesByOtherFile.computeIfAbsent(file, name -> new ArrayList<>()).add(line);
   }
 
   /**
@@ -49,16 +49,16 @@ final class SimLogFiles {
   void writeTo(Path folder) throws IOException {
     Files.createDirectories(folder);
     Files.write(folder.resolve("node.log"), logLines());
-    for (Map.Entry<String, List<Supplier<String>>> file : files.entrySet()) {
+    for (Map.Entry<String, List<Supplier<String>>> file : linesByOtherFile.entrySet()) {
       List<String> fileLines = file.getValue().stream().map(Supplier::get).toList();
       Files.write(folder.resolve(file.getKey()), fileLines);
     }
   }
 
-  private record Line(long nanos, String logLines) {
+  private record Line(long nanos, String text) {
     @Override
     public String toString() {
-      return String.format(Locale.ROOT, "%12.6f  %s", nanos / 1e9, logLines);
+      return String.format(Locale.ROOT, "%12.6f  %s", nanos / 1e9, text);
     }
   }
 }

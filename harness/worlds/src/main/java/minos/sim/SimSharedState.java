@@ -6,7 +6,7 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that all processes of a cluster share.
+ * The state that all simulated processes of a cluster share.
  *
  * @param loopThread the thread of the event loop
  * @param firstViolation the first violation of an invariant

@@ -33,7 +33,7 @@ public final class MachineDoctor {
   /**
    * The result of examining one machine.
    *
-   * @param whyUnusable why no server can run there, apart from a missing test marker
+   * @param whyUnusable why no server can run there, even if the machine were marked
    * @param unavailableReasons for each kind of fault, why it is unavailable; empty if it is
    *     available
    */

@@ -50,6 +50,7 @@ public final class Machines extends RemoteServers<MachineNode> {
           .unavailableFaults()
           .forEach(
               (capability, why) -> markUnavailable(machine.destination() + ": " + why, capability));
+      // All machines must see the clients at the same address.
       boolean canPartitionClients =
           machine.isDirectlyReachable()
               && machine
@@ -154,11 +155,12 @@ public final class Machines extends RemoteServers<MachineNode> {
       }
     }
     for (Machine machine : machines) {
-      String minosMachine = destinationsByAddress.get(machine.addresses().clientAddress());
-      if (minosMachine != null) {
+      String machineWithMinosAddress =
+          destinationsByAddress.get(machine.addresses().clientAddress());
+      if (machineWithMinosAddress != null) {
         throw new FaultNotInjected(
             "Minos reaches %s from %s, so faults would cut it off; run Minos on a machine that is not a node"
-                .formatted(machine.destination(), minosMachine));
+                .formatted(machine.destination(), machineWithMinosAddress));
       }
     }
   }
@@ -204,11 +206,11 @@ public final class Machines extends RemoteServers<MachineNode> {
     String user = serverUser(node, refusesRoot);
     String[] uidAndGid = user.split(":", 2);
     String uid = uidAndGid[0];
+    String gid = uidAndGid[1];
     node(node).host().runOrFail("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA_FOLDER, user));
     List<String> command =
         Stream.concat(
-                Stream.of(
-                    "setpriv", "--reuid", uid, "--regid", uidAndGid[1], "--init-groups", "--"),
+                Stream.of("setpriv", "--reuid", uid, "--regid", gid, "--init-groups", "--"),
                 launch.command().stream())
             .toList();
     String exportHome = "export HOME=$(getent passwd " + uid + " | cut -d: -f6)";
@@ -262,7 +264,7 @@ public final class Machines extends RemoteServers<MachineNode> {
   @Override
   public Map<Capability, String> prepareClocks(List<String> names) {
     if (lacks().containsKey(Capability.CLOCK_WALL)) {
-      return Map.of();
+      return Map.of(); // already reported as unavailable
     }
     try {
       for (String name : names) {

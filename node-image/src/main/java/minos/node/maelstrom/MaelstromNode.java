@@ -25,9 +25,9 @@ import minos.wire.MessageCodec;
  * replies after applying them locally.
  */
 final class MaelstromNode implements InMemoryServer.Callbacks {
-  private static final int TEMPORARILY_UNAVAILABLE = 11;
-  private static final String RAFT = "raft";
-  private static final String PROPOSE = "propose";
+  private static final int TEMPORARILY_UNAVAILABLE = 11; // Maelstrom's error code
+  private static final String RAFT_MESSAGE_TYPE = "raft";
+  private static final String FORWARDED_REQUEST_TYPE = "propose";
   private static final String DATA_FIELD = "data";
 
   private final NodeId self;
@@ -36,9 +36,12 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   private final MaelstromKvState store = new MaelstromKvState();
 
   /** The clients awaiting a reply from this node, by request number. */
-  private final Map<Integer, Client> clients = new HashMap<>();
+  private final Map<Integer, Client> waitingClients = new HashMap<>();
 
-  /** Commands proposed to the Raft core whose outcome is not known yet, by proposal number. */
+  /**
+   * Commands proposed to the Raft core whose outcome is not known yet, by proposal number. The
+   * callbacks receive this number as {@code request}.
+   */
   private final Map<Long, Payload> proposals = new HashMap<>();
 
   /**
@@ -76,13 +79,14 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     String source = message.string("src");
     JsonFields body = message.object("body");
     switch (body.string("type")) {
-      case RAFT ->
+      case RAFT_MESSAGE_TYPE ->
           server.step(
               new Event.Received(
                   new NodeId(source), MessageCodec.fromBase64(body.string(DATA_FIELD))));
-      case PROPOSE -> propose(new Payload(Base64.getDecoder().decode(body.string(DATA_FIELD))));
-      default -> {
-        clients.put(nextRequestNumber, new Client(source, body.rawJson("msg_id")));
+      case FORWARDED_REQUEST_TYPE ->
+          propose(new Payload(Base64.getDecoder().decode(body.string(DATA_FIELD))));
+      default -> { // a client's request
+        waitingClients.put(nextRequestNumber, new Client(source, body.rawJson("msg_id")));
         propose(new MaelstromRequest(self.name(), nextRequestNumber++, body.toString()).encode());
       }
     }
@@ -117,7 +121,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     if (!isLocal(clientRequest)) {
       return;
     }
-    Client client = clients.remove(clientRequest.number());
+    Client client = waitingClients.remove(clientRequest.number());
     if (client != null) {
       sendLine(client.name(), reply.body(client.requestId()));
     }
@@ -140,7 +144,8 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     }
     if (leader.isPresent() && !leader.get().equals(self)) {
       sendLine(
-          leader.get().name(), body(PROPOSE, Base64.getEncoder().encodeToString(command.bytes())));
+          leader.get().name(),
+          body(FORWARDED_REQUEST_TYPE, Base64.getEncoder().encodeToString(command.bytes())));
     } else {
       replyIfLocal(
           clientRequest, MaelstromReply.error(TEMPORARILY_UNAVAILABLE, "there is no leader"));
@@ -160,7 +165,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
 
   @Override
   public void send(NodeId to, Message message) {
-    sendLine(to.name(), body(RAFT, MessageCodec.toBase64(message)));
+    sendLine(to.name(), body(RAFT_MESSAGE_TYPE, MessageCodec.toBase64(message)));
   }
 
   private static String body(String type, String data) {

@@ -29,7 +29,10 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   private final Outbox outbox = new Outbox(/* maxFrames= */ 1024, /* maxBytes= */ 32L << 20);
   private final Transport transport;
   private final SubscriptionSender subscription;
+
+  /** The memory that this client's incoming and outgoing frames take from the shared budget. */
   private final AtomicLong reservedBytes = new AtomicLong();
+
   private volatile long lastRequestNanos = System.nanoTime();
 
   /**

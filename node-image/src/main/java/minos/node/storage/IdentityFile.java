@@ -15,11 +15,11 @@ public final class IdentityFile {
   /** The name of the file. */
   public static final String FILE = "identity";
 
-  private static final int FILE_BYTES = 12;
+  private static final int FILE_BYTES = Long.BYTES + Integer.BYTES; // incarnation, checksum
 
   /**
-   * The magic number with which a future version of this file would begin, as a {@link
-   * VersionedBlock}. Version 1, which this build writes, has only the incarnation and its checksum.
+   * Identifies a file of a future version, which would be a {@link VersionedBlock} with this magic
+   * number. Version 1, which this build writes, has no magic number.
    */
   private static final long MAGIC = 0x4d494e4f5349444eL; // "MINOSIDN"
 

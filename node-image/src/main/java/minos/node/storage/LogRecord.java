@@ -8,7 +8,8 @@ import minos.raft.Entry;
 /**
  * A record of a log segment: length of the payload (4 bytes), CRC32C (4), term and kind (8), index
  * (8), then the payload, padded with zeros to a multiple of 8 bytes. The checksum also covers the
- * checksum of the previous record, so a record is valid only at its position.
+ * checksum of the previous record, so a record is valid only at its position. The records of one
+ * fsync form a batch, which ends with a trailer record.
  *
  * @param term the entry's term; for {@link Kind#BATCH_END} the number of the batch
  * @param index the entry's index; for {@link Kind#CUT} the first truncated index; for {@link
@@ -29,14 +30,14 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
 
   private static final int TRAILER_CHECKSUM_BYTES = 4;
 
-  /** The size of the record that ends a batch (its trailer), with its padding. */
+  /** The size of a trailer: the header, and a checksum as its padded payload. */
   static final int BATCH_END_BYTES = HEADER_BYTES + ALIGNMENT_BYTES;
 
   private static final int CHECKSUM_OFFSET = 4;
   private static final int TERM_AND_KIND_OFFSET = 8;
   private static final int INDEX_OFFSET = 16;
 
-  /** The kinds of records, with their numbers in the file. */
+  /** The kinds of records, with their codes in the file. A code must equal its ordinal. */
   enum Kind {
     /** Unused space, which contains zeros and no record. */
     NOTHING(0),
@@ -44,7 +45,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
     COMMAND(2),
     /** Truncates the log from an index on. */
     CUT(3),
-    /** The trailer that ends a batch, which is the records of one fsync. */
+    /** The trailer that ends a batch. */
     BATCH_END(4),
     MEMBERSHIP(5);
 
@@ -163,7 +164,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
    */
   static boolean isIntact(ByteBuffer buffer, int at, int prevChecksum) {
     int stored = storedChecksum(buffer, at);
-    buffer.putInt(at + CHECKSUM_OFFSET, prevChecksum);
+    buffer.putInt(at + CHECKSUM_OFFSET, prevChecksum); // as when writeTo computed the checksum
     int computed = checksum(buffer, at, sizeBytes(payloadBytes(buffer, at)));
     buffer.putInt(at + CHECKSUM_OFFSET, stored);
     return computed == stored;

@@ -16,7 +16,7 @@ import minos.raft.StorageRules;
  * zero-filled and fsynced. This detects a full disk early, and speeds up fsyncs because the file
  * length never changes.
  *
- * <p>Another thread may call {@link #preallocate}.
+ * <p>{@link #preallocate} may run on a different thread from the one that writes the log.
  */
 public final class LogSegments {
   static final String SPARE_FILE = "spare";
@@ -25,11 +25,11 @@ public final class LogSegments {
   private static final Pattern NAME_PATTERN = Pattern.compile(PREFIX + "([0-9]{10})");
   private static final int CHUNK_BYTES = 256 << 10;
 
-  /** The first segment has 1/16 of the maximum size; each further segment doubles. */
+  /** Segments start at 1/16 of the maximum size, and double until they reach it. */
   private static final int FIRST_SEGMENT_DIVISOR = 16;
 
-  /** Later segments have the maximum size; the bound keeps the doubling from overflowing. */
-  private static final int LAST_DOUBLING_SEGMENT = 16;
+  /** Above this segment number, {@link #capacity} skips its shift, which could overflow. */
+  private static final int SHIFTED_NUMBER_MAX = 16;
 
   private final Disk disk;
   private final int maxBytes;
@@ -45,7 +45,7 @@ public final class LogSegments {
   /**
    * Manages the segments on a disk.
    *
-   * @param maxBytes the maximum size of a segment, unless a single batch is larger
+   * @param maxBytes the maximum size of a segment, unless the records of a single fsync are larger
    */
   LogSegments(Disk disk, int maxBytes, StorageRules rules, Consumer<String> logger) {
     this.logger = logger;
@@ -77,7 +77,7 @@ public final class LogSegments {
   /** The size of the segment with this number. */
   long capacity(long number) {
     long firstSegmentBytes = Math.max(SegmentHeader.BYTES, maxBytes / FIRST_SEGMENT_DIVISOR);
-    return number > LAST_DOUBLING_SEGMENT
+    return number > SHIFTED_NUMBER_MAX
         ? maxBytes
         : Math.min(maxBytes, firstSegmentBytes << (number - 1));
   }

@@ -9,7 +9,7 @@ import minos.raft.EntryId;
 
 /**
  * An in-memory list of a log's segments and their entry ranges. Used to create the next segment and
- * to remove old ones.
+ * to remove old ones. The base of a segment, or of the log, is the entry before its first entry.
  */
 final class SegmentManifest {
   /** Headers of the segments in use, in order; never empty. */
@@ -17,7 +17,7 @@ final class SegmentManifest {
 
   private final LogTerms terms;
 
-  /** Maps each segment number to the lowest index that the segment truncates. */
+  /** By segment number, the lowest index from which one of its records truncates the log. */
   private final NavigableMap<Long, Long> lowestTruncationBySegment;
 
   private long batchCount;
@@ -26,7 +26,7 @@ final class SegmentManifest {
    * Creates the manifest of a recovered log.
    *
    * @param headers the headers of the segments that were read, in order
-   * @param rebuilder their content
+   * @param rebuilder has replayed the records of those segments
    */
   SegmentManifest(List<SegmentHeader> headers, LogRebuilder rebuilder) {
     this.headers = new ArrayDeque<>(headers);
@@ -77,7 +77,6 @@ final class SegmentManifest {
    * Creates the header of the next segment.
    *
    * @param resetsLog whether it makes all earlier segments obsolete
-   * @param base the entry before the segment's first entry
    * @param previousChecksum the checksum chained into its first record
    */
   SegmentHeader nextHeader(boolean resetsLog, EntryId base, int previousChecksum) {
@@ -90,7 +89,7 @@ final class SegmentManifest {
         base,
         batchCount,
         previousChecksum,
-        /* fileBytes= */ 0);
+        /* fileBytes= */ 0); // set when the file is created
   }
 
   void add(SegmentHeader next) {
@@ -132,10 +131,10 @@ final class SegmentManifest {
     return removed;
   }
 
-  /** A segment can start the log only if no later record truncates the segment's base entry. */
+  /** A segment can become the first one only if no later record truncates its base entry. */
   private boolean canStartLog(SegmentHeader segment) {
     long baseIndex = segment.base().index();
     return lowestTruncationBySegment.tailMap(segment.number()).values().stream()
-        .allMatch(from -> from > baseIndex);
+        .allMatch(truncatedFrom -> truncatedFrom > baseIndex);
   }
 }

@@ -51,11 +51,12 @@ final class EchoRingProtocol implements MessageProtocol {
       String node = nodes.get(number % nodes.size());
       ObjectNode message =
           JsonTrees.newObject().put("type", "append").put("term", 7).put("index", number);
-      messageNetwork().send(next(node), node, message.put("entry", "put register 3 to " + number));
+      messageNetwork()
+          .send(nextInRing(node), node, message.put("entry", "put register 3 to " + number));
     }
   }
 
-  private String next(String node) {
+  private String nextInRing(String node) {
     return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
   }
 
@@ -85,7 +86,7 @@ final class EchoRingProtocol implements MessageProtocol {
       return new Interpretation.Ready();
     }
     return new Interpretation.Forward(
-        List.of(message.has(OUTSIDE_SENDER) ? OUTSIDE_SENDER : next(node)));
+        List.of(message.has(OUTSIDE_SENDER) ? OUTSIDE_SENDER : nextInRing(node)));
   }
 
   @Override

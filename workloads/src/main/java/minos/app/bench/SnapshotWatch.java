@@ -25,8 +25,8 @@ final class SnapshotWatch implements AutoCloseable {
   private final RaftServers servers;
 
   private volatile Phase currentPhase = Phase.UNKNOWN;
-  private final AtomicLong quietNanos = new AtomicLong();
-  private final AtomicLong snapshotNanos = new AtomicLong();
+  private final AtomicLong totalQuietNanos = new AtomicLong();
+  private final AtomicLong totalSnapshotNanos = new AtomicLong();
   private volatile boolean closed;
 
   SnapshotWatch(RaftServers servers) {
@@ -40,7 +40,7 @@ final class SnapshotWatch implements AutoCloseable {
 
   /** Whether both QUIET and SNAPSHOT have been observed for at least this long. */
   boolean hasSampledBothFor(Duration time) {
-    return Math.min(quietNanos.get(), snapshotNanos.get()) >= time.toNanos();
+    return Math.min(totalQuietNanos.get(), totalSnapshotNanos.get()) >= time.toNanos();
   }
 
   private void watch() {
@@ -51,14 +51,15 @@ final class SnapshotWatch implements AutoCloseable {
       Polling.pause(POLL_INTERVAL);
       Attempt<Boolean> answer = Attempt.at(servers::isTakingSnapshot);
       long now = systemNanos();
-      if (answer instanceof Attempt.Succeeded<Boolean>(Boolean isBusy) && isBusy) {
+      if (answer instanceof Attempt.Succeeded<Boolean>(Boolean isTakingSnapshot)
+          && isTakingSnapshot) {
         lastSnapshotNanos = now;
-        snapshotNanos.addAndGet(now - lastPollNanos);
+        totalSnapshotNanos.addAndGet(now - lastPollNanos);
         currentPhase = Phase.SNAPSHOT;
       } else if (answer instanceof Attempt.Failed || now - lastSnapshotNanos < SETTLE_NANOS) {
         currentPhase = Phase.UNKNOWN;
       } else {
-        quietNanos.addAndGet(now - lastPollNanos);
+        totalQuietNanos.addAndGet(now - lastPollNanos);
         currentPhase = Phase.QUIET;
       }
       lastPollNanos = now;

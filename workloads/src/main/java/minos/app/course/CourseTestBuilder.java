@@ -62,7 +62,7 @@ final class CourseTestBuilder {
             .withOps(requests(config.load(), keys, new Seed(seed).child("requests"))),
         new FaultSelection(
             script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
-        Duration.ofNanos(endNanos(config.load()) + nanos(1)),
+        Duration.ofNanos(endNanos(config.load()) + toNanos(/* seconds= */ 1)),
         seed);
   }
 
@@ -70,29 +70,28 @@ final class CourseTestBuilder {
    * Creates the requests. As in the course, each key is written before it is read, since some
    * replicas redirect reads of unknown keys.
    */
-  private static OpScript requests(Load configuredLoad, int keys, Seed seed) {
-    double secondsPerRequest = configuredLoad.lifetime() / configuredLoad.requests();
-    List<Op> load = new ArrayList<>();
+  private static OpScript requests(Load load, int keys, Seed seed) {
+    double secondsPerRequest = load.lifetime() / load.requests();
+    List<Op> requests = new ArrayList<>();
     Set<Long> writtenKeys = new HashSet<>();
     Seed requestSeed = seed;
-    for (int request = 0; request < configuredLoad.requests(); request++) {
+    for (int request = 0; request < load.requests(); request++) {
       long key = requestSeed.child("key").below(keys);
       boolean isNewKey = writtenKeys.add(key);
-      boolean isRead =
-          !isNewKey && requestSeed.child("mix").uniform() < configuredLoad.readFraction();
+      boolean isRead = !isNewKey && requestSeed.child("mix").uniform() < load.readFraction();
       Invocation invocation =
           isRead ? new Invocation("read", key, null) : new Invocation("write", key, request + 1L);
-      long startNanos = nanos(configuredLoad.startWait() + request * secondsPerRequest);
-      load.add(invocation.op(request, startNanos, request % CLIENTS));
+      long startNanos = toNanos(load.startWait() + request * secondsPerRequest);
+      requests.add(invocation.op(request, startNanos, /* process= */ request % CLIENTS));
       requestSeed = requestSeed.next();
     }
     // This extra read keeps the test running until its end; the grading ignores it.
-    load.add(read(configuredLoad.requests(), endNanos(configuredLoad), /* key= */ 0));
+    requests.add(read(load.requests(), endNanos(load), /* key= */ 0));
     List<Op> finalReads =
         LongStream.range(0, keys)
             .mapToObj(key -> read(/* index= */ 0, /* nanos= */ 0, key))
             .toList();
-    return new OpScript(load, finalReads);
+    return new OpScript(requests, finalReads);
   }
 
   private static Op read(int index, long nanos, long key) {
@@ -104,7 +103,7 @@ final class CourseTestBuilder {
    * The time at which the test ends, in nanoseconds since its start. Later requests are not graded.
    */
   static long endNanos(Load load) {
-    return nanos(load.startWait() + load.lifetime() + load.endWait());
+    return toNanos(load.startWait() + load.lifetime() + load.endWait());
   }
 
   private static Optional<FaultScript> faults(CourseTestConfiguration config) {
@@ -163,14 +162,14 @@ final class CourseTestBuilder {
 
   /** Time since the start of the test. */
   private static long eventNanos(CourseTestConfiguration config, Event event) {
-    return nanos(config.load().startWait() + event.time());
+    return toNanos(config.load().startWait() + event.time());
   }
 
   private static Fault faultByLabel(String label) {
     return Fault.byLabel(label).orElseThrow();
   }
 
-  private static long nanos(double seconds) {
+  private static long toNanos(double seconds) {
     return Math.round(NANOS_PER_SECOND * seconds);
   }
 }

@@ -20,7 +20,7 @@ import minos.app.course.CourseTestConfiguration.Load;
 import minos.app.course.CourseTestConfiguration.Tolerance;
 import minos.cli.BadArguments;
 
-/** Parses a course configuration file, and reports all errors at once. */
+/** Parses a test configuration of the course CS3700, and reports all errors at once. */
 final class CourseTestConfigurationFile {
   private static final Set<String> KNOWN_FIELDS =
       Set.of(
@@ -38,7 +38,7 @@ final class CourseTestConfigurationFile {
           "tests",
           // Accepted but ignored: the course's files also have this field at the top level.
           "maximum_get_generation_fail_fraction");
-  private static final double LIFETIME_MIN = 5;
+  private static final double LIFETIME_SECONDS_MIN = 5;
   private static final double REPLICAS_MIN = 3;
   private static final double REPLICAS_MAX = 21;
   private static final double REQUESTS_MAX = 1_000_000;
@@ -80,7 +80,7 @@ final class CourseTestConfigurationFile {
             "unknown field; known fields: " + String.join(", ", new TreeSet<>(KNOWN_FIELDS)));
       }
     }
-    double lifetime = requiredNumber("lifetime", LIFETIME_MIN, DAY_SECONDS);
+    double lifetime = requiredNumber("lifetime", LIFETIME_SECONDS_MIN, DAY_SECONDS);
     int replicas = requiredInt("replicas", REPLICAS_MIN, REPLICAS_MAX);
     int requests = requiredInt("requests", 1, REQUESTS_MAX);
     double startWait =
@@ -160,7 +160,7 @@ final class CourseTestConfigurationFile {
   private double requiredNumber(String field, double min, double max) {
     if (!root.has(field)) {
       addError(field, "is missing");
-      return max;
+      return max; // a stand-in, so that parsing goes on and finds the other errors
     }
     return number(root, field, /* defaultValue= */ max, min, max);
   }

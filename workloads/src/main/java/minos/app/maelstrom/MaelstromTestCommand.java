@@ -178,7 +178,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
         nodeCount == null ? ignoredOptions.nodeCount().orElse(DEFAULT_NODE_COUNT) : nodeCount;
     List<String> runArguments = new ArrayList<>(List.of("run", "--system", "maelstrom"));
     addOption(runArguments, "--workload", workload);
-    addOption(runArguments, "--program", program());
+    addOption(runArguments, "--program", programArgument());
     addOption(runArguments, "--nodes", nodes);
     addOption(runArguments, "--time", formatMillis("--time-limit", 1000 * timeLimit));
     BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
@@ -242,7 +242,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
    * Returns the value of {@code --program}. A bare file name gets {@code ./}, since Maelstrom's
    * {@code --bin} does not search the PATH.
    */
-  private String program() throws BadArguments {
+  private String programArgument() throws BadArguments {
     Path program = Path.of(bin);
     BadArguments.unless(Files.isRegularFile(program), "--bin " + bin + ": there is no such file");
     BadArguments.unless(

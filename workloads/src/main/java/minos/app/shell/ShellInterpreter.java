@@ -12,7 +12,9 @@ import minos.cluster.ClusterFailed;
 import minos.text.ClosestMatch;
 import minos.time.Durations;
 
-/** Runs lines one after another, and prints the result and the duration of each. */
+/**
+ * Runs the command lines of {@code minos shell}, and prints the result and the duration of each.
+ */
 record ShellInterpreter(ShellSession session, Consumer<String> out) {
   /** Runs one line and prints the result. Ignores blank lines and comments. */
   VerbResult run(String line) {

@@ -22,7 +22,10 @@ public final class RaftKvMembers implements Members {
   /** Membership requests use process numbers from here up, to avoid the workload's numbers. */
   private static final int FIRST_ADMIN_PROCESS = 1_000_000;
 
-  /** Several times the call timeout, since membership changes run one at a time. */
+  /**
+   * Several times the timeout of an ordinary client call, since membership changes run one at a
+   * time.
+   */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
   private static final Completion NO_ANSWER = new Completion(Op.Type.INFO, null, Map.of());
@@ -42,7 +45,7 @@ public final class RaftKvMembers implements Members {
   }
 
   private record AdminRequest(String f, String value) {
-    /** {@code add n4} for {@code add n4=n4:7000}. */
+    /** Shortens {@code add n4=n4:7000} to {@code add n4}. */
     String withoutAddresses() {
       return f + " " + value.replaceAll("=[^,]*", "");
     }
@@ -50,7 +53,7 @@ public final class RaftKvMembers implements Members {
 
   @Override
   public SortedSet<String> voters() throws FaultNotInjected {
-    Completion answer = sendAll(List.of(new AdminRequest("members", ""))).getFirst();
+    Completion answer = sendAll(List.of(new AdminRequest("members", /* value= */ ""))).getFirst();
     if (answer.type() == Op.Type.OK && answer.value() instanceof List<?> names) {
       return names.stream().map(String::valueOf).collect(Collectors.toCollection(TreeSet::new));
     }

@@ -18,7 +18,7 @@ import minos.workload.TransactionGenerator;
 record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boolean isTransactional)
     implements Generator {
   private static final String APPEND = "append";
-  private static final int POLLS_PER_ASSIGN = 8;
+  private static final int ASSIGNS_ONE_IN = 8;
   private static final int ABORTS_ONE_IN = 5;
   private static final int STEPS_MAX = 6;
 
@@ -40,33 +40,37 @@ record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boole
     }
     boolean sendsTransaction = isTransactional && firstStep.getFirst().equals(APPEND);
     return new Next.Invoke(
-        sendsTransaction ? transaction(allSteps) : operation(firstStep),
+        sendsTransaction ? transactionalSend(allSteps) : singleOperation(firstStep),
         new LogOperationGenerator(seed.next(), rest, isTransactional));
   }
 
-  private Invocation transaction(List<?> allSteps) {
+  private Invocation transactionalSend(List<?> allSteps) {
     List<?> sends =
         allSteps.stream()
             .map(step -> (List<?>) step)
             .filter(step -> step.getFirst().equals(APPEND))
-            .map(step -> List.of(step.get(1), step.get(2)))
+            .map(LogOperationGenerator::keyAndValue)
             .toList();
     boolean aborts = seed.child("abort").below(ABORTS_ONE_IN) == 0;
-    return new Invocation(aborts ? "send-abort" : "send-commit", null, sends);
+    return new Invocation(aborts ? "send-abort" : "send-commit", /* key= */ null, sends);
   }
 
-  private Invocation operation(List<?> step) {
+  private static List<?> keyAndValue(List<?> step) {
+    return List.of(step.get(1), step.get(2));
+  }
+
+  private Invocation singleOperation(List<?> step) {
     if (step.getFirst().equals(APPEND)) {
-      return new Invocation("send", null, List.of(step.get(1), step.get(2)));
+      return new Invocation("send", /* key= */ null, keyAndValue(step));
     }
-    if (seed.child("assign").below(POLLS_PER_ASSIGN) > 0) {
-      return new Invocation("poll", null, null);
+    if (seed.child("assign").below(ASSIGNS_ONE_IN) > 0) {
+      return new Invocation("poll", /* key= */ null, /* value= */ null);
     }
     // Assigns the step's log, and a random half of the others.
     List<Long> logs =
         transactions.keys().stream()
             .filter(log -> step.get(1).equals(log) || seed.child("log " + log).flip())
             .toList();
-    return new Invocation("assign", null, logs);
+    return new Invocation("assign", /* key= */ null, logs);
   }
 }

@@ -45,6 +45,7 @@ public final class ThreadDump {
    */
   public static ErrorReport summarize(String reason, SortedMap<String, String> dumps) {
     List<StackGroup> blocked = groupStacks(dumps, WAITS_FOR_LOCK.asPredicate());
+    // The first group is the smallest, so the filter keeps all groups of the smallest size.
     List<String> rarestTopFrames =
         blocked.stream()
             .filter(group -> group.stacks().size() == blocked.getFirst().stacks().size())

@@ -46,21 +46,21 @@ final class TimelineTable {
   }
 
   void write(MarkupWriter markup) {
-    log.forEach(line -> addNodeRow(line.nanos(), line.node(), line.text(), "says"));
+    log.forEach(line -> addNodeRow(line.nanos(), line.node(), line.text(), /* cssClass= */ "says"));
     addOperationRows();
     long firstNanos = rows.stream().mapToLong(Row::nanos).min().orElse(focus.from());
     long lastNanos = rows.stream().mapToLong(Row::nanos).max().orElse(focus.to());
     for (TracedNodeEvent event : trace.nodeEvents()) {
       boolean changesLeadership = event.beginsLeadership() || event.endsLeadership();
       if (changesLeadership && event.nanos() >= firstNanos && event.nanos() <= lastNanos) {
-        addNodeRow(event.nanos(), event.node(), event.describe(), "leads");
+        addNodeRow(event.nanos(), event.node(), event.describe(), /* cssClass= */ "leads");
       }
     }
     trace.faults().stream()
         .map(fault -> FaultPeriod.of(fault, trace.end()))
         .filter(fault -> fault.overlaps(firstNanos, lastNanos))
         .forEach(fault -> addFaultRows(fault, firstNanos, lastNanos));
-    rows.sort(Comparator.comparingLong(Row::nanos)); // the sort is stable
+    rows.sort(Comparator.comparingLong(Row::nanos)); // rows of equal time keep their order
     writeTable(markup);
   }
 
@@ -69,7 +69,7 @@ final class TimelineTable {
   }
 
   /**
-   * Adds the operations of the contradiction or, if there is none, the first unsuccessful
+   * Adds the operations that prove the violation or, if there are none, the first unsuccessful
    * operations.
    */
   private void addOperationRows() {
@@ -85,7 +85,8 @@ final class TimelineTable {
       String client = "process " + span.process() + ": ";
       String cssClass = focus.illegalIndices().contains(span.index()) ? "client refused" : "client";
       rows.add(new Row(span.from(), CLIENT_COLUMN, client + span.callText() + " …", cssClass));
-      if (span.waitedUntil() != Long.MAX_VALUE) {
+      boolean hasCompletion = span.waitedUntil() != Long.MAX_VALUE;
+      if (hasCompletion) {
         String completion = client + span.callText() + " → " + span.resultText();
         String node = span.node().isEmpty() ? "" : " (" + span.node() + ")";
         rows.add(new Row(span.waitedUntil(), CLIENT_COLUMN, completion + node, cssClass));

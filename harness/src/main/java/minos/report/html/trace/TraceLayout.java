@@ -12,8 +12,8 @@ import minos.report.html.trace.TraceExcerpt.Message;
 import minos.report.picture.OperationSpan;
 
 /**
- * The vertical positions in a trace, roughly proportional to time. Close events are spread out to
- * fit their labels, and long pauses are shortened.
+ * The vertical positions in the diagram of a trace, in pixels and roughly proportional to time.
+ * Close events are spread out to fit their labels, and long pauses are shortened.
  */
 final class TraceLayout {
   /** The column of a label that is as wide as the diagram. */
@@ -44,26 +44,27 @@ final class TraceLayout {
   /**
    * Computes the position of each mark.
    *
+   * @param cuts the periods that the diagram omits
    * @param top the position of the first mark
    */
   TraceLayout(List<Mark> marks, List<TraceExcerpt.Cut> cuts, double top) {
     List<Mark> sorted = new ArrayList<>(marks);
     sorted.sort(Comparator.comparingLong(Mark::nanos));
-    Map<Integer, Double> lastYByColumn = new HashMap<>();
+    Map<Integer, Double> lastLabelYByColumn = new HashMap<>();
     for (Mark mark : sorted) {
       double y = timeBasedY(mark.nanos(), cuts, top);
       int stackedLabels = mark.column() == NO_COLUMN ? 0 : labelCounts.merge(mark, 1, Integer::sum);
       if (stackedLabels > 1) {
         // A further label at the same time and column goes below the others.
-        lastYByColumn.put(mark.column(), y + (stackedLabels - 1) * LABEL_HEIGHT);
+        lastLabelYByColumn.put(mark.column(), y + (stackedLabels - 1) * LABEL_HEIGHT);
       } else if (stackedLabels == 1) {
-        // The first label moves its time down, below any earlier label that it would overlap.
-        for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
+        // The first label at a time pushes that time below every earlier label it would overlap.
+        for (Map.Entry<Integer, Double> label : lastLabelYByColumn.entrySet()) {
           if (columnsOverlap(mark.column(), label.getKey())) {
             y = Math.max(y, label.getValue() + LABEL_HEIGHT);
           }
         }
-        lastYByColumn.put(mark.column(), y);
+        lastLabelYByColumn.put(mark.column(), y);
       }
       yByNanos.merge(mark.nanos(), y, Math::max);
     }

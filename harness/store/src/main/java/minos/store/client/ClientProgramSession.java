@@ -19,11 +19,11 @@ final class ClientProgramSession implements ClientProgram.Listener {
   private final String node;
   private final Time time;
   private final ClientProgramPool pool;
-  private final long startedAt;
+  private final long startedAtNanos;
   private @Nullable ClientProgram program;
   private final Map<Long, Request> unanswered = new TreeMap<>();
   private Runnable onIdle = () -> {};
-  private long lastId;
+  private long lastRequestId;
   private boolean hasAnswered;
   private boolean ended;
 
@@ -41,7 +41,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
     this.node = node;
     this.time = time;
     this.pool = pool;
-    this.startedAt = time.nanos();
+    this.startedAtNanos = time.nanos();
   }
 
   void attach(ClientProgram startedProgram) {
@@ -65,15 +65,15 @@ final class ClientProgramSession implements ClientProgram.Listener {
    * reusable only while it is starting, which may take seconds.
    */
   boolean isReusable(long startupMaxNanos) {
-    boolean isStarting = !hasAnswered && time.nanos() - startedAt < startupMaxNanos;
+    boolean isStarting = !hasAnswered && time.nanos() - startedAtNanos < startupMaxNanos;
     return !ended && (unanswered.isEmpty() || isStarting);
   }
 
   void send(Op op, Consumer<ClientProgramProtocol.Result> done) {
-    lastId++;
-    unanswered.put(lastId, new Request(op, done));
+    lastRequestId++;
+    unanswered.put(lastRequestId, new Request(op, done));
     if (program != null) {
-      program.send(ClientProgramProtocol.encodeRequest(lastId, op));
+      program.send(ClientProgramProtocol.encodeRequest(lastRequestId, op));
     }
   }
 
@@ -113,14 +113,14 @@ final class ClientProgramSession implements ClientProgram.Listener {
       ClientProgramProtocol.Result result = ClientProgramProtocol.parseResult(line);
       hasAnswered = true;
       pool.recordAnswer();
-      if (result.id() < 1 || result.id() > lastId) {
+      if (result.id() < 1 || result.id() > lastRequestId) {
         throw new ClientProgramProtocol.Malformed(
             "answered the unknown request %d".formatted(result.id()));
       }
       completeRequest(result);
     } catch (ClientProgramProtocol.Malformed e) {
       pool.recordViolation(String.valueOf(e.getMessage()));
-      onExit("wrote an invalid result");
+      onExit("wrote an invalid result"); // ends the session as if the program had exited
     }
   }
 
@@ -129,7 +129,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
     Request request = unanswered.get(result.id());
     if (request == null) {
       // The request already has its result. That is an error only for the latest request.
-      if (result.id() == lastId) {
+      if (result.id() == lastRequestId) {
         throw new ClientProgramProtocol.Malformed(
             "answered request %d twice".formatted(result.id()));
       }

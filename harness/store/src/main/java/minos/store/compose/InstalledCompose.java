@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
 
-/** Calls the locally installed Docker Compose to resolve a file. Needs no Docker engine. */
+/**
+ * Calls the locally installed Docker Compose to merge Compose files and fill in their variables.
+ * Needs no Docker engine.
+ */
 public final class InstalledCompose {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

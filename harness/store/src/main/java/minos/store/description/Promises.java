@@ -38,7 +38,7 @@ public record Promises(
   private static final List<String> FAMILIES =
       Stream.of(Fault.Family.values()).map(Fault.Family::label).toList();
 
-  /** The checks for each delivery guarantee of an unordered queue. */
+  /** The {@code --checks} for each delivery guarantee of an unordered queue. */
   private static final Map<String, String> QUEUE_CHECKS =
       Map.of(
           "at-least-once",
@@ -51,8 +51,8 @@ public record Promises(
   /**
    * Parses the {@code promises} key.
    *
-   * @param isAttached whether the servers are already running. If so, only custom faults are
-   *     allowed by default
+   * @param isAttached whether the servers are already running. If so, only custom faults, which the
+   *     description itself defines, are allowed by default
    */
   public static Promises parse(YamlFields root, boolean isAttached) {
     List<String> defaultFamilies = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
@@ -68,7 +68,7 @@ public record Promises(
     section.requireKnownKeys(TXN, QUEUE, WorkloadSettings.READS, FAULTS, EMPTY_DISK);
     return new Promises(
         isolation(section),
-        queue(section),
+        queueChecks(section),
         staleReads(section),
         faults(section, defaultFamilies),
         section.flag(EMPTY_DISK));
@@ -79,7 +79,7 @@ public record Promises(
     return workload.equals(QUEUE) ? queueChecks : Optional.empty();
   }
 
-  private static Optional<String> queue(YamlFields section) {
+  private static Optional<String> queueChecks(YamlFields section) {
     Set<String> allowed = new TreeSet<>(QUEUE_CHECKS.keySet());
     // FIFO has no entry in QUEUE_CHECKS, so it gives an empty result.
     return section

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * etcd's default. A register is one key. A set has one key per element, under a common prefix.
  *
  * @param isMutation whether the request can change state
+ * @param resultParser gives the value of the completion, from the body of a successful response
  */
 record EtcdOperationTranslator(
     Op op,
@@ -31,7 +32,7 @@ record EtcdOperationTranslator(
     boolean isMutation,
     Function<JsonNode, @Nullable Object> resultParser) {
   private static final String RANGE_PATH = "/v3/kv/range";
-  private static final int OK = 200;
+  private static final int HTTP_OK = 200;
 
   /** The value of every key of a set; only the key matters. */
   private static final String SET_MEMBER_MARKER = "in";
@@ -45,14 +46,14 @@ record EtcdOperationTranslator(
    * @throws IllegalArgumentException if etcd has no such operation, or an argument is wrong
    */
   static EtcdOperationTranslator of(Op op, String prefix) {
-    Object object = op.extra().getOrDefault("object", "register");
-    return switch (object.toString()) {
+    Object objectKind = op.extra().getOrDefault("object", "register");
+    return switch (objectKind.toString()) {
       case "register" -> ofRegister(op, prefix + "register/" + OperationArguments.key(op));
       case "watched" ->
           ofRegister(op, prefix + EtcdClientWatch.PREFIX + OperationArguments.key(op));
       case "set" -> ofSet(op, prefix + "set/" + OperationArguments.key(op) + "/");
       default ->
-          throw new IllegalArgumentException("etcd supports registers and sets, not " + object);
+          throw new IllegalArgumentException("etcd supports registers and sets, not " + objectKind);
     };
   }
 
@@ -158,7 +159,7 @@ record EtcdOperationTranslator(
   /** Converts a response to a completion. After an error, a write's outcome is unknown. */
   Completion completion(EtcdGateway.Answer answer, String node) {
     JsonNode body = answer.body();
-    if (answer.status() != OK || body.has("error")) {
+    if (answer.status() != HTTP_OK || body.has("error")) {
       return ambiguousOutcome(answer.error(), node);
     }
     if (!body.isObject()) {

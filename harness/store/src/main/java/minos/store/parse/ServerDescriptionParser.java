@@ -53,7 +53,10 @@ final class ServerDescriptionParser {
   private static final Duration DEFAULT_ATTACH_TIMEOUT = Duration.ofSeconds(10);
   private static final int PORT_MAX = 65_535;
 
-  /** Matches a port that is relative to another number, such as {@code {client|+1}}. */
+  /**
+   * Matches a port that is relative to an earlier port or the node's number, such as {@code
+   * {client|+1}}.
+   */
   private static final Pattern DERIVED_PORT =
       Pattern.compile("\\{(?<base>[a-z0-9-]+)\\|(?<offset>[+-]\\d{1,5})}");
 
@@ -85,6 +88,7 @@ final class ServerDescriptionParser {
     this.placeholders = Placeholders.of(ports, root).withRolePlaceholders(rolePlaceholders);
   }
 
+  /** Whether Minos attaches to servers that are already running. */
   private boolean isAttached() {
     return root.has(AttachmentParser.KEY);
   }
@@ -103,11 +107,12 @@ final class ServerDescriptionParser {
    * @param hasImage whether the servers have an image, which makes the command optional
    */
   ServerDescription parse(DescriptionContext context, boolean hasImage) {
-    Optional<TextTemplate> member =
+    Optional<TextTemplate> memberTemplate =
         Placeholders.optionalTemplate(root, "member", placeholders.namesForServer());
-    List<String> knownPlaceholders = placeholders.namesForCommand(member.isPresent());
+    List<String> knownPlaceholders = placeholders.namesForCommand(memberTemplate.isPresent());
     boolean needsSingleCommand = !hasImage && !isAttached() && root.elements("command").size() < 2;
     if (needsSingleCommand) {
+      // Called only for its error if the command is missing.
       String unused =
           root.requiredString("command", /* example= */ "./store --port {client} --data {data}");
     }
@@ -115,29 +120,31 @@ final class ServerDescriptionParser {
         root.strings("command").stream()
             .map(command -> Placeholders.parseCommand(root, "command", command, knownPlaceholders))
             .toList();
+    List<TextTemplate> emptyCommand = List.of();
     return new ServerDescription(
         new ServerDescription.Program(
             context.folder(),
             Placeholders.optionalTemplate(root, "folder", placeholders.namesForServer()),
-            commands.isEmpty() ? List.of(List.of()) : commands,
+            commands.isEmpty() ? List.of(emptyCommand) : commands,
             Placeholders.parseCommand(
                 root, "arguments", root.string("arguments").orElse(""), knownPlaceholders),
             environment(knownPlaceholders),
             Placeholders.optionalTemplate(root, "prepare", knownPlaceholders),
             /* refusesRoot= */ !isSetToAlways(root, "as-root", /* defaultValue= */ "always")),
         ports,
-        member,
+        memberTemplate,
         new ServerFiles(
             logs(),
             dataFolders(),
             storedFiles(),
             new FileTemplateParser(context, knownPlaceholders).parse(root, hasImage)),
-        startDuration("within", isAttached() ? DEFAULT_ATTACH_TIMEOUT : DEFAULT_START_TIMEOUT),
-        startDuration("head-start", Duration.ZERO),
+        durationInStartSection(
+            "within", isAttached() ? DEFAULT_ATTACH_TIMEOUT : DEFAULT_START_TIMEOUT),
+        durationInStartSection("head-start", Duration.ZERO),
         /* autoRestarts= */ expectedExit().isPresent()
             || isSetToAlways(root, "restart", /* defaultValue= */ "never"),
         expectedExit(),
-        machine(context));
+        machineSetup(context));
   }
 
   /** Parses {@code restart: {expected: 'lost the quorum'}}. */
@@ -151,7 +158,7 @@ final class ServerDescriptionParser {
     return Optional.of(section.compileRegex("expected", regex, /* flags= */ 0));
   }
 
-  private MachineSetup machine(DescriptionContext context) {
+  private MachineSetup machineSetup(DescriptionContext context) {
     List<String> filesToCopy =
         root.strings("copy").equals(List.of("none")) ? List.of() : root.strings("copy");
     for (String name : filesToCopy) {
@@ -161,23 +168,26 @@ final class ServerDescriptionParser {
             "copy", "has '" + name + "'; name a file or a folder in the folder of the description");
       }
     }
-    Optional<TextTemplate> off = Optional.empty();
-    Optional<TextTemplate> on = Optional.empty();
+    Optional<TextTemplate> powerOffCommand = Optional.empty();
+    Optional<TextTemplate> powerOnCommand = Optional.empty();
     for (YamlFields power : root.sections("power")) {
       power.requireKnownKeys("off", "on");
       String unused = power.requiredString("off", /* example= */ "virsh destroy {host}");
       List<String> knownPlaceholders = List.of(MachineSetup.HOST, "id", "address");
-      off = Placeholders.optionalTemplate(power, "off", knownPlaceholders);
-      on = Placeholders.optionalTemplate(power, "on", knownPlaceholders);
+      powerOffCommand = Placeholders.optionalTemplate(power, "off", knownPlaceholders);
+      powerOnCommand = Placeholders.optionalTemplate(power, "on", knownPlaceholders);
     }
     return new MachineSetup(
         root.has("copy") ? Optional.of(filesToCopy) : Optional.empty(),
         root.string("install").orElse(""),
-        off,
-        on);
+        powerOffCommand,
+        powerOnCommand);
   }
 
-  /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
+  /**
+   * Parses ports. Each is a name, alone or with a value: {@code {peer: optional}}, {@code {client:
+   * 6379}}, a list with a number for each node, or a {@link #DERIVED_PORT}.
+   */
   private static List<ServerPort> ports(YamlFields root) {
     List<ServerPort> ports = new ArrayList<>();
     for (YamlNode each : root.elements("ports")) {
@@ -277,7 +287,7 @@ final class ServerDescriptionParser {
           key, "has '" + text + "'; name files of the data folder, such as {data}/wal/*");
     }
     try {
-      boolean unused = new FileGlob(text).matches(Path.of("/"));
+      boolean unused = new FileGlob(text).matches(Path.of("/")); // throws if malformed
     } catch (IllegalArgumentException e) {
       throw section.error(key, "has '" + text + "', which is not a glob such as {data}/wal/*");
     }
@@ -292,7 +302,7 @@ final class ServerDescriptionParser {
         .toList();
   }
 
-  private Duration startDuration(String key, Duration defaultValue) {
+  private Duration durationInStartSection(String key, Duration defaultValue) {
     List<YamlFields> sections = root.sections("start");
     return sections.isEmpty()
         ? defaultValue

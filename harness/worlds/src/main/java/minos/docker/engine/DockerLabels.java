@@ -9,7 +9,10 @@ public final class DockerLabels {
   static final String MINOS = "minos";
 
   public static final String RUN = "minos.run";
+
+  /** The value identifies the Minos process that created the object. */
   static final String OWNER = "minos.owner";
+
   public static final String NODE = "minos.node";
 
   /** The label of clusters that the user wants to keep. */

@@ -11,7 +11,7 @@ import minos.docker.Engine;
 import minos.host.disk.LoopDisk;
 import minos.log.MinosLog;
 
-/** Removes containers, volumes and networks from an engine, if they still exist. */
+/** Removes containers, volumes and networks if they exist. Methods return false on failure. */
 public record DockerObjectRemover(Engine engine) {
   private static final MinosLog LOG = MinosLog.of(DockerObjectRemover.class);
 

@@ -22,7 +22,7 @@ public record SampleClients(
     long[] idleSince = new long[clients];
     S state = object.initial();
     boolean needsWrongRead = hasWrongRead;
-    long now = 0;
+    long now = 0; // the moment at which the current call takes effect, between its start and end
     while (calls.size() < operations) {
       int client = random.nextInt(clients);
       long start = idleSince[client];
@@ -36,7 +36,8 @@ public record SampleClients(
       SampleObject.Effect<S> effect = object.apply(state, call);
       if (random.nextDouble() < timeoutRate) {
         calls.add(TimedCall.unknown(client, call.f(), call.argument(), start));
-        state = random.nextBoolean() ? effect.state() : state;
+        boolean takesEffect = random.nextBoolean();
+        state = takesEffect ? effect.state() : state;
       } else {
         boolean returnsWrongValue =
             needsWrongRead && call.f().equals("read") && calls.size() > 0.9 * operations;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import minos.model.Call;
 
-/** Documents with put, delete and range scan; the state is each document's content, or 0. */
+/** Documents with put, delete and range scan; the state is their contents, 0 if absent. */
 final class SampleDocuments implements SampleObject<List<Long>> {
   private static final int DOCUMENTS = 8;
 
@@ -36,7 +36,7 @@ final class SampleDocuments implements SampleObject<List<Long>> {
   public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
     int id = arguments.getFirst().intValue();
     return switch (f) {
-      case "put" -> new Effect<>(withElement(state, id, arguments.getLast()), true);
+      case "put" -> new Effect<>(withElement(state, id, arguments.getLast()), /* result= */ true);
       case "delete" -> new Effect<>(withElement(state, id, 0), state.get(id) != 0);
       default -> new Effect<>(state, state.subList(id, arguments.getLast().intValue()));
     };

@@ -20,7 +20,7 @@ import minos.text.ClosestMatch;
 /** Commands that inspect, stop, start and disconnect servers. */
 final class ClusterVerbs {
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(3);
-  private static final int LOG_LINES = 20;
+  private static final int DEFAULT_LOG_ENTRIES = 20;
 
   private ClusterVerbs() {}
 
@@ -29,7 +29,7 @@ final class ClusterVerbs {
         Verb.of(
             "status",
             "show the leader and the progress of each server",
-            (session, a) -> status(session)),
+            (session, arguments) -> status(session)),
         Verb.of("log [COUNT]", "show the last entries of the leader's log", ClusterVerbs::log),
         Verb.of("returnlog [COUNT]", "same as log", ClusterVerbs::log),
         Verb.of(
@@ -57,30 +57,32 @@ final class ClusterVerbs {
 
   private static VerbResult log(ShellSession session, List<String> arguments)
       throws ClusterFailed, IOException {
-    int count = arguments.isEmpty() ? LOG_LINES : ShellWords.parseCount(arguments.getFirst());
+    int count =
+        arguments.isEmpty() ? DEFAULT_LOG_ENTRIES : ShellWords.parseCount(arguments.getFirst());
     ServerStatus leader = LeaderWait.currentLeader(session);
     List<String> lines = new ArrayList<>();
     lines.add(LogEntryText.header());
-    long fromIndex = Math.max(1, leader.log().lastIndex() - count + 1);
-    long nextIndex = Math.max(leader.log().firstIndex(), fromIndex);
+    long firstWantedIndex = Math.max(1, leader.log().lastIndex() - count + 1);
+    long nextIndex = Math.max(leader.log().firstIndex(), firstWantedIndex);
     while (nextIndex <= leader.log().lastIndex()) {
       int remaining = (int) (leader.log().lastIndex() - nextIndex + 1);
       ServerAdminResponse response =
           sendAdminRequest(
               session, leader.self(), new ServerAdminRequest.Entries(nextIndex, remaining));
-      if (!(response instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
+      if (!(response
+              instanceof ServerAdminResponse.LogEntries(long commitIndex, List<Entry> entries))
           || entries.isEmpty()
           || entries.getFirst().index() != nextIndex) {
         throw new ClusterFailed("the log of " + leader.self() + " has just changed; try again");
       }
       for (Entry entry : entries) {
-        String mark = entry.index() > commit ? "  not committed yet" : "";
-        lines.add(LogEntryText.line(DecodedLogEntry.of(entry)) + mark);
+        String commitNote = entry.index() > commitIndex ? "  not committed yet" : "";
+        lines.add(LogEntryText.line(DecodedLogEntry.of(entry)) + commitNote);
       }
       nextIndex = entries.getLast().index() + 1;
     }
     String snapshotNote =
-        fromIndex < leader.log().firstIndex()
+        firstWantedIndex < leader.log().firstIndex()
             ? "; entries before " + leader.log().firstIndex() + " are only in the snapshot"
             : "";
     return new VerbResult.Ok("log of " + leader.self() + snapshotNote, lines);
