@@ -79,9 +79,9 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, IOException {
     if (hosts.values().has(RunOptions.HOSTS)) {
-      return new HostsCheck(console, TABLE).run(HostsOption.validated(hosts.values()), fix)
-          ? ExitCode.VALID
-          : ExitCode.UNKNOWN;
+      boolean areHostsUsable =
+          new HostsCheck(console, TABLE).run(HostsOption.validated(hosts.values()), fix);
+      return areHostsUsable ? ExitCode.VALID : ExitCode.UNKNOWN;
     }
 
     if (fix) {
@@ -90,10 +90,10 @@ final class DoctorCommand implements Callable<Integer> {
         return ExitCode.FAILED;
       }
     }
-    boolean usable = new Doctor(this::print, this::cleanUpKilledRuns).checkAll();
+    boolean areContainersUsable = new Doctor(this::print, this::cleanUpKilledRuns).checkAll();
     print(knossosFinding());
     console.say(
-        usable
+        areContainersUsable
             ? "Containers are available: "
                 + MinosCommandName.get()
                 + " run starts its nodes in them."
@@ -101,7 +101,7 @@ final class DoctorCommand implements Callable<Integer> {
                 + MinosCommandName.get()
                 + " run uses the simulation.");
 
-    return usable ? ExitCode.VALID : ExitCode.UNKNOWN;
+    return areContainersUsable ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
   /**
@@ -111,7 +111,8 @@ final class DoctorCommand implements Callable<Integer> {
     if (onlyComponent == Component.KNOSSOS) {
       return ensureKnossos();
     }
-    if (onlyComponent != Component.CONTAINERS) {
+    boolean installsBoth = onlyComponent == null;
+    if (installsBoth) {
       boolean unused = ensureKnossos();
     }
     return installDocker();

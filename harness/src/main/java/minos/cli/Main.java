@@ -120,7 +120,7 @@ public final class Main {
   }
 
   private static int dispatch(Console console, InstalledExtensions extensions, String... args) {
-    // The next three cases bypass picocli, which takes longer to load than they take to run.
+    // --version, --help and a simple check bypass picocli, which loads slower than they run.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
       List.of(new VersionText().getVersion()).forEach(console::say);
       return ExitCode.VALID;
@@ -145,6 +145,7 @@ public final class Main {
     if (commandFactory == null) {
       return fullCommandLine(console, extensions).execute(args);
     }
+    // Creating only the requested command is faster.
     CommandLine cli = new CommandLine(new Minos());
     cli.addSubcommand(commandFactory.get());
     return configure(cli, console).execute(args);
@@ -239,7 +240,7 @@ public final class Main {
     List<Subcommand> parentsFirst = new ArrayList<>(extensions.subcommands());
     parentsFirst.sort(Comparator.comparing(it -> !it.parent().isEmpty()));
     for (Subcommand subcommand : parentsFirst) {
-      String name = subcommand.parent();
+      String name = subcommand.parent(); // empty for a top-level command
       CommandLine parent = name.isEmpty() ? cli : cli.getSubcommands().get(name);
       if (parent == null) {
         throw new IllegalStateException(

@@ -29,7 +29,7 @@ public final class StartupTraining {
     }
 
     // An empty loop on two threads loads the classes that a history with several keys needs.
-    ParallelLoop.forEachIndex(2, 2, key -> {});
+    ParallelLoop.forEachIndex(/* count= */ 2, /* threads= */ 2, key -> {});
     boolean trainsAllCommands = !args[0].equals("check");
     if (trainsAllCommands) {
       Main.execute(console, extensions, "check", "--json", args[1]);

@@ -17,7 +17,7 @@ import minos.time.Durations;
 public final class StatusLine implements RunListener {
   private static final long INITIAL_SILENCE_NANOS = 1_000_000_000;
   private static final long TERMINAL_INTERVAL_NANOS = 190_000_000;
-  private static final long PLAIN_INTERVAL_NANOS = 9_900_000_000L;
+  private static final long LOG_INTERVAL_NANOS = 9_900_000_000L;
 
   private final Console console;
   private final LongSupplier clock;
@@ -78,7 +78,7 @@ public final class StatusLine implements RunListener {
 
   private boolean isUpdateDue() {
     return clock.getAsLong() - lastShownNanos
-        >= (console.live() ? TERMINAL_INTERVAL_NANOS : PLAIN_INTERVAL_NANOS);
+        >= (console.live() ? TERMINAL_INTERVAL_NANOS : LOG_INTERVAL_NANOS);
   }
 
   @Override
@@ -146,10 +146,10 @@ public final class StatusLine implements RunListener {
         status.opsLastSecond(),
         faults,
         leader,
-        format(checkProgress));
+        checkText(checkProgress));
   }
 
-  private static String format(Progress checkProgress) {
+  private static String checkText(Progress checkProgress) {
     if (checkProgress.events() == 0) {
       return "";
     }

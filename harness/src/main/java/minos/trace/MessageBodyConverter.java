@@ -64,7 +64,7 @@ final class MessageBodyConverter {
     String type = record.getClass().getSimpleName();
     fields.put(TYPE, LEGACY_NAMES.getOrDefault(type, type));
     for (RecordComponent component : COMPONENTS.get(record.getClass())) {
-      // The key "type" already holds the class name.
+      // A component named "type" gets the key "is", since "type" holds the class name.
       String name = component.getName().equals(TYPE) ? "is" : component.getName();
       fields.put(name, convert(readComponent(record, component.getAccessor())));
     }

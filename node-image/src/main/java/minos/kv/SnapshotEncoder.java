@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Writes a snapshot of the state machine in chunks, while commands continue (copy-on-write, Raft
  * paper §7). Equal states give equal bytes.
  *
- * <p>The output is a series of blocks, each with a four-byte length prefix. Blocks hold whole
- * records: a header, the sessions in LRU order, the objects by name, and an end record. The end
- * record counts the sessions and objects. Large collections continue in extra records.
+ * <p>Each chunk is one block, with a four-byte length prefix. Blocks hold whole records: a header,
+ * the sessions in LRU order, the objects by name, and an end record. The end record counts the
+ * sessions and objects. Large collections continue in extra records.
  */
 public final class SnapshotEncoder {
   /** Version of this format. */
   public static final int VERSION = 1;
 
+  // The tags with which records begin.
   static final int HEADER = 1;
   static final int SESSION = 2;
   static final int OBJECT = 3;
@@ -43,7 +44,7 @@ public final class SnapshotEncoder {
   private final long appliedIndex;
   private final long timeNanos;
   private final NavigableMap<String, StoredObject> objects;
-  private final Map<Long, ClientSession> sessions;
+  private final Map<Long, ClientSession> unwrittenSessions;
   private final Map<Long, byte[]> sessionCopies = new HashMap<>();
 
   /**
@@ -57,7 +58,7 @@ public final class SnapshotEncoder {
 
   private Stage stage = Stage.BEGIN;
   private @Nullable String lastWrittenName;
-  private long recordsWritten;
+  private long sessionAndObjectCount;
 
   /**
    * A point-in-time copy of an object.
@@ -86,7 +87,7 @@ public final class SnapshotEncoder {
     this.appliedIndex = appliedIndex;
     this.timeNanos = sessions.timeNanos();
     this.objects = objects;
-    this.sessions =
+    this.unwrittenSessions =
         rules.snapshotHoldsSessions()
             ? new LinkedHashMap<>(sessions.inLruOrder())
             : new LinkedHashMap<>();
@@ -146,20 +147,20 @@ public final class SnapshotEncoder {
   /** Abandons the snapshot and stops copy-on-write. */
   public void abort() {
     stage = Stage.DONE;
-    sessions.clear();
+    unwrittenSessions.clear();
     sessionCopies.clear();
     objectCopies.clear();
     elements = Collections.emptyIterator();
   }
 
   private void writeSessions(Encoder block, int targetBytes) {
-    Iterator<Map.Entry<Long, ClientSession>> remaining = sessions.entrySet().iterator();
+    Iterator<Map.Entry<Long, ClientSession>> remaining = unwrittenSessions.entrySet().iterator();
     while (remaining.hasNext() && block.size() < targetBytes) {
       Map.Entry<Long, ClientSession> next = remaining.next();
       byte[] copy = sessionCopies.remove(next.getKey());
       block.octet(SESSION).varint(next.getKey());
       block.raw(copy == null ? encode(next.getValue()) : copy);
-      recordsWritten++;
+      sessionAndObjectCount++;
       remaining.remove();
     }
     if (!remaining.hasNext()) {
@@ -184,7 +185,7 @@ public final class SnapshotEncoder {
     while (block.size() < targetBytes) {
       Map.Entry<String, Optional<ObjectCopy>> nextCopy = objectCopies.firstEntry();
       if (nextLive == null && nextCopy == null) {
-        block.octet(END).varint(recordsWritten);
+        block.octet(END).varint(sessionAndObjectCount);
         stage = Stage.DONE;
         return;
       }
@@ -199,6 +200,7 @@ public final class SnapshotEncoder {
         lastWrittenName = nextLive.getKey();
         writeObject(block, nextLive.getKey(), nextLive.getValue(), targetBytes);
       }
+      // Move past the live object if it was just written, or if its copy took its place.
       if (nextLive != null && nextLive.getKey().equals(lastWrittenName)) {
         nextLive = liveObjects.hasNext() ? liveObjects.next() : null;
       }
@@ -212,13 +214,13 @@ public final class SnapshotEncoder {
     } else {
       block.octet(OBJECT).string(name).octet(object.kind().code());
       object.encode(block);
-      recordsWritten++;
+      sessionAndObjectCount++;
     }
   }
 
   private void writeObject(Encoder block, String name, ObjectCopy object, int targetBytes) {
     block.octet(OBJECT).string(name).raw(object.header());
-    recordsWritten++;
+    sessionAndObjectCount++;
     if (object.elements().isPresent()) {
       elements = object.elements().get();
       writeElements(block, targetBytes);

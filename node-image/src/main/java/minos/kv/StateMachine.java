@@ -48,7 +48,7 @@ public final class StateMachine {
    *
    * @param index its log index, which also becomes the id of a newly opened session
    * @return the reply, cached if this is a retry. {@link Reply.NoSession} if the session is unknown
-   *     or the sequence number was already acknowledged
+   *     or the sequence number is one whose reply the client has acknowledged
    */
   public Reply apply(long index, Command command) {
     if (rules.stopsOnViolation()) {
@@ -61,11 +61,11 @@ public final class StateMachine {
         sessions.open(index);
         yield new Reply.SessionOpened(index);
       }
-      case InSession(long sessionId, long sequence, long acknowledged, Change change) ->
+      case InSession(long sessionId, long sequence, long acknowledgedUpTo, Change change) ->
           sessions
               .findAndMarkUsed(sessionId)
               .or(() -> tryRecreateSession(sessionId))
-              .map(session -> executeOnce(sessionId, session, sequence, acknowledged, change))
+              .map(session -> executeOnce(sessionId, session, sequence, acknowledgedUpTo, change))
               .orElseGet(Reply.NoSession::new);
     };
   }
@@ -126,10 +126,10 @@ public final class StateMachine {
    * paper, §8).
    */
   private Reply executeOnce(
-      long sessionId, ClientSession session, long sequence, long acknowledged, Change change) {
+      long sessionId, ClientSession session, long sequence, long acknowledgedUpTo, Change change) {
     activeSnapshot.ifPresent(encoder -> encoder.beforeSessionUse(sessionId, session));
     session.touch(sessions.timeNanos());
-    session.acknowledge(acknowledged);
+    session.acknowledge(acknowledgedUpTo);
     if (!rules.mayExecute(session.isFinished(sequence), changeKind(change))) {
       return session.replyTo(sequence).orElseGet(Reply.NoSession::new);
     }

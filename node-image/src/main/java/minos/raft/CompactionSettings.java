@@ -1,8 +1,8 @@
 package minos.raft;
 
 /**
- * When a server takes a snapshot, and how much of the log before the snapshot it keeps (§7). An
- * entry's size is its payload plus 32 bytes.
+ * When a server takes a snapshot, and how much of the log before the snapshot it keeps (Raft paper
+ * §7). An entry's size is its payload plus 32 bytes.
  *
  * @param thresholdBytes a snapshot is taken once this many bytes have been applied since the last
  *     one. If the last snapshot is larger, its size is the threshold, so that snapshots do not

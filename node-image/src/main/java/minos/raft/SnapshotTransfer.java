@@ -3,12 +3,15 @@ package minos.raft;
 import java.util.Optional;
 
 /**
- * Sends snapshots to lagging followers, and receives them (§7, figure 13). A snapshot is sent in
- * chunks, which the follower requests in turn.
+ * Sends snapshots to lagging followers, and receives them (Raft paper §7, figure 13). A snapshot is
+ * sent in chunks, which the follower requests in turn.
  */
 final class SnapshotTransfer {
   /** The heartbeat round in a reply that answers no particular request, and so confirms no read. */
   private static final long UNSOLICITED_ROUND = 0;
+
+  /** In place of the number of a disk write that a message must wait for. */
+  private static final long NO_WRITE = 0;
 
   private final ServerState server;
   private final RaftRules rules;
@@ -164,7 +167,7 @@ final class SnapshotTransfer {
       server.commitUpTo(Math.max(server.commitIndex(), metadata.index()));
       compaction.onReceived(metadata, bytes);
     } else {
-      server.installSnapshot(metadata, keepsSuffix); // only a planted flaw keeps the suffix here
+      server.installSnapshot(metadata, keepsSuffix); // only a planted bug keeps later entries
       compaction.onInstalled(bytes);
     }
     leaderToAnswer().ifPresent(leader -> acknowledge(leader, metadata.index(), UNSOLICITED_ROUND));
@@ -178,7 +181,7 @@ final class SnapshotTransfer {
     Message reply =
         new Message.InstallReply(
             server.term(), current.lastIncluded(), current.nextOffset(), round);
-    server.emit(new Effect.Send(leader, reply, /* afterWrite= */ 0));
+    server.emit(new Effect.Send(leader, reply, NO_WRITE));
   }
 
   /**
@@ -188,7 +191,7 @@ final class SnapshotTransfer {
   private void acknowledge(NodeId leader, long index, long round) {
     UnsyncedWrites writes = server.unsyncedWrites();
     boolean isInDurableSnapshot = index <= server.snapshotIndex();
-    long logWrite = isInDurableSnapshot ? 0 : writes.pendingLogWrite(index);
+    long logWrite = isInDurableSnapshot ? NO_WRITE : writes.pendingLogWrite(index);
     long afterWrite =
         rules.acknowledgementLeavesAfter(Math.max(writes.pendingVoteWrite(), logWrite));
     Message reply = new Message.AppendReply(server.term(), /* matched= */ true, index, round);

@@ -62,7 +62,7 @@ public final class FrameStream {
     this.rawSocket = rawSocket;
 
     this.traffic = traffic;
-    this.readBuffer = ByteBuffer.allocate(bufferBytes).flip();
+    this.readBuffer = ByteBuffer.allocate(bufferBytes).flip(); // starts with nothing to decode
     this.in = socket.getInputStream();
     this.out = new BufferedOutputStream(socket.getOutputStream(), bufferBytes);
   }

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Injects faults at the system calls of a node. */
+/**
+ * Injects faults at the system calls of a node. The kind of a call is its name, its file pattern
+ * and the call before it, as in {@code fsync wal/*.log after write}.
+ */
 public interface SystemCalls {
   /**
    * A system call that a fault has hit.
@@ -51,7 +54,7 @@ public interface SystemCalls {
       return remedy;
     }
 
-    /** Whether preserving this data makes a power loss ineffective. */
+    /** Whether the survival of this data can hide a missing fsync from a power loss. */
     public boolean mayHideMissingSync() {
       return this != FOLDER_RENAME && this != FAILED_SYNC;
     }
@@ -76,7 +79,7 @@ public interface SystemCalls {
   }
 
   /**
-   * Waits until a thread of the node is held at a matching call.
+   * Waits until a thread of the node makes a matching call, and holds the thread there.
    *
    * @param isCancelled cancels the wait
    * @return empty if no call matched in time

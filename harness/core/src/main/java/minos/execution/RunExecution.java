@@ -57,8 +57,8 @@ public final class RunExecution {
   }
 
   /**
-   * Creates a run that shares a {@link StoreMemory} with other runs. Simulated runs ignore it to
-   * stay deterministic.
+   * Creates a run that shares, with other runs of its store, which faults were tested so far.
+   * Simulated runs ignore that memory to stay deterministic.
    */
   public RunExecution(RunRequest request, RunListener listener, StoreMemory sharedMemory) {
     this.storeMemory = request.test().isSimulated() ? new StoreMemory() : sharedMemory;
@@ -96,7 +96,7 @@ public final class RunExecution {
         masker.maskLogs(folder.nodesFolder());
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
         if (!aborted) {
-          remember(finished);
+          updateStoreMemory(finished);
         }
         boolean hasFindings = !finished.outcome().findings().isEmpty();
         if (!hasFindings && Files.exists(folder.dataFolder())) {
@@ -116,7 +116,7 @@ public final class RunExecution {
     }
   }
 
-  private void remember(FinishedRun finished) {
+  private void updateStoreMemory(FinishedRun finished) {
     // Count faults as tested even if the run failed: the suite fails anyway, and later runs should
     // try other faults.
     storeMemory.addTested(finished.faults());

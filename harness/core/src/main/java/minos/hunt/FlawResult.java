@@ -11,12 +11,13 @@ import minos.run.Test;
  * How often and how fast a hunt caught one planted flaw. A trial is one simulated run.
  *
  * @param flaw its id, or {@link Hunt#NO_FLAW}
+ * @param caught the number of catches: trials in which a detector found a bug
  * @param doubts trials with an unknown verdict, grouped by reason, most frequent first
  * @param trialsWithFlawTriggered trials in which the flaw took effect; empty if unknown
  * @param catchesByDetector catches per detector; several may fire in one trial
  * @param firstCatchesByDetector how often each detector fired first
  * @param medianCost median cost of a catch; empty without catches
- * @param conditions results per set of conditions, in trial order
+ * @param conditions results per set of conditions (workload and faults), in trial order
  * @param examples the first 100 trials that caught the flaw
  */
 public record FlawResult(

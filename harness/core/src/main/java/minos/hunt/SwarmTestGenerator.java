@@ -37,8 +37,8 @@ final class SwarmTestGenerator {
   private static final int DEPOSING_FAULTS_MAX = 3;
 
   /**
-   * Shortens half of the tests: most bugs show early, so three short runs find more than one long
-   * run.
+   * Half of the tests last only a third of the time: most bugs show early, so three short runs find
+   * more than one long run.
    */
   private static final int SHORT_TEST_DIVISOR = 3;
 
@@ -67,7 +67,10 @@ final class SwarmTestGenerator {
 
   private static final Set<String> SINGLE_NODE_TARGETS = Set.of("leader", "one");
 
-  /** Faults that depose the leader or erase its memory before its last entries are replicated. */
+  /**
+   * Faults that depose the leader or erase its memory before its last entries are replicated. One
+   * is listed twice to make it more likely.
+   */
   private static final List<String> DEPOSING_FAULTS =
       List.of(
           "partition-leader",
@@ -82,7 +85,7 @@ final class SwarmTestGenerator {
   private static final List<String> ELECTION_FAULTS =
       List.of("partition-leader", "pause-leader", "kill-leader");
 
-  /** Sequences behind published bugs, rarely drawn at random. */
+  /** The fault sequences behind published bugs, which random draws would rarely produce. */
   private static final List<List<String>> BUG_SEQUENCES =
       List.of(
           // A vote is forgotten between elections.
@@ -113,12 +116,12 @@ final class SwarmTestGenerator {
             : template.time();
     FaultSupport support = new FaultSupport(nodeCount, missingCapabilities);
     List<String> faults;
-    if (schedule == IN_ORDER) {
+    if (schedule == IN_ORDER) { // each fault begins while the earlier ones are active
       faults =
           seed.child("known").flip()
               ? pickKnownSequence(seed.child("order"), support)
               : drawSequence(seed.child("in order"), support);
-    } else if (schedule == TURNS) {
+    } else if (schedule == TURNS) { // one fault at a time
       faults = drawDeposingFaults(seed.child("reigns"), support);
     } else {
       faults = drawKinds(seed, schedule, support);
@@ -127,7 +130,8 @@ final class SwarmTestGenerator {
     long intervalMillis =
         isRapid
             ? seed.child("interval").between(RAPID_INTERVAL_MIN_MILLIS, RAPID_INTERVAL_MAX_MILLIS)
-            : seed.child("interval").between(INTERVAL_MIN_MILLIS, intervalMax(time, faults.size()));
+            : seed.child("interval")
+                .between(INTERVAL_MIN_MILLIS, intervalMaxMillis(time, faults.size()));
     return template
         .with(template.deployment().withNodes(nodeCount).inSwarm(true))
         .with(
@@ -147,15 +151,17 @@ final class SwarmTestGenerator {
     return new FaultSelection(faults, /* script= */ Optional.empty(), timing);
   }
 
-  /** The longest interval that still fits every fault kind into the test, allowing for delays. */
-  private static long intervalMax(Duration time, int kindCount) {
+  /**
+   * The longest interval that fits every fault kind into the test, plus two intervals for delays.
+   */
+  private static long intervalMaxMillis(Duration time, int kindCount) {
     return Math.clamp(
         time.toMillis() / (kindCount + 2L), INTERVAL_MIN_MILLIS + 1, INTERVAL_MAX_MILLIS);
   }
 
   /**
-   * Chooses fault kinds. The rotation schedule gets only one per family, since a second would start
-   * too late.
+   * Chooses fault kinds. The rotation schedule (rounds of several faults at once) gets only one
+   * kind per family, since a second would start too late.
    */
   private static List<String> drawKinds(Seed seed, SchedulePattern schedule, FaultSupport support) {
     List<FaultType> supported =
@@ -220,18 +226,18 @@ final class SwarmTestGenerator {
             .filter(fault -> !fault.losesData())
             .filter(fault -> isSupported(fault.label(), support))
             .toList();
-    List<Fault> sequence =
+    List<Fault> lastToFirst =
         new ArrayList<>(List.of(deposingFault, pickFault(seed.child("first"), supported)));
     if (seed.child("both").flip()) {
-      sequence.add(pickFault(seed.child("second"), supported));
+      lastToFirst.add(pickFault(seed.child("second"), supported));
     }
     if (seed.child("election").flip()) {
-      sequence.add(Fault.byLabel(seed.child("vacancy").pick(ELECTION_FAULTS)).orElseThrow());
+      lastToFirst.add(Fault.byLabel(seed.child("vacancy").pick(ELECTION_FAULTS)).orElseThrow());
     }
-    // The list runs from the last fault to the first. Keep one fault of each family.
+    // Of each family, keep only the fault that is injected last.
     Set<Fault.Family> seen = EnumSet.noneOf(Fault.Family.class);
-    sequence.removeIf(fault -> !seen.add(fault.family()));
-    return sequence.reversed().stream()
+    lastToFirst.removeIf(fault -> !seen.add(fault.family()));
+    return lastToFirst.reversed().stream()
         .map(Fault::label)
         .filter(fault -> isSupported(fault, support))
         .toList();

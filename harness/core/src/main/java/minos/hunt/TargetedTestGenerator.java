@@ -17,7 +17,8 @@ import minos.run.Test;
 import minos.run.WorkloadSettings;
 
 /**
- * Generates random tests for bugs that clients see only around a change of the leader.
+ * Generates random tests for bugs that clients see only around a change of the leader. In the lists
+ * to draw from, repeating a value makes it more likely.
  *
  * @param template the settings that are not random, the seed, and the duration
  * @param canReadFromAll whether clients of the workload can read from all servers
@@ -116,8 +117,8 @@ record TargetedTestGenerator(
   }
 
   /**
-   * In half of the tests, clients read from all servers and switch every few reads, so that they
-   * observe leader changes.
+   * Draws everything but the faults. In half of the tests, clients read from all servers and switch
+   * servers every few reads, so that they observe leader changes.
    */
   private Test baseTest(Seed seed, int nodeCount, boolean hasRandomSetup) {
     WorkloadSettings defaults =
@@ -137,25 +138,25 @@ record TargetedTestGenerator(
 
   private static List<String> drawFaults(Seed seed, int nodeCount) {
     List<String> faults = new ArrayList<>();
-    // Even cluster sizes differ from odd sizes only in a 50/50 split.
+    // An even cluster size tests something new only if it is split into equal halves.
     faults.add(nodeCount % 2 == 0 ? "partition-halves" : seed.child("partition").pick(PARTITIONS));
-    if (seed.child("kills").below(4) > 0) {
+    if (seed.child("kills").below(4) > 0) { // in three of four tests
       faults.add(seed.child("kill").pick(KILLS));
     }
     if (seed.child("changes").flip()) {
       faults.add(seed.child("change").pick(MEMBERSHIP_CHANGES));
     }
-    Seed subSeed = seed.child("others");
+    Seed familySeed = seed.child("others");
     for (List<String> family : EXTRA_FAULTS) {
-      if (subSeed.child("any").below(3) == 0) {
-        faults.add(subSeed.child("one").pick(family));
+      if (familySeed.child("any").below(3) == 0) {
+        faults.add(familySeed.child("one").pick(family));
       }
-      subSeed = subSeed.next();
+      familySeed = familySeed.next();
     }
     return faults;
   }
 
-  /** The groups in which the cluster supports every fault. */
+  /** The groups (a sequence, or a single fault) in which the cluster supports every fault. */
   private List<List<NamedFaults>> supportedGroups(Stream<List<String>> groups, int nodeCount) {
     FaultSupport support = new FaultSupport(nodeCount, missingCapabilities);
     return groups
@@ -166,10 +167,8 @@ record TargetedTestGenerator(
   }
 
   /**
-   * Drops the groups with membership changes if any group loses data. Together they could leave no
-   * intact majority.
-   *
-   * @return the distinct fault names
+   * Returns the distinct fault names. Omits the groups with membership changes if any group loses
+   * data, since together they could leave no intact majority.
    */
   private static List<String> safeFaultNames(List<List<NamedFaults>> groups) {
     boolean losesData = groups.stream().anyMatch(group -> hasAny(group, Fault::losesData));

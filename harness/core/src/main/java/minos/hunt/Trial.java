@@ -32,7 +32,7 @@ import minos.run.trust.RunObservations;
 import minos.time.CpuTime;
 import minos.time.Time;
 
-/** One simulated run of a hunt, which returns what the detectors found and stores nothing. */
+/** One simulated run of a hunt for planted bugs. Returns what was detected; writes no files. */
 public record Trial(Test test, Workload workload, SystemUnderTest system) {
   /**
    * A bug that a detector found, and the simulated time of the detection.
@@ -128,7 +128,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
           new TimedCheck(Limits.DEFAULT).check(fullHistory, run.checker()).verdict();
       Outcome clientOutcome =
           observations
-              .outcome(false)
+              .outcome(/* checksNodes= */ false)
               .withHistoryVerdict(
                   historyVerdict,
                   historyVerdict.validity() == Validity.INVALID
@@ -177,16 +177,16 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     if (clientOutcome.validity() == Validity.INVALID) {
       byDetector.put(BugDetector.HISTORY, historyDetection(clientOutcome, endNanos));
     }
-    Outcome nodeOutcome = observations.outcome(true);
-    List<String> deaths = observations.result().servers().exitMessages();
-    if (!deaths.isEmpty()) {
+    Outcome fullOutcome = observations.outcome(/* checksNodes= */ true);
+    List<String> exitMessages = observations.result().servers().exitMessages();
+    if (!exitMessages.isEmpty()) {
       byDetector.put(
           BugDetector.NODE,
           new Detection(
               cluster.firstDeath().orElse(endNanos),
-              deaths.getFirst(),
+              exitMessages.getFirst(),
               /* details= */ "",
-              nodeOutcome.findingsOf(RunCheck.NODES)));
+              fullOutcome.findingsOf(RunCheck.NODES)));
     }
     observations
         .livenessFailure()
@@ -197,7 +197,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
                     endNanos,
                     reason,
                     /* details= */ "",
-                    nodeOutcome.findingsOf(RunCheck.LIVENESS))));
+                    fullOutcome.findingsOf(RunCheck.LIVENESS))));
     observations
         .violatedInvariant()
         .ifPresent(violation ->
@@ -207,7 +207,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
                     violation.nanos(),
                     violation.property(),
                     violation.what(),
-                    nodeOutcome.findingsOf(RunCheck.INVARIANTS))));
+                    fullOutcome.findingsOf(RunCheck.INVARIANTS))));
     return byDetector;
   }
 

@@ -26,8 +26,8 @@ import minos.local.OwnerProcess;
 
 /**
  * Writes {@code in-force.jsonl}, the journal of active faults. After a {@code kill -9}, the next
- * Minos process uses it to heal them. It records each fault before injection, each healed family,
- * and the run's end. Every line is fsynced.
+ * Minos process uses it to heal them. It records each fault before injection, each healed family of
+ * faults, and the run's end. Every line is fsynced.
  */
 public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   static final String FILE = "in-force.jsonl";
@@ -91,7 +91,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
     while (bytes.hasRemaining()) {
       file.write(bytes);
     }
-    file.force(false);
+    file.force(/* metaData= */ false);
   }
 
   /** Records the run's end, unless the cluster stays up with active faults. */
@@ -121,11 +121,11 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
 
     /** The healing request for this run; empty if no fault is active. */
     Optional<BrokenOff> toAbandonedRun() {
-      boolean hasInProcessFault =
+      boolean hasFaultInsideServer =
           unhealed.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));
       return unhealed.isEmpty()
           ? Optional.empty()
-          : Optional.of(new BrokenOff(runName, hasInProcessFault));
+          : Optional.of(new BrokenOff(runName, hasFaultInsideServer));
     }
 
     /** Records that nothing is left to clean up, so that the next start ignores this run. */

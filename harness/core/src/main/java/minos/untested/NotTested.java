@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * One thing that a run could have tested and did not.
+ * A gap: one thing that a run could have tested and did not.
  *
  * @param subject its name, which is the same in every run: {@code power loss}
  * @param reason why it was left out
@@ -38,7 +38,7 @@ public record NotTested(
     return entries.sorted(Comparator.comparing(NotTested::importance)).toList();
   }
 
-  /** Returns what none of the runs has tested. */
+  /** Returns what no run has tested, given the gaps of each run. */
   public static List<NotTested> commonTo(List<List<NotTested>> runs) {
     return union(runs).stream()
         .filter(gap -> runs.stream().allMatch(gap::isUntestedInRunWith))

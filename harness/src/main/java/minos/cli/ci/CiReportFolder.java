@@ -89,7 +89,7 @@ public record CiReportFolder(Path path) {
   }
 
   /**
-   * Copies a folder with its contents.
+   * Copies a run's folder, if it exists, without the nodes' data.
    *
    * @throws FileAccessException if a file exists already, or cannot be copied
    */

@@ -48,6 +48,7 @@ public final class FaultOptions {
           "--fault-script already contains the time of each fault; drop --fault-schedule and "
               + "--fault-interval");
     }
+    // The user's faults, else the system's, else the default of the option.
     String requestedFaults = options.find(FAULTS).or(system::faults).orElse(options.get(FAULTS));
     List<String> scheduleFaults = faultsOfSchedule(timing, options.has(FAULTS));
     FaultSelection selection =
@@ -126,7 +127,8 @@ public final class FaultOptions {
   private static FaultScript readScript(Path file, SystemUnderTest system, int nodes)
       throws BadArguments {
     int firstNode = system.firstNode();
-    // Accept names from both numberings: n0 to n3 for three nodes. FirstNodeNumber picks one later.
+    // For a system that starts at n0, also accept a script that starts at n1: n0 to n3 for three
+    // nodes. FirstNodeNumber picks the numbering later.
     List<String> names = Deployment.nodeNames(firstNode, nodes + 1 - firstNode);
     try {
       return FaultsJson.read(file, names);

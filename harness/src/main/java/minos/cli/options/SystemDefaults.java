@@ -29,7 +29,10 @@ import minos.run.RunDescription;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
-/** Fills in the defaults of the system under test for options that the user omitted. */
+/**
+ * Fills in the defaults of the system under test for options that the user omitted. The dense fault
+ * schedule (short, overlapping faults that follow events in the store) has its own load defaults.
+ */
 final class SystemDefaults {
   /** The key of the node count in {@code --nodes} if the nodes have no roles. */
   static final String NO_ROLE = "";
@@ -92,6 +95,7 @@ final class SystemDefaults {
     if (options.has(NODES)) {
       return count;
     }
+    // Without --nodes, count is the default of that option.
     int defaultCount = system.hasPeers() ? options.find(HOSTS).map(List::size).orElse(count) : 1;
     return system.definedNodes().orElse(defaultCount);
   }

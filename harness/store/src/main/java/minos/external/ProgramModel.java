@@ -16,7 +16,7 @@ import minos.model.NondeterministicModel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model that queries a program for its steps, and caches the answers. Thread-safe.
+ * A model that queries a program for the state after a call, and caches the answers. Thread-safe.
  *
  * <p>States are JSON with sorted keys, so that equal states are equal strings.
  */
@@ -29,8 +29,8 @@ public final class ProgramModel
   private final String name;
   private final UserProgram program;
   private final ModelProcess<Next<String>> process;
-  private final Map<String, Next<String>> stepsByRequest = new HashMap<>();
-  private final Map<String, Next<String>> stepsByAnswer = new HashMap<>();
+  private final Map<String, Next<String>> nextByRequest = new HashMap<>();
+  private final Map<String, Next<String>> nextByAnswer = new HashMap<>();
 
   /** Caches each call's JSON, since the search tries the same call in many states. */
   private final IdentityHashMap<Call, String> jsonByCall = new IdentityHashMap<>();
@@ -41,7 +41,7 @@ public final class ProgramModel
     this.name = name;
     this.program = program;
     this.process =
-        new ModelProcess<>(program, line -> stepsByAnswer.computeIfAbsent(line, this::parse));
+        new ModelProcess<>(program, line -> nextByAnswer.computeIfAbsent(line, this::parse));
   }
 
   @Override
@@ -62,7 +62,7 @@ public final class ProgramModel
   @Override
   public synchronized Next<String> next(String state, Call call) {
     String request = request(state, call);
-    Next<String> cached = stepsByRequest.get(request);
+    Next<String> cached = nextByRequest.get(request);
     return cached != null ? cached : query(List.of(request)).getFirst();
   }
 
@@ -74,14 +74,14 @@ public final class ProgramModel
         requests.add(request(state, call));
       }
     }
-    requests.removeIf(stepsByRequest::containsKey);
-    List<Next<String>> unused = query(requests);
+    requests.removeIf(nextByRequest::containsKey);
+    List<Next<String>> unused = query(requests); // fills the cache
   }
 
   private List<Next<String>> query(List<String> requests) {
     List<Next<String>> answers = process.query(requests);
     for (int i = 0; i < requests.size(); i++) {
-      stepsByRequest.put(requests.get(i), answers.get(i));
+      nextByRequest.put(requests.get(i), answers.get(i));
       cachedCharacters += requests.get(i).length();
     }
     return answers;
@@ -90,15 +90,15 @@ public final class ProgramModel
   /** Builds a request line: {@code {"state":1,"process":0,"f":"read","value":null,"result":1}}. */
   private String request(String state, Call call) {
     if (cachedCharacters > CACHED_CHARACTERS_MAX) {
-      List.of(stepsByRequest, stepsByAnswer, jsonByCall).forEach(Map::clear);
+      List.of(nextByRequest, nextByAnswer, jsonByCall).forEach(Map::clear);
       cachedCharacters = 0;
     }
     return "{\"state\":" + state + jsonByCall.computeIfAbsent(call, this::serialize);
   }
 
-  /** Returns the part of a request after the state. */
+  /** Returns the part of a request after the state: a comma, the fields, the closing brace. */
   private String serialize(Call call) {
-    // The calls that ProgramWorkload tries before a run have no process.
+    // A call's argument carries its client process, except in ProgramWorkload's trial calls.
     Call.ByProcess byProcess =
         call.argument() instanceof Call.ByProcess wrapped
             ? wrapped

@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * Container settings that only a few systems need.
  *
- * @param settableClocks whether Minos adds clock fault support that the image lacks; requires the
- *     full command in the spec
+ * @param settableClocks whether Minos adds clock fault support that the image lacks; the {@link
+ *     ContainerSpec} must then give the full command
  * @param hostNames the container's host name, then aliases that other nodes can resolve; empty for
  *     the node name
  * @param readOnly read-only mounts: container path to Docker host path
@@ -44,7 +44,8 @@ public record ContainerSettings(
       String user,
       String workingFolder,
       String image) {
-    this(settableClocks, hostNames, readOnly, user, workingFolder, image, List.of());
+    this(
+        settableClocks, hostNames, readOnly, user, workingFolder, image, /* moreData= */ List.of());
   }
 
   /** Creates the settings of a container whose system calls are not watched. */

@@ -8,7 +8,7 @@ import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
 
-/** Applies an active packet fault to packets between nodes, and counts them. */
+/** Applies a packet fault (a disturbance) to packets between nodes, and counts them per link. */
 final class ActiveDisturbance {
   private static final double PERMILLE = 1000.0;
   private static final long NANOS_PER_MS = 1_000_000;
@@ -70,6 +70,7 @@ final class ActiveDisturbance {
    * @return the extra delay of each delivered copy (two if duplicated, none if lost)
    */
   List<Long> drawDelays(int source, int target, long nowNanos, RandomGenerator random) {
+    // In milliseconds for DELAY, in kbit/s for RATE, and otherwise a probability in permille.
     long strength = disturbance.on(nodes.get(source), nodes.get(target));
     if (strength == 0) {
       return UNDISTURBED;
@@ -99,7 +100,7 @@ final class ActiveDisturbance {
     return delays;
   }
 
-  /** Chooses the half-open connections, at least one. */
+  /** Chooses the links that lose every packet: the first candidate, and the others at random. */
   private void chooseHalfOpenLinks(RandomGenerator random) {
     boolean hasChosen = false;
     for (int source = 0; source < nodes.size(); source++) {
@@ -115,7 +116,7 @@ final class ActiveDisturbance {
   }
 
   private List<Long> enqueue(int source, int target, long nowNanos, long kbitsPerSecond) {
-    long transmitNanos = BITS_PER_PACKET * NANOS_PER_MS / kbitsPerSecond;
+    long transmitNanos = BITS_PER_PACKET * NANOS_PER_MS / kbitsPerSecond; // kbit/s = bit/ms
     long departureNanos = Math.max(nowNanos, busyUntilNanos[source][target]) + transmitNanos;
     if (departureNanos - nowNanos > WAIT_MAX_NANOS) {
       return LOST;
@@ -128,7 +129,7 @@ final class ActiveDisturbance {
     return random.nextDouble() * PERMILLE < permille;
   }
 
-  /** Sends simulated packets over every link to prove the disturbance. */
+  /** Sends simulated packets over every link of a copy, to prove the disturbance. */
   List<String> probe(long nowNanos) throws FaultNotInjected {
     ActiveDisturbance copy = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
     RandomGenerator random = new SplittableRandom(nowNanos);

@@ -18,7 +18,7 @@ import minos.cluster.Network;
  * thread-safe.
  */
 public final class FaultyLinks implements Network {
-  private static final List<Long> UNDISTURBED = List.of(0L);
+  private static final List<Long> UNDISTURBED = List.of(0L); // one copy, without extra delay
 
   private final List<String> nodes;
   private final Supplier<DelayDistribution> retransmitDelay;
@@ -81,6 +81,7 @@ public final class FaultyLinks implements Network {
   @Override
   public Evidence drop(Grudge grudge) throws FaultNotInjected {
     PartitionPacketFilter next = new PartitionPacketFilter(grudge, nodes, nanoClock.getAsLong());
+    // The evidence is what the old partition has dropped, and a test of the new one.
     List<String> observations = new ArrayList<>(partition.describeCounts(nanoClock.getAsLong()));
     partition = next;
     observations.addAll(partition.probe(nanoClock.getAsLong()));

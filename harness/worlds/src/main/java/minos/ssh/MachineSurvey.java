@@ -37,7 +37,7 @@ record MachineSurvey(Map<String, String> facts) {
 
   /**
    * Written for sh, since the machine may lack bash. The boot id includes PID 1's start time, so
-   * that container restarts count as boots.
+   * that container restarts count as boots. Only bash 5 and later have EPOCHREALTIME.
    */
   private static final String SCRIPT =
       """
@@ -123,7 +123,7 @@ record MachineSurvey(Map<String, String> facts) {
     return address.contains(":");
   }
 
-  /** Why no server can run on the machine; ignores the test marker. */
+  /** Why no server can run on the machine; whether it has the marker file does not count. */
   Optional<String> unusableReason() {
     if (!has("bash")) {
       return Optional.of("it has no bash 5; install it");
@@ -170,7 +170,7 @@ record MachineSurvey(Map<String, String> facts) {
     try {
       return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     } catch (IOException e) {
-      return "not Linux";
+      return "not Linux"; // equals no boot id
     }
   }
 }

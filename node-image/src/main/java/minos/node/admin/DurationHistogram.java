@@ -33,12 +33,12 @@ public final class DurationHistogram {
   public void record(long nanos) {
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos + 999); // rounds up
     int index = Arrays.binarySearch(BOUNDS_MICROS, micros);
-    int bucket = index >= 0 ? index : -index - 1;
+    int bucket = index >= 0 ? index : -index - 1; // no exact match: the next higher bound
     counts.incrementAndGet(bucket);
     sumNanos.add(nanos);
   }
 
-  /** Writes the histogram in seconds, with cumulative buckets as the format requires. */
+  /** Writes the histogram in seconds, with cumulative buckets as Prometheus requires. */
   void addTo(PrometheusText out, String name, String help) {
     out.addHeader(name, "histogram", help);
     long cumulativeCount = 0;

@@ -16,13 +16,13 @@ import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
 
-/** Runs a {@link CourseReplica} as a process with one thread and one socket. */
+/** Runs a {@link CourseReplica} (course CS3700) as a process with one thread and one socket. */
 public final class CourseServer {
   private static final int MAX_DATAGRAM_BYTES = 65_507;
 
   /**
-   * The maximum size of a batch, which must fit into a datagram when it is encoded as base64 and
-   * JSON.
+   * The maximum size of a batch of log entries, which must fit into a datagram when it is encoded
+   * as base64 and JSON.
    */
   private static final int BATCH_BYTES = 24 << 10;
 
@@ -32,7 +32,7 @@ public final class CourseServer {
    */
   private static final double LEASE_DRIFT = 0.1;
 
-  private final InetSocketAddress networkAddress;
+  private final InetSocketAddress simulatorAddress;
   private final Consumer<String> log;
   private final DatagramChannel channel;
   private final Selector selector;
@@ -42,7 +42,7 @@ public final class CourseServer {
   private CourseServer(CourseOptions options, RaftRules rules, Consumer<String> log)
       throws IOException {
     this.log = log;
-    this.networkAddress = new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port());
+    this.simulatorAddress = new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port());
     this.channel = DatagramChannel.open();
     this.selector = Selector.open();
     channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), /* port= */ 0));
@@ -104,7 +104,7 @@ public final class CourseServer {
   private void send(String message) {
     try {
       int unused =
-          channel.send(ByteBuffer.wrap(message.getBytes(StandardCharsets.UTF_8)), networkAddress);
+          channel.send(ByteBuffer.wrap(message.getBytes(StandardCharsets.UTF_8)), simulatorAddress);
     } catch (IOException e) {
       log.accept("could not send a message: " + e.getMessage());
     }

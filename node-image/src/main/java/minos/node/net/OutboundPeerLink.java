@@ -38,6 +38,8 @@ public final class OutboundPeerLink {
   /** A peer that answers no ping for this long is considered unreachable. */
   private static final int PING_TIMEOUT_MILLIS = 800;
 
+  private static final long DISCONNECT_LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Frame.Caller self;
   private final NodeId peer;
   private final Supplier<HostPort> address;
@@ -50,7 +52,7 @@ public final class OutboundPeerLink {
   private boolean disconnectLogged;
 
   /** Starts in the past, so that the rate limit lets the first disconnect be logged. */
-  private long lastDisconnectLogNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
+  private long lastDisconnectLogNanos = System.nanoTime() - 10 * DISCONNECT_LOG_INTERVAL_NANOS;
 
   /**
    * Creates the link without starting it.
@@ -75,7 +77,7 @@ public final class OutboundPeerLink {
     thread.start();
   }
 
-  /** Sends a message without blocking. */
+  /** Sends without blocking. Drops the message while an admin has cut this server off. */
   public void send(Message message) {
     Connection current = connection;
     if (!network.detachedFromPeers().get() && current != null) {
@@ -205,7 +207,7 @@ public final class OutboundPeerLink {
 
   private synchronized void logDisconnect(String why) {
     long now = System.nanoTime();
-    if (!disconnectLogged && now - lastDisconnectLogNanos > TimeUnit.SECONDS.toNanos(1)) {
+    if (!disconnectLogged && now - lastDisconnectLogNanos > DISCONNECT_LOG_INTERVAL_NANOS) {
       log.accept("no connection to " + peer + " at " + address.get() + ": " + why);
       disconnectLogged = true;
       lastDisconnectLogNanos = now;

@@ -58,7 +58,7 @@ final class SnapshotInProgress {
     }
   }
 
-  /** Handles the result of any snapshot operation, local or incoming. */
+  /** Handles the result of any snapshot operation, on this server's snapshot or a leader's. */
   void onSnapshotEvent(Event.SnapshotEvent event) {
     switch (event) {
       case Event.SnapshotTaken taken -> listener.snapshotTaken(taken.metadata().last());

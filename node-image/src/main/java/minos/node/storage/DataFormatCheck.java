@@ -12,7 +12,7 @@ import minos.kv.SnapshotEncoder;
  * Damaged files pass; {@link ServerStorage#open} handles them.
  */
 public final class DataFormatCheck {
-  /** Enough leading bytes of a snapshot's state to include its format version. */
+  /** Enough leading bytes of the state machine in a snapshot to include its format version. */
   private static final int STATE_HEAD_BYTES = 15;
 
   private DataFormatCheck() {}
@@ -47,7 +47,7 @@ public final class DataFormatCheck {
             TermAndVoteFile.readSlot(file, /* slotIndex= */ 1);
       }
       case IdentityFile.FILE -> IdentityFile.requireSupported(file);
-      default -> {
+      default -> { // a log segment
         Optional<SegmentHeader> ignored = SegmentHeader.read(name, file);
       }
     }

@@ -9,7 +9,7 @@ import minos.raft.EntryId;
 import minos.raft.NodeId;
 
 /**
- * The header of a segment, which fills its first sector.
+ * The header of a segment (one file of the log), which fills its first sector.
  *
  * @param folderId a random id of the server's folder, to recognize foreign files
  * @param number the segment number, from 1
@@ -68,15 +68,16 @@ record SegmentHeader(
     long folderId = buffer.getLong();
     long number = buffer.getLong();
     boolean resetsLog = buffer.get() == 1;
-    EntryId base = new EntryId(buffer.getLong(), buffer.getLong());
+    EntryId base = new EntryId(/* term= */ buffer.getLong(), /* index= */ buffer.getLong());
     long priorBatches = buffer.getLong();
     int prevChecksum = buffer.getInt();
     NodeId owner = new NodeId(VersionedBlock.getName(buffer));
+    long fileBytes = buffer.getLong();
     return new SegmentHeader(
-        folderId, owner, number, resetsLog, base, priorBatches, prevChecksum, buffer.getLong());
+        folderId, owner, number, resetsLog, base, priorBatches, prevChecksum, fileBytes);
   }
 
-  /** Computes a batch trailer's checksum, which binds it to this segment and offset. */
+  /** The checksum in the record that ends a batch, which binds it to this segment and offset. */
   int trailerChecksum(long batchNumber, long batchStart, long trailerOffset) {
     ByteBuffer buffer = ByteBuffer.allocate(5 * Long.BYTES).putLong(folderId).putLong(number);
     buffer.putLong(batchNumber).putLong(batchStart).putLong(trailerOffset);

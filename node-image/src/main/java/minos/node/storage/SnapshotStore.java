@@ -26,7 +26,7 @@ public final class SnapshotStore implements AutoCloseable {
   private Optional<SnapshotFile> newest = Optional.empty();
   private Optional<SnapshotWriter> localWriter = Optional.empty();
   private Optional<SnapshotMetadata> localMetadata = Optional.empty();
-  private Optional<SnapshotWriter> incomingWriter = Optional.empty();
+  private Optional<SnapshotWriter> receivedWriter = Optional.empty();
 
   private SnapshotStore(Disk disk, StorageRules rules) {
     this.disk = disk;
@@ -66,7 +66,7 @@ public final class SnapshotStore implements AutoCloseable {
   }
 
   /**
-   * Begins a local snapshot, discarding an unfinished one.
+   * Begins the server's own (local) snapshot, discarding an unfinished one.
    *
    * @throws SnapshotWriteException if a write fails, here or in {@link #append} or {@link #finish};
    *     then call {@link #abandon}
@@ -133,18 +133,18 @@ public final class SnapshotStore implements AutoCloseable {
   public long storeChunk(long offset, byte[] chunk) throws IOException {
     if (offset == 0) {
       discardReceived();
-      incomingWriter = Optional.of(new SnapshotWriter(recreate(RECEIVED_TEMP_FILE)));
+      receivedWriter = Optional.of(new SnapshotWriter(recreate(RECEIVED_TEMP_FILE)));
     }
-    if (incomingWriter.isEmpty() || incomingWriter.get().size() != offset) {
-      return incomingWriter.map(SnapshotWriter::size).orElse(0L);
+    if (receivedWriter.isEmpty() || receivedWriter.get().size() != offset) {
+      return receivedWriter.map(SnapshotWriter::size).orElse(0L);
     }
     try {
-      incomingWriter.get().append(chunk);
+      receivedWriter.get().append(chunk);
     } catch (SnapshotWriteException e) {
       discardReceived();
       throw e;
     }
-    return incomingWriter.get().size();
+    return receivedWriter.get().size();
   }
 
   /**
@@ -153,8 +153,8 @@ public final class SnapshotStore implements AutoCloseable {
    * @return false if it is damaged; all chunks are discarded then
    */
   public boolean finishReceived(SnapshotMetadata metadata) throws IOException {
-    SnapshotWriter writer = incomingWriter.orElseThrow();
-    incomingWriter = Optional.empty();
+    SnapshotWriter writer = receivedWriter.orElseThrow();
+    receivedWriter = Optional.empty();
     fsync(writer);
     writer.close(); // close before reopening: the disk allows one handle per file
     boolean isValid = receivedFileMatches(metadata);
@@ -175,9 +175,9 @@ public final class SnapshotStore implements AutoCloseable {
   }
 
   private void discardReceived() throws IOException {
-    if (incomingWriter.isPresent()) {
-      incomingWriter.get().close();
-      incomingWriter = Optional.empty();
+    if (receivedWriter.isPresent()) {
+      receivedWriter.get().close();
+      receivedWriter = Optional.empty();
       disk.delete(RECEIVED_TEMP_FILE);
     }
   }

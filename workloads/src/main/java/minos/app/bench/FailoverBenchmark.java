@@ -35,20 +35,20 @@ record FailoverBenchmark(RaftServers servers) {
     return samples;
   }
 
-  private long timeFailover(SocketClient client, int number) throws IOException {
+  private long timeFailover(SocketClient client, int value) throws IOException {
     NodeId leader = Retry.until("a leader", TIMEOUT, servers::leader);
     long startNanos = systemNanos();
     servers.kill(leader.name());
-    write(client, number);
-    long nanos = systemNanos() - startNanos;
+    write(client, value);
+    long failoverNanos = systemNanos() - startNanos;
     servers.restart(leader, TIMEOUT);
-    return nanos;
+    return failoverNanos;
   }
 
-  private static void write(SocketClient client, int number) throws IOException {
+  private static void write(SocketClient client, int value) throws IOException {
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
     client.call(
-        new ClientCall.Change(new Change.Put(BenchLoad.KEY, Integer.toString(number))),
+        new ClientCall.Change(new Change.Put(BenchLoad.KEY, Integer.toString(value))),
         outcome::complete);
     if (!(outcome.join() instanceof CallOutcome.Ok)) {
       throw new IOException("a write after a kill failed: " + outcome.join());

@@ -22,7 +22,7 @@ import minos.raft.Role;
  * disk.
  */
 final class RaftCoreBenchmark {
-  private static final int BATCH_SIZE = 1000;
+  private static final int REQUESTS_PER_CLOCK_READ = 1000;
   private static final Payload COMMAND = new Payload(new byte[256]);
 
   private record PendingEvent(NodeId server, Event event) {}
@@ -30,7 +30,7 @@ final class RaftCoreBenchmark {
   private final Map<NodeId, RaftCore> cores = new LinkedHashMap<>();
   private final Deque<PendingEvent> pendingEvents = new ArrayDeque<>();
   private long steps;
-  private long requests;
+  private long lastRequest;
   private long virtualNanos;
 
   RaftCoreBenchmark() {
@@ -43,16 +43,16 @@ final class RaftCoreBenchmark {
     }
   }
 
-  /** Returns the steps per second of all three servers together. */
+  /** Returns the steps (handled events) per second of all three servers together. */
   double run(Duration time, LongSupplier clock) {
     NodeId leader = elect();
     long startNanos = clock.getAsLong();
     long deadline = startNanos + time.toNanos();
     steps = 0;
     while (clock.getAsLong() < deadline) {
-      for (int i = 0; i < BATCH_SIZE; i++) {
-        requests++;
-        pendingEvents.add(new PendingEvent(leader, new Event.Proposed(requests, COMMAND)));
+      for (int i = 0; i < REQUESTS_PER_CLOCK_READ; i++) {
+        lastRequest++;
+        pendingEvents.add(new PendingEvent(leader, new Event.Proposed(lastRequest, COMMAND)));
         drainEvents();
       }
     }

@@ -43,7 +43,7 @@ final class UnpackedPrograms {
   /**
    * Writes a wrapper script for each unpacked program.
    *
-   * @param root folder with the unpacked packages, in {@code folder}
+   * @param root the unpacked packages; the subfolder "root" of {@code folder}
    */
   static void writeWrappers(Path root, Path folder) throws IOException {
     Path scripts = Files.createDirectories(folder.resolve(StoreCommandFactory.PROGRAMS_FOLDER));

@@ -68,8 +68,8 @@ public final class VisibilityWorkloads {
       new DeclaredWorkload(
               "long-fork",
               "no two transactions see two writes in opposite orders",
-              randomOperations((opIndex, seed) -> groupOperation(opIndex)),
-              options -> Generators.once(groupRead(0)),
+              randomOperations((opIndex, seed) -> longForkOperation(opIndex)),
+              options -> Generators.once(groupRead(/* group= */ 0)),
               VisibilityWorkloads::longForkChecker)
           .onlyFor(promised -> promised.level().isAtLeast(Isolation.Level.PREFIX));
 
@@ -131,9 +131,9 @@ public final class VisibilityWorkloads {
   }
 
   /**
-   * Draws a transfer; half of them go to a receive-only account. Transfers with an unknown outcome
-   * could hide a lost transfer there. So that each such account gets only a few of them, it is
-   * replaced regularly.
+   * Draws a transfer; half of them go to a receive-only account. A lost transfer shows in that
+   * account's balance, unless transfers with an unknown outcome hide it. A new account takes over
+   * from time to time, so that each gets only a few of those.
    */
   private static Invocation transfer(long opIndex, Seed seed) {
     long from = seed.child("from").below(PAYING_ACCOUNTS);
@@ -151,7 +151,7 @@ public final class VisibilityWorkloads {
   }
 
   /** Interleaves a group's writes with reads, so that reads see the group partly written. */
-  private static Invocation groupOperation(long opIndex) {
+  private static Invocation longForkOperation(long opIndex) {
     long group = opIndex / OPERATIONS_PER_GROUP;
     long step = opIndex % OPERATIONS_PER_GROUP;
     long keyInGroup = step / 2;

@@ -83,7 +83,8 @@ final class StackFrames {
             .filter(functions -> !functions.isEmpty())
             .findFirst()
             .orElse(List.of());
-    List<String> innermostFirst = trace.contains("(most recent call last)") ? all.reversed() : all;
+    boolean isPythonTraceback = trace.contains("(most recent call last)");
+    List<String> innermostFirst = isPythonTraceback ? all.reversed() : all;
     return innermostFirst.stream().distinct().limit(count).toList();
   }
 

@@ -64,7 +64,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final Optional<Members> members;
   private final ServerOutputWatch outputWatch;
 
-  /** The leader watch of each role that has a leader, by role name. */
+  /** For each role (the nodes of one program) that has a leader, by role name. */
   private final Map<String, LeaderWatch> leaderWatches = new HashMap<>();
 
   private final Optional<ClientPrograms> programs;
@@ -73,7 +73,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final UnaryOperator<Client> answerGuard = AnswerGuard.wrapperForRun();
   private final RunKeys keys;
 
-  /** The current roles: a spare moves to the role that it joins. */
+  /** The current roles: a spare, which only a fault starts, moves to the role that it joins. */
   private volatile Roles roles;
 
   /** The built-in client's driver, created lazily. */
@@ -137,10 +137,10 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private LeaderWatch.LeaderQuery leaderQuery(RoleDescription role) {
     return role.requests()
         .leaderCheck()
-        .<LeaderWatch.LeaderQuery>map(call ->
+        .<LeaderWatch.LeaderQuery>map(request ->
             node ->
                 roles.roleOf(node).isFaultTarget()
-                    ? probe.leaderTerm(call, node)
+                    ? probe.leaderTerm(request, node)
                     : OptionalLong.empty())
         .orElse(outputWatch);
   }
@@ -166,6 +166,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         + ": the request 'leads' succeeds on no server";
   }
 
+  /** The first role that must have a leader before the run begins, and has none yet. */
   private Optional<RoleDescription> leaderlessRole() {
     boolean waitsForLeader =
         store.hasRoles()
@@ -307,8 +308,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     mainLeaderWatch()
         .ifPresent(watch ->
             watch.onClaim(node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
-    MaintenanceWatch watch = new MaintenanceWatch(time, listener);
-    maintenance = Optional.of(watch);
+    MaintenanceWatch maintenanceWatch = new MaintenanceWatch(time, listener);
+    maintenance = Optional.of(maintenanceWatch);
     outputWatch.watch(
         event -> {
           if (event.kind() == StoreEvent.Kind.LEADER) {
@@ -317,12 +318,12 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             listener.accept(event);
           }
         },
-        watch::onOutputLine);
+        maintenanceWatch::onOutputLine);
     for (String node : faultTargetNodes()) {
       ServerFiles files = store.roleOf(node).server().files();
       boolean isLocalProcess = servers.host(node).isEmpty() && store.attachment().isEmpty();
       if (!files.globsByKind().isEmpty() && isLocalProcess) {
-        watch.watchFiles(
+        maintenanceWatch.watchFiles(
             placeholders.internal(node), files.kindMatcher(placeholders.internal(node)));
       }
     }
@@ -333,8 +334,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   /**
-   * Polls for the leader more often. Not needed if the servers log their roles, since each such
-   * line triggers a poll.
+   * Polls for the leader more often. Not needed if the servers log who leads, since each such line
+   * triggers a poll.
    */
   @Override
   public void expectElection() {
@@ -350,7 +351,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public void close() {
-    if (store.attachment().isPresent() || !setup.keep()) { // A --keep cluster keeps its faults.
+    // With --keep, a cluster that Minos has started keeps its faults.
+    if (store.attachment().isPresent() || !setup.keep()) {
       faultInjector.healRemaining();
     }
     leaderWatches.values().forEach(LeaderWatch::close);

@@ -33,7 +33,8 @@ final class MaintenanceWatch implements AutoCloseable {
   private static final Predicate<String> PREFILTER =
       new KeywordFilter(
           "snapshot", "compact", "segment", "saved on disk", "resync", "rewrite", "checkpoint");
-  private static final Pattern NEGATION = pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
+  private static final Pattern DID_NOT_HAPPEN =
+      pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
 
   /**
    * Matches phrases such as "installing snapshot", "saved snapshot", "rolled new log segment" and
@@ -64,7 +65,7 @@ final class MaintenanceWatch implements AutoCloseable {
 
   /**
    * Reports within this time count as one event: stores write several lines per event, and a
-   * transfer takes a while.
+   * transfer takes a while. Other kinds use {@link #POLL_INTERVAL}.
    */
   private static final Map<Kind, Duration> DEBOUNCE_TIMES =
       Map.of(
@@ -89,7 +90,7 @@ final class MaintenanceWatch implements AutoCloseable {
 
   /** Returns the event that a line of server output reports, if any. */
   static Optional<Kind> kindOf(String line) {
-    return PREFILTER.test(line) && !NEGATION.matcher(line).find()
+    return PREFILTER.test(line) && !DID_NOT_HAPPEN.matcher(line).find()
         ? EVENT_PATTERNS.stream()
             .filter(it -> it.getValue().matcher(line).find())
             .map(Map.Entry::getKey)
@@ -103,9 +104,9 @@ final class MaintenanceWatch implements AutoCloseable {
 
   private synchronized void report(StoreEvent event) {
     long now = time.nanos();
-    Long before = lastReportNanos.get(event);
+    Long lastNanos = lastReportNanos.get(event);
     long debounceNanos = DEBOUNCE_TIMES.getOrDefault(event.kind(), POLL_INTERVAL).toNanos();
-    if (before == null || now - before > debounceNanos) {
+    if (lastNanos == null || now - lastNanos > debounceNanos) {
       lastReportNanos.put(event, now);
       listener.accept(event);
     }
@@ -125,7 +126,9 @@ final class MaintenanceWatch implements AutoCloseable {
                   .eventsSince(before.get())
                   .forEach(kind -> report(new StoreEvent(kind, server.node())));
             }
-            before = current.isPresent() ? current : before;
+            if (current.isPresent()) {
+              before = current;
+            }
           }
         });
   }

@@ -56,7 +56,7 @@ final class WatchClient extends OffsetTrackingClient {
             });
       }
       case "watch-all" -> readToEnd(new Watch(op, /* afterRevision= */ 0), done);
-      default ->
+      default -> // a write
           delegate.invoke(
               op,
               completion -> {
@@ -99,7 +99,7 @@ final class WatchClient extends OffsetTrackingClient {
     @Override
     public boolean isComplete() {
       return changes.stream()
-          .map(List::getLast)
+          .map(List::getLast) // a change is [revision, value]
           .collect(Collectors.toSet())
           .containsAll(shared.acknowledged);
     }

@@ -13,7 +13,8 @@ import minos.store.compose.ComposeService;
 import minos.store.compose.ComposeService.Condition;
 
 /**
- * Sorts a store's nodes into startup stages, using {@code after} and Compose's {@code depends_on}.
+ * Sorts a store's nodes into startup stages, by each role's {@code after} and Compose's {@code
+ * depends_on}.
  */
 public final class StartOrder {
   private final StoreDescription store;
@@ -23,8 +24,9 @@ public final class StartOrder {
   /**
    * Nodes that start together.
    *
-   * @param awaitHealthy the nodes that must be healthy first; one-off jobs must have finished
-   * @param awaitReady the nodes that must be ready first
+   * @param awaitHealthy the nodes that must be healthy first, from {@code depends_on}; one-off jobs
+   *     must have finished
+   * @param awaitReady the nodes that must be ready first, from {@code after}
    */
   public record Stage(List<String> nodes, List<String> awaitHealthy, List<String> awaitReady) {}
 
@@ -59,11 +61,11 @@ public final class StartOrder {
             .flatMap(node -> composeDependencies(node, condition -> condition != Condition.STARTED))
             .distinct()
             .toList(),
-        stageNodes.stream().flatMap(this::predecessors).distinct().toList());
+        stageNodes.stream().flatMap(this::roleDependencies).distinct().toList());
   }
 
   /**
-   * Returns a node's stage: 1 + the highest stage of its dependencies.
+   * Returns a node's stage: 1 + the highest stage of its dependencies, or 0 if it has none.
    *
    * @param dependents the chain of nodes that wait for this node, to detect cycles
    */
@@ -76,12 +78,12 @@ public final class StartOrder {
                   sourceLine(node),
                   path.stream()
                       .skip(path.indexOf(node))
-                      .map(this::title)
+                      .map(this::serviceOrRoleName)
                       .collect(Collectors.joining(" starts after "))));
     }
     if (!stageByNode.containsKey(node)) {
       int stageIndex =
-          Stream.concat(predecessors(node), composeDependencies(node, any -> true))
+          Stream.concat(roleDependencies(node), composeDependencies(node, any -> true))
               .mapToInt(earlier -> stageIndex(earlier, path) + 1)
               .max()
               .orElse(0);
@@ -91,7 +93,7 @@ public final class StartOrder {
   }
 
   /** The nodes of the roles that the node's role names in {@code after}. */
-  private Stream<String> predecessors(String node) {
+  private Stream<String> roleDependencies(String node) {
     return store.roleOf(node).startup().dependsOn().stream()
         .flatMap(role -> store.role(role).nodes().stream())
         .filter(nodes::contains);
@@ -113,7 +115,7 @@ public final class StartOrder {
     return store.roleOf(node).service(node);
   }
 
-  private String title(String node) {
+  private String serviceOrRoleName(String node) {
     return service(node).map(ComposeService::name).orElse(store.roleOf(node).name());
   }
 

@@ -17,7 +17,7 @@ import minos.store.request.StoreOperations;
 /**
  * How operations reach a described store: by requests, a client program, or a built-in client.
  *
- * @param requests the request for each operation; empty if there is a client
+ * @param requests the request for each operation; empty with a client program or built-in client
  * @param program the client program, if there is one
  * @param driver the built-in client for the store's protocol, if the file names one
  * @param customWorkloads the workloads that the description defines
@@ -74,7 +74,10 @@ public record StoreClients(
     return request;
   }
 
-  /** Checks that the operation's keys reach the store. Returns the reason if they do not. */
+  /**
+   * Why the operation's keys do not reach the store; empty if they do. In a store that is already
+   * running, Minos rewrites the keys to stay away from existing data.
+   */
   Optional<String> whyKeyNotSent(Op op) {
     if (driver.isPresent() || op.f().equals(Client.STATE)) {
       return Optional.empty(); // Drivers prefix all keys, and the state request is read-only.
@@ -87,7 +90,7 @@ public record StoreClients(
     boolean hasKeysInValue = EmbeddedKeys.hasKeysInValue(op);
     RequestDescription call = requests.get(name);
     if (call == null) {
-      // A client program would ignore a key that Minos adds to a keyless operation.
+      // A client program performs it, and would ignore a key that Minos added to a keyless one.
       boolean hasKey = key != null || hasKeysInValue || EmbeddedKeys.readsAllAccounts(op);
       return hasKey
           ? Optional.empty()

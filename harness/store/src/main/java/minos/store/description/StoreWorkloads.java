@@ -30,7 +30,7 @@ public record StoreWorkloads(StoreDescription store) {
   private static final int SAMPLE_STEPS = 200;
 
   private static final int PROCESSES = 6;
-  private static final Map<String, List<Op>> SAMPLES = new ConcurrentHashMap<>();
+  private static final Map<String, List<Op>> SAMPLES_BY_WORKLOAD = new ConcurrentHashMap<>();
 
   /** Lazy holder for the installed workloads. */
   private static final class Installed {
@@ -63,7 +63,7 @@ public record StoreWorkloads(StoreDescription store) {
     return isSupported(workload) && whyUnsafe(workload).isEmpty();
   }
 
-  /** The distinct reasons why supported workloads are unsafe on an attached store. */
+  /** The reasons why supported workloads could touch the data of a running store. */
   public Stream<String> unsafeReasons() {
     return candidates()
         .filter(this::isSupported)
@@ -136,7 +136,7 @@ public record StoreWorkloads(StoreDescription store) {
       return sample(custom.get());
     }
     return isInstalled(workload)
-        ? SAMPLES.computeIfAbsent(workload, StoreWorkloads::sampleInstalled)
+        ? SAMPLES_BY_WORKLOAD.computeIfAbsent(workload, StoreWorkloads::sampleInstalled)
         : List.of();
   }
 
@@ -155,8 +155,8 @@ public record StoreWorkloads(StoreDescription store) {
   private static List<Op> sample(Workload workload) {
     Workload.Options options = new Workload.Options(/* keys= */ 3, PROCESSES, /* seed= */ 1);
     Map<String, Op> byName = new LinkedHashMap<>();
-    for (Generator first : List.of(workload.generator(options), workload.finalGenerator(options))) {
-      Generator generator = first;
+    for (Generator start : List.of(workload.generator(options), workload.finalGenerator(options))) {
+      Generator generator = start;
       long nanos = 0;
       for (int step = 0; step < SAMPLE_STEPS; step++) {
         switch (generator.next(new Generator.Context(nanos, step % PROCESSES))) {

@@ -66,15 +66,15 @@ final class SqlConnection implements StoreConnection {
         .connection()
         .tls()
         .ifPresent(tls -> login.putAll(tlsProperties(server.address(), tls)));
-    int seconds = (int) Math.max(1, settings.timeout().toSeconds());
-    DriverManager.setLoginTimeout(seconds);
+    int timeoutSeconds = (int) Math.max(1, settings.timeout().toSeconds());
+    DriverManager.setLoginTimeout(timeoutSeconds);
     Connection connection = DriverManager.getConnection(server.address(), login);
     try {
       setReplyTimeout(connection, settings.timeout());
       tables.create(connection, server.node());
       setIsolation(connection, settings.isolation());
       connection.setAutoCommit(false);
-      return new SqlConnection(connection, tables, seconds);
+      return new SqlConnection(connection, tables, timeoutSeconds);
     } catch (SQLException e) {
       connection.close();
       throw e;
@@ -138,8 +138,9 @@ final class SqlConnection implements StoreConnection {
       boolean hadNoEffect =
           !statements.hasSentWrite() || (isRollbackConfirmed && rollbackUndidAllWrites(e));
       if (!hadNoEffect) {
-        throw e;
+        throw e; // the outcome is unknown
       }
+      // A conflict is due to the data; after any other error, another server may succeed.
       throw isRollbackConfirmed && impliesRollback(e)
           ? DefiniteFailureException.dueToState(describe(e))
           : DefiniteFailureException.refusedByServer(describe(e));
@@ -156,7 +157,7 @@ final class SqlConnection implements StoreConnection {
             ? DefiniteFailureException.dueToState(describe(e))
             : DefiniteFailureException.refusedByServer(describe(e));
       }
-      throw e;
+      throw e; // the commit may have taken effect
     }
     return result;
   }
@@ -168,6 +169,7 @@ final class SqlConnection implements StoreConnection {
         && !wasRollbackIncomplete;
   }
 
+  /** Whether the error is a conflict, such as a serialization failure or a violated constraint. */
   static boolean impliesRollback(SQLException e) {
     String state = String.valueOf(e.getSQLState());
     return !state.equals(COMPLETION_UNKNOWN_STATE)

@@ -115,6 +115,7 @@ public final class StoreDescriptionParser {
   private static boolean changesRoleCounts(
       StoreDescription store, Map<String, Integer> countsByRole) {
     if (!store.hasRoles()) {
+      // A count without a role has the key "". It does not change the description.
       return countsByRole.keySet().stream().anyMatch(role -> !role.isEmpty());
     }
     return !countsByRole.isEmpty() && !countsByRole.equals(store.nodeRoles().counts());
@@ -169,8 +170,7 @@ public final class StoreDescriptionParser {
                 context.variables().variedVariables()));
     requireWorkload(store);
     requireConsistentRoles();
-    List<StartOrder.Stage> unused =
-        StartOrder.stagesOf(store); // Rejects a cycle in the start order.
+    List<StartOrder.Stage> unused = StartOrder.stagesOf(store); // throws on a cycle
     return store;
   }
 
@@ -223,12 +223,13 @@ public final class StoreDescriptionParser {
                   .findFirst()
                   .orElseThrow()
                   .name();
-      boolean hasMembers =
+      boolean hasMemberTemplate =
           roles.stream()
               .anyMatch(role ->
                   role.name().equals(roleName) && role.server().memberTemplate().isPresent());
       List<String> knownPlaceholders =
-          commonPlaceholders(role -> role.name().equals(roleName)).namesForCommand(hasMembers);
+          commonPlaceholders(role -> role.name().equals(roleName))
+              .namesForCommand(hasMemberTemplate);
       steps.add(
           new SetupStep(
               step.location(),
@@ -263,6 +264,7 @@ public final class StoreDescriptionParser {
             .formatted(missingOp, missingOp));
   }
 
+  /** Whether Minos attaches to servers that are already running. */
   private boolean isAttached() {
     return roles.getFirst().startup().attached().isPresent();
   }
@@ -304,16 +306,15 @@ public final class StoreDescriptionParser {
           RoleParser.KEY, "has roles with different 'versions'; give them the same names");
     }
     for (RoleDescription role : roles) {
-      Optional<String> joinedRole = role.startup().spareFor();
-      if (joinedRole.isPresent()
-          && rolesWithMembers.stream().noneMatch(it -> joinedRole.get().equals(it.name()))) {
+      Optional<String> roleToJoin = role.startup().spareFor();
+      if (roleToJoin.isPresent()
+          && rolesWithMembers.stream().noneMatch(it -> roleToJoin.get().equals(it.name()))) {
         throw role.yaml()
             .error(
                 "joins", "names a role without 'members', which says how a node joins; add that");
       }
-      if (!isAttached()
-          && !role.hasImage()
-          && roles.stream().anyMatch(other -> !other.hasCommand())) {
+      boolean needsPlainProcess = !isAttached() && !role.hasImage();
+      if (needsPlainProcess && roles.stream().anyMatch(other -> !other.hasCommand())) {
         throw root.error(
             RoleParser.KEY,
             "has the role %s without an image, and others without a command; give all an image, or all a command"

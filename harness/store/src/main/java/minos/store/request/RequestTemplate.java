@@ -13,7 +13,7 @@ public sealed interface RequestTemplate {
   /** Matches an unquoted {@code {value}} as a JSON value, as in {@code [{value}]}. */
   Pattern VALUE_IN_JSON = Pattern.compile("[:,\\[]\\s*\\{value}\\s*[,}\\]]");
 
-  /** The templates in the request that identify the server. */
+  /** The part that says where the request goes: a URL, a gRPC server, or a command line. */
   List<TextTemplate> destination();
 
   /** Whether the request has an id by which the store deduplicates retries. */

@@ -35,7 +35,7 @@ import minos.time.Time;
 
 /**
  * Runs a store's servers on machines reached by ssh. Can also inject faults into servers that
- * already run there.
+ * already run there (an attached store).
  */
 public final class MachineWorld implements StoreWorld {
 
@@ -123,8 +123,8 @@ public final class MachineWorld implements StoreWorld {
       RoleDescription role = store.roleOf(node);
       Map<String, Integer> ports = role.portNumbers(node, ServerContainerSpecs.FIRST_PORT);
       String address = machines.node(node).host().address();
-      internalLocations.add(
-          role.location(node, internalLocations.size() + 1, address, Machines.DATA_FOLDER, ports));
+      int nodeNumber = internalLocations.size() + 1;
+      internalLocations.add(role.location(node, nodeNumber, address, Machines.DATA_FOLDER, ports));
     }
     for (RoleDescription role : store.roles()) {
       machines.install(
@@ -136,7 +136,7 @@ public final class MachineWorld implements StoreWorld {
     ClusterPlaceholders placeholders =
         new ClusterPlaceholders(
             store, internalLocations, machines.toClientLocations(internalLocations));
-    Upgrade selectVersion =
+    Upgrade versionSelector =
         (node, version) ->
             machines.configure(
                 node,
@@ -144,11 +144,11 @@ public final class MachineWorld implements StoreWorld {
                 version.server().program().refusesRoot());
     for (String node : setup.nodes()) {
       machines.requireFreePorts(node, placeholders.internal(node).ports().values());
-      selectVersion.prepare(node, store.roleOf(node).initialVersion(node));
+      versionSelector.prepare(node, store.roleOf(node).initialVersion(node));
       powerSwitch(placeholders, node, machines.destination(node))
           .ifPresent(power -> machines.configure(node, power));
     }
-    return new PreparedServers(machines, placeholders, selectVersion);
+    return new PreparedServers(machines, placeholders, versionSelector);
   }
 
   private static MachineInstallation installation(StoreDescription store, RoleDescription role)

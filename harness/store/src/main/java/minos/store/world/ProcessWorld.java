@@ -59,6 +59,7 @@ public final class ProcessWorld implements StoreWorld {
         .noneMatch(ProcessWorld::hasFixedNumber);
   }
 
+  /** A port that is an offset from another port does not count; that port decides. */
   private static boolean hasFixedNumber(ServerPort port) {
     boolean hasFixedBase = port.base().isEmpty() || port.base().equals(ServerPort.NODE_NUMBER_BASE);
     return !port.numbersByNode().isEmpty() || (port.number().isPresent() && hasFixedBase);
@@ -66,7 +67,8 @@ public final class ProcessWorld implements StoreWorld {
 
   @Override
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
-    Map<Capability, String> missing = ProgramSystemUnderTest.unavailableForPrograms("exec");
+    Map<Capability, String> missing =
+        ProgramSystemUnderTest.unavailableForPrograms(/* system= */ "exec");
     // A described store supports more faults than a program without a description.
     missing.remove(Capability.KILL_FOR_GOOD);
     missing.remove(Capability.DISK_ROT);
@@ -75,6 +77,7 @@ public final class ProcessWorld implements StoreWorld {
     missing.remove(Capability.CLOCK_WALL);
     VdsoClock.whyUnsupported().ifPresent(why -> missing.put(Capability.CLOCK_WALL, why));
     missing.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
+    // Faults on files work wherever Minos can intercept system calls.
     missing.keySet().removeAll(ServerSupervisors.FILE_FAULTS);
     SupervisorProbe.local()
         .whyCannotWatch()
@@ -94,6 +97,7 @@ public final class ProcessWorld implements StoreWorld {
     if (store.roles().stream().anyMatch(role -> role.server().usesRelays())) {
       return Optional.empty();
     }
+    // The servers are not given the relays' addresses, so Minos must redirect their connections.
     Optional<String> reason =
         store.hasPeers()
             ? SupervisorProbe.local().whyCannotRedirect()

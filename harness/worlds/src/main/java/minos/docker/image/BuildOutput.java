@@ -15,7 +15,7 @@ public final class BuildOutput {
 
   /** Appends a chunk of output, which need not end at a line break. */
   public void add(String chunk) {
-    if (chunk.startsWith("Step ")) {
+    if (chunk.startsWith("Step ")) { // a new build step begins; only the last one is kept
       stdout.setLength(0);
       stderr.setLength(0);
     }

@@ -14,6 +14,11 @@ import minos.model.Call;
 final class SampleFencedLog implements SampleObject<List<Long>> {
   private static final long PRIME = 1_000_003;
 
+  // Positions in the state.
+  private static final int TOKEN = 0;
+  private static final int LENGTH = 1;
+  private static final int CHECKSUM = 2;
+
   @Override
   public String name() {
     return "fenced-log";
@@ -27,11 +32,11 @@ final class SampleFencedLog implements SampleObject<List<Long>> {
   @Override
   public Call randomCall(List<Long> state, SplittableRandom random) {
     if (random.nextInt(20) == 0) {
-      return call("fence", state.getFirst() + 1);
+      return call("fence", state.get(TOKEN) + 1);
     }
     return random.nextBoolean()
         ? call("read")
-        : call("append", state.getFirst(), random.nextLong(1000));
+        : call("append", state.get(TOKEN), random.nextLong(1000));
   }
 
   @Override
@@ -40,14 +45,14 @@ final class SampleFencedLog implements SampleObject<List<Long>> {
       return new Effect<>(state, state);
     }
     long token = arguments.getFirst();
-    if (token < state.getFirst()) {
+    if (token < state.get(TOKEN)) {
       return new Effect<>(state, false);
     }
     if (f.equals("fence")) {
-      return new Effect<>(withElement(state, 0, token), true);
+      return new Effect<>(withElement(state, TOKEN, token), true);
     }
-    long length = state.get(1);
-    long checksum = (31 * state.get(2) + arguments.getLast()) % PRIME;
-    return new Effect<>(List.of(state.getFirst(), length + 1, checksum), length);
+    long length = state.get(LENGTH);
+    long checksum = (31 * state.get(CHECKSUM) + arguments.getLast()) % PRIME;
+    return new Effect<>(List.of(state.get(TOKEN), length + 1, checksum), length);
   }
 }

@@ -38,7 +38,7 @@ public final class EmbeddedCluster implements ShellCluster {
   private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
   private final Path folder;
-  private final boolean temporary;
+  private final boolean isTemporary;
   private final ServerList serverList;
   private final Consumer<String> onWarning;
   private final Map<NodeId, RunningServer> running = new TreeMap<>();
@@ -46,9 +46,9 @@ public final class EmbeddedCluster implements ShellCluster {
   private record RunningServer(KvServer server, PrintStream log) {}
 
   private EmbeddedCluster(
-      Path folder, boolean temporary, ServerList serverList, Consumer<String> onWarning) {
+      Path folder, boolean isTemporary, ServerList serverList, Consumer<String> onWarning) {
     this.folder = folder;
-    this.temporary = temporary;
+    this.isTemporary = isTemporary;
     this.serverList = serverList;
     this.onWarning = onWarning;
   }
@@ -106,8 +106,8 @@ public final class EmbeddedCluster implements ShellCluster {
     try {
       log =
           new PrintStream(
-              new FileOutputStream(folder.resolve(node + ".log").toFile(), true),
-              true,
+              new FileOutputStream(folder.resolve(node + ".log").toFile(), /* append= */ true),
+              /* autoFlush= */ true,
               StandardCharsets.UTF_8);
       KvServer server =
           KvServer.start(
@@ -222,7 +222,7 @@ public final class EmbeddedCluster implements ShellCluster {
         server.server().close();
         server.log().close();
       }
-      if (temporary) {
+      if (isTemporary) {
         Folders.delete(folder);
       }
     } catch (IOException e) {
