@@ -28,7 +28,7 @@ record TrendChart(
   void draw(MarkupWriter markup) {
     double maxValue =
         axisMax > 0 ? axisMax : points.stream().mapToDouble(Point::value).max().orElse(1);
-    double scaleMax = maxValue > 0 ? maxValue : 1;
+    double scaleMax = maxValue > 0 ? maxValue : 1; // avoids a division by zero
     markup.open("svg", "viewBox", "0 0 390 96", "role", "img", "aria-label", "one mark per run");
     markup.open("g", "class", "axis");
     for (double fraction : new double[] {0, 1}) {

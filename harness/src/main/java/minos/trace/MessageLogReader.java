@@ -40,7 +40,10 @@ public final class MessageLogReader {
 
   private final List<Traced> events = new ArrayList<>();
 
-  /** Events that wait for {@link #runStartNanos}; each is a function of that start time. */
+  /**
+   * Events whose time cannot be computed until {@link #runStartNanos} is known. Each function takes
+   * that start time and creates its event.
+   */
   private final List<LongFunction<Traced>> pendingEvents = new ArrayList<>();
 
   private final TraceWindow window;
@@ -72,18 +75,19 @@ public final class MessageLogReader {
       Optional<Instant> start,
       Iterator<String> lines,
       TraceWindow window) {
-    MessageLogReader log = new MessageLogReader(nodes, history, window);
+    MessageLogReader reader = new MessageLogReader(nodes, history, window);
     long lineNumber = 0;
     while (lines.hasNext()) {
       lineNumber++;
       try {
-        log.add(JSON.readTree(lines.next()), start);
-        log.flushPendingEvents();
+        reader.add(JSON.readTree(lines.next()), start);
+        reader.flushPendingEvents();
       } catch (JsonProcessingException e) {
         throw new IllegalArgumentException("line %d is not JSON".formatted(lineNumber), e);
       }
     }
-    return new RunTrace(List.copyOf(log.nodeNames), history, /* faults= */ List.of(), log.events);
+    return new RunTrace(
+        List.copyOf(reader.nodeNames), history, /* faults= */ List.of(), reader.events);
   }
 
   private void flushPendingEvents() {
@@ -98,12 +102,12 @@ public final class MessageLogReader {
   }
 
   private void add(JsonNode line, Optional<Instant> start) {
-    long nanos = line.path("time").asLong();
+    long logNanos = line.path("time").asLong();
     // A line with "wall" is no message: it relates the log's clock to the wall clock.
     if (line.has("wall")) {
       start.ifPresent(time -> {
         Instant wall = Instant.parse(line.path("wall").asText());
-        runStartNanos = OptionalLong.of(nanos + Duration.between(wall, time).toNanos());
+        runStartNanos = OptionalLong.of(logNanos + Duration.between(wall, time).toNanos());
       });
       return;
     }
@@ -111,23 +115,23 @@ public final class MessageLogReader {
     String target = line.path("target").asText();
     if (!nodeNames.contains(source) && !clientNames.containsKey(source)) {
       // An unknown name that sends before it has received anything belongs to a client.
-      addClient(source, nanos);
+      addClient(source, logNanos);
     }
     if (!clientNames.containsKey(target)) {
       nodeNames.add(target);
     }
     String from = clientNames.getOrDefault(source, source);
     String to = clientNames.getOrDefault(target, target);
-    pendingEvents.add(startNanos -> event(line, nanos - startNanos, from, to));
+    pendingEvents.add(startNanos -> event(line, logNanos - startNanos, from, to));
   }
 
   /** Adds a client. The first client message also sets the run's start time, if unknown. */
-  private void addClient(String name, long nanos) {
+  private void addClient(String name, long logNanos) {
     Matcher digits = TRAILING_NUMBER.matcher(name);
     int number = digits.find() ? Integer.parseInt(digits.group()) : 0;
     if (clientNames.isEmpty()) {
       if (runStartNanos.isEmpty()) {
-        runStartNanos = OptionalLong.of(nanos - firstOperation.map(Op::time).orElse(0L));
+        runStartNanos = OptionalLong.of(logNanos - firstOperation.map(Op::time).orElse(0L));
       }
       clientNumberOffset = number - firstOperation.map(Op::process).orElse(0);
     }

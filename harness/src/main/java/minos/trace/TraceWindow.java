@@ -33,6 +33,7 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
   /**
    * Chooses the window for a history.
    *
+   * @param from the earliest time of interest, in nanoseconds since the run began
    * @param to the end that the user chose; if empty, the window surrounds the given moments
    * @param moments the moments of interest, such as the times of a contradiction; may be empty
    */
@@ -91,8 +92,8 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
   }
 
   /**
-   * Keeps all faults, and only the client operations that begin or end in the window, each with
-   * both of its lines.
+   * Keeps all faults, and only the client operations that begin or end in the window, each with its
+   * invocation and its completion.
    */
   public History restrict(History history) {
     if (isWhole()) {

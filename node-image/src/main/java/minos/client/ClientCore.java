@@ -12,8 +12,8 @@ import minos.raft.RaftRules;
 
 /**
  * A client of the reference store as a pure state machine: {@link Event}s in, {@link Effect}s out.
- * Calls may be concurrent, and all changes share one session. Each call ends with exactly one
- * {@link Effect.Finish}.
+ * Calls may be concurrent, and all changes (calls that write) share one session. Each call ends
+ * with exactly one {@link Effect.Finish}.
  *
  * <p>A change is retried until its outcome is known or it times out. Retries reuse the session and
  * sequence number, so the store executes the change at most once. Calls are sent in order, but
@@ -61,7 +61,7 @@ public final class ClientCore {
   public static final int CALLS_MAX = 1_000;
 
   private static final long NEVER = Long.MAX_VALUE;
-  private static final long INTERNAL_CALL_NUMBER = 0;
+  private static final long OPEN_SESSION_CALL_NUMBER = 0;
   private static final int ATTEMPTS_PER_TIMEOUT = 5;
 
   private final long callTimeoutNanos;
@@ -70,7 +70,10 @@ public final class ClientCore {
   private final UnfinishedCalls unfinished = new UnfinishedCalls();
   private final RaftRules rules;
   private long nowNanos;
+
+  /** Counts the calls in the order in which they began, internal ones included. */
   private long lastOrdinal;
+
   private Consumer<? super Effect> effects = effect -> {};
 
   /** The user's calls, oldest first, and therefore ordered by deadline. */
@@ -176,7 +179,7 @@ public final class ClientCore {
       PendingCall open =
           new PendingCall(
               ++lastOrdinal,
-              INTERNAL_CALL_NUMBER,
+              OPEN_SESSION_CALL_NUMBER,
               new ClientCall.OpenSession(),
               /* deadline= */ NEVER);
       openSessionCall = Optional.of(open);

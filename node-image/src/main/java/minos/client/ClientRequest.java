@@ -13,7 +13,8 @@ public sealed interface ClientRequest {
   /**
    * A read.
    *
-   * @param anywhere whether a follower may serve it via ReadIndex
+   * @param anywhere whether a follower may serve it after asking the leader for its commit index
+   *     (ReadIndex)
    */
   record Read(long id, StateQuery query, boolean anywhere) implements ClientRequest {
     /** Creates a read that only the leader may answer. */

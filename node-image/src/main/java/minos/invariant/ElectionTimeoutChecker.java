@@ -14,7 +14,7 @@ import minos.raft.Role;
  */
 final class ElectionTimeoutChecker {
   private static final long SLACK_NANOS = 2_000_000;
-  private static final long EQUAL_TOLERANCE_NANOS = 4;
+  private static final long EQUAL_TIMEOUT_TOLERANCE_NANOS = 4;
   private static final int EQUAL_TIMEOUTS_MAX = 5;
 
   /** The election timeout of one server, by its monotonic clock. */
@@ -25,7 +25,10 @@ final class ElectionTimeoutChecker {
   }
 
   private final Map<NodeId, Timer> timers = new HashMap<>();
-  private long lastTimeout;
+
+  /** The latest time measured between two Pre-Votes of one server, whichever server that was. */
+  private long lastTimeoutNanos;
+
   private int equalTimeoutsInARow;
 
   /** Records that the election timeout of a server starts again. */
@@ -49,15 +52,18 @@ final class ElectionTimeoutChecker {
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
     long now = server.monotonicNanos();
     if (timer.lastPreVoteAt == now) {
-      return;
+      return; // another message of the same broadcast
     }
     if (timer.startedByPreVote) {
-      long timeout = now - timer.lastPreVoteAt;
-      boolean equalsLastTimeout = Math.abs(timeout - lastTimeout) <= EQUAL_TOLERANCE_NANOS;
+      long timeoutNanos = now - timer.lastPreVoteAt;
+      boolean equalsLastTimeout =
+          Math.abs(timeoutNanos - lastTimeoutNanos) <= EQUAL_TIMEOUT_TOLERANCE_NANOS;
       equalTimeoutsInARow = equalsLastTimeout ? equalTimeoutsInARow + 1 : 0;
-      lastTimeout = timeout;
+      lastTimeoutNanos = timeoutNanos;
       PropertyViolationError.throwUnless(
-          equalTimeoutsInARow < EQUAL_TIMEOUTS_MAX, "Election timeouts must be random", timeout);
+          equalTimeoutsInARow < EQUAL_TIMEOUTS_MAX,
+          "Election timeouts must be random",
+          timeoutNanos);
     }
     timer.startedAt = now;
     timer.lastPreVoteAt = now;

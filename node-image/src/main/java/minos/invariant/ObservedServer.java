@@ -4,7 +4,7 @@ import minos.raft.Membership;
 import minos.raft.NodeId;
 import minos.raft.RaftCore;
 
-/** One server as the checkers see it. */
+/** One server as the invariant checkers see it. */
 public interface ObservedServer {
   NodeId id();
 

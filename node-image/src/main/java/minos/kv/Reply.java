@@ -9,8 +9,8 @@ public sealed interface Reply {
   record SessionOpened(long session) implements Reply {}
 
   /**
-   * The session is unknown or expired, or this sequence number was already acknowledged. This
-   * attempt had no effect, but an earlier one may have executed.
+   * The session is unknown or expired, or the client has already acknowledged the reply for this
+   * sequence number. This attempt had no effect, but an earlier one may have executed.
    */
   record NoSession() implements Reply {}
 
@@ -22,6 +22,7 @@ public sealed interface Reply {
 
   record Done() implements Reply {}
 
+  /** The result of a compare-and-set: whether the expected value matched. */
   record Swapped(boolean matched) implements Reply {}
 
   /** A value, or none. */

@@ -34,7 +34,7 @@ record DataFolder(
     EventRecorder recorder,
     Consumer<String> log) {
 
-  /** The state recovered at startup. */
+  /** The state recovered at startup; {@code incarnation} is the random id of the server's disk. */
   record Contents(long incarnation, ServerStorage storage, StateMachine machine) {}
 
   /**

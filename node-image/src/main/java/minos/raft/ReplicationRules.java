@@ -3,15 +3,17 @@ package minos.raft;
 /**
  * Raft's rules on log replication and commitment (§5.3, §5.4.2), one per method; a part of {@link
  * RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that
- * the correct rule ignores is there for a flaw.
+ * the correct rule ignores is there for a flaw. Sections and figures are those of the Raft paper,
+ * unless the dissertation is named.
  */
 public interface ReplicationRules {
 
   // Replication
 
   /**
-   * The number of the disk write to wait for before sending entries. Always 0 (none): "the leader
-   * can write to its disk in parallel with replicating to the followers" (dissertation §10.2.1).
+   * The sequence number of the disk write that must be durable before AppendEntries is sent. Always
+   * 0 (none): "the leader can write to its disk in parallel with replicating to the followers"
+   * (dissertation §10.2.1).
    *
    * @param logWrite the write that holds the leader's last entry; 0 if already durable
    */
@@ -38,8 +40,9 @@ public interface ReplicationRules {
   }
 
   /**
-   * The highest index that may still match after a rejection. "The leader decrements nextIndex and
-   * retries" (§5.3), but never below matchIndex, since the rejection may be stale.
+   * The highest index at which the two logs may still match after the follower rejected entries.
+   * "The leader decrements nextIndex and retries" (§5.3), but never below matchIndex, since the
+   * rejection may be stale.
    *
    * @param hint the highest index that may match according to the rejection
    */
@@ -75,8 +78,9 @@ public interface ReplicationRules {
   }
 
   /**
-   * The number of the disk write that must be durable before an append is acknowledged: "Persistent
-   * state on all servers (Updated on stable storage before responding to RPCs)" (figure 2).
+   * The sequence number of the disk write that must be durable before an append is acknowledged:
+   * "Persistent state on all servers (Updated on stable storage before responding to RPCs)" (figure
+   * 2).
    *
    * @param logWrite the write that holds the acknowledged entries; 0 if they are durable already
    */

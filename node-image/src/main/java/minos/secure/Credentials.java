@@ -66,7 +66,7 @@ public record Credentials(Optional<MutualTls> tls, String token) {
     try {
       return tls.get().secureIncoming(socket);
     } catch (SSLException e) {
-      throw new UntrustedPeerException("TLS: " + reason(e), e);
+      throw new UntrustedPeerException("TLS: " + messageWithRootCause(e), e);
     }
   }
 
@@ -97,7 +97,7 @@ public record Credentials(Optional<MutualTls> tls, String token) {
         token.getBytes(StandardCharsets.UTF_8), presentedToken.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String reason(Throwable e) {
+  private static String messageWithRootCause(Throwable e) {
     Throwable root = e;
     while (root.getCause() != null) {
       root = root.getCause();

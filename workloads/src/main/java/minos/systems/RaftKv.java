@@ -133,6 +133,7 @@ public final class RaftKv implements SystemUnderTest {
     return unavailable;
   }
 
+  /** How this world injects each kind of fault. */
   @Override
   public Map<Capability, String> means(World world) {
     boolean isDocker = world.runsImages() && !world.isRemote();
@@ -173,6 +174,7 @@ public final class RaftKv implements SystemUnderTest {
     return true;
   }
 
+  /** Rejects a flaw that is not built in: real servers lack the jar that defines it. */
   private static void rejectFlawFromJar(RaftRules rules) throws ClusterFailed {
     if (rules instanceof Flaw flaw && !Flaws.builtIn().contains(flaw)) {
       throw new ClusterFailed(
@@ -181,13 +183,14 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   private Cluster startSimulation(Setup setup, Time time) throws ClusterFailed {
+    boolean checksInvariants = setup.watched();
     return SimCluster.start(
         new RaftKvSimulation(
             setup.nodes(),
             rules(setup.deployment().flaws()),
             tuning(setup, SimSettings.of(setup)),
             allowsFollowerReads(setup),
-            setup.watched() ? Optional.of(time::nanos) : Optional.empty()),
+            checksInvariants ? Optional.of(time::nanos) : Optional.empty()),
         setup,
         time);
   }
@@ -208,6 +211,7 @@ public final class RaftKv implements SystemUnderTest {
             : SimulatedKvSettings.DEFAULT;
     SimulatedKvSettings tuning =
         randomizesSettings && hasFileFaults ? baseTuning.withSmallFiles() : baseTuning;
+    // Leader leases are what clock faults can break.
     return tuning.withLeases(hasClockFaults || tuning.leases());
   }
 

@@ -19,8 +19,8 @@ public interface Client extends AutoCloseable {
   String CONTINUE_AT = "continue-at";
 
   /**
-   * Marks a ballast operation (background load outside the history); its value may be a long
-   * string.
+   * The field that marks a ballast operation (background load outside the history). The value of
+   * such an operation may be a long string.
    */
   String BALLAST = "ballast";
 

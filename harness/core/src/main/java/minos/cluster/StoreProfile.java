@@ -7,10 +7,11 @@ import java.util.Optional;
  * The parts of a store description that runs and checks use. {@link SystemUnderTest#profile}
  * returns them together, so that a new setting needs no new method in that interface.
  *
- * @param logFormat how to parse term, role and commit index from the logs of the first
- *     client-facing role
+ * @param logFormat how to parse term, role and commit index from the logs of the first kind of
+ *     server that clients talk to
  * @param logLineRules required and forbidden server log lines
  * @param clientTimeout how long clients wait for an answer, if the user set it
+ * @param stateRequest how to query a node's local state
  * @param weakReadGuarantee the store's read guarantee; empty if reads are linearizable
  * @param survivesEmptyDisk whether the store promises that a node may rejoin without its files
  */

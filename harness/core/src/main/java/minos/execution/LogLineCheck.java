@@ -31,7 +31,7 @@ import minos.text.KeywordFilter;
 /**
  * Checks that the server logs contain all required lines and no forbidden line.
  *
- * @param faults the run's faults
+ * @param faults the run's faults, some of which excuse a forbidden line
  */
 record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
   private static final String NAME = LogLineRules.CHECK_NAME;
@@ -40,8 +40,11 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
   /** How late Minos may notice a line that has no timestamp. */
   private static final long LOG_DELAY_NANOS = 500_000_000;
 
-  /** Limits the slow signature computation, since millions of lines may match. */
-  private static final int COMPARED_LINES_MAX = 100_000;
+  /**
+   * For how many lines to compute a signature, by which lines about the same error are grouped.
+   * That is slow, and millions of lines may match.
+   */
+  private static final int SIGNATURE_LINES_MAX = 100_000;
 
   Outcome addTo(Outcome outcome, NodeLogs logs) throws FileAccessException {
     List<Pattern> patterns =
@@ -93,19 +96,19 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     List<Pattern> unmatchedRequired = new ArrayList<>(rules.required());
     AtomicLong earliestNanos = new AtomicLong(Long.MAX_VALUE);
     Set<Signature> seenSignatures = new HashSet<>();
-    AtomicLong comparedCount = new AtomicLong();
+    AtomicLong examinedCount = new AtomicLong();
     return line -> {
-      boolean isRequired = unmatchedRequired.removeIf(pattern -> matches(line, pattern));
-      boolean isEarliest = line.nanos() < earliestNanos.get() && isForbidden(line);
-      if (isEarliest) {
+      boolean isFirstRequiredMatch = unmatchedRequired.removeIf(pattern -> matches(line, pattern));
+      boolean isEarliestForbidden = line.nanos() < earliestNanos.get() && isForbidden(line);
+      if (isEarliestForbidden) {
         earliestNanos.set(line.nanos());
       }
-      boolean mayCompare =
+      boolean mayComputeSignature =
           seenSignatures.size() < FINDINGS_MAX
-              && comparedCount.incrementAndGet() <= COMPARED_LINES_MAX;
+              && examinedCount.incrementAndGet() <= SIGNATURE_LINES_MAX;
       boolean isNewSignature =
-          mayCompare && isForbidden(line) && seenSignatures.add(signature(line));
-      return isRequired || isEarliest || isNewSignature;
+          mayComputeSignature && isForbidden(line) && seenSignatures.add(signature(line));
+      return isFirstRequiredMatch || isEarliestForbidden || isNewSignature;
     };
   }
 
@@ -136,7 +139,7 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
             .toList();
     return missing.isEmpty()
         ? Verdict.valid(NAME)
-        : new Verdict(Validity.UNKNOWN, NAME, missing, List.of());
+        : new Verdict(Validity.UNKNOWN, NAME, missing, /* parts= */ List.of());
   }
 
   private static boolean matches(NodeLogs.Line line, Pattern pattern) {

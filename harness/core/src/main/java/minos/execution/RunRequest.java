@@ -33,8 +33,8 @@ public record RunRequest(
     FAIL_FAST,
 
     /**
-     * Skips the second run of the seed, because another run of the series already checks
-     * determinism.
+     * Skips the determinism check, which runs the seed a second time, because another run of the
+     * series does it.
      */
     ONLY_ONCE
   }
@@ -97,7 +97,8 @@ public record RunRequest(
   }
 
   /**
-   * Whether the seed is run again to compare the histories; not possible if the run may end early.
+   * Whether the seed is run again to check that it gives the same history; not possible if the run
+   * may end early.
    */
   boolean rerunsSeed() {
     return system().simulatesForeignCode() && !modes.contains(Mode.ONLY_ONCE) && !failFast();

@@ -48,7 +48,7 @@ final class SanitizerReports {
   void add(NodeLogs.Line line) {
     boolean startsReport = startsReport(line.text());
     if (isInReport() && (startsReport || !canAppend(line))) {
-      finishReport(false);
+      finishReport(/* isComplete= */ false);
     }
     if (startsReport || isInReport()) {
       reportLines.add(line);
@@ -103,7 +103,7 @@ final class SanitizerReports {
 
   List<Finding> finish() {
     if (isInReport()) {
-      finishReport(false);
+      finishReport(/* isComplete= */ false);
     }
     return completeFindings.isEmpty()
         ? truncatedFinding.stream().toList()

@@ -50,7 +50,7 @@ public final class Folders {
     try {
       delete(folder);
     } catch (IOException e) {
-      // Other programs clean up the temporary folder, too.
+      // What is left falls to the system's own cleanup of temporary files.
     }
   }
 

@@ -43,7 +43,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
   }
 
   public static LocalProgram of(List<String> commandLine) {
-    return new LocalProgram(commandLine, Path.of(""), Map.of());
+    return new LocalProgram(commandLine, /* folder= */ Path.of(""), /* environment= */ Map.of());
   }
 
   /** The Java that runs Minos. */
@@ -90,7 +90,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
   }
 
   /**
-   * Runs the program in its own session, so that it survives Ctrl-C and can still do cleanup.
+   * A copy that runs in its own session, so that it survives Ctrl-C and can still do cleanup.
    * Ignoring SIGINT is not enough: ssh and kubectl install their own handlers.
    */
   public LocalProgram detached() {
@@ -135,8 +135,8 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
       } catch (IOException e) {
         // The program exited without reading its input; see its exit code.
       }
-      int exit = awaitOrKill(process, timeout);
-      return new CommandResult(exit, output.join());
+      int exitCode = awaitOrKill(process, timeout);
+      return new CommandResult(exitCode, output.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
     }

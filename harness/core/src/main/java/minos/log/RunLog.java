@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunLog implements AutoCloseable {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
+  private static final int LEVEL_COLUMN_WIDTH = 6;
   private static final List<RunLog> OPEN_LOGS = new CopyOnWriteArrayList<>();
 
   /**
@@ -70,7 +71,7 @@ public final class RunLog implements AutoCloseable {
     }
     StringWriter text = new StringWriter();
     TIME.formatTo(WallClock.now(), text);
-    String paddedLevel = level + " ".repeat(6 - level.length());
+    String paddedLevel = level + " ".repeat(LEVEL_COLUMN_WIDTH - level.length());
     text.append(" " + paddedLevel + loggerName + " " + message + "\n");
     if (cause != null) {
       cause.printStackTrace(new PrintWriter(text));

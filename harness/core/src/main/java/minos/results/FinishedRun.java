@@ -11,6 +11,7 @@ import minos.run.Coverage;
  * The result of a run.
  *
  * @param history empty if it does not fit in memory
+ * @param checkNanos how long the check took
  */
 public record FinishedRun(
     RunFolder folder,

@@ -43,7 +43,8 @@ public record KilledRuns(List<ActiveFaultJournalFile.UnfinishedRun> runs) {
   }
 
   /**
-   * Cleans up after all killed runs, including labeled clusters without a journal.
+   * Cleans up after all killed runs, and removes leftover clusters that have no journal but carry
+   * the labels of Minos.
    *
    * @return what was found and done, one line each
    * @throws ClusterFailed if anything is left; the next cleanup retries

@@ -35,7 +35,7 @@ public final class Durations {
           case "s" -> 1_000;
           case "m" -> 60_000;
           case "h" -> 3_600_000;
-          default -> 86_400_000;
+          default -> 86_400_000; // "d"
         };
     BigDecimal nanos =
         new BigDecimal(matcher.group(1))
@@ -84,15 +84,15 @@ public final class Durations {
     return threeDigits(nanos, 1_000_000_000) + " s";
   }
 
-  private static String threeDigits(long nanos, long unit) {
+  private static String threeDigits(long nanos, long nanosPerUnit) {
     // No BigDecimal and no locale: initializing either takes up to a tenth of a short command's run
     // time.
     int decimals = 2;
-    if (nanos >= 100 * unit) {
+    if (nanos >= 100 * nanosPerUnit) {
       decimals = 0;
-    } else if (nanos >= 10 * unit) {
+    } else if (nanos >= 10 * nanosPerUnit) {
       decimals = 1;
     }
-    return String.format((Locale) null, "%." + decimals + "f", (double) nanos / unit);
+    return String.format((Locale) null, "%." + decimals + "f", (double) nanos / nanosPerUnit);
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The machine's monotonic clock, and an event loop that waits on it. */
 public final class RealTime implements Time {
-  private final long epoch = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition taskAdded = lock.newCondition();
 
@@ -21,7 +21,7 @@ public final class RealTime implements Time {
 
   @Override
   public long nanos() {
-    return System.nanoTime() - epoch;
+    return System.nanoTime() - startNanos;
   }
 
   @Override
@@ -66,13 +66,13 @@ public final class RealTime implements Time {
     try {
       while (true) {
         TimerQueue.@Nullable Entry entry = timers.first();
-        long wait = entry == null ? Long.MAX_VALUE : entry.dueNanos - nanos();
-        if (entry != null && wait <= 0) {
+        long waitNanos = entry == null ? Long.MAX_VALUE : entry.dueNanos - nanos();
+        if (entry != null && waitNanos <= 0) {
           timers.removeFirst();
           return entry.task;
         }
         asleep = true;
-        long unused = taskAdded.awaitNanos(wait);
+        long unused = taskAdded.awaitNanos(waitNanos);
         asleep = false;
       }
     } finally {

@@ -75,6 +75,6 @@ final class FaultSection {
     if (omittedLines > 0) {
       markup.textTag("div", omittedLines + " more in faults.json", "class", "note");
     }
-    markup.close().close().close();
+    markup.close().close().close(); // details, td, tr
   }
 }

@@ -88,7 +88,7 @@ public final class StatisticsText {
   private static String familyLine(
       String family, List<FaultPeriod> faults, Availability availability) {
     long proven = faults.stream().filter(fault -> fault.proof().proven()).count();
-    long skipped = faults.stream().filter(fault -> !fault.proof().applicable()).count();
+    long notApplicable = faults.stream().filter(fault -> !fault.proof().applicable()).count();
     long healed = faults.stream().filter(fault -> fault.proof().healed()).count();
     List<FaultPeriod> mergedPeriods = FaultPeriod.mergeOverlapping(faults);
     long activeNanos = mergedPeriods.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
@@ -97,7 +97,7 @@ public final class StatisticsText {
         "%s: %d requested%s, %d proven, %d healed, active for %s; %s",
         family,
         faults.size(),
-        skipped == 0 ? "" : " (" + skipped + " not applicable)",
+        notApplicable == 0 ? "" : " (" + notApplicable + " not applicable)",
         proven,
         healed,
         readable(activeNanos),

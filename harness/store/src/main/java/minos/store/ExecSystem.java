@@ -67,7 +67,10 @@ public class ExecSystem implements SystemUnderTest {
     return true;
   }
 
-  /** The default faults. Includes partitions only if all of the store's worlds support them. */
+  /**
+   * The default faults. Includes partitions only if all of the store's worlds support them, and
+   * omits the faults that the store's guarantees exclude.
+   */
   @Override
   public Optional<String> faults() {
     boolean canPartition =
@@ -76,11 +79,11 @@ public class ExecSystem implements SystemUnderTest {
             : hasPeers();
     Stream<String> families =
         canPartition ? Stream.of("partition", "kill", "pause") : Stream.of("kill", "pause");
-    String promised =
+    String toleratedFamilies =
         families
             .filter(family -> promisesNothingUnder(family).isEmpty())
             .collect(Collectors.joining(","));
-    return Optional.of(promised.isEmpty() ? "none" : promised);
+    return Optional.of(toleratedFamilies.isEmpty() ? "none" : toleratedFamilies);
   }
 
   /** How this world injects each kind of fault. */

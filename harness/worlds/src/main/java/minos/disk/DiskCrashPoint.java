@@ -5,7 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A point at which a test can crash a server, to check that it recovers. */
+/**
+ * A point at which a test can crash a server, to check that it recovers. In the names, "force"
+ * means fsync, and "ballot" means term and vote.
+ */
 public enum DiskCrashPoint {
   /** Entries are written, but not fsynced yet. */
   BEFORE_LOG_FORCE,

@@ -38,8 +38,8 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
               STREAMING_VERBS));
 
   /**
-   * The permissions needed to start a job. Includes {@link #OWN_PODS} if the job runs clusters,
-   * because users can grant only permissions that they hold.
+   * The permissions needed to start a job. Includes {@link #OWN_PODS} if the job starts clusters of
+   * pods itself, because users can grant only permissions that they hold.
    */
   static KubernetesRights forJob(boolean runsClusters) {
     Map<String, List<String>> verbs =
@@ -86,6 +86,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
     return resource.replaceFirst("\\..*", "");
   }
 
+  /** For existing pods, to which Minos adds an ephemeral container. */
   static KubernetesRights forAttachedPods(boolean deletesPods, boolean listsServices) {
     Map<String, List<String>> verbs =
         new TreeMap<>(

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 
 /**
- * Creates pods in a dedicated namespace.
+ * Pods that Minos creates itself, in a temporary namespace.
  *
  * @param specs each node's pod spec
  * @param storageClass the default storage class; if empty, data is lost with its pod

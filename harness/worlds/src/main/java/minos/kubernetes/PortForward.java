@@ -34,7 +34,7 @@ final class PortForward implements AutoCloseable {
 
   private final PodAccess pod;
   private final RemoteHost host;
-  private final List<Integer> ports;
+  private final List<Integer> serverPorts;
   private final List<Integer> localPorts = new ArrayList<>();
   private volatile Optional<InteractiveProcess> kubectlProcess = Optional.empty();
   private volatile boolean isClosed;
@@ -42,8 +42,8 @@ final class PortForward implements AutoCloseable {
   PortForward(PodAccess pod, RemoteHost host, List<Integer> ports) throws IOException {
     this.pod = pod;
     this.host = host;
-    this.ports = ports;
-    while (localPorts.size() < ports.size()) {
+    this.serverPorts = ports;
+    while (localPorts.size() < serverPorts.size()) {
       localPorts.add(FreePorts.allocate());
     }
     Thread.ofPlatform().daemon().name("minos-port-forward").start(this::keepOpen);
@@ -51,22 +51,22 @@ final class PortForward implements AutoCloseable {
 
   InetSocketAddress address(int port) {
     return new InetSocketAddress(
-        InetAddress.getLoopbackAddress(), localPorts.get(ports.indexOf(port)));
+        InetAddress.getLoopbackAddress(), localPorts.get(serverPorts.indexOf(port)));
   }
 
   /**
    * Starts a forwarder for each port inside a new pod. It passes kubectl's connections on to the
-   * pod's IP address.
+   * pod's IP address, since kubectl reaches only the pod's 127.0.0.1.
    */
   void startPodForwarders() throws FaultNotInjected {
-    for (int i = 0; i < ports.size(); i++) {
+    for (int i = 0; i < serverPorts.size(); i++) {
       host.launch(
           List.of(
               "perl",
               "-e",
               BundledText.read(PortForward.class, "forward.pl"),
               String.valueOf(FIRST_FORWARDER_PORT + i),
-              host.address() + ":" + ports.get(i)));
+              host.address() + ":" + serverPorts.get(i)));
     }
   }
 
@@ -82,13 +82,13 @@ final class PortForward implements AutoCloseable {
 
   private boolean isServerListening() {
     return host.isConnected()
-        && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port));
+        && serverPorts.stream().anyMatch(port -> host.canConnectTo(host.address(), port));
   }
 
   private synchronized void open() {
     closePorts();
     List<String> portMappings =
-        IntStream.range(0, ports.size())
+        IntStream.range(0, serverPorts.size())
             .mapToObj(i -> localPorts.get(i) + ":" + (FIRST_FORWARDER_PORT + i))
             .toList();
     try {

@@ -20,15 +20,15 @@ public record DelayDistribution(
 
   /** Describes the delay for users: {@code 0.2 to 1 ms, 2 % up to 10 ms}. */
   public String describe() {
-    String usual = "%s to %s ms".formatted(millis(minNanos), millis(maxNanos));
+    String usual = "%s to %s ms".formatted(formatMillis(minNanos), formatMillis(maxNanos));
     return tailProbability == 0
         ? usual
         : "%s, %s up to %s ms"
-            .formatted(usual, Fractions.percent(tailProbability), millis(tailMaxNanos));
+            .formatted(usual, Fractions.percent(tailProbability), formatMillis(tailMaxNanos));
   }
 
-  private static String millis(long nanos) {
-    return BigDecimal.valueOf(nanos, 6).stripTrailingZeros().toPlainString();
+  private static String formatMillis(long nanos) {
+    return BigDecimal.valueOf(nanos, /* scale= */ 6).stripTrailingZeros().toPlainString();
   }
 
   /** Draws a delay in nanoseconds. */

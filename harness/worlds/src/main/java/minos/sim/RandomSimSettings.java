@@ -18,11 +18,12 @@ public final class RandomSimSettings {
     RandomGenerator random = new SplittableRandom(seed);
     DelayDistribution networkDelay = networkDelay(random);
     double retransmitRate = pickOne(random, 0.0, 0.001, 0.01, 0.05);
-    double loss = pickOne(random, 0.0, 0.002, 0.02, 0.1);
-    double resets = pickOne(random, 0.0, 0.002, 0.02);
+    double lossRate = pickOne(random, 0.0, 0.002, 0.02, 0.1);
+    double resetRate = pickOne(random, 0.0, 0.002, 0.02);
     double duplication = pickOne(random, 0.0, 0.0, 0.05, 0.3);
-    DelayDistribution fsyncDelay = fsyncDelay(random, networkDelay.maxNanos() < SLOW_NETWORK_NANOS);
-    double powerLoss = pickOne(random, 0.0, 0.5, 1.0);
+    DelayDistribution fsyncDelay =
+        fsyncDelay(random, /* mayBeSlow= */ networkDelay.maxNanos() < SLOW_NETWORK_NANOS);
+    double powerLossRate = pickOne(random, 0.0, 0.5, 1.0);
     ExtraDelayRule extraDelay =
         pickOne(
             random,
@@ -37,7 +38,7 @@ public final class RandomSimSettings {
             SimSettings.RELIABLE.retransmission().retransmitDelay(),
             partitionRetryRate);
     return new SimSettings(
-        networkDelay, tcp, loss, resets, duplication, fsyncDelay, powerLoss, extraDelay);
+        networkDelay, tcp, lossRate, resetRate, duplication, fsyncDelay, powerLossRate, extraDelay);
   }
 
   /** Draws the delay of messages. */

@@ -19,7 +19,10 @@ import minos.link.PartitionPacketFilter;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated process: runs one program from its boot to its end. */
+/**
+ * A simulated process: runs one program from its boot to its end. A step is one call into the
+ * program, for example for a message or a timer.
+ */
 final class SimProcess implements SimProgramEnvironment {
   /**
    * The maximum number of messages in transit to a process; with more, a real process would run out
@@ -33,7 +36,7 @@ final class SimProcess implements SimProgramEnvironment {
   private final Identity identity;
   private final SimSharedState shared;
   private final RandomGenerator random;
-  private final long clockOrigin;
+  private final long clockOriginNanos;
   private final Consumer<Throwable> onFailure;
   private final Runnable afterStep;
 
@@ -56,7 +59,7 @@ final class SimProcess implements SimProgramEnvironment {
 
   private @Nullable SimProgram program;
   private Node.State state = Node.State.RUNNING;
-  private int inTransit;
+  private int messagesInTransit;
 
   /**
    * Creates a process without a program.
@@ -71,7 +74,7 @@ final class SimProcess implements SimProgramEnvironment {
     this.shared = shared;
     this.onFailure = onFailure;
     this.random = new SplittableRandom(identity.seed(shared.seed()));
-    this.clockOrigin = random.nextLong(CLOCK_ORIGIN_MAX_NANOS);
+    this.clockOriginNanos = random.nextLong(CLOCK_ORIGIN_MAX_NANOS);
   }
 
   /** Sets the program that receives the messages of this process. */
@@ -98,10 +101,10 @@ final class SimProcess implements SimProgramEnvironment {
   /** Resumes the process and runs the waiting tasks in order. */
   void resume() {
     state = Node.State.RUNNING;
-    runDeferred();
+    runDeferredTasks();
   }
 
-  private void runDeferred() {
+  private void runDeferredTasks() {
     while (state == Node.State.RUNNING && !isBlockedInFsync() && !deferredTasks.isEmpty()) {
       runOrDefer(deferredTasks.remove());
     }
@@ -121,17 +124,19 @@ final class SimProcess implements SimProgramEnvironment {
    * called.
    */
   void incrementInTransit() {
-    inTransit++;
+    messagesInTransit++;
   }
 
   void decrementInTransit() {
-    inTransit--;
+    messagesInTransit--;
   }
 
   void receive(SimProcess from, Object message) {
     inboundPeers.put(from.name(), from);
     Runnable task =
-        inTransit > MAX_IN_TRANSIT ? this::crashByFlood : () -> deliver(from.name(), message);
+        messagesInTransit > MAX_IN_TRANSIT
+            ? this::crashByFlood
+            : () -> deliver(from.name(), message);
     if (identity.machine.isThrottled()) {
       identity.machine.scheduleOnCpu(() -> runOrDefer(task));
     } else {
@@ -170,7 +175,7 @@ final class SimProcess implements SimProgramEnvironment {
 
   private void crashByFlood() {
     throw new IllegalStateException(
-        "%,d messages are in transit to %s at once".formatted(inTransit, name()));
+        "%,d messages are in transit to %s at once".formatted(messagesInTransit, name()));
   }
 
   private SimProgram program() {
@@ -207,7 +212,8 @@ final class SimProcess implements SimProgramEnvironment {
 
   /**
    * Runs an effect of the current step once its fsyncs have completed, and never if the process
-   * ends before. The step's code has already run past them, which a real process could not do.
+   * ends first. A real process would block in fsync; a simulated one continues at once, so its
+   * effects wait instead.
    */
   void runAfterFsyncs(Runnable effect) {
     if (isBlockedInFsync()) {
@@ -272,7 +278,7 @@ final class SimProcess implements SimProgramEnvironment {
       return;
     }
     deferredEffects.remove().forEach(Runnable::run);
-    runDeferred();
+    runDeferredTasks();
   }
 
   @Override
@@ -282,7 +288,7 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public long nanos() {
-    return identity.machine.clock().monotonicNanos() + clockOrigin;
+    return identity.machine.clock().monotonicNanos() + clockOriginNanos;
   }
 
   @Override

@@ -27,6 +27,7 @@ public final class MaelstromProcess {
   private static final InMemoryServerOptions DEFAULTS =
       new InMemoryServerOptions(/* flaw= */ Optional.empty(), RaftTimeouts.DEFAULT);
 
+  /** The size limit for the entries in one append request. */
   private static final int BATCH_BYTES = 64 << 10;
 
   private MaelstromProcess() {}

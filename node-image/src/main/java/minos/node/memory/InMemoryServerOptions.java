@@ -36,13 +36,13 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
   public InMemoryServerOptions withOverrides(List<String> arguments, String modeFlag) {
     List<String> options = new ArrayList<>(arguments);
     Optional<String> flawOverride = removeOption(options, "--flaw");
-    Duration timeout =
+    Duration electionTimeout =
         removeOption(options, "--election-timeout-ms")
-            .map(InMemoryServerOptions::millis)
+            .map(InMemoryServerOptions::parseMillis)
             .orElse(timeouts.electionMin());
     Duration heartbeat =
         removeOption(options, "--heartbeat-ms")
-            .map(InMemoryServerOptions::millis)
+            .map(InMemoryServerOptions::parseMillis)
             .orElse(timeouts.heartbeat());
     if (!options.isEmpty()) {
       throw new IllegalArgumentException(
@@ -52,7 +52,7 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
               + " only --flaw, --election-timeout-ms and --heartbeat-ms are allowed");
     }
     return new InMemoryServerOptions(
-        flawOverride.or(() -> flaw), new RaftTimeouts(timeout, heartbeat));
+        flawOverride.or(() -> flaw), new RaftTimeouts(electionTimeout, heartbeat));
   }
 
   /** The Raft configuration with these timeouts and with snapshots disabled. */
@@ -73,7 +73,7 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
     return Optional.of(value);
   }
 
-  private static Duration millis(String text) {
+  private static Duration parseMillis(String text) {
     return Duration.ofMillis(parsePositive(text));
   }
 

@@ -9,14 +9,20 @@ import minos.wire.Frame;
 import minos.wire.FrameStream;
 import minos.wire.Outbox;
 
-/** Receives messages on a connection opened by a peer; replies use a separate connection. */
+/**
+ * Receives messages on a connection opened by a peer. Only pongs go back on it; Raft replies use a
+ * separate connection.
+ */
 final class InboundPeerConnection implements Transport.Receiver {
   /** The time after which a silent connection is closed; peers send five pings per second. */
   private static final int IDLE_TIMEOUT_MILLIS = 1500;
 
   private final Frame.Caller peer;
   private final InboundHandler handler;
+
+  /** Set while an operator has isolated this server from its peers. */
   private final AtomicBoolean detachedFromPeers;
+
   private final Consumer<String> log;
   private final Consumer<InboundPeerConnection> onClosed;
   private final Outbox pongs = new Outbox(/* maxFrames= */ 1, /* maxBytes= */ 1);

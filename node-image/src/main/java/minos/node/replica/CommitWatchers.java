@@ -8,8 +8,8 @@ import minos.raft.Entry;
 import minos.raft.RaftCore;
 
 /**
- * The subscribers waiting for newly committed entries. A subscriber gets one response per request
- * and must then ask again, which gives backpressure.
+ * The watchers waiting for newly committed entries. A watcher gets one response per request and
+ * must then ask again, which gives backpressure.
  */
 public final class CommitWatchers {
   /** The maximum size of the entries in one answer, unless a single entry is larger. */
@@ -34,7 +34,7 @@ public final class CommitWatchers {
    */
   public void add(long fromIndex, Consumer<WatchUpdate> callback) {
     if (isDue(fromIndex)) {
-      callback.accept(resultFrom(fromIndex));
+      callback.accept(updateFrom(fromIndex));
     } else {
       watchers.add(new Watcher(fromIndex, callback));
     }
@@ -55,20 +55,20 @@ public final class CommitWatchers {
     notifyWatchers();
   }
 
-  /** Sends entries to all subscribers that wait for them. */
+  /** Sends entries to all watchers that wait for them. */
   void notifyWatchers() {
     if (!watchers.isEmpty()) {
       watchers.removeIf(watcher -> {
         boolean due = isDue(watcher.fromIndex());
         if (due) {
-          watcher.callback().accept(resultFrom(watcher.fromIndex()));
+          watcher.callback().accept(updateFrom(watcher.fromIndex()));
         }
         return due;
       });
     }
   }
 
-  private WatchUpdate resultFrom(long fromIndex) {
+  private WatchUpdate updateFrom(long fromIndex) {
     long first = core.firstIndex();
     if (fromIndex < first) {
       return new WatchUpdate.Compacted(first);

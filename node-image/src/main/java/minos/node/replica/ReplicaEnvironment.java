@@ -33,14 +33,14 @@ public interface ReplicaEnvironment {
   /** Returns the listener for this replica's events; the replica calls this method only once. */
   ReplicaListener listener();
 
-  /** The factor by which sessions expire faster than in real time; for tests. */
+  /** The factor by which client sessions expire faster than in real time; for tests. */
   default int sessionClockSpeed() {
     return 1;
   }
 
   /**
-   * Whether the state machine is busy. Once it is free, the environment must call {@link
-   * Replica#runPostponed}.
+   * Whether the state machine is too busy to apply entries now. Once it is free, the environment
+   * must call {@link Replica#runPostponed}.
    */
   default boolean isStateMachineBusy() {
     return false;

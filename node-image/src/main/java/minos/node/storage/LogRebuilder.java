@@ -11,29 +11,31 @@ import minos.raft.Payload;
 
 /**
  * Rebuilds the log by replaying segment records. A batch (the records of one fsync) takes effect
- * only when its trailer is read.
+ * only when its trailer, the {@code BATCH_END} record, is read.
  */
 final class LogRebuilder {
   private static final long NO_TRUNCATION = Long.MAX_VALUE;
 
+  /** The entry just before the first one in {@link #entries}. */
   private EntryId base = EntryId.NONE;
+
   private final List<Entry> entries = new ArrayList<>();
   private final NavigableMap<Long, Long> lowestTruncationBySegment = new TreeMap<>();
   private long segmentNumber;
   private long batchCount;
-  private int batchChecksum;
+  private int lastBatchChecksum;
 
   // The open batch, whose trailer has not been read: what it truncates, and what it then appends.
   private long truncateFrom = NO_TRUNCATION;
   private final List<Entry> appended = new ArrayList<>();
-  private int recordChecksum;
+  private int lastRecordChecksum;
 
   /** Starts the log with this segment, and forgets all earlier ones. */
   void startAt(SegmentHeader first) {
     base = first.base();
     entries.clear();
     batchCount = first.priorBatches();
-    batchChecksum = first.prevChecksum();
+    lastBatchChecksum = first.prevChecksum();
     enterSegment(first);
     discardOpenBatch();
   }
@@ -46,7 +48,7 @@ final class LogRebuilder {
   /** Why a segment cannot follow the last one; empty if it can. */
   Optional<String> whyNotContiguous(SegmentHeader next) {
     if (next.priorBatches() == batchCount
-        && next.prevChecksum() == batchChecksum
+        && next.prevChecksum() == lastBatchChecksum
         && next.base().equals(lastCompleteEntry())) {
       return Optional.empty();
     }
@@ -57,13 +59,13 @@ final class LogRebuilder {
 
   /** The last record's checksum, which is chained into the next record's. */
   int lastRecordChecksum() {
-    return recordChecksum;
+    return lastRecordChecksum;
   }
 
   void discardOpenBatch() {
     truncateFrom = NO_TRUNCATION;
     appended.clear();
-    recordChecksum = batchChecksum;
+    lastRecordChecksum = lastBatchChecksum;
   }
 
   /**
@@ -73,7 +75,7 @@ final class LogRebuilder {
    */
   Optional<String> applyRecord(
       LogRecord.Kind kind, long term, long index, Payload payload, int checksum) {
-    recordChecksum = checksum;
+    lastRecordChecksum = checksum;
     return switch (kind) {
       case NO_OP -> append(new Entry(new EntryId(term, index), Entry.Kind.NO_OP, payload));
       case COMMAND -> append(new Entry(new EntryId(term, index), Entry.Kind.COMMAND, payload));
@@ -124,7 +126,7 @@ final class LogRebuilder {
     }
     entries.addAll(appended);
     batchCount = batchNumber;
-    batchChecksum = recordChecksum;
+    lastBatchChecksum = lastRecordChecksum;
     discardOpenBatch();
     return Optional.empty();
   }
@@ -169,6 +171,6 @@ final class LogRebuilder {
 
   /** The checksum of the last record of the last complete batch. */
   int lastBatchChecksum() {
-    return batchChecksum;
+    return lastBatchChecksum;
   }
 }

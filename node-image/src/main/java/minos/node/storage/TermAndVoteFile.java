@@ -31,6 +31,7 @@ public final class TermAndVoteFile implements AutoCloseable {
   /**
    * The content of one of the two slots.
    *
+   * @param folderId a random id of the data folder, to recognize foreign files
    * @param sequence counts the writes
    * @param damagedInTerm term in which the log was last found damaged; 0 if never
    */
@@ -46,7 +47,7 @@ public final class TermAndVoteFile implements AutoCloseable {
       return new Slot(folderId, owner, sequence + 1, newTermAndVote, damagedInTerm, newExtent);
     }
 
-    /** The next slot, which records that the log was found damaged in this slot's term. */
+    /** The next content, which records that the log was found damaged in this slot's term. */
     Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
       return new Slot(
           folderId, owner, sequence + 1, newTermAndVote, termAndVote.term(), remainingExtent);
@@ -126,7 +127,7 @@ public final class TermAndVoteFile implements AutoCloseable {
     if (!first.equals(second)) {
       voteFile.write(latest); // repairs the outdated or damaged slot
     } else {
-      file.fsync();
+      file.fsync(); // the previous process may have left a slot unsynced
     }
     return voteFile;
   }

@@ -6,8 +6,10 @@ import minos.raft.Membership;
 
 /**
  * Flaws in snapshots and compaction. Each flaw has an id, a title, where the bug was seen, the
- * violated property, how to trigger it, and who can observe it. Its comment states the correct
- * rule, then what goes wrong here.
+ * violated property, how to trigger it, and who can observe it ({@code STEPS}: the invariant
+ * checkers; {@code SERVICE}: clients, as degraded service). Its comment states the correct rule,
+ * then what goes wrong here. Sections and figures are those of the Raft paper, unless the
+ * dissertation is named.
  */
 final class SnapshotFlaws {
   static final List<Flaw> ALL =

@@ -4,8 +4,9 @@ import java.util.List;
 
 /**
  * Flaws in timers. Each flaw has an id, a title, where the bug was seen, the violated property, how
- * to trigger it, and who can observe it. Its comment states the correct rule, then what goes wrong
- * here.
+ * to trigger it, and who can observe it ({@code SERVICE}: clients, as degraded service). Its
+ * comment states the correct rule, then what goes wrong here. Sections and figures are those of the
+ * Raft paper, unless the dissertation is named.
  */
 final class TimerFlaws {
   static final List<Flaw> ALL =

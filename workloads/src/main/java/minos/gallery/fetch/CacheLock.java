@@ -37,7 +37,7 @@ final class CacheLock {
     threadLock.lock();
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      FileLock unused = channel.lock();
+      FileLock unused = channel.lock(); // released when the channel closes
       work.run();
     } finally {
       threadLock.unlock();

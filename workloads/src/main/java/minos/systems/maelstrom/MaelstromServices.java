@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import minos.process.message.MessageNetwork;
 
 /**
- * Maelstrom's built-in services (doc/services.md), which nodes address by name.
+ * Maelstrom's built-in services (see its doc/services.md), which nodes address by name.
  *
  * <p>Service messages have the same latency as peer messages, but are never lost.
  */

@@ -14,7 +14,8 @@ import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts operations to Maelstrom requests, and replies to completions (doc/workloads.md).
+ * Converts operations to Maelstrom requests, and replies to completions (see Maelstrom's
+ * doc/workloads.md).
  *
  * <p>For example, {@code read} becomes a {@code read} request with a {@code read_ok} reply.
  *
@@ -54,8 +55,8 @@ record WorkloadRpcTranslator(String workload) {
       Set.of(READ, READ_ALL, "assign", "poll", "poll-all");
 
   /**
-   * Error codes that mean "had no effect", from doc/protocol.md. With any other code, the outcome
-   * is unknown.
+   * Error codes that mean "had no effect", from Maelstrom's doc/protocol.md. With any other code,
+   * the outcome is unknown.
    */
   private static final Set<Integer> DEFINITE_ERROR_CODES =
       Set.of(1, 10, 11, 12, 14, 20, 21, 22, 30);

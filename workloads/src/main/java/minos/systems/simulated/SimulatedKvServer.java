@@ -59,9 +59,10 @@ public final class SimulatedKvServer implements SimProgram {
   private final int expirySpeedup;
   private final Optional<MonitoredServer> serverMonitor;
 
+  // Sequence numbers of log writes: the last one buffered, and the last one handed to an fsync.
   private long lastStagedWrite;
   private long lastSubmittedWrite;
-  private boolean retryScheduled;
+  private boolean isAllocationRetryScheduled;
   private boolean isStateMachineBusy;
   private long lastTickNanos;
 
@@ -80,14 +81,14 @@ public final class SimulatedKvServer implements SimProgram {
     NodeId self = new NodeId(host.name());
 
     this.incarnation = IdentityFile.readOrCreate(diskThread.files(), host.random().nextLong());
-    DurableLog.Settings settings =
+    DurableLog.Settings logSettings =
         new DurableLog.Settings(
             self,
             /* folderId= */ host.random().nextLong(),
             tuning.segmentBytes(),
             /* hasPeers= */ servers.size() > 1,
             rules);
-    ServerStorage storage = ServerStorage.open(diskThread.files(), settings, host::log);
+    ServerStorage storage = ServerStorage.open(diskThread.files(), logSettings, host::log);
     this.log = storage.log();
     StateMachine machine = QueuedSnapshotOperations.restoreNewest(storage.snapshots(), rules);
 
@@ -108,7 +109,7 @@ public final class SimulatedKvServer implements SimProgram {
         new Replica(
             new RaftCore(config, storage.recovered(), rules, lastTickNanos),
             machine,
-            new SimulatedIo());
+            new SimulatedEnvironment());
     this.alarm = new SimAlarm(host, () -> host.nanos() + nanosToDeadline(), this::onAlarm);
     serverMonitor.ifPresent(
         server -> server.onStart(incarnation, storage.recovered(), replica, host::nanos));
@@ -133,7 +134,7 @@ public final class SimulatedKvServer implements SimProgram {
     host.write(EVENTS_FILE, () -> event.toJson(millis, nanos, self));
   }
 
-  /** A message between servers, with the incarnation of its sender. */
+  /** A message between servers, with its sender's incarnation: the random id of its disk. */
   private record PeerMessage(long incarnation, Message message) {}
 
   public RaftCore.Status status() {
@@ -198,7 +199,10 @@ public final class SimulatedKvServer implements SimProgram {
     finishStep();
   }
 
-  /** Ends each step: starts an fsync and sets the alarm if needed. */
+  /**
+   * Ends each step (the handling of one input): starts an fsync, and sets the alarm for the next
+   * deadline, if needed.
+   */
   private void finishStep() {
     if (!diskThread.isCommitting() && lastStagedWrite > lastSubmittedWrite) {
       lastSubmittedWrite = lastStagedWrite;
@@ -218,12 +222,12 @@ public final class SimulatedKvServer implements SimProgram {
   /** Allocates the next segment, as the disk thread of a real server does. */
   private void allocateSegment() throws IOException {
     boolean isDiskFull = log.preallocate(/* betweenChunks= */ () -> {}).isPresent();
-    if (isDiskFull && !retryScheduled) {
-      retryScheduled = true;
+    if (isDiskFull && !isAllocationRetryScheduled) {
+      isAllocationRetryScheduled = true;
       host.after(
           DISK_RETRY_NANOS,
           () -> {
-            retryScheduled = false;
+            isAllocationRetryScheduled = false;
             runStep(any -> diskThread.run(this::allocateSegment));
           });
     }
@@ -242,7 +246,7 @@ public final class SimulatedKvServer implements SimProgram {
     host.send(to.name(), new PeerMessage(incarnation, message));
   }
 
-  private final class SimulatedIo implements ReplicaEnvironment {
+  private final class SimulatedEnvironment implements ReplicaEnvironment {
     @Override
     public void send(NodeId to, Message message) {
       SimulatedKvServer.this.send(to, message);

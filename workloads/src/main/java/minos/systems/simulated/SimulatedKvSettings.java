@@ -70,18 +70,19 @@ public record SimulatedKvSettings(
     boolean rarelyReorders =
         simSettings.extraDelay() == ExtraDelayRule.NONE
             && simSettings.networkDelay().maxNanos() <= LOW_LATENCY_NANOS;
-    int smallestBatchBytes = rarelyReorders ? 1 : 4 * KIB;
+    int smallestBatchBytes = rarelyReorders ? 1 : 4 * KIB; // 1 byte means one entry per request
+    // A choice that is listed twice is twice as likely.
     return new SimulatedKvSettings(
-        tuningSeed.child("leases").flip(),
+        /* leases= */ tuningSeed.child("leases").flip(),
         tuningSeed.child("segment").pick(List.of(4 * KIB, 16 * KIB, 64 * KIB)),
         tuningSeed.child("batch").pick(List.of(smallestBatchBytes, 4 * KIB, MIB)),
         new CompactionSettings(
             tuningSeed.child("compact").pick(List.of(2 * KIB, 16 * KIB, 16 * KIB)),
-            tuningSeed.child("keep").pick(List.of(0, 256, 4 * KIB)),
+            /* retainedBytes= */ tuningSeed.child("keep").pick(List.of(0, 256, 4 * KIB)),
             tuningSeed.child("chunk").pick(List.of(512, KIB, 4 * KIB))),
         /* expirySpeedup= */ tuningSeed.child("pace").pick(List.of(1, 1, FAST_EXPIRY_SPEEDUP)),
         /* slowToApply= */ tuningSeed.child("apply").below(4) == 0,
-        tuningSeed
+        /* serverTimeout= */ tuningSeed
             .child("patience")
             .pick(List.of(SHORT_SERVER_TIMEOUT, SHORT_SERVER_TIMEOUT, LONG_SERVER_TIMEOUT)));
   }

@@ -47,7 +47,8 @@ public record RunPruner(Path results, Instant now) {
   public record Removal(RunSummary run, long bytes) {}
 
   /**
-   * Chooses runs to remove, oldest first within each group: valid, unfinished, unknown, failed.
+   * Chooses runs to remove, oldest first within each group: valid, unfinished, unknown, and last
+   * invalid or unreadable.
    *
    * @param candidates the runs that may be removed
    */

@@ -69,10 +69,11 @@ public record RunSummary(
    * The measured values of a run.
    *
    * @param ops number of client operations; 0 if unknown
-   * @param availability a fraction, see {@code figures.json}
+   * @param availability the fraction of time in which the store served clients; see {@code
+   *     figures.json}
    * @param recoveryNanos longest recovery from a fault; also null if the store never recovered from
    *     some fault
-   * @param detectedNanos when the contradiction became detectable, since the run began
+   * @param detectedNanos when the violation became detectable, since the run began
    */
   public record Metrics(
       long ops,
@@ -94,8 +95,8 @@ public record RunSummary(
         path,
         modifiedMillis,
         startTimeOf(folderName),
-        new TestSetup(testName, "", "", 0, "", "", 0, ""),
-        new Outcome(UNREADABLE, reason, ""),
+        new TestSetup(/* system= */ testName, "", "", 0, "", "", 0, ""),
+        new Outcome(UNREADABLE, reason, /* anomaly= */ ""),
         new Metrics(0, null, null, null, null, 0));
   }
 

@@ -30,9 +30,9 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   void draw(MarkupWriter markup) {
     double columnNanos = Math.max(1, (axis.to() - axis.from()) / (double) COLUMNS);
     Map<Op.Type, int[]> counts = counts(columnNanos);
-    int[] sums = new int[COLUMNS];
-    counts.values().forEach(series -> Arrays.setAll(sums, i -> sums[i] + series[i]));
-    int maxCount = Math.max(1, Arrays.stream(sums).max().orElse(1));
+    int[] totals = new int[COLUMNS];
+    counts.values().forEach(series -> Arrays.setAll(totals, i -> totals[i] + series[i]));
+    int maxCount = Math.max(1, Arrays.stream(totals).max().orElse(1));
     double maxPerSecond = maxCount * 1e9 / columnNanos;
     drawScale(markup, maxPerSecond);
     double[] stackedHeights = new double[COLUMNS];

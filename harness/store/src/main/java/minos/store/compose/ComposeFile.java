@@ -82,7 +82,7 @@ public record ComposeFile(
         /* ignoredFeatures= */ List.of());
   }
 
-  /** Reads a file without Compose. */
+  /** Reads a file without Compose; {@code failure} says why Compose could not be used. */
   static ComposeFile readWithoutCompose(
       Path path, YamlNode sourceTree, Map<String, String> overrides, IOException failure)
       throws IOException {
@@ -125,7 +125,7 @@ public record ComposeFile(
     }
     YamlFields servicesSection = root.firstSection(SERVICES);
     Map<String, ComposeService> services = new LinkedHashMap<>();
-    Set<Set<String>> networks = new HashSet<>();
+    Set<Set<String>> networkSets = new HashSet<>();
     for (String name : servicesSection.keys()) {
       ComposeServiceParser parser =
           new ComposeServiceParser(
@@ -135,12 +135,13 @@ public record ComposeFile(
               folder(path),
               variables);
       services.put(name, parser.parse());
-      networks.add(parser.networks());
+      networkSets.add(parser.networks());
     }
     shareBuiltImages(services);
     boolean hasDisjointNetworks =
-        networks.stream()
-            .anyMatch(one -> networks.stream().anyMatch(other -> Collections.disjoint(one, other)));
+        networkSets.stream()
+            .anyMatch(
+                one -> networkSets.stream().anyMatch(other -> Collections.disjoint(one, other)));
     List<String> allIgnored = new ArrayList<>(ignoredFeatures);
     if (hasDisjointNetworks) {
       allIgnored.add("separate networks");
@@ -217,7 +218,10 @@ public record ComposeFile(
         .replaceAll("[^a-z0-9_-]", "");
   }
 
-  /** The file that Compose adds to one with a standard name, such as compose.override.yaml. */
+  /**
+   * The file, such as compose.override.yaml, that Compose merges in if the main file has a standard
+   * name.
+   */
   private static Optional<Path> overrideFile(Path path) {
     return STANDARD_FILE_NAMES.contains(String.valueOf(path.getFileName()))
         ? STANDARD_FILE_NAMES.stream()
@@ -232,9 +236,9 @@ public record ComposeFile(
     Map<String, String> environment = new LinkedHashMap<>(System.getenv());
     environment.putAll(overrides);
     Map<String, String> variables = new LinkedHashMap<>();
-    Path defaults = folder(path).resolve(".env");
-    if (Files.isRegularFile(defaults)) {
-      EnvironmentFile.readInto(variables, defaults, environment);
+    Path envFile = folder(path).resolve(".env");
+    if (Files.isRegularFile(envFile)) {
+      EnvironmentFile.readInto(variables, envFile, environment);
     }
     variables.putAll(environment);
     return variables;

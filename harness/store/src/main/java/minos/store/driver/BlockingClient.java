@@ -32,7 +32,7 @@ public final class BlockingClient implements Client {
   /** The index of the server for operations that name no node. */
   private final int defaultServer;
 
-  /** The sessions by server index; used only on the event loop. */
+  /** The sessions (reference-counted connections) by server index; used only on the event loop. */
   private final Map<Integer, ServerSession> sessions = new HashMap<>();
 
   /**

@@ -24,7 +24,10 @@ import org.apache.hc.core5.io.Closer;
 final class EtcdWatch implements AutoCloseable {
   private final String prefix;
   private final InputStream body;
+
+  /** Each response is a list of events, in the form that {@link #drain} describes. */
   private final BlockingQueue<List<List<?>>> responses = new LinkedBlockingQueue<>();
+
   private final Thread reader;
   private final long openedAfterRevision;
   private long lastConsumedRevision;
@@ -136,7 +139,7 @@ final class EtcdWatch implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // The next operation opens another watch.
+      // The watch has ended; the client's next operation opens a new one.
     }
   }
 

@@ -76,13 +76,14 @@ final class SqlTables {
       }
       requiredTablesExist = true;
       // The table for ballast (background data) comes last and may fail: only it needs TEXT.
-      String ballast =
+      String ballastSql =
           product.matches("MySQL|MariaDB")
               ? CREATE_BALLAST_TABLE.replace("TEXT", "MEDIUMTEXT")
               : CREATE_BALLAST_TABLE;
       boolean ignored =
-          statement.execute(withRunPrefix(isSqlServer ? forSqlServer(ballast) : ballast));
+          statement.execute(withRunPrefix(isSqlServer ? forSqlServer(ballastSql) : ballastSql));
     } catch (SQLException e) {
+      // Ignore the error if this or an earlier server has created the required tables.
       if (!requiredTablesExist) {
         throw e;
       }

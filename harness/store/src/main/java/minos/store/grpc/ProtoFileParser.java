@@ -25,9 +25,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts a {@code .proto} file to an unlinked descriptor, using Square's Wire parser. Drops
- * options and extensions, which do not affect the messages sent. Their imports, such as {@code
- * gogo.proto}, are often missing anyway.
+ * Converts a {@code .proto} file to a descriptor whose type names are not yet resolved, using
+ * Square's Wire parser. Drops options and extensions, which do not affect the messages sent. Their
+ * imports, such as {@code gogo.proto}, are often missing anyway.
  */
 final class ProtoFileParser {
   private static final Pattern MAP_TYPE = Pattern.compile("map<(.+), (.+)>");
@@ -110,6 +110,7 @@ final class ProtoFileParser {
     DescriptorProto.Builder proto = DescriptorProto.newBuilder().setName(message.getName());
     addTypes(message.getNestedTypes(), proto::addNestedType, proto::addEnumType);
     for (OneOfElement oneOf : message.getOneOfs()) {
+      // The count so far is the index of the oneof that is declared next.
       oneOf.getFields().forEach(it -> addField(proto, it).setOneofIndex(proto.getOneofDeclCount()));
       proto.addOneofDeclBuilder().setName(oneOf.getName());
     }

@@ -100,19 +100,21 @@ final class HttpServerConnection implements AutoCloseable {
   Response send(Request request, Duration timeout) throws IOException {
     isReusable = false;
     in.expectHeaderWithin(timeout);
-    ClassicHttpRequest sent = toHttpRequest(request);
+    ClassicHttpRequest httpRequest = toHttpRequest(request);
     HttpCoreContext context = HttpCoreContext.create();
     try {
-      ClassicHttpResponse response = EXECUTOR.execute(sent, http, context);
+      ClassicHttpResponse response = EXECUTOR.execute(httpRequest, http, context);
       in.expectBody();
       HttpEntity entity = response.getEntity();
       String body = entity == null ? "" : AnswerBuffer.readAll(entity.getContent());
-      isReusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(sent, response, context);
-      boolean isFramed = entity == null || entity.isChunked() || entity.getContentLength() >= 0;
+      isReusable =
+          DefaultConnectionReuseStrategy.INSTANCE.keepAlive(httpRequest, response, context);
+      boolean hasExplicitEnd =
+          entity == null || entity.isChunked() || entity.getContentLength() >= 0;
       return new Response(
           response.getCode(),
           body,
-          isFramed,
+          hasExplicitEnd,
           Optional.ofNullable(response.getFirstHeader(HttpHeaders.LOCATION)).map(Header::getValue));
     } catch (HttpException e) {
       throw new IOException("the response is not HTTP: " + e.getMessage(), e);
@@ -152,7 +154,7 @@ final class HttpServerConnection implements AutoCloseable {
     if (request.body().isPresent() || !request.method().equals("GET")) {
       byte[] body = request.body().orElse("").getBytes(StandardCharsets.UTF_8);
       encoded.setHeader(HttpHeaders.CONTENT_LENGTH, body.length);
-      encoded.setEntity(new ByteArrayEntity(body, null));
+      encoded.setEntity(new ByteArrayEntity(body, /* contentType= */ null));
     }
     return encoded;
   }
@@ -164,7 +166,7 @@ final class HttpServerConnection implements AutoCloseable {
 
   /**
    * Returns false for a stale connection, such as one to a killed server. A write on that
-   * connection would end with an unknown outcome.
+   * connection would end with an unknown outcome. Skips the check if data has only just arrived.
    */
   boolean isStillOpen() {
     return in.hasJustRead() || in.probeIdle();

@@ -78,14 +78,20 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         StoreOperations.mayHaveResult(name));
   }
 
-  /** Parses a status query such as {@code leads}; empty if the file has none. */
+  /**
+   * Parses a status query such as {@code leads}, which asks a node whether it is the leader; empty
+   * if the file has none.
+   */
   Optional<RequestDescription> statusRequest(
       YamlFields root, String key, List<String> knownPlaceholders) {
     return parseDescription(
         root, key, knownPlaceholders, /* isMutation= */ false, /* returnsValue= */ true);
   }
 
-  /** Parses the requests that change the members, or {@code automatic}. */
+  /**
+   * Parses the {@code members} key: the requests that change the cluster's membership, or the word
+   * {@code automatic}.
+   */
   Optional<MembershipRequests> members(YamlFields root, Placeholders placeholders) {
     if (!root.has(MEMBERS)) {
       return Optional.empty();
@@ -297,8 +303,8 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
       throw section.error(
           "value", "is not a JSON pointer such as /kvs/0/value, nor a text such as 'is {value}'");
     }
-    TextTemplate pointer = new TextTemplate(text.replaceFirst("\\|base64$", ""));
+    TextTemplate locator = new TextTemplate(text.replaceFirst("\\|base64$", ""));
     return Optional.of(
-        new RequestDescription.ValueLocator(pointer, text.endsWith(TextTemplate.BASE64_MODIFIER)));
+        new RequestDescription.ValueLocator(locator, text.endsWith(TextTemplate.BASE64_MODIFIER)));
   }
 }

@@ -12,11 +12,11 @@ import minos.yaml.YamlFields;
 
 /** Parses how the servers log their state: {@code events: {line: 'term=(?<term>\d+)'}}. */
 final class ServerLogFormatParser {
-  private static final String KEY = "events";
+  private static final String EVENTS = "events";
   private static final String TRIGGERS = "faults-after";
   private static final String FORBIDDEN = "logs-must-not";
   private static final String REQUIRED = "logs-must";
-  static final List<String> KEYS = List.of(KEY, TRIGGERS, FORBIDDEN, REQUIRED);
+  static final List<String> KEYS = List.of(EVENTS, TRIGGERS, FORBIDDEN, REQUIRED);
 
   private static final String LINE = "line";
   private static final String JSON = "json";
@@ -27,12 +27,12 @@ final class ServerLogFormatParser {
 
   /** The format; empty if the file does not define it. */
   static Optional<ServerLogFormat> parseFormat(YamlFields root) {
-    if (!root.has(KEY)) {
+    if (!root.has(EVENTS)) {
       return Optional.empty();
     }
-    YamlFields section = root.firstSection(KEY);
+    YamlFields section = root.firstSection(EVENTS);
     section.requireKnownKeys(LINE, JSON, LEADER);
-    List<Pattern> lines = new ArrayList<>();
+    List<Pattern> linePatterns = new ArrayList<>();
     for (String text : section.strings(LINE)) {
       Pattern line = section.compileRegex(LINE, text, /* flags= */ 0);
       if (!ServerLogFormat.NAMES.containsAll(line.namedGroups().keySet())
@@ -42,7 +42,7 @@ final class ServerLogFormatParser {
             "needs groups named %s, and no others, such as %s"
                 .formatted(String.join(", ", ServerLogFormat.NAMES), EXAMPLE));
       }
-      lines.add(line);
+      linePatterns.add(line);
     }
     Map<String, String> jsonFields = new HashMap<>();
     for (YamlFields json : section.sections(JSON)) {
@@ -51,14 +51,16 @@ final class ServerLogFormatParser {
         json.string(name).ifPresent(field -> jsonFields.put(name, field));
       }
     }
-    if (lines.isEmpty() && jsonFields.isEmpty()) {
-      throw root.error(KEY, "needs 'line', such as " + EXAMPLE + ", or 'json'");
+    if (linePatterns.isEmpty() && jsonFields.isEmpty()) {
+      throw root.error(EVENTS, "needs 'line', such as " + EXAMPLE + ", or 'json'");
     }
     String leaderRegex = section.string(LEADER).orElse("(?i)^(leader|master|primary)$");
     Pattern leader = section.compileRegex(LEADER, leaderRegex, /* flags= */ 0);
-    return Optional.of(new ServerLogFormat(List.copyOf(lines), Map.copyOf(jsonFields), leader));
+    return Optional.of(
+        new ServerLogFormat(List.copyOf(linePatterns), Map.copyOf(jsonFields), leader));
   }
 
+  /** Parses the patterns of log lines that trigger faults, are forbidden, or are required. */
   static LogLineRules parseLogLines(YamlFields root) {
     return new LogLineRules(
         patterns(root, TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));

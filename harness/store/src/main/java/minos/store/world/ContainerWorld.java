@@ -59,13 +59,14 @@ public final class ContainerWorld implements StoreWorld {
     missing.putAll(ALWAYS_UNAVAILABLE);
     Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::whyNoClockFaults);
     EngineFaultLimits.markUnavailable(missing, clockLibraryObstacle, Capability.CLOCK_RATE);
-    // Wall clock faults are unavailable only if neither the clock library nor the vDSO can be used.
+    // Wall clock faults are unavailable only if Minos can neither preload its clock library nor
+    // patch the vDSO, the kernel's code through which a process reads the time.
     EngineFaultLimits.markUnavailable(
         missing,
         clockLibraryObstacle.flatMap(why ->
             VolumeAccessCheck.whyUnsupported()
                 .or(VdsoClock::whyUnsupported)
-                .map(secondReason -> why + "; " + secondReason)),
+                .map(vdsoObstacle -> why + "; " + vdsoObstacle)),
         Capability.CLOCK_WALL);
     Optional<String> diskObstacle = Containers.diskObstacle();
     EngineFaultLimits.markUnavailable(
@@ -75,7 +76,8 @@ public final class ContainerWorld implements StoreWorld {
         Capability.TORN_WRITES,
         Capability.DISK_TROUBLE,
         Capability.DISK_SLOW);
-    // A power loss at a system call needs the same disk support.
+    // System call faults are marked as missing by default. They are available if the calls can be
+    // watched, and with the same disk support, which a power loss at a call needs.
     missing.remove(Capability.SYSTEM_CALLS);
     EngineFaultLimits.markUnavailable(
         missing,

@@ -29,8 +29,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Copies the output and files of a container, which need not be running. */
 public final class ContainerLogs {
-  /** Counts lines in {@link #tail}, and characters in {@link #lastOutput}. */
-  private static final int TAIL_LENGTH = 1 << 14;
+  private static final int TAIL_LINES = 1 << 14;
+  private static final int ERROR_SEARCH_CHARS = 1 << 14;
 
   private ContainerLogs() {}
 
@@ -78,14 +78,14 @@ public final class ContainerLogs {
   }
 
   /**
-   * The last {@code TAIL_LENGTH} lines of output.
+   * The last {@code TAIL_LINES} lines of output.
    *
    * @param after output up to this time is left out. This method filters it, because the engine
    *     filters only by whole seconds
    */
   public static String tail(Engine engine, String container, Instant after) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
-    for (TimedFrame frame : lastFrames(engine, container, TAIL_LENGTH)) {
+    for (TimedFrame frame : lastFrames(engine, container, TAIL_LINES)) {
       boolean isTooOld = frame.receivedAt().filter(time -> !time.isAfter(after)).isPresent();
       if (!isTooOld) {
         tail.writeBytes(frame.output());
@@ -106,7 +106,7 @@ public final class ContainerLogs {
   public static String lastOutput(Engine engine, String container, Instant after) {
     String text = tail(engine, container, after);
     String reason =
-        CrashReasonFinder.reasonIn(text.substring(Math.max(0, text.length() - TAIL_LENGTH)));
+        CrashReasonFinder.reasonIn(text.substring(Math.max(0, text.length() - ERROR_SEARCH_CHARS)));
     return reason.isEmpty() ? "none" : reason;
   }
 
@@ -130,13 +130,13 @@ public final class ContainerLogs {
   }
 
   /**
-   * Writes a container's output to a file, and the engine's timestamp of each frame to a sibling
-   * file.
+   * Writes a container's output to a file, and the engine's timestamp of each frame (chunk of
+   * output) to a sibling file.
    */
   private static final class TimedLog implements AutoCloseable {
     private final OutputStream log;
     private final LogArrivalTimes.Recorder times;
-    private long size;
+    private long bytesWritten;
 
     TimedLog(Path file) throws IOException {
       log = Files.newOutputStream(file);
@@ -147,9 +147,9 @@ public final class ContainerLogs {
       TimedFrame frame = new TimedFrame(payload);
       try {
         log.write(frame.output());
-        size += frame.output().length;
+        bytesWritten += frame.output().length;
         if (frame.receivedAt().isPresent()) {
-          times.recordSize(size, frame.receivedAt().get());
+          times.recordSize(bytesWritten, frame.receivedAt().get());
         }
       } catch (IOException e) {
         throw new UncheckedIOException(e);

@@ -17,7 +17,8 @@ import minos.time.Polling;
 
 /**
  * A container that Minos did not create. It has neither the tools nor the permission to change its
- * network, so a tools container joins its network namespace after each start.
+ * network, so a sidecar with the tools (the "tools container") joins its network namespace after
+ * each start.
  */
 public final class AdoptedContainer implements ServerProcess {
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);

@@ -28,11 +28,14 @@ import minos.host.syscall.Supervisor;
 /** A node in a container. Adds the faults that need Docker: resource limits and file damage. */
 public final class ContainerNode extends HostNode {
   private final Engine engine;
-  private final ContainerProcesses processes;
+  private final ContainerProcesses serverContainer;
+
+  /** The container with Minos's tools: a sidecar, if the server's image lacks them. */
   private final ContainerProcesses tools;
+
   private volatile ContainerSpec.NodeSpec spec;
 
-  private volatile List<ServerFile> files = List.of();
+  private volatile List<ServerFile> filesToCopy = List.of();
   private volatile boolean hasCopiedFiles;
 
   /** Intercepts the server's system calls, to inject faults into them. */
@@ -43,14 +46,14 @@ public final class ContainerNode extends HostNode {
   ContainerNode(Engine engine, ContainerHost host, ContainerSpec.NodeSpec spec) {
     super(host, host.server());
     this.engine = engine;
-    this.processes = host.server();
+    this.serverContainer = host.server();
     this.tools = host.tools();
     this.spec = spec;
   }
 
   /** Sets the files to copy into the container. */
   public void setFiles(List<ServerFile> newFiles) {
-    files = newFiles;
+    filesToCopy = newFiles;
   }
 
   /**
@@ -59,9 +62,9 @@ public final class ContainerNode extends HostNode {
    */
   @Override
   public synchronized void start() throws FaultNotInjected {
-    if (!files.isEmpty() && state() == State.GONE) {
+    if (!filesToCopy.isEmpty() && state() == State.GONE) {
       ContainerFiles containerFiles = new ContainerFiles(engine, id());
-      for (ServerFile file : files) {
+      for (ServerFile file : filesToCopy) {
         try {
           if (!hasCopiedFiles || !containerFiles.exists(file.path())) {
             containerFiles.put(file, /* folder= */ "/", ContainerUser.of(engine, id()));
@@ -82,9 +85,10 @@ public final class ContainerNode extends HostNode {
   /** Enables system call faults if the spec requests them. Call before the first start. */
   public void watchSyscalls(CallStatistics statistics) {
     if (spec.settings().watchedCalls()) {
-      List<PathMatcher> logs =
+      List<PathMatcher> logFileMatchers =
           spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();
-      Predicate<Path> isLogFile = file -> logs.stream().anyMatch(log -> log.matches(file));
+      Predicate<Path> isLogFile =
+          file -> logFileMatchers.stream().anyMatch(log -> log.matches(file));
       Supervisor callSupervisor =
           new ContainerSupervisor(Path.of(spec.dataPath()), isLogFile, statistics);
       supervisor = Optional.of(callSupervisor);
@@ -121,7 +125,7 @@ public final class ContainerNode extends HostNode {
   }
 
   String id() {
-    return processes.id();
+    return serverContainer.id();
   }
 
   public ContainerSpec.NodeSpec spec() {
@@ -130,7 +134,7 @@ public final class ContainerNode extends HostNode {
 
   /** Replaces the container of this node, which must be down; {@link #start} starts the new one. */
   void replaceContainer(String container, ContainerSpec.NodeSpec newSpec) {
-    processes.replaceContainer(container);
+    serverContainer.replaceContainer(container);
     spec = newSpec;
   }
 
@@ -161,7 +165,7 @@ public final class ContainerNode extends HostNode {
 
   @Override
   public List<Long> localPids() throws FaultNotInjected {
-    long pid = processes.pid();
+    long pid = serverContainer.pid();
     ProcessHandle process = ProcessHandle.of(pid).orElse(null);
     if (process == null || !NodeShell.isLocalProcessOf(id(), pid)) {
       return List.of();
@@ -173,7 +177,7 @@ public final class ContainerNode extends HostNode {
 
   /** The container's root, as a path on the Docker host. */
   Path rootFolder() throws FaultNotInjected {
-    return Path.of("/proc", String.valueOf(processes.pid()), "root");
+    return Path.of("/proc", String.valueOf(serverContainer.pid()), "root");
   }
 
   /** The node's first data folder, if the current user can read it on this machine. */
@@ -189,7 +193,7 @@ public final class ContainerNode extends HostNode {
   /** Copies the node's output across all restarts, and the files named in its spec. */
   public void collectLogs(Path folder) throws IOException {
     try {
-      ContainerLogs.collect(engine, processes.allIds(), spec.files(), folder);
+      ContainerLogs.collect(engine, serverContainer.allIds(), spec.files(), folder);
     } catch (DockerException e) {
       throw new IOException("logs of " + name() + ": " + Engine.reason(e), e);
     }

@@ -97,7 +97,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
         ContainerHost.of(
             engine, new NodeShell(engine), name, /* address= */ "", container.getId(), sidecarId);
     // Any positive size marks the node as having a disk; healing does not need the real size.
-    return new ContainerNode(engine, host, hasOwnDisk ? spec.onOwnDisk(1) : spec);
+    return new ContainerNode(engine, host, hasOwnDisk ? spec.onOwnDisk(/* megabytes= */ 1) : spec);
   }
 
   private String healNode(ContainerNode node) throws FaultNotInjected {

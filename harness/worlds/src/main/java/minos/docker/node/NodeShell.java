@@ -13,8 +13,8 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 
 /**
- * Runs bash scripts in a running container. Uses nsenter (4 ms) if Minos is root on the Docker
- * host, and docker exec (100 ms) otherwise.
+ * Runs bash scripts in a running container. Uses nsenter (4 ms per script) if Minos is root on the
+ * Docker host, and docker exec (100 ms) otherwise.
  */
 public final class NodeShell {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -46,7 +46,8 @@ public interface SampleObject<S> {
         this::initial,
         (state, call) -> {
           Effect<S> effect = apply(state, call);
-          boolean isLegal = !call.known() || effect.result().equals(call.result());
+          boolean isResultUnknown = !call.known();
+          boolean isLegal = isResultUnknown || effect.result().equals(call.result());
           return isLegal ? Optional.of(effect.state()) : Optional.empty();
         });
   }

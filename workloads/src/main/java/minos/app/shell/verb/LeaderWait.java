@@ -8,7 +8,10 @@ import minos.cluster.ClusterFailed;
 import minos.raft.NodeId;
 import minos.time.Durations;
 
-/** Finds the leader, and waits for a new one. */
+/**
+ * Finds the leader, and waits for a new one. A "detached" server is one that an operator has
+ * isolated from its peers.
+ */
 final class LeaderWait {
   private LeaderWait() {}
 
@@ -30,16 +33,16 @@ final class LeaderWait {
    */
   static VerbResult untilReplaced(ShellSession session, NodeId lostNode, String event) {
     long startNanos = session.nanos();
-    ClusterStatus initial = ClusterStatus.query(session.cluster());
-    Set<NodeId> knownVoters = initial.voters();
+    ClusterStatus initialStatus = ClusterStatus.query(session.cluster());
+    Set<NodeId> knownVoters = initialStatus.voters();
     Set<NodeId> voters =
         knownVoters.isEmpty() ? session.cluster().addresses().keySet() : knownVoters;
     int quorum = voters.size() / 2 + 1;
-    int liveVoters = countConnectedVoters(initial, voters, lostNode);
-    if (liveVoters < quorum) {
+    int connectedVoters = countConnectedVoters(initialStatus, voters, lostNode);
+    if (connectedVoters < quorum) {
       return VerbResult.ok(
           "%s %s; no leader is possible: %d of %d voters left, %d needed"
-              .formatted(lostNode, event, liveVoters, voters.size(), quorum));
+              .formatted(lostNode, event, connectedVoters, voters.size(), quorum));
     }
     String leaderText =
         ClusterStatus.await(
