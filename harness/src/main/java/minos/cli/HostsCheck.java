@@ -17,12 +17,12 @@ record HostsCheck(Console console, TextTable table) {
   /** Examines the hosts, and returns whether a run can use all of them. */
   boolean run(List<String> hosts, boolean fix) throws IOException {
     List<MachineDoctor.Report> reports = MachineDoctor.examine(hosts, /* shouldMark= */ false);
-    List<String> unmarked =
+    List<String> usableButUnmarked =
         reports.stream()
             .filter(it -> it.whyUnusable().isEmpty() && !it.isMarked())
             .map(MachineDoctor.Report::host)
             .toList();
-    if (fix && !unmarked.isEmpty() && askForConfirmation(unmarked)) {
+    if (fix && !usableButUnmarked.isEmpty() && askForConfirmation(usableButUnmarked)) {
       reports = MachineDoctor.examine(hosts, /* shouldMark= */ true);
     }
     reports.forEach(this::print);

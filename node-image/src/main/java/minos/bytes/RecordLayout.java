@@ -69,10 +69,10 @@ public final class RecordLayout {
 
   @SuppressWarnings("unchecked") // a codec is chosen by the type of its values
   private static Codec<Object> codecOf(Type type, List<Codec<?>> customCodecs) {
-    Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+    Type rawType = type instanceof ParameterizedType generic ? generic.getRawType() : type;
     return (Codec<Object>)
         Stream.concat(customCodecs.stream(), BASIC_CODECS.stream())
-            .filter(codec -> codec.type().equals(raw))
+            .filter(codec -> codec.type().equals(rawType))
             .findFirst()
             .orElseGet(() -> containerCodec(type, customCodecs));
   }

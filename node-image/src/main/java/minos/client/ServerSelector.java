@@ -18,7 +18,7 @@ final class ServerSelector {
    */
   private int roundRobinIndex;
 
-  private int redirects;
+  private int redirectsInARow;
 
   ServerSelector(List<NodeId> servers) {
     if (servers.isEmpty()) {
@@ -37,7 +37,7 @@ final class ServerSelector {
     if (index >= 0) {
       targetIndex = index;
       roundRobinIndex = index;
-      redirects = 0;
+      redirectsInARow = 0;
     }
   }
 
@@ -52,7 +52,7 @@ final class ServerSelector {
 
   /** Records that the selected server has answered and is the leader. */
   void resetRedirects() {
-    redirects = 0;
+    redirectsInARow = 0;
   }
 
   /**
@@ -63,12 +63,12 @@ final class ServerSelector {
   boolean followRedirectOrSelectNext(Optional<NodeId> leader) {
     int leaderIndex = leader.map(servers::indexOf).orElse(-1);
     boolean namesAnotherKnownServer = leaderIndex >= 0 && leaderIndex != targetIndex;
-    if (!namesAnotherKnownServer || redirects >= REDIRECTS_MAX) {
-      redirects = 0;
+    if (!namesAnotherKnownServer || redirectsInARow >= REDIRECTS_MAX) {
+      redirectsInARow = 0;
       selectNext();
       return false;
     }
-    redirects++;
+    redirectsInARow++;
     targetIndex = leaderIndex;
     return true;
   }

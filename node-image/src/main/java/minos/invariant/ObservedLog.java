@@ -10,12 +10,12 @@ import minos.raft.NodeId;
 import minos.raft.RecoveredState;
 import minos.raft.SnapshotMetadata;
 
-/** A server's log as the checker has observed it. */
+/** A server's log as the invariant checker has observed it. */
 final class ObservedLog {
   /**
    * A membership and its index in the log.
    *
-   * @param index 0 for the initial one
+   * @param index 0 for the initial membership; for one from a snapshot, the snapshot's last index
    */
   private record IndexedMembership(long index, Membership membership) {}
 
@@ -87,14 +87,14 @@ final class ObservedLog {
 
   /** The index at which the server last joined, as far as this log shows. */
   long joinIndex(NodeId server) {
-    long joined = memberships.getLast().index();
+    long joinIndex = memberships.getLast().index();
     for (IndexedMembership indexed : memberships.reversed()) {
       if (!indexed.membership().members().containsKey(server)) {
         break;
       }
-      joined = indexed.index();
+      joinIndex = indexed.index();
     }
-    return joined;
+    return joinIndex;
   }
 
   void add(Entry entry) {

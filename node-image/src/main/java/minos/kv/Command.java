@@ -3,7 +3,7 @@ package minos.kv;
 /** A command in the log, which changes the replicated state. */
 public sealed interface Command {
 
-  /** Opens a session; the reply is {@link Reply.SessionOpened}. A retry opens another session. */
+  /** Opens a session; the reply is {@link Reply.SessionOpened}. A retry opens a second session. */
   record OpenSession() implements Command {}
 
   /**

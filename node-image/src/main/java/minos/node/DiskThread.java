@@ -38,12 +38,12 @@ final class DiskThread {
   private boolean stopped;
   private final List<Effect.Write> batch = new ArrayList<>();
 
-  private final AtomicLong backlog = new AtomicLong();
+  private final AtomicLong backlogBytes = new AtomicLong();
 
   /**
    * Creates the thread without starting it.
    *
-   * @param onPersisted receives the number of the last durable write, on this thread
+   * @param onPersisted receives the sequence number of the last durable write, on this thread
    * @param onFailure receives the first failure, after which the thread ends
    */
   DiskThread(String name, DurableLog log, LongConsumer onPersisted, Consumer<Throwable> onFailure) {
@@ -62,7 +62,7 @@ final class DiskThread {
   }
 
   void write(Effect.Write write) {
-    backlog.addAndGet(estimateBytes(write));
+    backlogBytes.addAndGet(estimateBytes(write));
     queue.add(() -> batch.add(write));
   }
 
@@ -84,7 +84,7 @@ final class DiskThread {
 
   /** The number of bytes that are not durable yet. */
   long backlogBytes() {
-    return backlog.get();
+    return backlogBytes.get();
   }
 
   /** How much disk space is left for the log. */
@@ -142,7 +142,7 @@ final class DiskThread {
     }
     lastDurableWrite = batch.getLast().number();
     onPersisted.accept(lastDurableWrite);
-    batch.forEach(write -> backlog.addAndGet(-estimateBytes(write)));
+    batch.forEach(write -> backlogBytes.addAndGet(-estimateBytes(write)));
     batch.clear();
   }
 

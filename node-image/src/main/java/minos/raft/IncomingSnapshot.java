@@ -5,7 +5,7 @@ final class IncomingSnapshot {
   private final long term;
   private final SnapshotMetadata metadata;
   private long nextOffset;
-  private boolean storing;
+  private boolean isStoringChunk;
 
   /**
    * Starts receiving a snapshot.
@@ -43,22 +43,22 @@ final class IncomingSnapshot {
   /** Whether the request contains the next chunk, undamaged. */
   boolean isNextChunk(Message.InstallRequest request, SnapshotRules rules) {
     SnapshotMetadata offered = request.mark();
-    return !storing
+    return !isStoringChunk
         && offered.equals(metadata)
         && rules.isNextChunk(request.chunk().offset(), nextOffset, request.chunk().isIntact());
   }
 
   void beginStoring() {
-    Assertion.that(!storing, "chunks of a snapshot must be stored one at a time");
-    storing = true;
+    Assertion.that(!isStoringChunk, "chunks of a snapshot must be stored one at a time");
+    isStoringChunk = true;
   }
 
   boolean isStoring() {
-    return storing;
+    return isStoringChunk;
   }
 
   void onStored(long newNextOffset) {
-    storing = false;
+    isStoringChunk = false;
     nextOffset = newNextOffset;
   }
 

@@ -20,8 +20,8 @@ final class Log {
   /**
    * Creates the log from the recovered state.
    *
-   * @param recovered the recovered entries; the first index is between 1 and the snapshot's last
-   *     index + 1
+   * @param recovered the recovered entries; they may overlap the snapshot, but leave no gap after
+   *     it
    */
   Log(Optional<EntryId> snapshot, List<Entry> recovered) {
     long firstIndex = recovered.isEmpty() ? Long.MAX_VALUE : recovered.getFirst().index();

@@ -88,7 +88,8 @@ record Reconfiguration(
       return;
     }
     replication.dropNonMembers(leadership, server.membership().all());
-    if (!server.membership().isVoter(server.self())) {
+    boolean isNoLongerVoter = !server.membership().isVoter(server.self());
+    if (isNoLongerVoter) {
       leadership.pendingChange().ifPresent(change -> finish(leadership, change));
       stepDown(leadership);
       return;
@@ -97,7 +98,7 @@ record Reconfiguration(
     if (updated.isPresent()) {
       appendMembership(leadership, updated.get());
     } else {
-      leadership.pendingChange().ifPresent(change -> takeNextStep(leadership, change));
+      leadership.pendingChange().ifPresent(change -> advanceRequestedChange(leadership, change));
     }
   }
 
@@ -116,7 +117,7 @@ record Reconfiguration(
     answerAll(change, Effect.Confirm::new);
   }
 
-  private void takeNextStep(LeaderState leadership, PendingMembershipChange change) {
+  private void advanceRequestedChange(LeaderState leadership, PendingMembershipChange change) {
     Membership current = server.membership();
     Membership goal = change.requested().applyTo(current);
     if (goal.equals(current)) {
@@ -130,8 +131,8 @@ record Reconfiguration(
       return;
     }
     if (goal.voters().equals(current.voters())) {
-      appendMembership(
-          leadership, goal); // the voters stay the same, so no joint consensus is needed
+      // The voters stay the same, so no joint consensus is needed.
+      appendMembership(leadership, goal);
       return;
     }
     boolean allCaughtUp = updateCatchUp(leadership, change, newVoters);
@@ -164,6 +165,7 @@ record Reconfiguration(
         /* addresses= */ new TreeMap<>());
   }
 
+  /** Records the progress of the future voters, and returns whether all have caught up. */
   private boolean updateCatchUp(
       LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> newVoters) {
     boolean allCaughtUp = true;

@@ -60,7 +60,7 @@ record RaftKvWorlds(Setup setup, Time time) {
       else java -version || { echo "the machine needs Java 21 or later"; exit 1; }; fi
       """;
 
-  /** The faults that remote servers inject themselves. */
+  /** The faults that servers on machines or in pods inject themselves. */
   static final Set<Capability> SELF_INJECTED_FAULTS =
       Set.of(
           Capability.POWER_LOSS,
@@ -277,7 +277,7 @@ record RaftKvWorlds(Setup setup, Time time) {
   private static List<String> faultOptions(Setup setup) {
     List<String> arguments = new ArrayList<>();
     if (RaftKvAdapter.needsFaultCommands(setup)) {
-      arguments.addAll(List.of("--sabotage", "obeyed"));
+      arguments.addAll(List.of("--sabotage", "obeyed")); // accept commands that inject faults
     }
     if (setup.needsAny(Capability.POWER_LOSS, Capability.TORN_WRITES)) {
       boolean torn = setup.needsAny(Capability.TORN_WRITES);

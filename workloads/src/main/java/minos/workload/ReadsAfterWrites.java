@@ -5,9 +5,10 @@ import java.util.List;
 import minos.generate.Generator;
 
 /**
- * Follows each change with reads by other clients, to expose stale reads on lagging servers.
+ * Follows each successful write with reads by other clients, to expose stale reads on lagging
+ * servers.
  *
- * @param readsPerWrite number of reads after each change
+ * @param readsPerWrite number of reads after each write
  * @param operations the underlying generator
  */
 record ReadsAfterWrites(ObjectWorkload workload, int readsPerWrite, Generator operations)

@@ -2,7 +2,10 @@ package minos.cluster;
 
 import java.util.Locale;
 
-/** A point in the protocol where a test build of a node can be made to crash. */
+/**
+ * A point in the protocol where a test build of a node can be made to crash. In the names, "force"
+ * means fsync, and "ballot" means term and vote.
+ */
 public enum CrashPoint {
   /** Log entries are appended, but not yet fsynced. */
   BEFORE_LOG_FORCE,

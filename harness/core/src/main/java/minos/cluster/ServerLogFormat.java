@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
  * How to parse the term, role and commit index from a server's log. A line may contain any of
  * {@link #NODE}, {@link #TERM}, {@link #ROLE} and {@link #COMMIT}.
  *
- * @param lines regular expressions that use these group names; the first match wins
- * @param fields maps these names to JSON fields; slashes separate nested fields
+ * @param lines regular expressions whose groups have the four names above; the first match wins
+ * @param fields maps the same names to JSON fields; slashes separate nested fields
  * @param leader matches the role of a leader
  */
 public record ServerLogFormat(List<Pattern> lines, Map<String, String> fields, Pattern leader) {

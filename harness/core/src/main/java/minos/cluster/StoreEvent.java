@@ -35,7 +35,7 @@ public record StoreEvent(Kind kind, String node) {
     LOG_ROLL,
     /** A node has removed old data. */
     COMPACTION,
-    /** A node has made the system call that an armed fault was waiting for. */
+    /** A node has made the system call at which a fault was set to strike. */
     ARMED_CALL;
 
     /** Events that occur only once a store has enough data. */

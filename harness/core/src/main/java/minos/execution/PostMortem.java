@@ -67,8 +67,8 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
   }
 
   /**
-   * Adds the stacks of the hung nodes to a finding. A deadlock gets the same signature whether it
-   * stops one replica or the whole cluster.
+   * Adds the stacks of the hung nodes to a finding. A deadlock gets the same signature, and so
+   * counts as the same bug, whether it stops one replica or the whole cluster.
    */
   static Finding withStacks(Finding hang, SortedMap<String, String> dumps) {
     SortedMap<String, String> hungDumps = new TreeMap<>(dumps);
@@ -140,7 +140,7 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
           remainingBytes -= bytesRead;
         }
       }
-      target.setLength(target.getFilePointer());
+      target.setLength(target.getFilePointer()); // includes zeros skipped at the end
     } catch (NoSuchFileException e) {
       // The server is still running, and has removed the file.
     }

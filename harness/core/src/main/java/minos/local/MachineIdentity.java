@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param bootsFolder holds one marker file per boot in which this user ran Minos
  */
 record MachineIdentity(String host, String bootId, String pidNamespace, Path bootsFolder) {
-  private static final int BOOT_DIGITS = 12;
+  private static final int BOOT_ID_DIGITS = 12;
 
   static final MachineIdentity CURRENT = detect();
 
@@ -25,7 +25,7 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
             .or(MachineIdentity::macOsBootId)
             .map(id -> id.replace("-", ""))
             .filter(id -> id.matches("\\p{XDigit}{32}"))
-            .map(id -> id.substring(0, BOOT_DIGITS));
+            .map(id -> id.substring(0, BOOT_ID_DIGITS));
     MachineIdentity identity =
         new MachineIdentity(
             read("/proc/sys/kernel/hostname").orElse("localhost"),

@@ -20,9 +20,10 @@ import minos.schema.StoredJsonFormat;
 /**
  * The content of {@code run.json}: everything that is needed to repeat a run and to check it again.
  *
- * @param failFast whether the first contradiction ends the load
+ * @param failFast whether the first violation ends the load
  * @param limits resource limits for the check
- * @param clusterInfo describes the cluster; empty until it is up
+ * @param clusterInfo describes the cluster, and also holds facts about the run, such as its message
+ *     count; empty until the cluster is up
  * @param knownBug the known bug of the store that the run found, if any
  */
 public record RunInfo(
@@ -33,7 +34,7 @@ public record RunInfo(
     SoftwareVersions versions,
     Map<String, String> clusterInfo,
     Optional<KnownBug> knownBug) {
-  /** The cluster description's key for the load's start time. */
+  /** The key in {@link #clusterInfo} for the load's start time. */
   public static final String LOAD_START_KEY = "began";
 
   private static final String FAIL_FAST = "failFast";
@@ -55,7 +56,7 @@ public record RunInfo(
     return new RunInfo(test, failFast, limits, startTime, versions, description, knownBug);
   }
 
-  /** A copy with one more entry in the description of the cluster. */
+  /** A copy with one more entry in {@link #clusterInfo}. */
   public RunInfo withClusterEntry(String name, String value) {
     Map<String, String> description = new TreeMap<>(clusterInfo);
     description.put(name, value);
@@ -95,7 +96,7 @@ public record RunInfo(
     return withLongEntry(MESSAGES, number);
   }
 
-  /** A copy with the number of times that the planted flaw was reached, if it is known. */
+  /** A copy with how often the planted flaw changed a node's behavior, if that is known. */
   public RunInfo withFlawDeviations(OptionalLong number) {
     return withLongEntry(FLAW_DEVIATIONS, number);
   }

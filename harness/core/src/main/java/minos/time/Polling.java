@@ -40,10 +40,10 @@ public final class Polling {
 
   private static <E extends Exception> boolean until(
       Duration limit, Condition<E> condition, long pauseMaxMillis) throws E {
-    long end = System.nanoTime() + limit.toNanos();
+    long deadlineNanos = System.nanoTime() + limit.toNanos();
     long pauseMillis = PAUSE_MIN_MILLIS;
     while (!condition.holds()) {
-      if (System.nanoTime() - end >= 0) {
+      if (System.nanoTime() - deadlineNanos >= 0) {
         return false;
       }
       pause(Duration.ofMillis(pauseMillis));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * cancelled timers once they exceed half its size, so they do not pile up in a busy run.
  */
 final class TimerQueue {
-  private static final int SWEEP_THRESHOLD = 1024;
+  private static final int PURGE_THRESHOLD = 1024;
 
   private final PriorityQueue<Entry> queue = new PriorityQueue<>();
   private long nextSequence;
@@ -52,7 +52,7 @@ final class TimerQueue {
     }
     entry.cancelled = true;
     cancelledCount++;
-    if (cancelledCount >= SWEEP_THRESHOLD && cancelledCount > queue.size() / 2) {
+    if (cancelledCount >= PURGE_THRESHOLD && cancelledCount > queue.size() / 2) {
       queue.removeIf(each -> each.cancelled);
       cancelledCount = 0;
     }

@@ -17,8 +17,8 @@ import minos.results.logs.NodeLogs;
  */
 final class StorySection {
   private static final int EVENTS_MAX = 40;
-  private static final int LINES_MAX = 2;
-  private static final int LINE_LENGTH = 160;
+  private static final int LINES_PER_CELL_MAX = 2;
+  private static final int LINE_CHARS_MAX = 160;
 
   private StorySection() {}
 
@@ -65,9 +65,9 @@ final class StorySection {
             .map(NodeLogs.Line::text)
             .toList();
     lines.stream()
-        .limit(LINES_MAX)
-        .forEach(line -> markup.textTag("div", ChartFrame.truncate(line, LINE_LENGTH)));
-    if (lines.size() > LINES_MAX) {
+        .limit(LINES_PER_CELL_MAX)
+        .forEach(line -> markup.textTag("div", ChartFrame.truncate(line, LINE_CHARS_MAX)));
+    if (lines.size() > LINES_PER_CELL_MAX) {
       markup.textTag("div", "and more");
     }
   }

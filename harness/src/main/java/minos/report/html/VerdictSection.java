@@ -44,7 +44,7 @@ final class VerdictSection {
       markup.textTag("p", "Also: " + String.join(" ", run.doubts()), "class", "quiet");
     }
     if (validity != Validity.INVALID) {
-      run.missedFlawNote().ifPresent(flaw -> markup.textTag("p", flaw));
+      run.missedFlawNote().ifPresent(note -> markup.textTag("p", note));
       markup.textTag("p", StatisticsText.allFaults(run));
     }
     List<String> tested = CoverageText.of(run);
@@ -74,7 +74,7 @@ final class VerdictSection {
     commands(run)
         .forEach((purpose, command) -> {
           markup.textTag("dt", purpose).open("dd").textTag("code", command).text(" ");
-          String hint = "copy: " + command;
+          String ariaLabel = "copy: " + command;
           markup.textTag(
               "button",
               "copy",
@@ -85,7 +85,7 @@ final class VerdictSection {
               "hidden",
               "hidden",
               "aria-label",
-              hint);
+              ariaLabel);
           markup.close();
         });
     markup.close();

@@ -87,7 +87,7 @@ public final class VerdictLine {
   private static String injectedFaultName(String selected, RunReport run) {
     Set<String> injectedKinds =
         run.faultPeriods().stream().map(FaultPeriod::kind).collect(Collectors.toSet());
-    boolean namesVariant = selected.contains("-");
+    boolean namesVariant = selected.contains("-"); // such as kill-leader, unlike plain kill
     return injectedKinds.contains(selected) || !namesVariant
         ? selected
         : Fault.fromRecordedLabel(selected)

@@ -19,7 +19,7 @@ public record Quarantine(
   public static final String KEY = "quarantine";
   private static final String FINDING = "finding";
   private static final String CASES = "cases";
-  private static final int SUGGESTED_DAYS = 30;
+  private static final int SUGGESTED_DAYS_TO_EXPIRY = 30;
 
   /** What a quarantine covers. */
   public sealed interface Target {}
@@ -28,7 +28,7 @@ public record Quarantine(
   public record Cases(String pattern) implements Target {}
 
   /**
-   * The finding with a given fingerprint.
+   * The finding with a given fingerprint: the eight hex digits that a suite prints for it.
    *
    * @param store the store that the entry applies to; empty in a suite file, where it applies to
    *     all stores
@@ -56,6 +56,7 @@ public record Quarantine(
 
   private static Quarantine ofFinding(YamlFields entry, Optional<String> store) {
     entry.requireKnownKeys(FINDING, "owner", "reason", "expires");
+    // Called only to reject a malformed fingerprint.
     entry.stringMatching(
         FINDING, "[0-9a-f]{8}", "expected the eight hex digits that a suite prints");
     return parse(
@@ -82,7 +83,7 @@ public record Quarantine(
    */
   public static String lineToPaste(String fingerprint, LocalDate today) {
     return "- {finding: \"%s\", owner: TEAM, reason: \"ISSUE\", expires: %s}"
-        .formatted(fingerprint, today.plusDays(SUGGESTED_DAYS));
+        .formatted(fingerprint, today.plusDays(SUGGESTED_DAYS_TO_EXPIRY));
   }
 
   /** The pattern for the names of the covered cases; empty if the entry names a finding. */

@@ -33,6 +33,7 @@ record ConfiguredFaults(StoreDescription store) {
         .forEach(missing::remove);
     List<Map<Capability, String>> missingByRole =
         store.faultTargetRoles().stream().map(this::missingCapabilities).toList();
+    // What all roles lack, the first one lacks too; its reason is the one reported.
     missingByRole
         .getFirst()
         .forEach((capability, why) -> {

@@ -28,6 +28,7 @@ final class DescribedClusterStarter {
    * Starts a cluster. If that fails, may retry with support for fewer kinds of faults.
    *
    * @param runsClientPrograms whether to start the store's client program, too
+   * @param keys keeps the run's data apart from other data in a store that is already running
    * @param addressListener receives the addresses of the servers
    */
   static Cluster start(

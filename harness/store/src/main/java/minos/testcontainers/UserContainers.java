@@ -69,7 +69,7 @@ sealed interface UserContainers {
               .distinct()
               .toList();
       ParallelTasks.forEach(started, RuntimeException.class, GenericContainer::stop);
-      // Remove unused networks: Docker has addresses for about 30, and each seed may create one.
+      // Remove unused networks: Docker has subnets for only about 30, and each run may create one.
       networks.stream().filter(Individual::isUnused).forEach(Network::close);
     }
 

@@ -18,7 +18,8 @@ final class VolatileFile implements Disk.File {
   private final List<Change> unsynced = new ArrayList<>();
 
   /**
-   * The number of fsynced changes that still wait for the file's directory entry to become durable.
+   * How many of the oldest changes in {@link #unsynced} were fsynced, but still wait for the file's
+   * directory entry to become durable.
    */
   private int changesAwaitingDirSync;
 
@@ -209,13 +210,14 @@ final class VolatileFile implements Disk.File {
     if (random.nextBoolean()) {
       unsynced.clear(); // none of the unsynced changes reached the disk
     }
-    boolean keepsRandomSectors = random.nextInt(3) == 0;
-    int intactChanges = random.nextInt(unsynced.size() + 1);
+    // Either all changes are torn, or the oldest survive, the next is torn, and the rest are lost.
+    boolean tearsAllChanges = random.nextInt(3) == 0;
+    int intactCount = random.nextInt(unsynced.size() + 1);
     for (int i = 0; i < unsynced.size(); i++) {
       Change change = unsynced.get(i);
-      if (keepsRandomSectors || i == intactChanges) {
+      if (tearsAllChanges || i == intactCount) {
         tear(file, change, random);
-      } else if (i < intactChanges) {
+      } else if (i < intactCount) {
         change.applyTo(file);
       }
     }

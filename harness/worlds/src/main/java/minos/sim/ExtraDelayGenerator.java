@@ -11,7 +11,7 @@ final class ExtraDelayGenerator {
   private final int nodeCount;
   private final RandomGenerator random;
   private int slowNode;
-  private long nextChangeNanos;
+  private long slowNodeUntilNanos;
 
   ExtraDelayGenerator(ExtraDelayRule rule, int nodeCount, RandomGenerator random) {
     this.rule = rule;
@@ -30,9 +30,9 @@ final class ExtraDelayGenerator {
       case NONE -> 0;
       case NEWEST_LAST -> random.nextDouble() < DELAY_PROBABILITY ? nanosBetweenMillis(50, 300) : 0;
       case PRIORITIES -> {
-        if (now >= nextChangeNanos) {
+        if (now >= slowNodeUntilNanos) {
           slowNode = random.nextInt(nodeCount);
-          nextChangeNanos = now + nanosBetweenMillis(200, 2_000);
+          slowNodeUntilNanos = now + nanosBetweenMillis(200, 2_000);
         }
         yield from == slowNode ? nanosBetweenMillis(20, 150) : 0;
       }

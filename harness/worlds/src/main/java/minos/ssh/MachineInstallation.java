@@ -173,9 +173,9 @@ public record MachineInstallation(
       // Invalidate all other installations, since this script may overwrite what they installed.
       host.runOrFail("rm -f " + storesFolder(host) + "/*/.minos-*");
     }
-    // Close fd 9, the lock of the HostLease, so that daemons started by the script do not inherit
-    // it. Then drop the private files that the script changed from the removal list, since a later
-    // run could not restore them.
+    // Line 1 runs the script with fd 9 closed, so that its daemons do not inherit the lock of the
+    // HostLease. Line 2 takes private files off the removal list if the script changed them, since
+    // a later run could not restore them. It then marks the installation as complete.
     CommandResult result =
         host.run(
             INSTALL_TIMEOUT,

@@ -26,10 +26,12 @@ import minos.wire.MessageCodec;
  * would count a later leader's answer as a duplicate or an error.
  */
 final class CourseReplica implements InMemoryServer.Callbacks {
+  /** As a destination, all replicas; as a leader, "unknown". */
   static final String BROADCAST_ID = "FFFF";
+
   private static final String OK = "ok";
   private static final String REDIRECT = "redirect";
-  private static final String DATA_FIELD = "data";
+  private static final String RAFT_MESSAGE_FIELD = "data";
 
   private final NodeId self;
   private final InMemoryServer server;
@@ -88,7 +90,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
       case "hello" -> {}
       default -> {
         NodeId peer = new NodeId(message.string("src"));
-        Message raftMessage = MessageCodec.fromBase64(message.string(DATA_FIELD));
+        Message raftMessage = MessageCodec.fromBase64(message.string(RAFT_MESSAGE_FIELD));
         server.step(new Event.Received(peer, raftMessage));
       }
     }
@@ -143,7 +145,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   @Override
   public void send(NodeId to, Message message) {
     Map<String, Object> fields = newMessage(to.name(), message.getClass().getSimpleName());
-    fields.put(DATA_FIELD, MessageCodec.toBase64(message));
+    fields.put(RAFT_MESSAGE_FIELD, MessageCodec.toBase64(message));
     sender.accept(JsonFormatter.of(fields));
   }
 

@@ -19,7 +19,7 @@ public final class ConnectedClients {
   private final int maxClients;
 
   private final Set<ClientConnection> connected = ConcurrentHashMap.newKeySet();
-  private final AtomicLong totalReserved = new AtomicLong();
+  private final AtomicLong totalReservedBytes = new AtomicLong();
 
   ConnectedClients(int maxClients) {
     this.maxClients = maxClients;
@@ -34,7 +34,7 @@ public final class ConnectedClients {
 
   void remove(ClientConnection client) {
     connected.remove(client);
-    totalReserved.addAndGet(-client.stopAccounting());
+    totalReservedBytes.addAndGet(-client.stopAccounting());
   }
 
   /**
@@ -47,7 +47,7 @@ public final class ConnectedClients {
       return false;
     }
     boolean staysConnected = true;
-    long total = totalReserved.addAndGet(bytes);
+    long total = totalReservedBytes.addAndGet(bytes);
     while (total > MAX_BYTES) {
       Optional<ClientConnection> largestConsumer = minBy(each -> -each.reservedBytes());
       if (largestConsumer.isEmpty()) {
@@ -57,14 +57,14 @@ public final class ConnectedClients {
         staysConnected = false;
       }
       evict(largestConsumer.get());
-      total = totalReserved.get();
+      total = totalReservedBytes.get();
     }
     return staysConnected;
   }
 
   void release(ClientConnection client, long bytes) {
     if (client.tryAddReservedBytes(-bytes)) {
-      totalReserved.addAndGet(-bytes);
+      totalReservedBytes.addAndGet(-bytes);
     }
   }
 
@@ -74,7 +74,7 @@ public final class ConnectedClients {
 
   /** The memory that requests and responses of clients use. */
   public long reservedBytes() {
-    return totalReserved.get();
+    return totalReservedBytes.get();
   }
 
   /** Whether all responses so far have been passed to the kernel. */

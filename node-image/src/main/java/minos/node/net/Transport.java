@@ -6,8 +6,8 @@ import minos.bytes.MalformedBytesException;
 import minos.wire.Frame;
 
 /**
- * An open connection, after the hello frame. Sends the frames in its {@link minos.wire.Outbox}
- * without blocking, and passes incoming frames to its {@link Receiver}.
+ * An open connection, after the hello frame that identifies the caller. Sends the frames in its
+ * {@link minos.wire.Outbox} without blocking, and passes incoming frames to its {@link Receiver}.
  */
 interface Transport {
   /** Receives the frames of a connection. */

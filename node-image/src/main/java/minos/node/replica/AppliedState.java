@@ -94,6 +94,7 @@ final class AppliedState {
    */
   private Reply execute(Entry entry, long nowNanos) {
     try {
+      // Without a planted flaw, the rules return the entry's payload and timestamp unchanged.
       TimestampedCommand stamped =
           TimestampedCommand.decode(rules.executedAs(entry.payload(), self));
       clock.advanceTo(stamped.timeNanos(), nowNanos);

@@ -10,6 +10,8 @@ import minos.raft.StorageRules;
 
 /** Reads the segments of a log up to the first damage. */
 final class LogReader {
+  private static final long FILE_START = 0;
+
   private final Disk disk;
   private final TermAndVoteFile.Slot slot;
   private final StorageRules rules;
@@ -78,7 +80,7 @@ final class LogReader {
       throws IOException {
     if (!segmentNames.containsKey(number)) {
       throw new LogCorruptedException(
-          name, /* offset= */ 0, "the file is missing, but a later one exists");
+          name, FILE_START, "the file is missing, but a later one exists");
     }
     try (Disk.File file = disk.open(name)) {
       SegmentHeader header = readHeader(file, number, name);
@@ -117,10 +119,10 @@ final class LogReader {
   private SegmentHeader readHeader(Disk.File file, long number, String name) throws IOException {
     SegmentHeader header =
         SegmentHeader.read(name, file)
-            .orElseThrow(() -> new LogCorruptedException(name, 0, "damaged header"));
+            .orElseThrow(() -> new LogCorruptedException(name, FILE_START, "damaged header"));
     if (header.number() != number || header.folderId() != slot.folderId()) {
       throw new LogCorruptedException(
-          name, 0, "the file belongs to another server or to another part of the log");
+          name, FILE_START, "the file belongs to another server or to another part of the log");
     }
     return header;
   }
@@ -133,7 +135,7 @@ final class LogReader {
     }
     Optional<String> mismatch = rebuilder.whyNotContiguous(header);
     if (mismatch.isPresent()) {
-      throw new LogCorruptedException(name, 0, mismatch.get());
+      throw new LogCorruptedException(name, FILE_START, mismatch.get());
     }
     rebuilder.enterSegment(header);
   }
@@ -142,7 +144,7 @@ final class LogReader {
       throws LogCorruptedException {
     if (segmentNames.lastKey() < slot.extent().lastSegment()) {
       throw new LogCorruptedException(
-          LogSegments.fileName(slot.extent().lastSegment()), 0, "the file is missing");
+          LogSegments.fileName(slot.extent().lastSegment()), FILE_START, "the file is missing");
     }
     if (rebuilder.batchCount() < slot.extent().batchCount()) {
       throw new LogCorruptedException(

@@ -4,8 +4,9 @@ import java.util.List;
 
 /**
  * Flaws in the handling of clients and their sessions. Each flaw has an id, a title, where the bug
- * was seen, the violated property, how to trigger it, and who can observe it. Its comment states
- * the correct rule, then what goes wrong here.
+ * was seen, the violated property, how to trigger it, and who can observe it ({@code STEPS}: the
+ * invariant checkers; {@code SERVICE}: clients, as degraded service). Its comment states the
+ * correct rule, then what goes wrong here. A bare § refers to the Raft paper.
  */
 final class ClientFlaws {
   static final List<Flaw> ALL =
@@ -24,8 +25,8 @@ final class ClientFlaws {
             }
           },
 
-          // Sessions must expire by log time (dissertation §6.3). Here servers expire them at
-          // different entries and diverge.
+          // Sessions must expire by the timestamps in the log (dissertation §6.3). Here servers
+          // expire them at different entries and diverge.
           new Flaw(
               "CL03",
               "Each server expires sessions by its own clock, so that states differ.",

@@ -10,8 +10,9 @@ import minos.raft.TermAndVote;
 
 /**
  * Flaws in elections and the transfer of leadership. Each flaw has an id, a title, where the bug
- * was seen, the violated property, how to trigger it, and who can observe it. Its comment states
- * the correct rule, then what goes wrong here.
+ * was seen, the violated property, how to trigger it, and who can observe it ({@code STEPS}: the
+ * invariant checkers; {@code SERVICE}: clients, as degraded service). Its comment states the
+ * correct rule, then what goes wrong here. A bare § refers to the Raft paper.
  */
 final class ElectionFlaws {
   static final List<Flaw> ALL =
@@ -28,7 +29,7 @@ final class ElectionFlaws {
               FlawVisibility.STEPS) {
             @Override
             public long voteLeavesAfter(long ballotWrite) {
-              return 0;
+              return 0; // waits for no disk write
             }
           },
 

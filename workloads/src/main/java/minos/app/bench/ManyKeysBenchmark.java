@@ -9,11 +9,11 @@ import minos.raft.NodeId;
 
 /** Measures a store with many keys: latency during snapshots, restart time, and memory. */
 record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
-  private static final int OUTSTANDING = 64;
+  private static final int OUTSTANDING_PUTS = 64;
   private static final BenchLoad PUTS =
       new BenchLoad(
           BenchLoad.Kind.PUT,
-          OUTSTANDING,
+          OUTSTANDING_PUTS,
           /* warmUp= */ Duration.ZERO,
           /* duration= */ Duration.ZERO);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -59,15 +59,15 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
           "nothing to compare: within %d s the servers took %s", TIMEOUT.toSeconds(), problem);
       return;
     }
-    double quietMillis = withoutSnapshot.percentile(99) / 1e6;
-    double busyMillis = duringSnapshot.percentile(99) / 1e6;
+    double quietP99Millis = withoutSnapshot.percentile(99) / 1e6;
+    double snapshotP99Millis = duringSnapshot.percentile(99) / 1e6;
     out.printLine(
         "puts over all keys, %d outstanding: p99 %.1f ms; during snapshots %.1f ms, %.1f times"
             + " that; %,d and %,d puts",
-        OUTSTANDING,
-        quietMillis,
-        busyMillis,
-        busyMillis / quietMillis,
+        OUTSTANDING_PUTS,
+        quietP99Millis,
+        snapshotP99Millis,
+        snapshotP99Millis / quietP99Millis,
         withoutSnapshot.size(),
         duringSnapshot.size());
   }

@@ -145,10 +145,10 @@ final class RaftBenchCommand implements Callable<Integer> {
         etcdCluster.startAll();
         systems.add(etcdCluster);
       }
-      Duration time = Duration.ofSeconds(seconds);
+      Duration measurementTime = Duration.ofSeconds(seconds);
       SystemComparisonBenchmark bench = new SystemComparisonBenchmark(systems, out);
-      bench.warmUp(time.multipliedBy(WARM_UP_FACTOR));
-      bench.run(outstanding, time, rounds);
+      bench.warmUp(measurementTime.multipliedBy(WARM_UP_FACTOR));
+      bench.run(outstanding, measurementTime, rounds);
       if (keys > 0) {
         new ManyKeysBenchmark(servers, out).run(keys);
       }

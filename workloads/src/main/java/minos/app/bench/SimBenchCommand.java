@@ -128,15 +128,15 @@ final class SimBenchCommand implements Callable<Integer> {
   private Validity runSequentially(RunRequest request) throws FileAccessException, ClusterFailed {
     List<RepeatedRuns.Result> results = new ArrayList<>();
     new RepeatedRuns(request, runs, /* threads= */ 1, RunListener.NONE).run(results::add);
-    List<Long> nanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
+    List<Long> sortedNanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
     printLine(
         "%s runs of %s one by one: first %s, median %s, longest %s"
             .formatted(
                 runs,
                 Durations.label(request.test().time()),
                 Durations.readable(results.getFirst().nanos()),
-                Durations.readable(nanos.get(nanos.size() / 2)),
-                Durations.readable(nanos.getLast())));
+                Durations.readable(sortedNanos.get(sortedNanos.size() / 2)),
+                Durations.readable(sortedNanos.getLast())));
     return worstValidity(results);
   }
 
@@ -154,7 +154,7 @@ final class SimBenchCommand implements Callable<Integer> {
    * The result of running a seed twice.
    *
    * @param digest the SHA-256 of the history, in hex; empty if the two histories differ
-   * @param steps protocol steps of the nodes in each run
+   * @param steps the messages that nodes received in one run, which count as protocol steps
    * @param nanos real time of one run
    */
   private record RepeatResult(Optional<String> digest, long steps, long nanos) {}
@@ -172,9 +172,9 @@ final class SimBenchCommand implements Callable<Integer> {
             .mapToObj(number -> runTwice(test.withSeed(test.seed() + number), workload, system))
             .toList();
     long steps = results.stream().mapToLong(RepeatResult::steps).sum();
-    long nanos = Math.max(1, results.stream().mapToLong(RepeatResult::nanos).sum());
+    long totalNanos = Math.max(1, results.stream().mapToLong(RepeatResult::nanos).sum());
     printLine(
-        "%,d protocol steps per second per thread".formatted(Math.round(steps * 1e9 / nanos)));
+        "%,d protocol steps per second per thread".formatted(Math.round(steps * 1e9 / totalNanos)));
     long mismatches = results.stream().filter(result -> result.digest().isEmpty()).count();
     MessageDigest totalDigest = Sha256.newDigest();
     results.forEach(result ->

@@ -18,7 +18,7 @@ import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.text.TextTable;
 
-/** Prints a line for each test, a report of each failure, and the totals. */
+/** Prints a line for each test of the CS3700 course, a report of each failure, and the totals. */
 final class CourseReport {
   /** The column widths; a negative width means right-aligned. */
   private static final TextTable TABLE = new TextTable(14, -6, 16, -11, -11, -11, -14);
@@ -65,7 +65,7 @@ final class CourseReport {
     List<Object> cells =
         new ArrayList<>(
             List.of(name(run.config()), run.seed(), VerdictLine.verdict(run.validity())));
-    Stream.of(CourseMetric.values()).map(metric -> cell(run, metric)).forEach(cells::add);
+    Stream.of(CourseMetric.values()).map(metric -> scoreCell(run, metric)).forEach(cells::add);
     printRow(cells);
     run.shortfalls().forEach(line -> console.say("  why     " + line));
     RunReport report = RunReportWriter.write(run.finished());
@@ -75,7 +75,7 @@ final class CourseReport {
     }
   }
 
-  private static String cell(ScoredRun run, CourseMetric metric) {
+  private static String scoreCell(ScoredRun run, CourseMetric metric) {
     double value = run.scores().valueOf(metric);
     String formatted =
         metric == CourseMetric.MEDIAN_LATENCY

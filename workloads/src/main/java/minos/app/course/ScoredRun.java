@@ -19,7 +19,7 @@ import minos.results.FinishedRun;
 import minos.schema.StoredJsonFormat;
 
 /**
- * The result of a course test: Minos's verdict and the course's scores.
+ * The result of a test of the CS3700 course: Minos's verdict and the course's scores.
  *
  * @param shortfalls the unmet requirements of the course, one line each
  * @param grades the grade of each metric that has limits
@@ -70,8 +70,8 @@ record ScoredRun(
     int requestCount = (int) invocations.stream().filter(op -> op.time() < loadEndNanos).count();
     long cutoffNanos = scoringCutoffNanos(invocations, requestCount);
     Scores.Accumulator accumulator = new Scores.Accumulator(finished.info().test().nodeNames());
-    Path log = finished.folder().nodesFolder().resolve("messages.jsonl");
-    try (BufferedReader lines = Files.newBufferedReader(log)) {
+    Path messageLog = finished.folder().nodesFolder().resolve("messages.jsonl");
+    try (BufferedReader lines = Files.newBufferedReader(messageLog)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode message = JSON.readTree(line);
         long time = message.path("time").asLong();
@@ -86,15 +86,17 @@ record ScoredRun(
         }
       }
     } catch (IOException e) {
-      throw new FileAccessException("cannot compute the scores: " + log + ": " + e.getMessage());
+      throw new FileAccessException(
+          "cannot compute the scores: " + messageLog + ": " + e.getMessage());
     }
     return accumulator.scores(requestCount);
   }
 
   /**
-   * How long after the first request messages still count: until just before the final reads. If
-   * the first request is sent late, the final reads follow it sooner than the history suggests. So
-   * the cutoff leaves a margin of up to half the pause before those reads.
+   * How long after the first request messages still count: until just before the final reads. This
+   * is computed from the history, but applied to the message log. There the gap is shorter if the
+   * first request was sent late. So the cutoff leaves a margin of up to half the pause before those
+   * reads.
    *
    * @param requestCount number of requests before the final reads
    */
@@ -102,9 +104,11 @@ record ScoredRun(
     if (invocations.size() <= requestCount) {
       return Long.MAX_VALUE;
     }
-    long readsStart = invocations.get(requestCount).time();
-    long pause = readsStart - invocations.get(requestCount - 1).time();
-    return readsStart - Math.min(MAX_MARGIN_NANOS, pause / 2) - invocations.getFirst().time();
+    long finalReadsStart = invocations.get(requestCount).time();
+    long pauseNanos = finalReadsStart - invocations.get(requestCount - 1).time();
+    return finalReadsStart
+        - Math.min(MAX_MARGIN_NANOS, pauseNanos / 2)
+        - invocations.getFirst().time();
   }
 
   private String json() {

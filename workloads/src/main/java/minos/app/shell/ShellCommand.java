@@ -192,16 +192,16 @@ public final class ShellCommand implements Callable<Integer> {
       ShellInterpreter interpreter = new ShellInterpreter(session, console::say);
       BufferedReader lines =
           new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
-      int worstCode = ExitCode.VALID;
+      int worstExitCode = ExitCode.VALID;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         console.say(Prompt.TEXT + line);
         VerbResult result = interpreter.run(line);
         if (result instanceof VerbResult.Quit) {
           break;
         }
-        worstCode = Math.max(worstCode, exitCode(result));
+        worstExitCode = Math.max(worstExitCode, exitCode(result));
       }
-      return worstCode;
+      return worstExitCode;
     }
   }
 

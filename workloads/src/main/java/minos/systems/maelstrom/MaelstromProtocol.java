@@ -28,8 +28,8 @@ final class MaelstromProtocol implements MessageProtocol {
   /** Sender of the first messages, before there are clients. */
   private static final String HANDSHAKE_SENDER = "c0";
 
-  private static final long INIT_MESSAGE_ID = 1;
-  private static final long TOPOLOGY_MESSAGE_ID = 2;
+  private static final long INIT_REQUEST_ID = 1;
+  private static final long TOPOLOGY_REQUEST_ID = 2;
 
   private final List<String> nodes;
   private final WorkloadRpcTranslator translator;
@@ -40,6 +40,7 @@ final class MaelstromProtocol implements MessageProtocol {
   /** For each node, the id of the handshake message that it has not answered yet. */
   private final Map<String, Long> pendingHandshakes = new ConcurrentHashMap<>();
 
+  /** For the {@code id} of a whole message, which is not the {@code msg_id} in its body. */
   private final AtomicLong nextMessageId = new AtomicLong();
 
   private final Set<String> remarks = new TreeSet<>();
@@ -47,7 +48,7 @@ final class MaelstromProtocol implements MessageProtocol {
   /** The logs that clients have used in the kafka workload. */
   private final Set<String> kafkaLogs = new TreeSet<>();
 
-  private long lastRequestId = TOPOLOGY_MESSAGE_ID;
+  private long lastRequestId = TOPOLOGY_REQUEST_ID;
 
   /**
    * Creates the protocol for one cluster.
@@ -80,14 +81,14 @@ final class MaelstromProtocol implements MessageProtocol {
 
   @Override
   public Optional<ObjectNode> firstMessage(String node) {
-    ObjectNode body = body("init", INIT_MESSAGE_ID).put("node_id", node);
+    ObjectNode body = body("init", INIT_REQUEST_ID).put("node_id", node);
     nodes.forEach(body.putArray("node_ids")::add);
-    pendingHandshakes.put(node, INIT_MESSAGE_ID);
+    pendingHandshakes.put(node, INIT_REQUEST_ID);
     return Optional.of(message(HANDSHAKE_SENDER, node, body));
   }
 
   private ObjectNode topologyMessage(String node) {
-    ObjectNode body = body("topology", TOPOLOGY_MESSAGE_ID);
+    ObjectNode body = body("topology", TOPOLOGY_REQUEST_ID);
     body.set("topology", JsonTrees.toTree(topology.neighbors(nodes)));
     return message(HANDSHAKE_SENDER, node, body);
   }
@@ -161,15 +162,15 @@ final class MaelstromProtocol implements MessageProtocol {
     if (id == null) {
       return new Interpretation.Forward(List.of()); // to nobody
     }
-    String requestType = id == INIT_MESSAGE_ID ? "init" : "topology";
+    String requestType = id == INIT_REQUEST_ID ? "init" : "topology";
     String type = body.path("type").asText();
     if (!type.equals(requestType + "_ok")) {
       return new Interpretation.Invalid(
           "answered %s with '%s'".formatted(requestType, type.isEmpty() ? "nothing" : type));
     }
     pendingHandshakes.remove(node);
-    if (id == INIT_MESSAGE_ID && translator.workload().equals(WorkloadRpcTranslator.BROADCAST)) {
-      pendingHandshakes.put(node, TOPOLOGY_MESSAGE_ID);
+    if (id == INIT_REQUEST_ID && translator.workload().equals(WorkloadRpcTranslator.BROADCAST)) {
+      pendingHandshakes.put(node, TOPOLOGY_REQUEST_ID);
       return new Interpretation.Reply(topologyMessage(node));
     }
     return new Interpretation.Ready();

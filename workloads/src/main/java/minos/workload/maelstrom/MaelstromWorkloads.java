@@ -26,9 +26,9 @@ public final class MaelstromWorkloads {
    */
   private static final double READ_TAPER_START = 5000;
 
-  private static final Invocation READ = new Invocation("read", null, null);
+  private static final Invocation READ = withoutArguments("read");
 
-  private static final Invocation GENERATE = new Invocation("generate", null, null);
+  private static final Invocation GENERATE = withoutArguments("generate");
   private static final int PAYLOAD_COUNT = 128;
 
   public static final Workload ECHO =
@@ -70,14 +70,14 @@ public final class MaelstromWorkloads {
       convergenceWorkload(
           "g-counter",
           "an eventually consistent counter that only grows (Maelstrom)",
-          "eventual-counter",
+          /* check= */ "eventual-counter",
           randomOperations(additions(0, 5)));
 
   public static final Workload PN_COUNTER =
       convergenceWorkload(
           "pn-counter",
           "an eventually consistent counter that grows and shrinks (Maelstrom)",
-          "eventual-counter",
+          /* check= */ "eventual-counter",
           randomOperations(additions(-5, 5)));
 
   /** The final reads poll all logs from offset 0. */
@@ -101,7 +101,7 @@ public final class MaelstromWorkloads {
             name,
             summary,
             options -> LogOperationGenerator.of(options, isTransactional),
-            oncePerClient(new Invocation("poll-all", null, null)),
+            oncePerClient(withoutArguments("poll-all")),
             aggregateCheck("kafka"))
         .withSettings(Map.of(TransactionGenerator.WRITES_SETTING, TransactionGenerator.WRITES_HELP))
         .withPauseBeforeFinalReads(CONVERGENCE_PAUSE);
@@ -110,7 +110,7 @@ public final class MaelstromWorkloads {
   /** A workload in which each update goes to one node, and must reach all nodes after a pause. */
   private static DeclaredWorkload convergenceWorkload(
       String name, String summary, String check, Function<Options, Generator> operations) {
-    Generator readAll = Generators.once(new Invocation("read-all", null, null));
+    Generator readAll = Generators.once(withoutArguments("read-all"));
     return new DeclaredWorkload(
             name, summary, operations, options -> readAll, aggregateCheck(check))
         .withPauseBeforeFinalReads(CONVERGENCE_PAUSE);
@@ -124,8 +124,12 @@ public final class MaelstromWorkloads {
     return options -> Generators.each(Collections.nCopies(options.concurrency(), invocation));
   }
 
+  private static Invocation withoutArguments(String f) {
+    return new Invocation(f, /* key= */ null, /* value= */ null);
+  }
+
   private static Invocation echo(String payload) {
-    return new Invocation("echo", null, payload);
+    return new Invocation("echo", /* key= */ null, payload);
   }
 
   private static Generator broadcasts(Options options) {

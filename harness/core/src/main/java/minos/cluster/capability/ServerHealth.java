@@ -39,7 +39,7 @@ public interface ServerHealth {
     return Optional.empty();
   }
 
-  /** When the first process ended without an injected fault; empty if unknown. */
+  /** When the first process ended without an injected fault, in nanoseconds; empty if unknown. */
   default OptionalLong firstDeath() {
     return OptionalLong.empty();
   }

@@ -63,9 +63,9 @@ public final class RunIndex {
         .flatMap(Optional::stream)
         .toList()
         .forEach(summary -> current.put(summary.path(), summary));
-    boolean changed = !uncached.isEmpty() || current.size() != cachedByPath.size();
+    boolean isCacheOutdated = !uncached.isEmpty() || current.size() != cachedByPath.size();
     cachedByPath = current;
-    if (changed) {
+    if (isCacheOutdated) {
       RunCache.write(results, current.values());
     }
     return current.values().stream()

@@ -14,10 +14,11 @@ import minos.store.description.ClusterPlaceholders;
 import minos.time.Time;
 
 /**
- * Pools the client programs of a run. Runs on the event loop.
+ * Pools the client programs of a run: the user's executables that talk to the store. Runs on the
+ * event loop.
  *
- * <p>Each unknown outcome starts a new logical process, but programs are reused because they may be
- * slow to start.
+ * <p>Each unknown outcome starts a new process in the history, but programs are reused because they
+ * may be slow to start.
  */
 public final class ClientProgramPool {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);

@@ -31,7 +31,7 @@ public final class RunKeys {
   /** Keys in [0, limit) map to offset + key. Other keys get sequential slots above the limit. */
   private static final long DIRECT_KEY_LIMIT = KEYS_PER_RUN / 2;
 
-  private static final Set<String> KEYLESS_OPERATIONS =
+  private static final Set<String> OPERATIONS_WITHOUT_KEY_FIELD =
       Set.of("txn", "send", "send-commit", "send-abort", "poll");
   private static final Pattern NUMBER = Pattern.compile("0|[1-9]\\d{0,17}");
 
@@ -127,8 +127,8 @@ public final class RunKeys {
    * Translates the keys of an operation for the store. An operation without a key, as in the bank
    * workload, gets the run's first key.
    *
-   * @throws IllegalArgumentException if the operation could touch other data. The check before the
-   *     run may have missed this operation, since it only looks at samples.
+   * @throws IllegalArgumentException if the operation could touch data that is not the run's. The
+   *     same check runs before the run, but only on sample operations.
    */
   public Op toStore(Op op) {
     if (offset == 0) {
@@ -139,7 +139,8 @@ public final class RunKeys {
       throw new IllegalArgumentException(obstacle.get());
     }
     Object key = op.key();
-    boolean needsNoKey = KEYLESS_OPERATIONS.contains(op.f()) && EmbeddedKeys.hasKeysInValue(op);
+    boolean needsNoKey =
+        OPERATIONS_WITHOUT_KEY_FIELD.contains(op.f()) && EmbeddedKeys.hasKeysInValue(op);
     Object defaultKey = needsNoKey ? null : (Object) offset;
     Op storeOp =
         new Op(

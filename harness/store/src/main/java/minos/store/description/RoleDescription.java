@@ -16,7 +16,7 @@ import minos.store.request.RequestDescription;
 import minos.yaml.YamlFields;
 
 /**
- * Describes the servers of one role.
+ * Describes the servers of one role: a group of nodes with the same settings.
  *
  * @param yaml the role's keys in the file, for messages
  * @param versions how to start the servers of each version
@@ -120,6 +120,7 @@ public record RoleDescription(
         : image(node, initialVersion(node), /* store= */ "").orElseThrow().location();
   }
 
+  /** Whether the description suggests that the servers talk to each other. */
   boolean hasPeers() {
     return startup.attached().isPresent()
         || server().hasPeers()
@@ -166,7 +167,7 @@ public record RoleDescription(
   /**
    * The location of a server of this role, if other servers reach it directly.
    *
-   * @param number see {@link ServerLocation}
+   * @param number the node's number, from 1
    */
   public ServerLocation location(
       String node, int number, String address, Path data, Map<String, Integer> ports) {

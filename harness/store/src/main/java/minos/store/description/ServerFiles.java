@@ -27,8 +27,8 @@ public record ServerFiles(
     List<FileTemplate> templates) {
 
   /**
-   * Returns a predicate that tests a file's kind. Paths may be absolute or relative to {@code
-   * {data}}.
+   * Returns a predicate that tests a file's kind. Paths may be absolute or relative to the server's
+   * data folder.
    */
   public BiPredicate<StoredFiles.Kind, String> kindMatcher(ServerLocation server) {
     Map<StoredFiles.Kind, List<PathMatcher>> patterns = new EnumMap<>(StoredFiles.Kind.class);

@@ -93,7 +93,7 @@ record EtcdRevisionRequests(String prefix) {
       if (step.has("response_range")) {
         results.add(rangeResult(step.get("response_range")));
       } else if (step.has("response_put")) {
-        results.add(null);
+        results.add(null); // a put has no result
       } else {
         results.add(step.path("response_delete_range").path("deleted").asLong());
       }

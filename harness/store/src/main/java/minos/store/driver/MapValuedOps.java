@@ -39,7 +39,10 @@ final class MapValuedOps {
     return requested;
   }
 
-  /** Builds a poll's result for logs stored as lists, where offset = index. */
+  /**
+   * Builds a poll's result for logs stored as lists, where a message's offset is its index in the
+   * list.
+   */
   static <E extends Exception> Map<String, Object> pollResult(Op poll, LogReader<E> logs) throws E {
     Map<String, Object> pollResult = new TreeMap<>();
     for (Object log : fields(poll).keySet()) {

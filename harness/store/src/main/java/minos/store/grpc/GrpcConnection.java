@@ -116,12 +116,12 @@ final class GrpcConnection {
             CallOptions.DEFAULT.withStreamTracerFactory(receiver.tracer()));
 
     call.start(receiver, metadata);
-    call.request(Integer.MAX_VALUE);
+    call.request(Integer.MAX_VALUE); // accepts any number of response messages
     call.sendMessage(request);
     call.halfClose();
     Reply reply = awaitReply(call, receiver, timeout);
     if (!awaitsStatus) {
-      call.cancel("only the first message counts", null);
+      call.cancel("only the first message counts", /* cause= */ null);
     }
     if (reply.status().isOk() || receiver.serverSentStatus) {
       return reply;
@@ -169,10 +169,10 @@ final class GrpcConnection {
     try {
       return receiver.reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      call.cancel("timed out", null);
+      call.cancel("timed out", /* cause= */ null);
       throw new SocketTimeoutException();
     } catch (InterruptedException e) {
-      call.cancel("interrupted", null);
+      call.cancel("interrupted", /* cause= */ null);
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     }

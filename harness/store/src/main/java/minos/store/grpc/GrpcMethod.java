@@ -25,7 +25,7 @@ public final class GrpcMethod {
   }
 
   /**
-   * Links a file and looks up one of its methods.
+   * Resolves the types of a {@code .proto} file and looks up one of its methods.
    *
    * @param name a name that {@link #namesIn} returns for the file
    */

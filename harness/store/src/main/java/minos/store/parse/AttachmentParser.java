@@ -9,7 +9,10 @@ import minos.host.cluster.ServerPort;
 import minos.store.description.Attachment;
 import minos.yaml.YamlFields;
 
-/** Parses the key {@code attach}: addresses, or a selector of pods. */
+/**
+ * Parses the key {@code attach}, which names servers that already run: by addresses, or by a
+ * selector of pods.
+ */
 final class AttachmentParser {
   static final String KEY = "attach";
 
@@ -77,6 +80,7 @@ final class AttachmentParser {
     section.requireKnownKeys("selector", "namespace", "pods");
     String selector = section.requiredString("selector", /* example= */ "app=etcd");
     String count = section.requiredString("pods", /* example= */ "3");
+    // Called only to reject a malformed count.
     section.stringMatching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
     return new Attachment.SelectedPods(
         section.string("namespace").orElse(""), selector, Integer.parseInt(count));

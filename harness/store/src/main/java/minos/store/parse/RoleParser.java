@@ -21,7 +21,8 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
 /**
- * Parses the roles of a store description; a file without {@code roles} has a single unnamed role.
+ * Parses the roles (groups of nodes with the same settings) of a store description; a file without
+ * {@code roles} has a single unnamed role.
  *
  * @param nodeCounts the node counts that the user has chosen, see {@link
  *     minos.cluster.StoreChoices#nodeCounts}
@@ -64,7 +65,10 @@ record RoleParser(
 
   private static final int NODES_MAX = 99;
 
-  /** The role's name in a file without {@code roles}, and for a plain {@code --nodes N}. */
+  /**
+   * The role's name in a file without {@code roles}; also the key of a plain {@code --nodes N} in
+   * {@code nodeCounts}.
+   */
   private static final String UNNAMED = "";
 
   /** A role with its own and inherited settings, before nodes are assigned. */
@@ -125,6 +129,9 @@ record RoleParser(
     return roles;
   }
 
+  /**
+   * The placeholders that refer to a role, such as {@code etcd.address}, or to one of its nodes.
+   */
   private List<String> rolePlaceholders(List<Draft> drafts, String defaultRole) {
     List<String> names = new ArrayList<>();
     int nodesSoFar = 0;
@@ -154,15 +161,16 @@ record RoleParser(
     YamlFields rolesSection = root.section(KEY);
     List<Draft> drafts = new ArrayList<>();
     rolesSection.keys().forEach(name -> drafts.add(draft(rolesSection, name)));
-    List<ComposeService> chosen =
+    List<ComposeService> servicesInRoles =
         drafts.stream().flatMap(draft -> draft.services.stream()).toList();
     for (Draft draft : drafts) {
-      if (draft.services.stream().anyMatch(service -> Collections.frequency(chosen, service) > 1)) {
+      if (draft.services.stream()
+          .anyMatch(service -> Collections.frequency(servicesInRoles, service) > 1)) {
         throw draft.fields.error(
             ComposeSelectionParser.NODES, "has a service that is named twice; keep it in one role");
       }
     }
-    for (String unselectedService : compose.unselectedServices(chosen)) {
+    for (String unselectedService : compose.unselectedServices(servicesInRoles)) {
       YamlFields helperFields = withOnlyKeys(root, HELPER_INHERITED_KEYS);
       if (rolesSection.has(unselectedService)) {
         throw rolesSection.error(
@@ -229,30 +237,32 @@ record RoleParser(
 
   /** The roles that clients talk to. */
   private List<String> clientRoles(List<Draft> drafts, List<String> roleNames) {
-    List<String> explicit = StoreDescriptionParser.validatedNames(root, CLIENTS, "role", roleNames);
-    List<String> servers =
+    List<String> listedRoles =
+        StoreDescriptionParser.validatedNames(root, CLIENTS, "role", roleNames);
+    List<String> serverRoles =
         drafts.stream().filter(draft -> draft.use == NodeRole.Use.SERVER).map(Draft::name).toList();
-    if (servers.isEmpty()) {
+    if (serverRoles.isEmpty()) {
       throw root.error(KEY, "has no role of servers, only helpers; add one");
     }
-    if (explicit.isEmpty() && servers.size() > 1) {
+    if (listedRoles.isEmpty() && serverRoles.size() > 1) {
       throw root.error(
           KEY,
-          "needs 'clients', the role that clients talk to: one of " + String.join(", ", servers));
+          "needs 'clients', the role that clients talk to: one of "
+              + String.join(", ", serverRoles));
     }
     if (drafts.stream()
-        .anyMatch(draft -> draft.use == NodeRole.Use.SPARE && explicit.contains(draft.name))) {
+        .anyMatch(draft -> draft.use == NodeRole.Use.SPARE && listedRoles.contains(draft.name))) {
       throw root.error(CLIENTS, "has a role of spare nodes; name the role that they join");
     }
-    return explicit.isEmpty() ? servers : explicit;
+    return listedRoles.isEmpty() ? serverRoles : listedRoles;
   }
 
   /**
    * Returns the node count of a role, if specified.
    *
-   * @param isDefault whether a plain {@code --nodes N} applies to this role
+   * @param isDefaultRole whether a plain {@code --nodes N} applies to this role
    */
-  private OptionalInt requestedNodeCount(Draft draft, boolean isDefault) {
+  private OptionalInt requestedNodeCount(Draft draft, boolean isDefaultRole) {
     Optional<Attachment> attached = parserWithoutRolePlaceholders(draft).attachment();
     if (attached.isPresent() && !draft.name.isEmpty()) {
       return OptionalInt.of(attached.get().count());
@@ -260,7 +270,7 @@ record RoleParser(
     Optional<String> countInFile =
         draft.fields.stringMatching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
     Integer count = nodeCounts.get(draft.name);
-    if (count == null && isDefault) {
+    if (count == null && isDefaultRole) {
       count = nodeCounts.get(UNNAMED);
     }
     if (count == null && countInFile.isPresent()) {
@@ -329,21 +339,23 @@ record RoleParser(
   }
 
   /**
-   * Parses the {@code ready} request, which may also appear under {@code start}. It may use member
-   * lists, to bootstrap the cluster.
+   * Parses the {@code ready} request, which may also appear under {@code start}. It may use the
+   * placeholders that list all members, to bootstrap the cluster.
    */
   private Optional<RequestDescription> readyRequest(YamlFields fields, Placeholders placeholders) {
     for (YamlFields start : fields.sections("start")) {
       start.requireKnownKeys(
           "within", "head-start", "ready", StoreVersionParser.INITIAL_VERSIONS_KEY);
       Optional<RequestDescription> ready =
-          context.requestParser().statusRequest(start, "ready", placeholders.namesForCommand(true));
+          context
+              .requestParser()
+              .statusRequest(start, "ready", placeholders.namesForCommand(/* hasMembers= */ true));
       if (ready.isPresent()) {
         return ready;
       }
     }
     return context
         .requestParser()
-        .statusRequest(fields, "ready", placeholders.namesForCommand(true));
+        .statusRequest(fields, "ready", placeholders.namesForCommand(/* hasMembers= */ true));
   }
 }

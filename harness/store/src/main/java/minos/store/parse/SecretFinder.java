@@ -31,7 +31,7 @@ final class SecretFinder {
   /** A word of a command or URL, or a quoted string. */
   private static final String VALUE = "(?:\"([^\"\\n]+)\"|'([^'\\n]+)'|([^\\s\"'&;,}\\]]+))";
 
-  /** Stands for the key of a string that is not the value of a mapping entry. */
+  /** The key to pass for text that has none, such as a list element or a comment. */
   private static final String NO_KEY = "";
 
   private static final Pattern SECRET_KEY =

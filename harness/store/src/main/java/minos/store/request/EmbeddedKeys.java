@@ -14,12 +14,12 @@ public final class EmbeddedKeys {
 
   /** Whether the operation's keys are embedded in its invocation value. */
   public static boolean hasKeysInValue(Op op) {
-    String object = StoreOperations.objectKind(op);
+    String objectKind = StoreOperations.objectKind(op);
     return switch (op.f()) {
       case "txn", "send", "send-commit", "send-abort", "poll" ->
-          StoreOperations.BUILT_IN_OBJECTS.contains(object);
-      case "transfer" -> object.equals("bank");
-      case "inc", "read" -> object.equals("monotonic");
+          StoreOperations.BUILT_IN_OBJECTS.contains(objectKind);
+      case "transfer" -> objectKind.equals("bank");
+      case "inc", "read" -> objectKind.equals("monotonic");
       default -> false;
     };
   }

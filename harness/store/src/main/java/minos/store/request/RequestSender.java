@@ -104,6 +104,7 @@ public final class RequestSender implements AutoCloseable {
       Map<String, String> placeholders,
       Duration timeout,
       ExchangeLog log) {
+    // A status that the description gives a meaning is an answer, not a redirect.
     IntPredicate followsRedirect = status -> !description.definesStatus(status);
     RequestResult result =
         sendOnce(description.request(), placeholders, timeout, followsRedirect, log);
@@ -112,11 +113,11 @@ public final class RequestSender implements AutoCloseable {
     }
     log.recordAnswer(answer);
     // Programs such as curl print nothing if the response is cut off in its header.
-    boolean isEmptyCommandRead =
+    boolean isReadWithoutOutput =
         description.request() instanceof RequestTemplate.Command
             && !description.mayChangeState()
             && answer.text().isBlank();
-    boolean mayBeCutOff = answer.maybeTruncatedUri().isPresent() || isEmptyCommandRead;
+    boolean mayBeCutOff = answer.maybeTruncatedUri().isPresent() || isReadWithoutOutput;
     if (!mayBeCutOff || !description.needsBody(answer)) {
       return result;
     }
@@ -127,7 +128,7 @@ public final class RequestSender implements AutoCloseable {
       RequestResult secondRead = sendOnce(description.request(), placeholders, timeout);
       isComplete =
           secondRead instanceof RequestResult.Answer secondAnswer
-              && (!isEmptyCommandRead || description.isOkOrAbsent(secondAnswer));
+              && (!isReadWithoutOutput || description.isOkOrAbsent(secondAnswer));
     }
     return isComplete
         ? answer

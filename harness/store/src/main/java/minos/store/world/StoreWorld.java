@@ -97,7 +97,10 @@ public interface StoreWorld {
     return Optional.empty();
   }
 
-  /** Whether startup waits for a leader, if the store defines a {@code leads} request. */
+  /**
+   * Whether startup waits for a leader, if the store defines a {@code leads} request, which
+   * succeeds only on the leader.
+   */
   default boolean waitsForLeader() {
     return true;
   }

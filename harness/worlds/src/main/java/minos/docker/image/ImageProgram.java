@@ -21,7 +21,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an image's server executable without running the image.
+ * Reads an image's server executable without running the image, to tell whether libfaketime can
+ * change its clocks.
  *
  * @param engine the engine that has the image
  * @param container a container created from the image, and never started
@@ -129,7 +130,7 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
         .toList();
   }
 
-  /** Reads a file as Latin-1; follows symlinks. */
+  /** Reads a file as Latin-1, so that each byte is one character; follows symlinks. */
   private Optional<String> readFile(String name) {
     String currentPath = name;
     for (int linksFollowed = 0; linksFollowed < SYMLINKS_MAX; linksFollowed++) {

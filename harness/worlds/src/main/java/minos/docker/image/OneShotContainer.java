@@ -29,7 +29,7 @@ public final class OneShotContainer {
       id =
           client
               .createContainerCmd(image)
-              .withLabels(DockerLabels.forRun("probe"))
+              .withLabels(DockerLabels.forRun(/* run= */ "probe"))
               .withEntrypoint("/bin/bash", "-c", script)
               .withHostConfig(
                   HostConfig.newHostConfig()

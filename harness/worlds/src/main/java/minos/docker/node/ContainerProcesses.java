@@ -257,8 +257,8 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   /**
-   * The engine signals only the main process, so this method stops and continues its descendants
-   * itself.
+   * The engine signals only the main process, so this method itself sends STOP and CONT to the
+   * descendants.
    */
   @Override
   public void signal(Signal signal) throws FaultNotInjected {

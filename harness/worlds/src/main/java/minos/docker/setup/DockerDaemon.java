@@ -66,7 +66,7 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
         return;
       }
       String pidString = Files.readString(PID_FILE).strip();
-      if (pidString.matches("\\d{1,9}") && isDaemon(Long.parseLong(pidString))) {
+      if (pidString.matches("\\d{1,9}") && isDockerd(Long.parseLong(pidString))) {
         progress.accept("dockerd is already running as process " + pidString);
         return;
       }
@@ -77,7 +77,7 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
     }
   }
 
-  private static boolean isDaemon(long pid) {
+  private static boolean isDockerd(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().command())
         .filter(command -> command.endsWith("dockerd"))

@@ -20,7 +20,7 @@ public record DoctorFinding(Status status, String subject, String detail, String
   }
 
   static DoctorFinding ok(String subject, String detail) {
-    return new DoctorFinding(Status.OK, subject, detail, "");
+    return new DoctorFinding(Status.OK, subject, detail, /* remedy= */ "");
   }
 
   static DoctorFinding missing(String subject, String detail, String remedy) {

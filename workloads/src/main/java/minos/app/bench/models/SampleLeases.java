@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import minos.model.Call;
 
-/** Leases with grant and revoke; the state is each lease's owner, or 0. */
+/** Leases with grant and revoke; the state is each lease's owner. */
 final class SampleLeases implements SampleObject<List<Long>> {
   private static final int LEASES = 4;
+  private static final long NO_OWNER = 0;
 
   @Override
   public String name() {
@@ -19,7 +20,7 @@ final class SampleLeases implements SampleObject<List<Long>> {
 
   @Override
   public List<Long> initial() {
-    return Collections.nCopies(LEASES, 0L);
+    return Collections.nCopies(LEASES, NO_OWNER);
   }
 
   @Override
@@ -36,12 +37,13 @@ final class SampleLeases implements SampleObject<List<Long>> {
   public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
     int lease = arguments.getFirst().intValue();
     long owner = state.get(lease);
-    long caller = arguments.getLast();
+    boolean isFree = owner == NO_OWNER;
+    long caller = arguments.getLast(); // meaningless for a read
     return switch (f) {
-      case "grant" ->
-          new Effect<>(owner == 0 ? withElement(state, lease, caller) : state, owner == 0);
+      case "grant" -> new Effect<>(isFree ? withElement(state, lease, caller) : state, isFree);
       case "revoke" ->
-          new Effect<>(owner == caller ? withElement(state, lease, 0) : state, owner == caller);
+          new Effect<>(
+              owner == caller ? withElement(state, lease, NO_OWNER) : state, owner == caller);
       default -> new Effect<>(state, owner);
     };
   }

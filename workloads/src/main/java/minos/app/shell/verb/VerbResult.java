@@ -22,6 +22,6 @@ public sealed interface VerbResult {
   record Quit() implements VerbResult {}
 
   static VerbResult ok(String answer) {
-    return new Ok(answer, List.of());
+    return new Ok(answer, /* table= */ List.of());
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All commands of the shell. */
+/** All commands ("verbs") of the shell. */
 public final class Verbs {
   private static final List<Verb> OBJECT_VERBS = ObjectVerbs.all();
   private static final List<Verb> SERVER_VERBS =
