@@ -8,8 +8,8 @@ import java.util.Map;
 import minos.report.Paint;
 
 /**
- * The output streams of commands. Escapes anything that a CI runner would execute, except in {@link
- * #annotate}.
+ * The output streams of commands. Escapes text that a CI runner would take for a command in the
+ * log, except in {@link #annotate}.
  *
  * @param live whether lines can be overwritten, as on a terminal
  * @param colour whether ANSI escape codes may be used
@@ -52,6 +52,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
 
   /** Prints an annotation for GitHub Actions: a line that begins with {@code ::}. */
   public void annotate(String annotation) {
+    // The writer is wrapped already; wrap only recovers its type.
     CiSafeWriter.wrap(out).printCommand(annotation);
   }
 

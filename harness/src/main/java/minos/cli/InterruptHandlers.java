@@ -31,10 +31,10 @@ public final class InterruptHandlers {
             handlers[index].run();
           }
         };
-    SIGNALS.forEach(name -> install(name, onSignal));
+    SIGNALS.forEach(name -> installForSignal(name, onSignal));
   }
 
-  private static void install(String name, Runnable onSignal) {
+  private static void installForSignal(String name, Runnable onSignal) {
     try {
       Class<?> signalClass = Class.forName("sun.misc.Signal");
       Class<?> handlerClass = Class.forName("sun.misc.SignalHandler");

@@ -42,8 +42,9 @@ final class StandardOutput extends FilterOutputStream {
   }
 
   /**
-   * Reports a failed write and returns {@link ExitCode#FAILED}, unless the command found a
-   * violation. Ignores a broken pipe, as in {@code minos list | head}.
+   * Returns the command's exit code. If a write has failed, reports that and returns {@link
+   * ExitCode#FAILED} instead, but never in place of a violation's code. Ignores a broken pipe, as
+   * in {@code minos list | head}.
    */
   int finalExitCode(int code, Console console) {
     Optional<String> errorMessage =

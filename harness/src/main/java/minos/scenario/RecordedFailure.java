@@ -36,6 +36,7 @@ import minos.shrink.Shrinker;
  * A recorded run, and the finding that shrinking must preserve.
  *
  * @param run the template for all smaller runs
+ * @param originalRun what happened in the recorded run; its {@code recording} is empty
  */
 public record RecordedFailure(
     RunnableTest run, Finding targetFinding, FailedRun<Optional<FinishedRun>> originalRun) {
@@ -44,8 +45,8 @@ public record RecordedFailure(
    * The result of shrinking.
    *
    * @param isComplete whether all smaller candidates were tried
-   * @param isMinimal whether minimizing the fault groups finished; see {@link
-   *     Shrinker#hasMinimalFaultGroups}
+   * @param isMinimal whether the search for the groups of faults that the failure needs has
+   *     finished; see {@link Shrinker#hasMinimalFaultGroups}
    * @param otherTriggers other kinds of faults that also trigger the failure
    * @param otherFindingRuns the first run for each unrelated finding, keyed by title
    */
@@ -112,7 +113,10 @@ public record RecordedFailure(
             /* recording= */ Optional.empty()));
   }
 
-  /** The operations and faults of a run; faults target nodes by role. */
+  /**
+   * The operations and faults of a run. If the system reports its leader, faults that were aimed at
+   * the leader hit the current leader, not the recorded node.
+   */
   public static RunSchedule schedule(RecordedRun recorded, SystemUnderTest system) {
     return RecordedSchedules.extract(
             recorded.info().testWithActualTime(),
@@ -145,23 +149,24 @@ public record RecordedFailure(
             targetFinding,
             isForSuite,
             /* otherFindingRuns= */ new ConcurrentSkipListMap<>());
-    boolean keepsOperations = !system.clientsSwitchNodes();
+    // Operations that the run routed to particular nodes would miss a different leader.
+    boolean replaysRecordedOperations = !system.clientsSwitchNodes();
     RealTrials<Optional<FinishedRun>> trials =
         new RealTrials<>(
             isForSuite ? originalRun.asScenario() : originalRun,
-            keepsOperations,
+            replaysRecordedOperations,
             parallelism(),
             deadline,
             schedule -> new ShrinkCandidateRun(context, schedule),
             progress);
-    boolean fixedNodes = system.definedNodes().isPresent() || system.roles().areNamed();
+    boolean hasFixedNodes = system.definedNodes().isPresent() || system.roles().areNamed();
     Shrinker.Listener ignoreReductions = (reduction, before, after, runs) -> {};
     Shrinker shrinker =
         new Shrinker(
             originalRun.schedule(),
             trials,
             /* reportsLeader= */ false,
-            fixedNodes,
+            hasFixedNodes,
             ignoreReductions);
     List<String> otherTriggers = List.of();
     if (isForSuite) {

@@ -45,14 +45,14 @@ public final class LeaderChecker {
     private long membershipChangedAt;
     private long lastHeartbeatAt;
     private long transferDeadline;
-    private boolean sentTimeoutNow;
+    private boolean sentTimeoutNow; // tells a follower to campaign at once, so it ends the lease
 
     Leadership(RaftCore.Status leader, long now) {
       this.term = leader.term();
       this.electedAt = now;
       this.lastHeartbeatAt = now;
       this.membershipChangedAt = now;
-      this.transferDeadline = now;
+      this.transferDeadline = now; // no transfer is in progress
       this.membership = leader.membership();
     }
 
@@ -139,9 +139,9 @@ public final class LeaderChecker {
       readIndexRequestedAt.putIfAbsent(
           new ReadIndexKey(server.id(), received.from(), request.id()), server.monotonicNanos());
     } else if (received.message() instanceof Message.AppendReply reply) {
-      onRoundReply(server, received, reply.round());
+      onHeartbeatReply(server, received, reply.round());
     } else if (received.message() instanceof Message.InstallReply reply) {
-      onRoundReply(server, received, reply.round());
+      onHeartbeatReply(server, received, reply.round());
     }
   }
 
@@ -170,7 +170,7 @@ public final class LeaderChecker {
     }
   }
 
-  private void onRoundReply(ObservedServer leader, Event.Received received, long round) {
+  private void onHeartbeatReply(ObservedServer leader, Event.Received received, long round) {
     ServerIncarnation sender = new ServerIncarnation(received.from(), received.incarnation());
     leadershipOf(leader)
         .filter(leadership -> leadership.term == received.message().term())
@@ -186,6 +186,7 @@ public final class LeaderChecker {
   private static void onAcknowledged(
       ObservedServer leader, Leadership leadership, Event.Received received, long index) {
     Membership membership = leader.raftStatus().membership();
+    // The incarnation identifies a disk: a wiped server no longer counts as the member it was.
     if (membership.members().containsKey(received.from())
         && membership.incarnationOf(received.from()) == received.incarnation()) {
       leadership.matchIndex.merge(received.from(), index, Math::max);
@@ -200,7 +201,7 @@ public final class LeaderChecker {
       ObservedServer leader, Leadership leadership, RaftCore.Status after) {
     long quorumIndex = Long.MAX_VALUE;
     for (SortedSet<NodeId> voters : MembershipChecker.voterGroups(after.membership())) {
-      long[] voterIndexes =
+      long[] ascendingMatchIndexes =
           voters.stream()
               .mapToLong(voter ->
                   voter.equals(leader.id())
@@ -208,7 +209,7 @@ public final class LeaderChecker {
                       : leadership.matchIndex.getOrDefault(voter, 0L))
               .sorted()
               .toArray();
-      long majorityIndex = voterIndexes[(voterIndexes.length - 1) / 2];
+      long majorityIndex = ascendingMatchIndexes[(ascendingMatchIndexes.length - 1) / 2];
       quorumIndex = Math.min(quorumIndex, majorityIndex);
     }
     Optional<EntryId> entry = safetyChecker.idAt(leader.id(), quorumIndex);
@@ -245,17 +246,17 @@ public final class LeaderChecker {
     boolean mayUseLease = timing.usesLeases() && !leadership.sentTimeoutNow;
     long leaseNanos = (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
     long earliestLeaseStart = now - leaseNanos;
-    long minConfirmedAt = mayUseLease ? Math.min(requestedAt, earliestLeaseStart) : requestedAt;
+    long minRoundSentAt = mayUseLease ? Math.min(requestedAt, earliestLeaseStart) : requestedAt;
     Membership membership = server.membership();
     PropertyViolationError.throwUnless(
         MembershipChecker.hasQuorum(
             membership,
             voter ->
-                voter.equals(server.id()) || leadership.isConfirmedSince(voter, minConfirmedAt)),
+                voter.equals(server.id()) || leadership.isConfirmedSince(voter, minRoundSentAt)),
         "A majority must confirm the leader before it serves reads",
         server.id(),
         leadership.confirmedRoundSentAt,
-        minConfirmedAt);
+        minRoundSentAt);
   }
 
   public void onStep(ObservedServer server, RaftCore.Status before, RaftCore.Status after) {
@@ -286,11 +287,12 @@ public final class LeaderChecker {
       leadership.membershipChangedAt = now;
       leadership.matchIndex.keySet().retainAll(leadership.membership.all());
     }
-    long stepDownNanos = 2 * LivenessChecker.ELECTION_TIMEOUT_MAX;
-    long ledMembersSince = Math.max(leadership.electedAt, leadership.membershipChangedAt);
+    long stepDownTimeoutNanos = 2 * LivenessChecker.ELECTION_TIMEOUT_MAX;
+    long leadsThisMembershipSince = Math.max(leadership.electedAt, leadership.membershipChangedAt);
     PropertyViolationError.throwUnless(
-        now - ledMembersSince <= stepDownNanos
-            || lastContact.hasHeardFromMajority(server, leadership.membership, stepDownNanos),
+        now - leadsThisMembershipSince <= stepDownTimeoutNanos
+            || lastContact.hasHeardFromMajority(
+                server, leadership.membership, stepDownTimeoutNanos),
         "A leader without a majority must step down",
         status);
     boolean isOnlyMember = leadership.membership.all().size() == 1;

@@ -36,7 +36,7 @@ final class StringSequence implements StringCollection {
   @Override
   public boolean add(String element) {
     if (tailIndex == tailChunk.strings.length) {
-      Chunk chunk = new Chunk(Math.min(CHUNK_MAX, 2 * tailIndex));
+      Chunk chunk = new Chunk(Math.min(CHUNK_MAX, 2 * tailChunk.strings.length));
       tailChunk.next = chunk;
       tailChunk = chunk;
       tailIndex = 0;

@@ -15,7 +15,8 @@ public sealed interface Event {
   /**
    * A message arrived; it may be late, duplicated or out of order.
    *
-   * @param incarnation the id of the sender's disk; {@link Member#UNKNOWN} if it is not checked
+   * @param incarnation the id of the sender's disk, which changes when the disk is wiped; {@link
+   *     Member#UNKNOWN} if it is not checked
    */
   record Received(NodeId from, long incarnation, Message message) implements Event {
     public Received(NodeId from, Message message) {
@@ -68,7 +69,7 @@ public sealed interface Event {
   record SnapshotFailed(SnapshotMetadata metadata, String why) implements SnapshotEvent {}
 
   /**
-   * A chunk could not be stored, and all earlier chunks are lost.
+   * A chunk of the leader's snapshot could not be stored, and all earlier chunks are lost.
    *
    * @param snapshot the snapshot's last included entry
    * @param why a short reason, for the operator
@@ -88,14 +89,14 @@ public sealed interface Event {
   record SnapshotReceived(SnapshotMetadata metadata, long bytes) implements SnapshotEvent {}
 
   /**
-   * An operator requests a membership change (§6).
+   * An operator requests a membership change (Raft paper §6).
    *
    * @param request this server's number for the request; exactly one effect answers it
    */
   record MembershipProposed(long request, MembershipChange change) implements Event {}
 
   /**
-   * An operator requests a leadership transfer (dissertation §3.10).
+   * An operator requests a leadership transfer (Raft dissertation §3.10).
    *
    * @param request this server's number for the request; exactly one effect answers it
    * @param target the next leader; if empty, the most up-to-date voter

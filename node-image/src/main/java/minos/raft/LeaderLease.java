@@ -5,31 +5,33 @@ import java.util.Deque;
 import java.util.OptionalDouble;
 
 /**
- * The period in which a leader may serve reads without contacting a majority (dissertation §6.4.1).
- * After acknowledging a heartbeat, a follower grants no votes for the minimum election timeout. So
- * once a majority acknowledges, no new leader can exist before sendTime + timeout / (1 + drift).
+ * The period in which a leader may serve reads without contacting a majority (Raft dissertation
+ * §6.4.1). After acknowledging a heartbeat, a follower grants no votes for the minimum election
+ * timeout. So once a majority acknowledges, no new leader can exist before sendTime + timeout / (1
+ * + drift).
  *
  * <p>A lease is safe under three conditions. (1) Monotonic clock rates differ by at most the drift
  * bound, and no clock stops. Migrating or suspending a VM may stop a clock. (2) Voters ignore
  * candidates for a whole timeout, even after a restart. (3) No server campaigns early. The target
- * of a leadership transfer does, so a transfer ends the lease.
+ * of a leadership transfer does campaign early, so a transfer ends the lease.
  */
 final class LeaderLease {
   private record SentRound(long round, long sentNanos) {}
 
   private final ClientRules rules;
   private final long durationNanos; // on the leader's own clock
-  private final Deque<SentRound> unconfirmed = new ArrayDeque<>();
+  private final Deque<SentRound> unconfirmedRounds = new ArrayDeque<>();
   private long startNanos;
   private boolean hasStarted;
   private boolean isEnded;
 
   /** Creates the lease. It is disabled unless the config has a clock drift bound. */
   LeaderLease(RaftRules rules, RaftConfig config) {
-    long timeoutMin = config.timeouts().electionMin().toNanos();
+    long electionTimeoutMinNanos = config.timeouts().electionMin().toNanos();
     OptionalDouble drift = config.leaseDrift();
     this.rules = rules;
-    this.durationNanos = drift.isPresent() ? rules.leaseNanos(timeoutMin, drift.getAsDouble()) : 0;
+    this.durationNanos =
+        drift.isPresent() ? rules.leaseNanos(electionTimeoutMinNanos, drift.getAsDouble()) : 0;
   }
 
   boolean isEnabled() {
@@ -39,14 +41,14 @@ final class LeaderLease {
   /** Records that the leader sends the first message of this heartbeat round. */
   void onRoundSent(long round, long nowNanos) {
     if (isEnabled()) {
-      unconfirmed.addLast(new SentRound(round, nowNanos));
+      unconfirmedRounds.addLast(new SentRound(round, nowNanos));
     }
   }
 
   /** Records that a majority has answered this round, and thereby all earlier ones. */
   void onRoundConfirmed(long round, long nowNanos) {
-    while (!unconfirmed.isEmpty() && unconfirmed.getFirst().round() <= round) {
-      startNanos = rules.leaseBeginsAt(unconfirmed.removeFirst().sentNanos(), nowNanos);
+    while (!unconfirmedRounds.isEmpty() && unconfirmedRounds.getFirst().round() <= round) {
+      startNanos = rules.leaseBeginsAt(unconfirmedRounds.removeFirst().sentNanos(), nowNanos);
       hasStarted = true;
     }
   }
@@ -61,6 +63,6 @@ final class LeaderLease {
    */
   void end() {
     isEnded = true;
-    unconfirmed.clear();
+    unconfirmedRounds.clear();
   }
 }

@@ -12,7 +12,7 @@ import minos.bytes.MalformedBytesException;
 
 /**
  * Encodes a membership for log entries of kind {@link Entry.Kind#MEMBERSHIP} and for snapshots:
- * name, role, address and incarnation of each server.
+ * name, role, address and incarnation (the id of its disk) of each server.
  */
 public final class MembershipCodec {
   // The bits of a server's roles. OUTGOING is a voter of the old configuration during a change.

@@ -11,13 +11,13 @@ import java.util.function.ToLongFunction;
 
 /**
  * Decides whether a majority of the voters agrees. A membership change needs separate majorities of
- * the old and the new voters (§6).
+ * the old and the new voters (Raft paper §6).
  */
 final class Quorum {
   /** The groups of voters that each need a majority: one, or two during a membership change. */
   private final List<NodeId[]> electionGroups = new ArrayList<>();
 
-  /** The same groups for commits, unless a planted flaw adds the learners. */
+  /** The same groups for commits, unless a planted flaw (a deliberate bug) adds the learners. */
   private final List<NodeId[]> commitGroups = new ArrayList<>();
 
   private final RaftRules rules;
@@ -28,7 +28,7 @@ final class Quorum {
    * Creates the quorum rule for a membership.
    *
    * @param isReachable whether the leader has heard from a server recently; always true on
-   *     non-leaders
+   *     non-leaders. Only a planted flaw lets it affect the size of a quorum
    */
   Quorum(Membership membership, RaftRules rules, NodeId self, Predicate<NodeId> isReachable) {
     this.rules = rules;
@@ -47,7 +47,7 @@ final class Quorum {
   /**
    * Whether these votes win an election.
    *
-   * @param votes maps each server to its vote count
+   * @param votes how many votes each server has granted; 0 or 1 without a planted flaw
    */
   boolean winsElection(ToIntFunction<NodeId> votes) {
     for (NodeId[] group : electionGroups) {

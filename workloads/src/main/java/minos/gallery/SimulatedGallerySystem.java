@@ -24,8 +24,8 @@ import minos.sim.SimSystem;
 import minos.sim.SimulatedStore;
 
 /**
- * One version of a gallery library that runs in the simulation. The first cluster start fetches the
- * library and compiles the adapter against it.
+ * One version of a Java library from the gallery, run in the simulation. The first cluster start
+ * fetches the library and compiles its adapter: a {@link SimSystem} that calls the library.
  */
 final class SimulatedGallerySystem extends SimulatedStore {
   /** Cached, so that later runs reuse the JIT-compiled code. */

@@ -20,7 +20,7 @@ import minos.host.net.HostHttp;
  * node's own host.
  *
  * @param endpoints each node's address, as seen from this machine
- * @param port the endpoint's port, as seen on the node's host
+ * @param port the port on which each node listens, as seen on its own host
  */
 record NodeHttp(
     Map<String, InetSocketAddress> endpoints, Servers servers, int port, HttpClient client) {

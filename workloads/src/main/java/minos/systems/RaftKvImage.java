@@ -51,9 +51,9 @@ record RaftKvImage(Engine engine, StartProgress progress) {
       return buildWithPublicJdk(fingerprint, String.valueOf(e.getMessage()));
     }
     try {
-      return build(fingerprint, hostRuntime);
+      return buildWith(fingerprint, hostRuntime);
     } catch (ClusterFailed e) {
-      // Fall back only if the copied glibc may have caused the failure.
+      // Fall back only if the runtime came with this machine's glibc, which may be the cause.
       if (!hostRuntime.copiesLibraries()) {
         throw e;
       }
@@ -74,10 +74,10 @@ record RaftKvImage(Engine engine, StartProgress progress) {
       throw new ClusterFailed(
           "no Java runtime for the nodes: %s; %s".formatted(why, e.getMessage()), e);
     }
-    return build(fingerprint, new ImageJavaRuntime.FromImage(JDK_IMAGE));
+    return buildWith(fingerprint, new ImageJavaRuntime.FromImage(JDK_IMAGE));
   }
 
-  private String build(String fingerprint, ImageJavaRuntime runtime) throws ClusterFailed {
+  private String buildWith(String fingerprint, ImageJavaRuntime runtime) throws ClusterFailed {
     LOG.info("Java runtime of the nodes: {}", runtime.name());
     Consumer<String> log = Images.steps(NAME, progress, LOG::info);
     return Images.ensure(

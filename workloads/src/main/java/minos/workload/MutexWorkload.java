@@ -11,9 +11,10 @@ import minos.run.Workload;
 
 /** Clients acquire and release a few locks; checks that a lock has at most one holder. */
 public final class MutexWorkload implements Workload {
-  /** Added to a key to get a fresh lock. It is larger than any run's lock count. */
+  /** Added to a key to get an unused lock. It is larger than any run's lock count. */
   private static final long UNUSED_LOCK_OFFSET = 1_000_000;
 
+  /** The fraction of acquires that go to the fresh lock, whose key changes every second. */
   private static final double FRESH_LOCK_FRACTION = 0.25;
 
   @Override
@@ -28,12 +29,12 @@ public final class MutexWorkload implements Workload {
 
   @Override
   public Generator generator(Options options) {
-    // With one key, the store may have only one lock, whatever key a request names.
+    // No fresh locks with one key: the store may have only one lock, whatever key a request names.
     double freshFraction = options.keys() == 1 ? 0 : FRESH_LOCK_FRACTION;
     return LockOperationGenerator.of(options, /* readFraction= */ 0, freshFraction);
   }
 
-  /** Acquires fresh locks in place of final reads, since a mutex cannot be read. */
+  /** Acquires unused locks in place of final reads, since a mutex cannot be read. */
   @Override
   public Generator finalGenerator(Options options) {
     return Generators.each(
@@ -42,7 +43,7 @@ public final class MutexWorkload implements Workload {
             .toList());
   }
 
-  /** Retries with another fresh lock, since the timed-out attempt may have acquired its lock. */
+  /** Retries with another unused lock, since the timed-out attempt may have acquired its lock. */
   @Override
   public Invocation nextAttempt(Invocation finalRead) {
     return finalAcquire(UNUSED_LOCK_OFFSET + Long.parseLong(String.valueOf(finalRead.key())));

@@ -68,6 +68,7 @@ public final class QueueWorkload {
             .flatMap(dequeue -> Collections.nCopies(FINAL_DEQUEUES, dequeue).stream())
             .toList();
     Generator drainOnce = Generators.each(drain);
+    // The setting holds --checks; without it, the workload checks linearizability.
     boolean checksLinearizability = options.settings().text(RunChecker.SETTING).isEmpty();
     return checksLinearizability
         ? drainOnce
@@ -75,14 +76,15 @@ public final class QueueWorkload {
   }
 
   private static Invocation dequeue(long key) {
-    return new Invocation("dequeue", key, null, QUEUE_FIELDS);
+    return new Invocation("dequeue", key, /* value= */ null, QUEUE_FIELDS);
   }
 
   /**
    * Generates enqueues and dequeues in phases.
    *
    * @param opIndex the number of earlier operations
-   * @param isSurging whether all operations use the first queue
+   * @param isSurging whether a surge (a burst of load around a fault) is active; all operations
+   *     then use the first queue
    */
   private record PhasedGenerator(Seed seed, int keyCount, long opIndex, boolean isSurging)
       implements Generator {
@@ -102,7 +104,7 @@ public final class QueueWorkload {
 
     @Override
     public Generator surge(int factor) {
-      return new PhasedGenerator(seed, keyCount, opIndex, factor > 1);
+      return new PhasedGenerator(seed, keyCount, opIndex, /* isSurging= */ factor > 1);
     }
   }
 }

@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The roles of a cluster. Nodes are numbered consecutively across the roles, in order. */
+/** The kinds of nodes in a cluster, such as db and proxy. Node numbers run on from role to role. */
 public record Roles(List<NodeRole> all) {
   /** Placeholder for a store without roles, until its nodes are known. */
   public static final Roles NONE = new Roles(List.of());

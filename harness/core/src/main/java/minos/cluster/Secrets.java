@@ -25,8 +25,8 @@ public final class Secrets {
   private static final int SUBSTRING_LENGTH_MIN = 8;
 
   /**
-   * Messages truncate long answers. A truncated secret is still masked if this many characters
-   * remain.
+   * Minos truncates long answers when it quotes them in a message. A secret that was cut off is
+   * still masked if this many characters remain.
    */
   private static final int PREFIX_LENGTH_MIN = 5;
 
@@ -48,7 +48,7 @@ public final class Secrets {
     this.encodings =
         values.stream()
             .filter(value -> !value.isBlank())
-            .flatMap(Secrets::encodings)
+            .flatMap(Secrets::encodingsOf)
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
@@ -62,7 +62,7 @@ public final class Secrets {
   }
 
   /** The encodings of a value in server output, URLs, JSON and YAML. */
-  private static Stream<String> encodings(String value) {
+  private static Stream<String> encodingsOf(String value) {
     return Stream.of(
         value,
         value.lines().map(String::strip).collect(Collectors.joining(" ")), // joined into one line

@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Where nodes run, in order of preference. Callers should query a world's properties instead of
- * comparing constants.
+ * Where nodes run. When Minos chooses a world, it prefers the earlier constants. Callers should
+ * query a world's properties instead of comparing constants.
  */
 public enum World {
   /** Nodes run as processes in containers, in real time. */

@@ -45,8 +45,8 @@ import minos.untested.NotTestedText;
 /** Runs clients and faults on a started cluster, and checks the history live if possible. */
 final class LoadPhase {
   /**
-   * The time limit for the live check after the run; it is short, because the recorded history is
-   * checked anyway.
+   * How long the live check may take to catch up after the run; it is short, because the recorded
+   * history is checked anyway.
    */
   private static final Duration LIVE_CHECK_TIMEOUT = Duration.ofSeconds(10);
 
@@ -91,7 +91,7 @@ final class LoadPhase {
   /**
    * Throws if the running servers do not support a fault that the user requested.
    *
-   * @param missingCapabilities see {@link Cluster#lacks()}
+   * @param missingCapabilities what the cluster cannot do, each with the reason
    */
   void requireFaultSupport(Map<Capability, String> missingCapabilities) throws ClusterFailed {
     if (!missingCapabilities.isEmpty()) {
@@ -99,7 +99,7 @@ final class LoadPhase {
     }
   }
 
-  /** Probes the store's limits for ballast (background writes), or reuses an earlier result. */
+  /** Tries which ballast (background writes) the store accepts, or reuses an earlier result. */
   BallastProbe.Result probeBallast(Cluster cluster, Time time) {
     BallastLimits requested =
         request.system() instanceof DescribedStore store
@@ -132,14 +132,15 @@ final class LoadPhase {
       ActiveFaultJournal journal) {
     Test test = request.test();
     Optional<LiveChecker> liveChecker = startLiveChecker();
-    // An aborted run needs the start time too: without it, the logs of its nodes are not read.
+    // Declared outside the try, since an aborted run needs the start time too: without it, the
+    // logs of its nodes are not read.
     RunInfo startedInfo = info;
     try {
       FaultSupport support = request.run().faultSupport(cluster.lacks());
       warnOfUnknownLeader(test.faults().scheduledKinds(support));
       RunPlan plan = request.run().plan(cluster).withStoreState(ballast, storeMemory, test);
-      NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
-      NotTestedText.sentences(finder.requiredButImpossible())
+      NotTestedFinder notTestedFinder = new NotTestedFinder(request.run(), support, plan);
+      NotTestedText.sentences(notTestedFinder.requiredButImpossible())
           .forEach(why -> listener.onWarning(masker.mask("this run cannot pass. " + why)));
       Runner activeRunner = createRunner(plan, cluster, time, sink, journal, liveChecker);
       startedInfo = withStartTime(info, activeRunner);
@@ -152,7 +153,7 @@ final class LoadPhase {
       RunResult result = observations.result();
       liveChecker.ifPresent(LiveChecker::close);
       List<NotTested> notTested =
-          finder.findAfterRun(result).stream()
+          notTestedFinder.findAfterRun(result).stream()
               .map(entry -> entry.mapStrings(masker::mask))
               .toList();
       Outcome outcome =
@@ -176,7 +177,8 @@ final class LoadPhase {
           liveChecker);
     } catch (UnexpectedReplyException e) {
       liveChecker.ifPresent(LiveChecker::close);
-      return new Result(startedInfo, outcomeOf(e), faultsUntilAbort(), Coverage.NONE, liveChecker);
+      return new Result(
+          startedInfo, violationOf(e), faultsUntilAbort(), Coverage.NONE, liveChecker);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       liveChecker.ifPresent(LiveChecker::close);
@@ -195,7 +197,7 @@ final class LoadPhase {
         .toList();
   }
 
-  private static Outcome outcomeOf(UnexpectedReplyException reply) {
+  private static Outcome violationOf(UnexpectedReplyException reply) {
     List<String> reasons = List.of("A client received " + reply.getMessage() + ".");
     return Outcome.EMPTY.withFindings(
         List.of(Finding.of(RunCheck.RUN, /* isViolation= */ true, reasons)));
@@ -283,6 +285,7 @@ final class LoadPhase {
    * need not tolerate.
    */
   private FinalCheck finalCheck() {
+    // A swarm run also draws the simulation's settings from its seed.
     boolean isBugHunt =
         request.test().faults().checksNodes() || request.test().deployment().swarm();
     if (isBugHunt && request.test().isSimulated()) {

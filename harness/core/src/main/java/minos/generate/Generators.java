@@ -8,9 +8,12 @@ import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 
-/** Factories and combinators for generators. Generators are values; times are nanoseconds. */
+/**
+ * Factories and combinators for generators. Generators are immutable: each step returns the {@code
+ * rest}, a generator of the remaining operations; times are nanoseconds.
+ */
 public final class Generators {
-  /** How far a paced generator may fall behind before it skips the missed operations. */
+  /** How far {@link #stagger} may fall behind before it skips the missed operations. */
   static final long CATCH_UP_NANOS = 10_000_000;
 
   private Generators() {}
@@ -146,6 +149,7 @@ public final class Generators {
     }
   }
 
+  /** {@code isAtStart} holds until this pass yields an operation; an empty pass is the last. */
   private record Repeated(Generator original, Generator rest, boolean isAtStart)
       implements Generator {
     @Override
@@ -227,7 +231,8 @@ public final class Generators {
   /**
    * Paces a generator with random intervals.
    *
-   * @param factor the rate multiplier of the current surge; 1 without a surge
+   * @param factor the rate multiplier of the current surge (a burst of load around a fault); 1
+   *     without a surge
    * @param dueNanos when the next operation is due; empty for immediately
    */
   private record Staggered(
@@ -263,8 +268,8 @@ public final class Generators {
     }
 
     /**
-     * Clears the due time, so that a surge starts at once. At the usual rate, the next operation
-     * might be due only after the surge.
+     * Clears the due time if the rate rises, so that a surge starts at once. At the usual rate, the
+     * next operation might be due only after the surge.
      */
     @Override
     public Generator surge(int newFactor) {

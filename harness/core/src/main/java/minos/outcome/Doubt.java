@@ -10,6 +10,7 @@ public record Doubt(RunCheck check, Rank rank, Reason reason) {
   public enum Rank {
     /** The problem kept the run from testing anything, as when no write succeeds. */
     CAUSE,
+    /** Neither a cause nor a consequence of other doubts. */
     INDEPENDENT,
     /** A test step was skipped or had no effect; a {@link #CAUSE}, crash or hang may explain it. */
     CONSEQUENCE,

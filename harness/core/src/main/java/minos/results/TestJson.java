@@ -51,7 +51,7 @@ import minos.run.Test;
  * such as {@code faultInterval}, as a number, a boolean or a string.
  */
 final class TestJson {
-  /** The options whose JSON fields differ in name or format. */
+  /** The exceptions to the rule above: their fields have another name or format. */
   private static final List<RunOption<?>> SPECIAL_OPTIONS =
       List.of(NODES, FAULTS, FAULT_SCRIPT, SET, CHECKS, PART_SEED, FLAW, PROGRAM, VAR, HOSTS);
 
@@ -62,7 +62,7 @@ final class TestJson {
   private static final String SETTINGS = "settings";
   private static final String PART_SEEDS = "partSeeds";
   private static final String FIRST_NODE = "firstNode";
-  private static final String MISHAPS = "mishaps";
+  private static final String MESSAGE_FAULTS = "mishaps"; // lost, duplicated or late messages
   private static final String SCRIPT_SOURCE = "scriptSource";
   private static final String SCRIPT_REPEATS = "scriptRepeats";
   private static final String ISOLATION = "isolation";
@@ -74,12 +74,12 @@ final class TestJson {
   static void write(Test test, ObjectNode fields) {
     for (RunOption<?> option : RunOptions.all()) {
       if (!SPECIAL_OPTIONS.contains(option)) {
-        put(option, test, fields);
+        putOption(option, test, fields);
       }
     }
-    write(test.deployment(), fields);
+    putDeployment(test.deployment(), fields);
     test.faults().names().forEach(fields.putArray("faults")::add);
-    test.faults().script().ifPresent(script -> put(script, fields));
+    test.faults().script().ifPresent(script -> putFaultScript(script, fields));
     test.partSeeds()
         .values()
         .forEach((part, seed) -> fields.withObject(PART_SEEDS).put(part.label(), seed));
@@ -90,23 +90,25 @@ final class TestJson {
         .settings()
         .values()
         .forEach((name, value) -> fields.withObject(SETTINGS).put(name, value));
-    test.clients().ops().ifPresent(ops -> put(ops, fields.putObject(OPS)));
+    test.clients().ops().ifPresent(ops -> putOps(ops, fields.putObject(OPS)));
   }
 
-  private static void write(Deployment deployment, ObjectNode fields) {
+  private static void putDeployment(Deployment deployment, ObjectNode fields) {
     fields.put("nodes", deployment.nodes()).put(FIRST_NODE, deployment.firstNode());
     deployment.flaws().forEach(fields.putArray("flaws")::add);
     deployment.program().forEach(fields.putArray("program")::add);
     deployment
         .latency()
         .ifPresent(latency ->
-            latency.mishaps().stream().map(Mishap::label).forEach(fields.putArray(MISHAPS)::add));
+            latency.mishaps().stream()
+                .map(Mishap::label)
+                .forEach(fields.putArray(MESSAGE_FAULTS)::add));
     deployment.variables().forEach((name, value) -> fields.withObject(VARIABLES).put(name, value));
-    deployment.roles().all().forEach(role -> put(role, fields.withArray(ROLES).addObject()));
+    deployment.roles().all().forEach(role -> putRole(role, fields.withArray(ROLES).addObject()));
     deployment.hosts().forEach(host -> fields.withArray("hosts").add(host));
   }
 
-  private static <T> void put(RunOption<T> option, Test test, ObjectNode fields) {
+  private static <T> void putOption(RunOption<T> option, Test test, ObjectNode fields) {
     String field = fieldName(option);
     option
         .valueGetter()
@@ -131,10 +133,10 @@ final class TestJson {
   static Test read(JsonNode fields) {
     // These fields are required: defaults would silently turn a damaged file into a different test.
     Stream.of("system", "workload", "in", "time").forEach(field -> requiredString(fields, field));
-    String noRole = "";
+    String unnamedRole = "";
     RunDescription options =
         RunDescription.EMPTY
-            .with(NODES, Map.of(noRole, fields.path("nodes").asInt()))
+            .with(NODES, Map.of(unnamedRole, fields.path("nodes").asInt()))
             .with(FLAW, strings(fields.path("flaws")))
             .with(HOSTS, strings(fields.path("hosts")))
             .with(SET, stringFields(fields.path(SETTINGS)))
@@ -157,15 +159,17 @@ final class TestJson {
                 : clients)
         .with(
             test.faults()
-                .withScript(readScript(fields, deployment))
+                .withScript(readFaultScript(fields, deployment))
                 .withNames(strings(fields.path("faults"))));
   }
 
   private static Deployment readDeployment(Deployment fromOptions, JsonNode fields) {
-    List<Mishap> mishaps = strings(fields.path(MISHAPS)).stream().map(Mishap::parse).toList();
-    return fromOptions
-        .running(strings(fields.path("program")))
-        .apart(fromOptions.latency().map(latency -> latency.but(mishaps)))
+    List<Mishap> mishaps =
+        strings(fields.path(MESSAGE_FAULTS)).stream().map(Mishap::parse).toList();
+    Deployment withProgram = fromOptions.running(strings(fields.path("program")));
+    var latencyWithMishaps = fromOptions.latency().map(latency -> latency.but(mishaps));
+    return withProgram
+        .apart(latencyWithMishaps)
         .numberedFrom(fields.path(FIRST_NODE).asInt(1)) // Older runs did not record it.
         .with(
             new Roles(fields.path(ROLES).valueStream().map(TestJson::readRole).toList()),
@@ -189,7 +193,7 @@ final class TestJson {
             .orElseThrow(() -> new IllegalArgumentException("unknown isolation level " + name));
   }
 
-  private static void put(NodeRole role, ObjectNode fields) {
+  private static void putRole(NodeRole role, ObjectNode fields) {
     fields
         .put("name", role.name())
         .put("use", role.use().label())
@@ -207,7 +211,7 @@ final class TestJson {
         fields.path("leader").asBoolean());
   }
 
-  private static void put(FaultScript script, ObjectNode options) {
+  private static void putFaultScript(FaultScript script, ObjectNode options) {
     options.put(SCRIPT_SOURCE, script.source());
     if (script.repeats()) {
       options.put(SCRIPT_REPEATS, true);
@@ -215,7 +219,7 @@ final class TestJson {
     FaultScriptJson.write(script, options.putArray(SCRIPT));
   }
 
-  private static Optional<FaultScript> readScript(JsonNode fields, Deployment deployment) {
+  private static Optional<FaultScript> readFaultScript(JsonNode fields, Deployment deployment) {
     return Optional.ofNullable(fields.get(SCRIPT))
         .map(script ->
             new FaultScript(
@@ -225,14 +229,14 @@ final class TestJson {
   }
 
   /** Writes operations in the format of the history. */
-  private static void put(OpScript script, ObjectNode fields) {
+  private static void putOps(OpScript script, ObjectNode fields) {
     Function<List<Op>, List<JsonNode>> toTrees =
         ops -> ops.stream().map(JsonLines::line).map(JsonTrees::parseTrusted).toList();
     fields.putArray(LOAD).addAll(toTrees.apply(script.load()));
     fields.putArray(FINAL_OPS).addAll(toTrees.apply(script.finalOps()));
   }
 
-  /** Parses each operation separately, because a script has no completions. */
+  /** Parses each invocation alone: without completions, a script is not a valid history. */
   private static List<Op> readOps(JsonNode array) {
     List<Op> ops = new ArrayList<>();
     for (JsonNode each : array) {

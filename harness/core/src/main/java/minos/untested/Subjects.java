@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Names of gaps, and which gaps include others. For example, a run with one node lists only
- * "replication", and not "five nodes" as well.
+ * The subjects that a run can list as not tested, and which subjects include others. For example, a
+ * run with one node lists only "replication", and not "five nodes" as well.
  */
 public final class Subjects {
   public static final String REPLICATION = "replication";
@@ -27,7 +27,7 @@ public final class Subjects {
 
   private static final String DATA_AT = "the data at ";
 
-  private static final Map<String, Set<String>> PARTS =
+  private static final Map<String, Set<String>> PARTS_BY_WHOLE =
       Map.of(
           REPLICATION,
           Set.of(FIVE_NODES, FAILOVER, LEADER_FAULTS, REPLICA_CATCH_UP, SNAPSHOT_CATCH_UP),
@@ -55,10 +55,10 @@ public final class Subjects {
     if (part.startsWith(DATA_AT)) {
       return whole.equals(REPLICATION);
     }
-    return PARTS.getOrDefault(whole, Set.of()).contains(part);
+    return PARTS_BY_WHOLE.getOrDefault(whole, Set.of()).contains(part);
   }
 
-  /** Whether the subject is a limit of Minos, which a run lists only if it is affected. */
+  /** Whether no run can test the subject. Only runs to which it is relevant list it. */
   static boolean isNeverTested(String subject) {
     return NEVER_TESTED.contains(subject);
   }

@@ -75,7 +75,7 @@ public final class RunOptionsMixin {
     if (option.type().form() != OptionType.Form.SINGLE) {
       spec.type(List.class).auxiliaryTypes(String.class);
     }
-    return spec.splitRegex(option.type().form() == OptionType.Form.COMMA_SEPARATED ? "," : "")
-        .build();
+    boolean splitsAtCommas = option.type().form() == OptionType.Form.COMMA_SEPARATED;
+    return spec.splitRegex(splitsAtCommas ? "," : "").build();
   }
 }

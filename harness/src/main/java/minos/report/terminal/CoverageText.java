@@ -34,9 +34,9 @@ public final class CoverageText {
     List<String> lines = new ArrayList<>(List.of(successes(coverage)));
     List<String> events = new ArrayList<>();
     leaderChanges(coverage).ifPresent(events::add);
-    SystemCalls.Kinds calls = coverage.background().calls();
-    if (calls.hit() > 0) {
-      events.add("faults at " + calls.hit() + " of " + calls.seen() + " crash points");
+    SystemCalls.Kinds syscalls = coverage.background().calls();
+    if (syscalls.hit() > 0) {
+      events.add("faults at " + syscalls.hit() + " of " + syscalls.seen() + " crash points");
     }
     faults(run.faultPeriods()).ifPresent(events::add);
     lines.add(String.join(" · ", events));
@@ -64,7 +64,7 @@ public final class CoverageText {
         .collect(Collectors.joining(" · "));
   }
 
-  /** Lists what the run did not test. Empty if it has a finding, since that holds regardless. */
+  /** Lists what the run did not test. Empty if the run has a finding: gaps weaken only a pass. */
   public static List<String> notTested(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
     return run.outcome().findings().isEmpty()
@@ -151,21 +151,21 @@ public final class CoverageText {
 
   private static Optional<String> faults(List<FaultPeriod> all) {
     List<FaultPeriod> proven = all.stream().filter(fault -> fault.proof().proven()).toList();
-    List<FaultPeriod> unconvincingFaults =
+    List<FaultPeriod> ineffectiveOrUnobserved =
         proven.stream().filter(fault -> !fault.effective() || !fault.observed()).toList();
     if (proven.isEmpty()) {
       return Optional.empty();
     }
     String count =
         "%d of %d faults effective and observed"
-            .formatted(proven.size() - unconvincingFaults.size(), proven.size());
+            .formatted(proven.size() - ineffectiveOrUnobserved.size(), proven.size());
     return Optional.of(
-        unconvincingFaults.isEmpty()
+        ineffectiveOrUnobserved.isEmpty()
             ? count
-            : count + "; " + describeUnconvincingFault(unconvincingFaults.getFirst()));
+            : count + "; " + describeWhyNotCounted(ineffectiveOrUnobserved.getFirst()));
   }
 
-  private static String describeUnconvincingFault(FaultPeriod fault) {
+  private static String describeWhyNotCounted(FaultPeriod fault) {
     return "except %s at %s: %s"
         .formatted(
             fault.kind(),

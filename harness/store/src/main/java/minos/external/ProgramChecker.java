@@ -26,7 +26,7 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
       String answer =
           running.exchangeWithin(budget.time(), "the history", it -> requestVerdict(history, it));
       return parseVerdict(history, answer);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException e) { // The program failed, or its answer is malformed.
       return Verdict.unknown(name, "Not checked: " + e.getMessage() + ".");
     }
   }
@@ -99,13 +99,14 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
                 indices.contains(it.invocation().index())
                     || it.completion().map(Op::index).filter(indices::contains).isPresent())
             .toList();
-    return involvedOps.isEmpty()
-        ? Verdict.invalid(name, reason)
-        : Verdict.invalid(
-            name,
-            new Counterexample(
-                involvedOps.getLast(),
-                /* possible= */ List.of(),
-                new Certificate.InProse(/* rule= */ "violation", involvedOps, reason)));
+    if (involvedOps.isEmpty()) {
+      return Verdict.invalid(name, reason);
+    }
+    return Verdict.invalid(
+        name,
+        new Counterexample(
+            involvedOps.getLast(),
+            /* possible= */ List.of(),
+            new Certificate.InProse(/* rule= */ "violation", involvedOps, reason)));
   }
 }

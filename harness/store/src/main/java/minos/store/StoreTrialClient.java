@@ -57,7 +57,7 @@ interface StoreTrialClient extends AutoCloseable {
   /**
    * Creates the kind of client that the description specifies.
    *
-   * @param prefix see {@link RunKeys#prefix}
+   * @param prefix the prefix of this run's keys; see {@link RunKeys#prefix}
    */
   static StoreTrialClient open(ClusterPlaceholders cluster, ServerLocation server, String prefix)
       throws ClusterFailed {
@@ -72,7 +72,7 @@ interface StoreTrialClient extends AutoCloseable {
 
   /** Sends the request like {@link DescribedStoreClient}. */
   final class RequestClient implements StoreTrialClient {
-    private static final int SHOWN_LENGTH = 4_000;
+    private static final int SHOWN_CHARS_MAX = 4_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final StoreDescription store;
@@ -90,7 +90,7 @@ interface StoreTrialClient extends AutoCloseable {
       RequestDescription call = store.clients().requestFor(op);
       Map<String, String> values =
           DescribedStoreClient.placeholderValues(server, call.request(), op);
-      ExchangeLog log = new ExchangeLog(SHOWN_LENGTH);
+      ExchangeLog log = new ExchangeLog(SHOWN_CHARS_MAX);
       RequestResult result =
           sender.sendAndVerify(
               call, values, store.clients().connection().timeout().orElse(TIMEOUT), log);
@@ -109,7 +109,7 @@ interface StoreTrialClient extends AutoCloseable {
   final class DriverClient implements StoreTrialClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final String name;
+    private final String protocolName;
     private final RealTime time = new RealTime();
     private final StoreDriver driver;
     private final Client client;
@@ -119,7 +119,7 @@ interface StoreTrialClient extends AutoCloseable {
         BuiltInClientDescription description,
         ServerLocation server,
         String prefix) {
-      this.name = description.protocol().label();
+      this.protocolName = description.protocol().label();
       this.driver = description.connect(cluster, List.of(server), prefix, time);
       this.client = driver.open(/* process= */ 0);
     }
@@ -132,13 +132,14 @@ interface StoreTrialClient extends AutoCloseable {
           time.await(TIMEOUT, () -> !results.isEmpty())
               ? results.getFirst()
               : new Completion(Op.Type.INFO, op.value(), Map.of("error", "no answer within 10 s"));
-      return new Exchange(
-          "%s of a %s by the %s client".formatted(op.f(), StoreOperations.objectKind(op), name),
-          String.valueOf(
-              completion
-                  .extra()
-                  .getOrDefault("error", ClientProgramProtocol.toJson(completion.value()))),
-          completion);
+      String request =
+          "%s of a %s by the %s client"
+              .formatted(op.f(), StoreOperations.objectKind(op), protocolName);
+      Object errorOrValue =
+          completion
+              .extra()
+              .getOrDefault("error", ClientProgramProtocol.toJson(completion.value()));
+      return new Exchange(request, String.valueOf(errorOrValue), completion);
     }
 
     @Override
@@ -159,7 +160,7 @@ interface StoreTrialClient extends AutoCloseable {
     private final ClientProgram program;
     private final String location;
     private volatile String exitReason = "";
-    private long lastId;
+    private long lastRequestId;
 
     ProgramClient(
         ClientProgramDescription command, ClusterPlaceholders cluster, ServerLocation server)
@@ -190,11 +191,12 @@ interface StoreTrialClient extends AutoCloseable {
 
     @Override
     public Exchange perform(Op op) throws ClusterFailed {
-      lastId++;
-      String request = ClientProgramProtocol.encodeRequest(lastId, op);
+      lastRequestId++;
+      String request = ClientProgramProtocol.encodeRequest(lastRequestId, op);
       program.send(request);
       String line = awaitLine();
-      if (line.isEmpty() && !exitReason.isEmpty()) {
+      boolean exitedWithoutAnswer = line.isEmpty() && !exitReason.isEmpty();
+      if (exitedWithoutAnswer) {
         String lastOutput = programs.lastOutput(NAME);
         throw new ClusterFailed(
             "%s: client %s before it answered %s%s"
@@ -203,13 +205,14 @@ interface StoreTrialClient extends AutoCloseable {
       }
       try {
         ClientProgramProtocol.Result result = ClientProgramProtocol.parseResult(line);
-        if (result.id() != lastId) {
+        if (result.id() != lastRequestId) {
           throw new ClientProgramProtocol.Malformed("answered request " + result.id());
         }
         result.requireValidFor(op);
         return new Exchange(
             request, line, ExternalProgramClient.completion(op, result, server.node()));
       } catch (ClientProgramProtocol.Malformed e) {
+        // A timeout ends up here, too, since an empty line does not parse.
         String error = line.isEmpty() ? "no answer within 20 s" : "client " + e.getMessage();
         return new Exchange(
             request, line, new Completion(Op.Type.INFO, op.value(), Map.of("error", error)));

@@ -33,7 +33,8 @@ import minos.time.Time;
 
 /**
  * Running containers that Minos did not create, used as the nodes {@code n1, n2, ...} of a cluster.
- * Closing the cluster heals their faults and leaves them running.
+ * Each gets a sidecar container with the tools that inject faults. Closing the cluster heals the
+ * nodes and leaves them running.
  */
 public final class AdoptedContainers extends HostServers<HostNode> {
   private static final MinosLog LOG = MinosLog.of(AdoptedContainers.class);
@@ -41,11 +42,11 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   private final Engine engine;
   private final ContainerReachability reachability;
   private final Map<String, String> containerIds;
-  private final List<String> toolContainers;
+  private final List<String> toolSidecars;
 
   /**
-   * Removes the tool sidecars at exit. The code that created the nodes does not know about them,
-   * and might not clean up by label, as Testcontainers does.
+   * Removes the tool sidecars at exit. The code that created the nodes does not know about them.
+   * Testcontainers would remove them by their labels, but other code might not.
    */
   private final Thread shutdownHook = new Thread(this::removeToolSidecars, "minos-docker-exit");
 
@@ -55,14 +56,14 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       Engine engine,
       List<HostNode> nodes,
       Map<String, String> containerIds,
-      List<String> toolContainers,
+      List<String> toolSidecars,
       Time time)
       throws ClusterFailed {
     super(nodes, time);
     this.engine = engine;
     this.reachability = ContainerReachability.of(engine);
     this.containerIds = containerIds;
-    this.toolContainers = toolContainers;
+    this.toolSidecars = toolSidecars;
   }
 
   /**
@@ -76,7 +77,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       List<String> containers, Map<String, String> ownerLabels, Setup setup, Time time)
       throws ClusterFailed {
     Engine engine = Engine.connect();
-    List<String> toolContainers = new ArrayList<>();
+    List<String> toolSidecars = new ArrayList<>();
     try {
       LeftoverRemover.remove(engine);
       ToolsImage.buildIfNeeded(
@@ -87,25 +88,25 @@ public final class AdoptedContainers extends HostServers<HostNode> {
           });
       Map<String, String> labels = new HashMap<>(DockerLabels.forRun(setup.run()));
       labels.putAll(ownerLabels);
-      IpAddressPreserver ipAddressKeeper = new IpAddressPreserver(engine, containers, labels);
+      IpAddressPreserver addressPreserver = new IpAddressPreserver(engine, containers, labels);
       Map<String, String> containerIds = new TreeMap<>();
       List<HostNode> nodes = new ArrayList<>();
       for (String id : containers) {
         String name = setup.nodes().get(nodes.size());
         containerIds.put(name, id);
-        toolContainers.add(AdoptedContainer.createTools(engine, id, labels));
+        toolSidecars.add(AdoptedContainer.createTools(engine, id, labels));
         AdoptedContainer container =
-            new AdoptedContainer(engine, name, id, toolContainers.getLast(), ipAddressKeeper);
+            new AdoptedContainer(engine, name, id, toolSidecars.getLast(), addressPreserver);
 
         nodes.add(new HostNode(container.host(), container));
       }
       AdoptedContainers servers =
-          new AdoptedContainers(engine, nodes, containerIds, toolContainers, time);
+          new AdoptedContainers(engine, nodes, containerIds, toolSidecars, time);
       servers.start(setup.nodes(), setup.progress());
       Runtime.getRuntime().addShutdownHook(servers.shutdownHook);
       return servers;
     } catch (ClusterFailed | RuntimeException e) {
-      toolContainers.forEach(new DockerObjectRemover(engine)::removeContainer);
+      toolSidecars.forEach(new DockerObjectRemover(engine)::removeContainer);
       engine.close();
       throw e instanceof ClusterFailed failed
           ? failed
@@ -194,7 +195,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
 
   private void removeToolSidecars() {
     ParallelTasks.map(
-        toolContainers, RuntimeException.class, new DockerObjectRemover(engine)::removeContainer);
+        toolSidecars, RuntimeException.class, new DockerObjectRemover(engine)::removeContainer);
   }
 
   private static void heal(HostNode node) {

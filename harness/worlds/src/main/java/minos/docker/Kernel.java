@@ -14,8 +14,9 @@ import minos.docker.image.OneShotContainer;
  * supports.
  *
  * @param netem the error from adding a netem qdisc; empty on success
- * @param tbf the error from adding a tbf qdisc; empty on success
- * @param relay the error from redirecting a connection to a relay; empty on success
+ * @param tbf the error from adding a tbf qdisc, which limits bandwidth; empty on success
+ * @param relay the error from redirecting a connection to a relay (a TCP proxy that injects
+ *     faults); empty on success
  */
 public record Kernel(String netem, String tbf, String relay) {
   private static final Map<String, Kernel> RESULTS_BY_IMAGE = new ConcurrentHashMap<>();
@@ -35,7 +36,8 @@ public record Kernel(String netem, String tbf, String relay) {
   /**
    * Tries the faults in a container.
    *
-   * @param image image of the nodes; if the engine does not have it yet, its base image is used
+   * @param image image of the nodes; if the engine does not have it yet, {@link Images#BASE} is
+   *     used
    */
   public static Kernel of(String image) {
     return RESULTS_BY_IMAGE.computeIfAbsent(image, Kernel::probe);

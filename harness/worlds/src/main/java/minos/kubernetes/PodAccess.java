@@ -13,7 +13,7 @@ import minos.local.ShellText;
 final class PodAccess implements RemoteAccess {
   private final Kubectl kubectl;
   private volatile String podName = "";
-  private volatile String tools = "";
+  private volatile String toolsContainer = "";
 
   PodAccess(Kubectl kubectl) {
     this.kubectl = kubectl;
@@ -26,7 +26,7 @@ final class PodAccess implements RemoteAccess {
    */
   void setPod(String name, String toolsContainer) {
     podName = name;
-    tools = toolsContainer;
+    this.toolsContainer = toolsContainer;
   }
 
   String podName() {
@@ -36,7 +36,7 @@ final class PodAccess implements RemoteAccess {
   @Override
   public LocalProgram asRoot(String script) {
     return kubectl.program(
-        "exec", "--stdin", podName, "--container", tools, "--", "bash", "-c", script);
+        "exec", "--stdin", podName, "--container", toolsContainer, "--", "bash", "-c", script);
   }
 
   /** Runs the command in the pod's default container, or else in its first container. */
@@ -54,7 +54,10 @@ final class PodAccess implements RemoteAccess {
     return true;
   }
 
-  /** A shell expression that resolves the file in the server container, via /proc/PID/root. */
+  /**
+   * A shell expression for the path at which the tools container sees a file of the server's
+   * container: below /proc/PID/root, with the PID from the file {@code supervisor}.
+   */
   @Override
   public String scriptPath(Path file) {
     return "\"$(bash %1$s/node resolve /proc/$(<%1$s/supervisor)/root %2$s)\""

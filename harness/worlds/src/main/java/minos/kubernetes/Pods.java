@@ -26,8 +26,8 @@ import minos.time.Time;
  */
 public final class Pods extends RemoteServers<PodNode> {
   /**
-   * The environment variable that overrides the tools image, for clusters that pull from a
-   * registry.
+   * The environment variable that overrides the tools image, for Kubernetes clusters that pull from
+   * a registry.
    */
   public static final String TOOLS_IMAGE_ENV = "MINOS_TOOLS_IMAGE";
 
@@ -35,9 +35,9 @@ public final class Pods extends RemoteServers<PodNode> {
   private final Path localFolder;
 
   /**
-   * Pods that are running already.
+   * Selects pods that are running already, for {@link #attach}.
    *
-   * @param namespace empty for the context's namespace
+   * @param namespace empty for the namespace of kubectl's context
    * @param ports the ports that clients may need
    * @param faults the faults that the run may inject; some need further permissions
    */
@@ -193,7 +193,8 @@ public final class Pods extends RemoteServers<PodNode> {
   }
 
   /**
-   * The ports on which the server does not listen, or else those that kubectl does not forward yet.
+   * The ports on which the server does not listen. Once it listens on all, those that kubectl does
+   * not forward yet.
    */
   @Override
   public List<String> silentPorts(ServerLocation internal, ServerLocation external) {

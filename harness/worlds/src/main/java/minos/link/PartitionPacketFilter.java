@@ -107,16 +107,17 @@ public final class PartitionPacketFilter {
     return lines;
   }
 
-  /** Sends one test packet over each link. */
+  /** Checks each link against the grudge with a test packet, and returns lines of evidence. */
   List<String> probe(long nowNanos) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
+    int clientsIndex = nodes.size();
     int openLinks = 0;
     for (int source = 0; source < isCut.length; source++) {
       for (int target = 0; target < isCut.length; target++) {
         boolean passes = isOpen(source, target, nowNanos);
         boolean shouldPass = !grudge.cuts(name(source), name(target));
         boolean isBetweenNodes =
-            source != target && source != nodes.size() && target != nodes.size();
+            source != target && source != clientsIndex && target != clientsIndex;
         if (passes != shouldPass) {
           throw new FaultNotInjected(
               linkName(source, target) + ": a probe " + (passes ? "passed" : "was dropped"));

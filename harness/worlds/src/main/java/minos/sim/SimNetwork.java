@@ -139,7 +139,8 @@ final class SimNetwork {
     for (long extraNanos : extraDelayPerCopy) {
       packet.scheduleArrival(latencyNanos + extraNanos);
     }
-    if (extraDelayPerCopy.isEmpty()) {
+    boolean isDroppedByFault = extraDelayPerCopy.isEmpty();
+    if (isDroppedByFault) {
       traceDrop(packet, "disturbed");
     }
   }
@@ -168,6 +169,7 @@ final class SimNetwork {
    * too.
    */
   private int nodeIndexOf(String name, @Nullable SimProcess process) {
+    // For a client that has ended, indexOf returns -1, which is PartitionPacketFilter.CLIENTS.
     return process == null ? nodes.indexOf(name) : process.nodeIndex();
   }
 
@@ -193,14 +195,14 @@ final class SimNetwork {
     } else if (target != null && packet.mayBeReceivedBy(target)) {
       emitTrace(() -> new Traced.Received(time.nanos(), packet.id));
       target.receive(packet.from, packet.message);
-    } else if (packet.target == null) {
+    } else if (packet.targetAtSend == null) {
       traceDrop(packet, "receiver down");
       notifyAfterDelay(
           packet.from, targetIndex, () -> packet.from.onUnreachable(packet.to, packet.id));
     } else {
       traceDrop(packet, "receiver restarted");
       // A connected sender was already notified when the receiver exited.
-      if (!packet.target.inboundPeers().containsKey(packet.from.name())) {
+      if (!packet.targetAtSend.inboundPeers().containsKey(packet.from.name())) {
         notifyAfterDelay(packet.from, targetIndex, () -> packet.from.onDisconnect(packet.to));
       }
     }
@@ -227,7 +229,7 @@ final class SimNetwork {
      * The receiving process; null if it was down at send time, in which case its next incarnation
      * may get the message.
      */
-    private final @Nullable SimProcess target;
+    private final @Nullable SimProcess targetAtSend;
 
     private final Object message;
     private final long sentNanos = time.nanos();
@@ -245,18 +247,18 @@ final class SimNetwork {
       this.id = id;
       this.from = from;
       this.to = to;
-      this.target = target;
+      this.targetAtSend = target;
       this.message = message;
       this.survivesPartition = survivesPartition;
     }
 
     boolean mayBeReceivedBy(SimProcess process) {
-      return target == null || target == process;
+      return targetAtSend == null || targetAtSend == process;
     }
 
     void scheduleArrival(long delayNanos) {
-      if (target != null) {
-        target.incrementInTransit();
+      if (targetAtSend != null) {
+        targetAtSend.incrementInTransit();
       }
       time.after(delayNanos, this);
     }
@@ -281,8 +283,8 @@ final class SimNetwork {
 
     @Override
     public void run() {
-      if (target != null) {
-        target.decrementInTransit();
+      if (targetAtSend != null) {
+        targetAtSend.decrementInTransit();
       }
       deliver(this);
     }

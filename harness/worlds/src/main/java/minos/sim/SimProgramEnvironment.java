@@ -39,7 +39,7 @@ public interface SimProgramEnvironment {
 
   /**
    * The disk of this node, which outlives the process. An fsync blocks the process: later messages
-   * are sent only when the fsync completes, and no other step runs meanwhile.
+   * are sent only when the fsync completes, and no other task or message is handled meanwhile.
    */
   Disk disk();
 
@@ -47,8 +47,8 @@ public interface SimProgramEnvironment {
   SimDiskThread diskThread();
 
   /**
-   * Crashes the process after this step, and drops any further sends. Use this in callbacks whose
-   * exceptions a library would swallow.
+   * Crashes the process once the current task or message has been handled, and drops any further
+   * sends. Use this in callbacks whose exceptions a library would swallow.
    */
   void crash(Exception cause);
 
@@ -59,7 +59,7 @@ public interface SimProgramEnvironment {
   void log(String line);
 
   /**
-   * Adds a line to another file of this node; it is collected together with the log.
+   * Like {@link #log}, but to a file of this name, which is collected together with the log.
    *
    * @param line called only if somebody reads the file
    */

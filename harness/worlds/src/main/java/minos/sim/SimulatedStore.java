@@ -24,8 +24,8 @@ import minos.time.Time;
  * }
  *
  * <p>By default it runs the register workloads, with all faults that need no support from its code.
- * Override {@link #workloads} and {@link #tolerates} for more, and {@link #tellsWhoLeads} if it
- * implements {@link SimSystem#leads}.
+ * Override {@link #workloads} and {@link #tolerates} to add workloads and faults, and {@link
+ * #tellsWhoLeads} if it implements {@link SimSystem#leads}.
  */
 public class SimulatedStore implements SystemUnderTest {
   /** Faults that need the store's support, or that few stores promise to survive. */
@@ -41,7 +41,7 @@ public class SimulatedStore implements SystemUnderTest {
   private final String name;
   private final Code code;
 
-  /** Creates the store's system for each run. */
+  /** The store's own code: creates a {@link SimSystem} for each run. */
   @FunctionalInterface
   public interface Code {
     SimSystem<?> of(Setup setup) throws ClusterFailed;

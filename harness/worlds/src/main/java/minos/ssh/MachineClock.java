@@ -15,7 +15,7 @@ final class MachineClock implements NodeClock {
 
   private final RemoteHost host;
 
-  /** How far the clock was ahead of the local clock before any fault. */
+  /** How far the clock was ahead of Minos's own clock before any fault. */
   private final long baselineOffsetMillis;
 
   private Optional<PeriodicShift> strobe = Optional.empty();
@@ -32,30 +32,30 @@ final class MachineClock implements NodeClock {
   public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
     strobe.ifPresent(PeriodicShift::stop);
     strobe = Optional.empty();
-    requireOffsetKept();
+    verifyAndForgetJump();
     return switch (setting) {
-      case ClockSetting.Right() -> {
+      case ClockSetting.Right() -> { // back to the correct time
         host.runNodeFunction("restore_clock");
         yield Evidence.of(verifyOffset(0));
       }
       case ClockSetting.Jump(long millis) -> {
-        shift(millis);
+        setOffset(millis);
         String observation = verifyOffset(millis);
         jumpMillis = millis;
         yield Evidence.of(observation);
       }
-      case ClockSetting.Strobe(long millis, long period) -> {
-        shift(millis);
+      case ClockSetting.Strobe(long millis, long periodMillis) -> {
+        setOffset(millis);
         String observation = verifyOffset(millis);
         strobe =
             Optional.of(
                 new PeriodicShift(
-                    period,
+                    periodMillis,
                     /* firstOffsetMillis= */ 0,
                     /* secondOffsetMillis= */ millis,
-                    this::shift));
+                    this::setOffset));
         yield Evidence.of(
-            "%s, and back to the right time, every %d ms".formatted(observation, period));
+            "%s, and back to the right time, every %d ms".formatted(observation, periodMillis));
       }
       case ClockSetting.Rate any ->
           throw new FaultNotInjected(host.name() + ": the rate of its clocks cannot be changed");
@@ -66,7 +66,7 @@ final class MachineClock implements NodeClock {
    * Checks that the jump still holds. VM guest tools or unknown daemons may reset the clock at any
    * time.
    */
-  private void requireOffsetKept() throws FaultNotInjected {
+  private void verifyAndForgetJump() throws FaultNotInjected {
     long expected = jumpMillis;
     jumpMillis = 0;
     if (expected == 0 || hasRebooted()) {
@@ -82,12 +82,12 @@ final class MachineClock implements NodeClock {
     }
   }
 
-  /** A reboot resets the clock, and removes the file {@code boot-time}. */
+  /** A reboot resets the clock, and removes {@code boot-time}, which a clock fault creates. */
   private boolean hasRebooted() throws FaultNotInjected {
     return !host.run("test -e " + host.folder() + "/boot-time").succeeded();
   }
 
-  private void shift(long millis) throws FaultNotInjected {
+  private void setOffset(long millis) throws FaultNotInjected {
     host.runNodeFunction("clock " + millis);
   }
 

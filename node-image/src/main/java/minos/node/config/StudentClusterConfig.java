@@ -11,18 +11,20 @@ import java.util.Set;
 import minos.node.json.JsonReader.Located;
 
 /**
- * Reads the configuration file that students' Raft clusters use. Servers are numbers, and server N
- * listens on port {@code startAddress} + N.
+ * Reads the configuration file that students' Raft clusters use. Servers are named by numbers, and
+ * server N listens on port {@code startAddress} + N.
  *
  * <pre>
  * peersPid      names of all servers, such as "1,2,3"; --id selects this one
  * peersHandle   host of all servers; a leading "tcp://" and a trailing ":" are removed
  * startAddress  a server's port minus its number
- * timeOutMin    --election-timeout-ms
+ * timeOutMin    sets --election-timeout-ms, and --heartbeat-ms to a quarter (1 to 50 ms)
  * selfHandle, timeOutRand, startMsgId, bufSize   ignored
  * </pre>
  *
- * @param jsonFields the fields of the JSON object; each value is a {@link Located}
+ * @param jsonFields the fields of the JSON object; each value is a {@link Located}, which also has
+ *     its position in the file
+ * @param id the value of {@code --id}
  */
 record StudentClusterConfig(Path file, Map<?, ?> jsonFields, Optional<String> id) {
   private static final List<String> REQUIRED_KEYS =

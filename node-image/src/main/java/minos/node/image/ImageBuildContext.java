@@ -50,9 +50,9 @@ public final class ImageBuildContext {
         writeJar(codeLocation(), out);
       }
     }
-    Path root = folder.resolve("runtime");
-    deleteAll(root);
-    runtime.write(root);
+    Path runtimeFolder = folder.resolve("runtime");
+    deleteAll(runtimeFolder);
+    runtime.write(runtimeFolder);
   }
 
   /** Computes a hash of everything in the image (64 hexadecimal digits) without building it. */

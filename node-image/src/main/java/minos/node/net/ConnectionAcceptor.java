@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts connections from peers and clients. Each handshake runs on its own thread, so a slow
- * connection cannot delay others. After the hello frame, the {@link Reactor} takes over. Pending
- * handshakes, clients and peers have separate limits.
+ * connection cannot delay others. After the first frame (the hello, which says who is calling), the
+ * {@link Reactor} takes over. Pending handshakes, clients and peers have separate limits.
  */
 public final class ConnectionAcceptor {
   /**
@@ -39,7 +39,7 @@ public final class ConnectionAcceptor {
   private final InboundHandler handler;
   private final NetworkResources network;
   private final Consumer<String> log;
-  private final Thread thread;
+  private final Thread acceptThread;
   private final PendingHandshakes handshakes;
   private final ConnectedClients clients;
   private final Map<NodeId, InboundPeerConnection> peers = new ConcurrentHashMap<>();
@@ -66,12 +66,13 @@ public final class ConnectionAcceptor {
     this.log = new RateLimitedLogger(log);
     this.handshakes = new PendingHandshakes(self.name());
     this.clients = new ConnectedClients(maxClients);
-    this.thread = Thread.ofPlatform().name(self + "-listener").daemon().unstarted(this::acceptLoop);
+    this.acceptThread =
+        Thread.ofPlatform().name(self + "-listener").daemon().unstarted(this::acceptLoop);
   }
 
   public void start() {
     handshakes.start();
-    thread.start();
+    acceptThread.start();
   }
 
   /** The clients that are connected. */
@@ -83,7 +84,7 @@ public final class ConnectionAcceptor {
   public void stopAccepting() throws IOException, InterruptedException {
     closed = true;
     socket.close();
-    thread.join();
+    acceptThread.join();
     handshakes.close();
   }
 
@@ -158,7 +159,8 @@ public final class ConnectionAcceptor {
     } finally {
       handshakes.remove(accepted);
     }
-    if (hello.server().isPresent()) {
+    boolean isFromPeer = hello.server().isPresent();
+    if (isFromPeer) {
       servePeer(hello.server().get(), stream);
     } else {
       new ClientConnection(stream, network, clients, handler, why -> logClosed(accepted, why))

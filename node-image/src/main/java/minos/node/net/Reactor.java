@@ -25,8 +25,8 @@ public final class Reactor implements Closeable {
   private final Consumer<Throwable> onFatal;
   private final Thread thread;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-  private final Queue<PlaintextTransport> addedTransports = new ConcurrentLinkedQueue<>();
-  private long lastIdleCheck = System.nanoTime();
+  private final Queue<PlaintextTransport> unregisteredTransports = new ConcurrentLinkedQueue<>();
+  private long lastIdleCheckNanos = System.nanoTime();
   private volatile boolean closing;
 
   /**
@@ -71,7 +71,7 @@ public final class Reactor implements Closeable {
 
   /** Adds a connection; any thread may call this. */
   void add(PlaintextTransport transport) {
-    addedTransports.add(transport);
+    unregisteredTransports.add(transport);
     selector.wakeup();
   }
 
@@ -89,7 +89,7 @@ public final class Reactor implements Closeable {
         afterReads.run();
         closeIdleConnections();
       }
-      registerAdded();
+      registerAdded(); // so that the last connections are closed, too
       for (SelectionKey key : selector.keys()) {
         attachedTransport(key).close();
       }
@@ -99,8 +99,8 @@ public final class Reactor implements Closeable {
   }
 
   private void registerAdded() {
-    while (!addedTransports.isEmpty()) {
-      addedTransports.remove().register(selector);
+    while (!unregisteredTransports.isEmpty()) {
+      unregisteredTransports.remove().register(selector);
     }
   }
 
@@ -111,8 +111,8 @@ public final class Reactor implements Closeable {
   /** Closes connections that have been silent for too long. */
   private void closeIdleConnections() {
     long now = System.nanoTime();
-    if (now - lastIdleCheck > TimeUnit.MILLISECONDS.toNanos(IDLE_CHECK_MILLIS)) {
-      lastIdleCheck = now;
+    if (now - lastIdleCheckNanos > TimeUnit.MILLISECONDS.toNanos(IDLE_CHECK_MILLIS)) {
+      lastIdleCheckNanos = now;
       for (SelectionKey key : selector.keys()) {
         attachedTransport(key).closeIfIdle(now);
       }

@@ -21,9 +21,9 @@ final class SubscriptionSender {
   private enum State {
     NOT_SUBSCRIBED,
     /** The entries must be requested again, because the server was overloaded. */
-    TO_ASK,
+    MUST_REQUEST_AGAIN,
     /** The entries have been requested, and have not arrived yet. */
-    ASKED,
+    REQUESTED,
     /** A batch is being written to the socket. */
     WRITING,
     ENDED
@@ -38,7 +38,7 @@ final class SubscriptionSender {
 
   private State state = State.NOT_SUBSCRIBED;
   private long nextIndex;
-  private long writingSince;
+  private long lastBatchQueuedNanos;
   private boolean endFrameWritten;
 
   /**
@@ -68,10 +68,10 @@ final class SubscriptionSender {
   }
 
   private void requestEntries() {
-    state = State.ASKED;
+    state = State.REQUESTED;
     boolean isAccepted = handler.watchEntries(nextIndex, onWatchResult);
-    if (!isAccepted && state == State.ASKED) {
-      state = State.TO_ASK;
+    if (!isAccepted && state == State.REQUESTED) {
+      state = State.MUST_REQUEST_AGAIN;
     }
   }
 
@@ -83,7 +83,7 @@ final class SubscriptionSender {
       case WatchUpdate.Compacted(long first) -> end(new SubscriptionEnd.Compacted(first));
       case WatchUpdate.Entries(List<Entry> entries) -> {
         nextIndex = entries.getLast().index() + 1;
-        writingSince = clock.getAsLong();
+        lastBatchQueuedNanos = clock.getAsLong();
         state = State.WRITING;
         send.accept(new Frame.Committed(entries));
       }
@@ -107,18 +107,20 @@ final class SubscriptionSender {
    * Repeats a rejected request for entries, or ends a stalled subscription. Called for each
    * incoming frame, such as a ping.
    *
-   * @return false if even the SubscriptionEnded frame could not be written in time
+   * @return false if even the SubscriptionEnded frame could not be written in time; the caller then
+   *     closes the connection
    */
   synchronized boolean checkProgress() {
     if (state == State.NOT_SUBSCRIBED) {
       return true;
     }
-    long waitedNanos = clock.getAsLong() - writingSince;
-    if (state == State.TO_ASK) {
+    long waitedNanos = clock.getAsLong() - lastBatchQueuedNanos;
+    if (state == State.MUST_REQUEST_AGAIN) {
       requestEntries();
     } else if (state == State.WRITING && waitedNanos > WRITE_TIMEOUT_NANOS) {
       end(new SubscriptionEnd.TooSlow(nextIndex));
     }
+    // One timeout for the batch, and a second one for the end frame.
     boolean isEndFrameOverdue =
         state == State.ENDED && !endFrameWritten && waitedNanos > 2 * WRITE_TIMEOUT_NANOS;
     return !isEndFrameOverdue;
@@ -126,7 +128,7 @@ final class SubscriptionSender {
 
   /** Ends the subscription, because the connection is closed. */
   synchronized void close() {
-    boolean hasPendingRequest = state == State.ASKED;
+    boolean hasPendingRequest = state == State.REQUESTED;
     state = State.ENDED;
     if (hasPendingRequest) {
       handler.cancelWatch(onWatchResult);

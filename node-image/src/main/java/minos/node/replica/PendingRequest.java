@@ -11,7 +11,8 @@ import minos.raft.RaftRules;
 /**
  * An unanswered client request.
  *
- * @param predictedReply a guess made before execution; used only by planted flaws
+ * @param predictedReply a guess made before execution; used only by planted flaws (deliberate bugs,
+ *     which {@link RaftRules} switches on)
  */
 record PendingRequest(
     ClientRequest request, Consumer<ClientResponse> callback, Optional<Reply> predictedReply) {
@@ -23,6 +24,7 @@ record PendingRequest(
     return new ClientResponse.Answered(request.id(), sentReply);
   }
 
+  /** The response of a deposed leader, which cannot know whether the request will commit. */
   ClientResponse abandonedResponse(Optional<NodeId> leader, RaftRules rules) {
     if (predictedReply.isPresent() && rules.reportsSuccessWhenDeposed()) {
       return new ClientResponse.Answered(request.id(), predictedReply.get());

@@ -24,6 +24,8 @@ import minos.raft.TermAndVote;
  *
  * <p>{@link #stage} any number of writes, then {@link #commit} them as one batch. Only one thread
  * may use a log, except for {@link #preallocate}.
+ *
+ * <p>The checks of {@link StorageRules} are all true, unless a bug was planted on purpose.
  */
 public final class DurableLog implements AutoCloseable {
   /** The maximum length of a server's name in UTF-8; the headers of all files contain it. */
@@ -43,7 +45,7 @@ public final class DurableLog implements AutoCloseable {
   private Optional<TermAndVote> stagedTermAndVote = Optional.empty();
   private final SegmentManifest manifest;
   private final SegmentAppender appender;
-  private boolean failed;
+  private boolean hasUnfinishedWrite;
 
   /**
    * The settings of a log.
@@ -77,7 +79,8 @@ public final class DurableLog implements AutoCloseable {
   /**
    * Opens and reads the log, creating it if necessary.
    *
-   * @param logger receives a line if a torn write was removed or damage was quarantined
+   * @param logger receives a line if a torn write was removed or damaged files were quarantined
+   *     (set aside)
    * @throws LogCorruptedException if files are damaged and no other server can restore the lost
    *     entries
    */
@@ -136,17 +139,17 @@ public final class DurableLog implements AutoCloseable {
       writeStaged();
       fsync();
     }
-    failed = false;
+    hasUnfinishedWrite = false;
   }
 
-  /** Marks the log as failed; the caller clears the mark once its writes have succeeded. */
+  /** The caller clears the flag only on success, so a failure blocks all later writes. */
   private void beginWriting() throws IOException {
-    if (failed) {
+    if (hasUnfinishedWrite) {
       throw new IOException(
           LogSegments.fileName(manifest.newest().number())
               + ": cannot write, since an earlier write failed");
     }
-    failed = true;
+    hasUnfinishedWrite = true;
   }
 
   private void commitTermAndVote(TermAndVote termAndVote) throws IOException {
@@ -159,7 +162,7 @@ public final class DurableLog implements AutoCloseable {
     }
   }
 
-  /** Records in the {@link TermAndVoteFile} which segments are in use. */
+  /** Records the segments in use and the number of batches in the {@link TermAndVoteFile}. */
   private void persistExtent() throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
     voteFile.write(slot.next(slot.termAndVote(), manifest.extent()));
@@ -198,7 +201,8 @@ public final class DurableLog implements AutoCloseable {
   }
 
   private boolean replacesEntries(LogRecord record) {
-    return record.kind() == LogRecord.Kind.CUT || record.index() <= manifest.lastEntry().index();
+    boolean isTruncation = record.kind() == LogRecord.Kind.CUT;
+    return isTruncation || record.index() <= manifest.lastEntry().index();
   }
 
   private void beginSegment(
@@ -212,7 +216,7 @@ public final class DurableLog implements AutoCloseable {
 
   // The next segment
 
-  /** Whether the next segment still has to be preallocated. */
+  /** Whether the next segment (the spare) still has to be preallocated. */
   public boolean needsSpareSegment() {
     return !segments.isSpareReady();
   }
@@ -246,7 +250,7 @@ public final class DurableLog implements AutoCloseable {
   public void compact(EntryId upTo) throws IOException {
     beginWriting();
     removeSegments(manifest.removeCoveredBy(upTo));
-    failed = false;
+    hasUnfinishedWrite = false;
   }
 
   /** Removes segments, after recording that they are no longer in use. */
@@ -268,7 +272,7 @@ public final class DurableLog implements AutoCloseable {
     beginWriting();
     Assertion.that(staged.isEmpty(), "staged writes must be committed first");
     removeSegments(beginResetSegment(newBase));
-    failed = false;
+    hasUnfinishedWrite = false;
   }
 
   /** Starts a self-contained segment, and returns the earlier segments, which are now obsolete. */
@@ -303,7 +307,7 @@ public final class DurableLog implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (TermAndVoteFile closingVoteFile = voteFile) {
-      if (!failed) {
+      if (!hasUnfinishedWrite) {
         persistExtent();
         closingVoteFile.fsync();
       }

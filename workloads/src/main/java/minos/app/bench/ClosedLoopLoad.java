@@ -23,7 +23,7 @@ import minos.raft.NodeId;
  * latencies.
  */
 final class ClosedLoopLoad implements AutoCloseable {
-  private static final long DRAIN_NANOS = 5_000_000_000L;
+  private static final long DRAIN_TIMEOUT_NANOS = 5_000_000_000L;
   private static final long SELECT_TIMEOUT_MILLIS = 100;
 
   private final List<BenchConnection> connections = new ArrayList<>();
@@ -127,21 +127,23 @@ final class ClosedLoopLoad implements AutoCloseable {
   /** Waits for the last requests, so that the next measurement starts with none outstanding. */
   private void drain() throws IOException {
     LatencySamples ignored = new LatencySamples();
-    long deadline = systemNanos() + DRAIN_NANOS;
+    long deadline = systemNanos() + DRAIN_TIMEOUT_NANOS;
     while (!connections.stream().allMatch(BenchConnection::isIdle)) {
       if (systemNanos() > deadline) {
         throw new IOException("requests without an answer 5 s after the last one was sent");
       }
-      pollOnce(/* nextRequests= */ Optional.empty(), ignored);
+      pollOnce(/* nextRequestKind= */ Optional.empty(), ignored);
     }
   }
 
-  private void pollOnce(Optional<BenchLoad.Kind> nextRequests, LatencySamples samples)
+  /** Reads the available responses; sends a new request for each, unless the kind is empty. */
+  private void pollOnce(Optional<BenchLoad.Kind> nextRequestKind, LatencySamples samples)
       throws IOException {
     selector.select(SELECT_TIMEOUT_MILLIS);
     long now = systemNanos();
     for (SelectionKey key : selector.selectedKeys()) {
-      failures += ((BenchConnection) key.attachment()).processResponses(nextRequests, now, samples);
+      failures +=
+          ((BenchConnection) key.attachment()).processResponses(nextRequestKind, now, samples);
     }
     selector.selectedKeys().clear();
   }

@@ -43,7 +43,7 @@ final class H2loadClient {
     Path body = folder.resolve("request.bin");
     Files.deleteIfExists(log);
     Files.write(body, grpcFrame(request(load.kind())));
-    await(
+    awaitExit(
         LocalProgram.of(command(url, load, body, log)).startWithLog(folder.resolve("h2load.log")),
         load.warmUp().plus(load.duration()).plusSeconds(30));
     if (!Files.exists(log)) {
@@ -72,7 +72,7 @@ final class H2loadClient {
         url + SERVICE + method);
   }
 
-  private void await(Process process, Duration timeout) throws IOException {
+  private void awaitExit(Process process, Duration timeout) throws IOException {
     cpuNanos = 0;
     try {
       // Sample the CPU time while polling; it is unavailable after the exit.
@@ -100,8 +100,10 @@ final class H2loadClient {
     long failed = 0;
     for (String line : (Iterable<String>) log::iterator) {
       String[] fields = line.split("\t", -1);
-      if (fields[1].equals("200")) {
-        samples.add(Long.parseLong(fields[2]) * 1000);
+      String httpStatus = fields[1];
+      if (httpStatus.equals("200")) {
+        long latencyNanos = Long.parseLong(fields[2]) * 1000;
+        samples.add(latencyNanos);
       } else {
         failed++;
       }

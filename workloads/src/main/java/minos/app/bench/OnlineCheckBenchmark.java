@@ -17,14 +17,14 @@ import minos.history.Columns;
 import minos.history.Op;
 import minos.time.RealTime;
 
-/** Compares the time and memory of online and offline checking. */
+/** Compares time and memory of checks as operations arrive (online) and afterwards (offline). */
 final class OnlineCheckBenchmark {
 
   /** Operations per object, for growing objects such as sets. */
   private static final int OPERATIONS_PER_OBJECT = 2_000;
 
   private static final int BATCH_SIZE = 4_096;
-  private static final int SOAK_FACTOR = 10;
+  private static final int LONG_HISTORY_FACTOR = 10;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(20);
 
@@ -57,14 +57,14 @@ final class OnlineCheckBenchmark {
     measure(
         HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).withCrashRate(0.01),
         /* comparesOffline= */ true);
-    int soakOps = Math.multiplyExact(SOAK_FACTOR, ops);
+    int longHistoryOps = Math.multiplyExact(LONG_HISTORY_FACTOR, ops);
     measure(
-        multiKeyShape(Kind.REGISTER, soakOps, 20).withCrashRate(0.001),
+        multiKeyShape(Kind.REGISTER, longHistoryOps, 20).withCrashRate(0.001),
         /* comparesOffline= */ false);
     for (Kind kind : List.of(Kind.COUNTER, Kind.GROWING_SET, Kind.LIST)) {
-      int objects = Math.max(1, soakOps / OPERATIONS_PER_OBJECT);
+      int objects = Math.max(1, longHistoryOps / OPERATIONS_PER_OBJECT);
       measure(
-          HistoryShape.of(kind, soakOps, 20).withCrashRate(0.001).withKeyCount(objects),
+          HistoryShape.of(kind, longHistoryOps, 20).withCrashRate(0.001).withKeyCount(objects),
           /* comparesOffline= */ false);
     }
   }

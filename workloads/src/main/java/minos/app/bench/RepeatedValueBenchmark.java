@@ -18,10 +18,10 @@ import minos.time.CpuTime;
  * very hard, so the worst case matters.
  */
 final class RepeatedValueBenchmark {
-  private static final int VALUES = 5;
-  private static final int[] CLIENTS = {20, 50, 100};
+  private static final int DISTINCT_VALUES = 5;
+  private static final int[] CLIENT_COUNTS = {20, 50, 100};
   private static final double[] CRASH_RATES = {0.001, 0.003, 0.01};
-  private static final int[] OPERATIONS = {10_000, 100_000};
+  private static final int[] OPERATION_COUNTS = {10_000, 100_000};
   private static final int FALSIFY_EVERY_NTH = 4;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(10);
@@ -34,7 +34,7 @@ final class RepeatedValueBenchmark {
     this.out = out;
   }
 
-  /** Checks one history per seed, cycling through the shapes. */
+  /** Checks one history per seed, cycling through all combinations of the parameters above. */
   void measure(int seeds) {
     for (int seed = 1; seed <= seeds; seed++) {
       measure(shape(seed));
@@ -45,7 +45,7 @@ final class RepeatedValueBenchmark {
           "%d registers with %d values, 20 to 100 clients, 0.1 to 1 %% crashed: median %.1f ms,"
               + " slowest %.1f ms, %d unknown after %d s",
           checkMillis.size(),
-          VALUES,
+          DISTINCT_VALUES,
           checkMillis.get(checkMillis.size() / 2),
           checkMillis.getLast(),
           unknownCount,
@@ -55,13 +55,14 @@ final class RepeatedValueBenchmark {
 
   private static HistoryShape shape(int seed) {
     // The clients change with every seed, the crash rate less often, the operations least often.
-    int cycle = seed / CLIENTS.length;
+    int crashRateStep = seed / CLIENT_COUNTS.length;
+    int operationCountStep = crashRateStep / CRASH_RATES.length;
     return HistoryShape.of(
             Kind.REGISTER,
-            OPERATIONS[cycle / CRASH_RATES.length % OPERATIONS.length],
-            CLIENTS[seed % CLIENTS.length])
-        .withDistinctValues(VALUES)
-        .withCrashRate(CRASH_RATES[cycle % CRASH_RATES.length])
+            OPERATION_COUNTS[operationCountStep % OPERATION_COUNTS.length],
+            CLIENT_COUNTS[seed % CLIENT_COUNTS.length])
+        .withDistinctValues(DISTINCT_VALUES)
+        .withCrashRate(CRASH_RATES[crashRateStep % CRASH_RATES.length])
         .seed(seed);
   }
 

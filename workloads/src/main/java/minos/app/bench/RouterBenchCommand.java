@@ -64,13 +64,13 @@ final class RouterBenchCommand implements Callable<Integer> {
           "router: %d programs answer %s after they were started",
           PROGRAMS, Durations.readable(clock.nanos()));
       ring.injectMessages(MESSAGES_IN_FLIGHT);
-      runEventLoop(clock); // warm-up
+      relayForDuration(clock); // warm-up
       measure(ring, clock);
     }
     return ExitCode.VALID;
   }
 
-  private void runEventLoop(RealTime clock) {
+  private void relayForDuration(RealTime clock) {
     clock.await(duration, /* condition= */ () -> false);
   }
 
@@ -78,14 +78,14 @@ final class RouterBenchCommand implements Callable<Integer> {
     long countBefore = ring.messageNetwork().nodeMessageCount();
     long startNanos = clock.nanos();
     long cpuBefore = BenchCluster.cpuNanos(ProcessHandle.current());
-    runEventLoop(clock);
-    long nanos = clock.nanos() - startNanos;
+    relayForDuration(clock);
+    long elapsedNanos = clock.nanos() - startNanos;
     long cpuNanos = BenchCluster.cpuNanos(ProcessHandle.current()) - cpuBefore;
     long relayedMessages = ring.messageNetwork().nodeMessageCount() - countBefore;
     out.printLine(
         "router: %,.0f messages per second between programs, each logged; %.1f us of processor time"
             + " per message in Minos",
-        relayedMessages * NANOS_PER_SECOND / nanos,
+        relayedMessages * NANOS_PER_SECOND / elapsedNanos,
         cpuNanos / NANOS_PER_MICRO / Math.max(1, relayedMessages));
   }
 }

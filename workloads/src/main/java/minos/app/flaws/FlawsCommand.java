@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code minos flaws}: lists the flaws of the reference store. */
+/** {@code minos flaws}: prints the description ({@link Card}) of each bug that can be planted. */
 @Command(
     name = "flaws",
     header = "List the known Raft bugs that run --flaw can plant.",

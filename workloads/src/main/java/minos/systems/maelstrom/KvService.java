@@ -10,8 +10,8 @@ import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key-value service for nodes: {@code lin-kv}, {@code seq-kv} or {@code lww-kv}, depending on its
- * consistency.
+ * One of Maelstrom's key-value services, which the nodes under test can call: {@code lin-kv},
+ * {@code seq-kv} or {@code lww-kv}, depending on its consistency.
  */
 record KvService(KvConsistency consistency) implements MaelstromServices.Service {
   // Error codes from Maelstrom's doc/protocol.md.
@@ -24,7 +24,8 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
     return switch (request.path("type").asText()) {
       case "read" -> Optional.of(read(client, key));
       case "write" -> {
-        JsonNode unused = consistency.visibleValue(client, key); // picks the replica to write to
+        // Called for its side effect: it picks the replica that replace then writes to.
+        JsonNode unused = consistency.visibleValue(client, key);
         consistency.replace(client, key, value(request, "value"));
         yield Optional.of(ok("write"));
       }
@@ -55,6 +56,7 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
     return ok("cas");
   }
 
+  /** The error reply; null if the compare-and-set may proceed. */
   private static @Nullable ObjectNode casError(
       @Nullable JsonNode current, JsonNode key, JsonNode request) {
     if (current == null) {

@@ -8,7 +8,7 @@ public interface LeaderSource {
   /** The default of {@link #takeover}, for systems that elect a leader in less than a second. */
   Duration USUAL_TAKEOVER = Duration.ofSeconds(3);
 
-  /** Whether the run must poll for the leader; if so, it records {@link #primaries}. */
+  /** Whether the run must poll {@link #primaries} to learn who leads, and record the answers. */
   default boolean answersWhoLeads() {
     return false;
   }

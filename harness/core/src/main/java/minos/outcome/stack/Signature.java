@@ -9,7 +9,7 @@ import minos.text.Sha256;
  * Identifies a finding regardless of seed, node, line numbers and Minos version.
  *
  * @param reason the message without numbers, addresses and folders
- * @param frames function names
+ * @param frames the function names from the stack trace
  */
 public record Signature(String reason, List<String> frames) {
   /** Matches {@code /tmp/n2/} in {@code /tmp/n2/log}. */

@@ -19,7 +19,7 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   /** Readings come once a second; a gap longer than this breaks the line. */
   private static final long GAP_NANOS = 2_500_000_000L;
 
-  private static final double NAME_WIDTH = 18;
+  private static final double NODE_NAME_WIDTH = 18;
   private static final int LINE_STYLE_COUNT = 6;
 
   /**
@@ -35,7 +35,9 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
     markup.open("g", "class", "axis");
     for (double fraction : new double[] {-1, 0, 1}) {
       Svg.gridLine(
-          markup, y(fraction * maxMillis, maxMillis), label(fraction * maxMillis, maxMillis));
+          markup,
+          y(fraction * maxMillis, maxMillis),
+          formatOffset(fraction * maxMillis, maxMillis));
     }
     markup.close();
     for (int i = 0; i < lines.size(); i++) {
@@ -57,11 +59,11 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   }
 
   private static double y(double millis, double maxMillis) {
-    double half = (BOTTOM - TOP) / 2 - MARGIN;
-    return (TOP + BOTTOM) / 2 - millis / maxMillis * half;
+    double halfHeight = (BOTTOM - TOP) / 2 - MARGIN;
+    return (TOP + BOTTOM) / 2 - millis / maxMillis * halfHeight;
   }
 
-  private static String label(double millis, double maxMillis) {
+  private static String formatOffset(double millis, double maxMillis) {
     if (millis == 0) {
       return "0";
     }
@@ -76,16 +78,16 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
     Reading peak = line.readings().getFirst();
     Reading previous = null;
     for (Reading reading : line.readings()) {
-      boolean joined = previous != null && reading.nanos() - previous.nanos() <= GAP_NANOS;
+      boolean continuesLine = previous != null && reading.nanos() - previous.nanos() <= GAP_NANOS;
       double y = y(reading.millis(), maxMillis);
-      path.append(joined ? "L" : "M")
+      path.append(continuesLine ? "L" : "M")
           .append(String.format(Locale.ROOT, "%.1f %.1f", axis.x(reading.nanos()), y));
       peak = Math.abs(reading.millis()) > Math.abs(peak.millis()) ? reading : peak;
       previous = reading;
     }
     String cssClass = "clock c" + index % LINE_STYLE_COUNT;
     markup.open("g");
-    markup.textTag("title", line.node() + ": at most " + label(peak.millis(), maxMillis));
+    markup.textTag("title", line.node() + ": at most " + formatOffset(peak.millis(), maxMillis));
     markup.emptyTag("path", "class", cssClass, "d", path);
     for (Reading reading : line.readings()) {
       double x = axis.x(reading.nanos());
@@ -101,7 +103,7 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
           2);
     }
     if (Math.abs(peak.millis()) > LABEL_THRESHOLD * maxMillis) {
-      double x = Math.min(axis.x(peak.nanos()) + 5, ChartFrame.RIGHT - NAME_WIDTH);
+      double x = Math.min(axis.x(peak.nanos()) + 5, ChartFrame.RIGHT - NODE_NAME_WIDTH);
       markup.textTag("text", line.node(), "x", x, "y", y(peak.millis(), maxMillis) + 4);
     }
     markup.close();

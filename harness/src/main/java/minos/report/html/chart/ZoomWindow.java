@@ -26,6 +26,9 @@ public record ZoomWindow(long from, long to) {
   private static final long MARGIN_MIN_NANOS = 20_000_000;
   private static final long MARGIN_MAX_NANOS = 2_000_000_000;
 
+  /** How much to show of the time after the store began to fail. */
+  private static final long AFTER_FAILURE_NANOS = 2_000_000_000;
+
   /** Padding on both sides of a recovery period. */
   private static final long RECOVERY_MARGIN_NANOS = 500_000_000;
 
@@ -35,8 +38,8 @@ public record ZoomWindow(long from, long to) {
   }
 
   /**
-   * Selects the first of these that exists: the contradiction, the time when the store began to
-   * fail, the slowest recovery from a fault, the first operations.
+   * Selects the first of these that exists: the contradicting operations of a violation, the time
+   * when the store began to fail, the slowest recovery from a fault, the first operations.
    */
   public static ZoomWindow of(Timeline timeline) {
     if (timeline.contradiction().isPresent()) {
@@ -46,7 +49,7 @@ public record ZoomWindow(long from, long to) {
     OptionalLong failureNanos = timeline.failingSince();
     if (failureNanos.isPresent()) {
       return around(
-          failureNanos.getAsLong(), failureNanos.getAsLong() + MARGIN_MAX_NANOS, timeline.end());
+          failureNanos.getAsLong(), failureNanos.getAsLong() + AFTER_FAILURE_NANOS, timeline.end());
     }
     return slowestRecovery(timeline).orElseGet(() -> firstOperations(timeline));
   }
@@ -78,7 +81,8 @@ public record ZoomWindow(long from, long to) {
     long margin = Math.clamp((to - from) / 2, MARGIN_MIN_NANOS, MARGIN_MAX_NANOS);
     long start = Math.max(0, from - margin);
     long paddedEnd = Math.min(runEnd, to + margin);
-    return new ZoomWindow(start, Math.max(start + MARGIN_MIN_NANOS, paddedEnd));
+    long earliestEnd = start + MARGIN_MIN_NANOS;
+    return new ZoomWindow(start, Math.max(earliestEnd, paddedEnd));
   }
 
   /**

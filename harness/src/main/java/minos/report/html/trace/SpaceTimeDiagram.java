@@ -50,11 +50,13 @@ final class SpaceTimeDiagram {
   private final TraceLanes lanes;
   private final List<FaultPeriod> faults;
   private final List<NodeStates> states;
-  private final TraceLayout axis;
+  private final TraceLayout timeAxis;
 
   /**
    * Lays out the diagram.
    *
+   * @param excerpt the part of the trace to draw
+   * @param focus the operations to highlight
    * @param messageTypes the message types, which get the CSS classes t0, t1 and so on
    */
   SpaceTimeDiagram(
@@ -79,12 +81,13 @@ final class SpaceTimeDiagram {
             .stream()
             .filter(it -> excerpt.nodes().contains(it.node()))
             .toList();
-    axis = new TraceLayout(TraceLayout.marks(excerpt, lanes, faults), excerpt.period().cuts(), TOP);
+    timeAxis =
+        new TraceLayout(TraceLayout.marks(excerpt, lanes, faults), excerpt.period().cuts(), TOP);
   }
 
   void draw() {
     double width = lanes.right() + RIGHT_MARGIN;
-    double height = axis.bottom() + TOP;
+    double height = timeAxis.bottom() + TOP;
     markup.open("div", "class", "space", "tabindex", 0);
     openSvg("heads", width, HEADINGS_HEIGHT);
     for (String name : lanes.names()) {
@@ -95,7 +98,7 @@ final class SpaceTimeDiagram {
     defineArrowHead();
     drawGrid(width);
     states.forEach(this::drawStates);
-    excerpt.period().cuts().forEach(cut -> drawGap(cut, width));
+    excerpt.period().cuts().forEach(cut -> drawOmittedPeriod(cut, width));
     excerpt.messages().forEach(this::drawMessageArrows);
     boolean hasClientMessages =
         excerpt.messages().stream().anyMatch(message -> TraceLanes.isClient(message.sent().from()));
@@ -126,22 +129,23 @@ final class SpaceTimeDiagram {
 
   private void drawGrid(double width) {
     markup.open("g", "class", "axis");
-    for (long nanos : axis.ticks()) {
-      double y = axis.y(nanos);
+    for (long nanos : timeAxis.ticks()) {
+      double y = timeAxis.y(nanos);
       markup.textTag("text", formatSeconds(nanos), "x", 4, "y", y + 4);
       markup.emptyTag("line", "x1", LEFT - 8, "x2", width, "y1", y, "y2", y);
     }
     markup.close();
     for (String name : lanes.names()) {
       double x = lanes.x(name);
-      markup.emptyTag("line", "x1", x, "x2", x, "y1", 0, "y2", axis.bottom() + 8, "class", "lane");
+      markup.emptyTag(
+          "line", "x1", x, "x2", x, "y1", 0, "y2", timeAxis.bottom() + 8, "class", "lane");
     }
   }
 
   private void drawStates(NodeStates node) {
     for (NodeStates.StatePeriod period : node.periods()) {
       if (period.from() <= excerpt.period().to() && period.to() >= excerpt.period().from()) {
-        double top = axis.y(period.from());
+        double top = timeAxis.y(period.from());
         markup.open("g", "class", "node " + period.state().name().toLowerCase(Locale.ROOT));
         markup.textTag("title", period.description());
         Svg.rect(
@@ -149,15 +153,15 @@ final class SpaceTimeDiagram {
             lanes.x(node.node()) - BAR_WIDTH / 2,
             top,
             BAR_WIDTH,
-            Math.max(2, axis.y(period.to()) - top));
+            Math.max(2, timeAxis.y(period.to()) - top));
         markup.close();
       }
     }
   }
 
-  private void drawGap(Cut cut, double width) {
-    double top = axis.y(cut.from()) + 14;
-    double bottom = axis.y(cut.to()) - 10;
+  private void drawOmittedPeriod(Cut cut, double width) {
+    double top = timeAxis.y(cut.from()) + 14;
+    double bottom = timeAxis.y(cut.to()) - 10;
     markup.open("g", "class", "gap");
     markup.emptyTag("rect", "x", 0, "y", top, "width", width, "height", Math.max(2, bottom - top));
     String label =
@@ -171,22 +175,22 @@ final class SpaceTimeDiagram {
 
   private void drawMessageArrows(Message message) {
     double x1 = lanes.x(message.sent().from());
-    double y1 = axis.y(message.sent().nanos());
+    double y1 = timeAxis.y(message.sent().nanos());
     double x2 = lanes.x(message.sent().to());
     double tipX = arrowTipX(x1, x2);
     openMessageGroup(message);
-    for (long received : message.receiveTimes()) {
-      double y2 = axis.y(received);
+    for (long receivedNanos : message.receiveTimes()) {
+      double y2 = timeAxis.y(receivedNanos);
       markup.emptyTag(
           "line", "x1", x1, "y1", y1, "x2", tipX, "y2", y2, "marker-end", "url(#arrow)");
     }
     message
         .lost()
         .ifPresent(lost -> {
-          double end = x1 + LOST_ARROW_FRACTION * (x2 - x1);
-          double y2 = axis.y(lost.nanos());
-          markup.emptyTag("line", "x1", x1, "y1", y1, "x2", end, "y2", y2);
-          markup.textTag("text", "✕", "x", end, "y", y2 + 4, "text-anchor", "middle");
+          double crossX = x1 + LOST_ARROW_FRACTION * (x2 - x1);
+          double y2 = timeAxis.y(lost.nanos());
+          markup.emptyTag("line", "x1", x1, "y1", y1, "x2", crossX, "y2", y2);
+          markup.textTag("text", "✕", "x", crossX, "y", y2 + 4, "text-anchor", "middle");
         });
     markup.textTag("title", message.describe()).close();
   }
@@ -197,10 +201,10 @@ final class SpaceTimeDiagram {
       String client = TraceExcerpt.CLIENT_PREFIX + span.process();
       markup.open("g", "class", "asked").textTag("title", ContradictionChart.tooltip(span));
       if (excerpt.shows(span.from())) {
-        drawArrow(client, span.node(), axis.y(span.from()));
+        drawArrow(client, span.node(), timeAxis.y(span.from()));
       }
       if (excerpt.shows(span.waitedUntil())) {
-        drawArrow(span.node(), client, axis.y(span.waitedUntil()));
+        drawArrow(span.node(), client, timeAxis.y(span.waitedUntil()));
       }
       markup.close();
     }
@@ -241,7 +245,7 @@ final class SpaceTimeDiagram {
             markup,
             name,
             x,
-            axis.y(endNanos) - 2,
+            timeAxis.y(endNanos) - 2,
             "text-anchor",
             fromLeft ? "end" : "start",
             "class",
@@ -253,8 +257,8 @@ final class SpaceTimeDiagram {
 
   private void drawOperation(OperationSpan span) {
     String client = TraceExcerpt.CLIENT_PREFIX + span.process();
-    double top = axis.y(span.from());
-    double bottom = axis.y(span.waitedUntil());
+    double top = timeAxis.y(span.from());
+    double bottom = timeAxis.y(span.waitedUntil());
     markup.open("g", "class", cssClass(span));
     markup.textTag("title", ContradictionChart.tooltip(span));
     double x = lanes.x(client);
@@ -297,12 +301,12 @@ final class SpaceTimeDiagram {
     boolean changesLeadership =
         events.stream().anyMatch(event -> event.beginsLeadership() || event.endsLeadership());
     double x = lanes.x(first.node());
-    double y = axis.y(first.nanos()) + TraceLayout.labelOffset(countCollidingLabels(first));
+    double y = timeAxis.y(first.nanos()) + TraceLayout.labelOffset(countCollidingLabels(first));
     String label = events.stream().map(TracedNodeEvent::describe).collect(Collectors.joining("; "));
     markup.open("g", "class", changesLeadership ? "event key" : "event");
     markup.textTag(
         "title", events.stream().map(TracedNodeEvent::line).collect(Collectors.joining("\n")));
-    markup.emptyTag("circle", "cx", x, "cy", axis.y(first.nanos()), "r", 2.5);
+    markup.emptyTag("circle", "cx", x, "cy", timeAxis.y(first.nanos()), "r", 2.5);
     Svg.text(markup, shortened(label, /* margin= */ 20), x + BAR_WIDTH, y + 3);
     markup.close();
   }
@@ -326,14 +330,14 @@ final class SpaceTimeDiagram {
 
   private void drawFault(FaultPeriod fault, double width) {
     if (excerpt.shows(fault.from())) {
-      drawFaultEdge(fault.label(), axis.y(fault.from()), width);
+      drawFaultBoundary(fault.label(), timeAxis.y(fault.from()), width);
     }
     if (fault.proof().healed() && excerpt.shows(fault.to())) {
-      drawFaultEdge("end of " + fault.label(), axis.y(fault.to()), width);
+      drawFaultBoundary("end of " + fault.label(), timeAxis.y(fault.to()), width);
     }
   }
 
-  private void drawFaultEdge(String label, double y, double width) {
+  private void drawFaultBoundary(String label, double y, double width) {
     markup.open("g", "class", "edge");
     markup.emptyTag("line", "x1", LEFT, "x2", width, "y1", y, "y2", y);
     markup.textTag("text", label, "x", LEFT + 4, "y", y - 2).close();

@@ -29,11 +29,11 @@ final class DescribedStoreMembers implements Members {
   private final MembershipRequestSender sender;
   private final Servers servers;
 
-  /** The spare nodes that have not been started, in their order. */
+  /** The spares (nodes outside the initial cluster) that have not been started, in order. */
   private final List<String> unstartedSpares = new ArrayList<>();
 
-  /** The nodes that may be learners, even if the request failed: it may still have taken effect. */
-  private final Set<String> learners = new HashSet<>();
+  /** The nodes that were asked to become learners; even a failed request may have taken effect. */
+  private final Set<String> possibleLearners = new HashSet<>();
 
   /** The voters according to the requests that have succeeded. */
   private final SortedSet<String> knownVoters = new TreeSet<>();
@@ -102,7 +102,7 @@ final class DescribedStoreMembers implements Members {
   @Override
   public synchronized List<String> ask(List<Wish> changes) throws FaultNotInjected {
     List<String> outcomes = new ArrayList<>();
-    boolean anySucceeded = requests.isAutoJoin();
+    boolean anySucceeded = requests.isAutoJoin(); // such servers need no request to join
     for (Wish change : changes) {
       switch (change) {
         case Wish.Add(String node) -> anySucceeded |= add(node, outcomes);
@@ -112,7 +112,7 @@ final class DescribedStoreMembers implements Members {
           }
         }
         case Wish.Learn(List<String> targets) -> {
-          learners.addAll(targets);
+          possibleLearners.addAll(targets);
           for (String node : targets) {
             anySucceeded |= tryChange(node, Change.ADD_LEARNER, outcomes);
           }
@@ -128,7 +128,7 @@ final class DescribedStoreMembers implements Members {
   }
 
   private boolean add(String node, List<String> outcomes) {
-    boolean needsPromotion = learners.contains(node) && requests.has(Change.PROMOTE);
+    boolean needsPromotion = possibleLearners.contains(node) && requests.has(Change.PROMOTE);
     if (needsPromotion && tryChange(node, Change.PROMOTE, outcomes)) {
       return true;
     }
@@ -145,7 +145,7 @@ final class DescribedStoreMembers implements Members {
         : node;
   }
 
-  /** Whether the node was the last to claim leadership; empty if the store reports no leader. */
+  /** Whether the node was the last to claim leadership; empty if the store never says who leads. */
   private Optional<Boolean> isLeader(String node) {
     return servers.leaders().map(leaders -> leaders.indexOf(node) == 0);
   }
@@ -159,7 +159,7 @@ final class DescribedStoreMembers implements Members {
         case ADD, PROMOTE -> completeAddition(node);
         case REMOVE -> {
           knownVoters.remove(node);
-          learners.remove(node);
+          possibleLearners.remove(node);
           requireVoterStatus(node, /* isVoter= */ false);
         }
         case ADD_LEARNER -> requireVoterStatus(node, /* isVoter= */ false);
@@ -212,6 +212,7 @@ final class DescribedStoreMembers implements Members {
     try {
       return "done by " + sender.sendChange(request, node);
     } catch (FaultNotInjected refusal) {
+      // Without a voter list to consult, the refusal is final.
       boolean isVoter =
           requests
               .listRequest()
@@ -225,7 +226,7 @@ final class DescribedStoreMembers implements Members {
     }
   }
 
-  /** Always true: restarts with an empty disk occur only if the description allows them. */
+  /** Always true: a member returns with an empty disk only if the description allows that. */
   @Override
   public boolean acceptsEmptyMember() {
     return true;

@@ -18,6 +18,7 @@ import minos.store.request.TextTemplate;
  * Runs a store description's shell commands on the server's host, where its data and tools are.
  * Without a separate host or a shell there, runs them locally in the description's folder.
  *
+ * @param hosts maps a node to its host; empty if it has no separate host
  * @param internalLocations the servers' addresses as seen by their peers
  * @param externalLocations the servers' addresses as seen from this machine
  */
@@ -35,10 +36,10 @@ record ServerShell(
     if (host.isEmpty()) {
       return runLocally(command, node);
     }
-    String text = script(command, node);
+    String text = scriptForHost(command, node);
     // Check for the shell first, since a failing command can look like a missing shell.
-    CommandResult noOp = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", ":");
-    if (noOp.isProgramMissing()) {
+    CommandResult shellCheck = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", ":");
+    if (shellCheck.isProgramMissing()) {
       return command.placeholders().contains(Placeholders.DATA)
           ? new FinishedCommand(
               text,
@@ -59,23 +60,23 @@ record ServerShell(
         : new FinishedCommand(text, result.describe(), /* output= */ "");
   }
 
-  /** See {@link Host#addPendingHeal}. */
+  /** Registers a command that the host's watchdog, if any, runs to heal a fault if Minos dies. */
   void addPendingHeal(TextTemplate heal, String node) throws FaultNotInjected {
     Optional<Host> host = hosts.apply(node);
     if (host.isPresent()) {
-      host.get().addPendingHeal(script(heal, node));
+      host.get().addPendingHeal(scriptForHost(heal, node));
     }
   }
 
-  /** See {@link Host#removePendingHeal}. */
+  /** Undoes {@link #addPendingHeal}. */
   void removePendingHeal(TextTemplate heal, String node) throws FaultNotInjected {
     Optional<Host> host = hosts.apply(node);
     if (host.isPresent()) {
-      host.get().removePendingHeal(script(heal, node));
+      host.get().removePendingHeal(scriptForHost(heal, node));
     }
   }
 
-  private String script(TextTemplate command, String node) {
+  private String scriptForHost(TextTemplate command, String node) {
     return command
         .asScript()
         .fill(Placeholders.values(ClusterPlaceholders.find(internalLocations, node)));

@@ -69,9 +69,11 @@ final class ServerSession {
       return new Answer(success, /* shouldDisconnect= */ false, NO_REDIRECT);
     } catch (DefiniteFailureException e) {
       return new Answer(
-          errorCompletion(Op.Type.FAIL, op, e), e.mayWorkElsewhere(), e.redirectAddress());
+          errorCompletion(Op.Type.FAIL, op, e),
+          /* shouldDisconnect= */ e.mayWorkElsewhere(),
+          e.redirectAddress());
     } catch (IllegalArgumentException e) {
-      throw e;
+      throw e; // an unsupported operation, which the next clause must not record
     } catch (Exception e) {
       Op.Type type = isReadOnly(op) ? Op.Type.FAIL : Op.Type.INFO;
       return new Answer(errorCompletion(type, op, e), /* shouldDisconnect= */ true, NO_REDIRECT);

@@ -51,7 +51,7 @@ public record TlsSettings(
   public static TlsSettings read(Path ca, Optional<Identity> client, Optional<String> serverName)
       throws IOException, GeneralSecurityException {
     KeyStore keyStore = KeyStore.getInstance("PKCS12");
-    keyStore.load(null, null);
+    keyStore.load(null, null); // initializes an empty key store
     for (Certificate trusted : certificates(ca)) {
       keyStore.setCertificateEntry("ca" + keyStore.size(), trusted);
     }
@@ -112,10 +112,12 @@ public record TlsSettings(
     Optional<String> nameToVerify =
         settings.isPresent() ? settings.get().serverName : Optional.of(host);
     SSLSocket socket =
-        (SSLSocket) factory.createSocket(plain, nameToVerify.orElse(host), plain.getPort(), true);
+        (SSLSocket)
+            factory.createSocket(
+                plain, nameToVerify.orElse(host), plain.getPort(), /* autoClose= */ true);
     if (nameToVerify.isPresent()) {
       SSLParameters parameters = socket.getSSLParameters();
-      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      parameters.setEndpointIdentificationAlgorithm("HTTPS"); // turns on the name check
       socket.setSSLParameters(parameters);
     }
     socket.startHandshake();

@@ -12,8 +12,8 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
 /**
- * Parses the faults that a store description defines; each is a command, or a mapping with several
- * keys.
+ * Parses the faults that a store description defines; each is a command, or a mapping with {@code
+ * command} and optionally {@code proof}, {@code heal} and {@code crashes}.
  */
 record FaultCommandParser(YamlFields root, List<String> knownPlaceholders) {
   static final String KEY = "faults";
@@ -49,6 +49,7 @@ record FaultCommandParser(YamlFields root, List<String> knownPlaceholders) {
     }
     YamlFields fields = section.section(name);
     fields.requireKnownKeys(COMMAND, "proof", "heal", "crashes");
+    // Called only for its error, which shows an example if the command is missing.
     String unused = fields.requiredString(COMMAND, /* example= */ "./ctl " + name + " {id}");
     return new FaultCommand(
         Placeholders.optionalTemplate(fields, COMMAND, knownPlaceholders).orElseThrow(),

@@ -14,7 +14,8 @@ import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /**
- * Parses {@code templates}, which maps each server file name to a source file or inline content.
+ * Parses {@code templates} in a store description. Each entry maps a file to create for the server
+ * (the target) to a source file or inline content.
  */
 record FileTemplateParser(DescriptionContext context, List<String> knownPlaceholders) {
   static final String KEY = "templates";
@@ -32,7 +33,8 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
       for (String target : section.keys()) {
         boolean isPlainPath = target.matches("/?[\\w.@-]+(/[\\w.@-]+)*");
         boolean hasDotSegment = target.matches("(.*/)?\\.\\.?(/.*)?");
-        if (!isPlainPath || hasDotSegment || (target.startsWith("/") && !hasImage)) {
+        boolean isAbsoluteWithoutContainer = target.startsWith("/") && !hasImage;
+        if (!isPlainPath || hasDotSegment || isAbsoluteWithoutContainer) {
           throw section.error(
               target,
               "is not the name of a file in {data}, such as store.conf; only containers can have"
@@ -50,6 +52,7 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
     boolean isSingleWord = source.matches("[\\w./@~-]+");
     boolean namesFile = !isMultiline && (isSingleWord || Files.exists(context.file(source)));
     if (!namesFile) {
+      // A multiline YAML block begins on the line after its key.
       int firstLine = section.line(target) + (isMultiline ? 1 : 0);
       return fillAndValidate(section.file(), firstLine, source + "\n");
     }

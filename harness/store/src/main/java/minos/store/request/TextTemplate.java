@@ -32,8 +32,8 @@ public record TextTemplate(String text, boolean isScript) {
 
   /**
    * Matches a placeholder: a name such as {@code env.HOME}, {@code db.client} or {@code
-   * members...}, and an optional modifier. Skips dotted names after a dollar sign, which the
-   * receiving program expands.
+   * members...}, and an optional modifier. Skips dotted names after a dollar sign, such as {@code
+   * ${user.home}}, which the receiving program expands.
    */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
@@ -106,7 +106,7 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   private static boolean isEnvVariable(String name) {
-    // The two exceptions are placeholders named "env" with a suffix, such as a port's ".link".
+    // "env.link" and "env..." are an ordinary placeholder named "env" (a port, say) plus a suffix.
     return name.startsWith(ENVIRONMENT_PREFIX)
         && !name.equals("env.link")
         && !name.equals("env...");
@@ -159,16 +159,18 @@ public record TextTemplate(String text, boolean isScript) {
       throw new IllegalArgumentException("no value for " + match.group());
     }
     String modifier = match.group(MODIFIER_GROUP);
-    String encoded =
+    // The values hold each list already joined by each separator, under keys such as "members|;".
+    String modified =
         modifier == null
             ? value
             : values.getOrDefault(name + modifier, applyModifier(value, modifier));
     // Even a server list needs quotes if it is joined by semicolons, which would end the command.
     boolean needsQuoting =
         isScript && (!SERVER_LIST_NAME.matcher(name).matches() || "|;".equals(modifier));
-    return needsQuoting ? ShellQuoting.quote(encoded, text.substring(0, match.start())) : encoded;
+    return needsQuoting ? ShellQuoting.quote(modified, text.substring(0, match.start())) : modified;
   }
 
+  /** Encodes the value or adds an offset to it; a separator leaves it unchanged. */
   private static String applyModifier(String value, String modifier) {
     if (modifier.equals(BASE64_MODIFIER)) {
       return Base64Text.encode(value);

@@ -19,8 +19,8 @@ import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * Finds the engine from the Testcontainers and Docker settings. Covers the cases where the Java
- * client differs from the docker CLI.
+ * Finds the Docker engine from the Testcontainers and Docker settings. Covers the cases where the
+ * Java client differs from the docker CLI.
  *
  * @param environment the environment variables
  */
@@ -60,6 +60,7 @@ public record DockerSettings(Map<String, String> environment) {
       if (isHostConfigured && !engines.isEmpty()) {
         break;
       }
+      // Skips strategies that throw.
       if (Attempt.at(strategy::getTransportConfig)
           instanceof Attempt.Succeeded<TransportConfig>(TransportConfig config)) {
         URI endpoint = withDefaultPort(config.getDockerHost());
@@ -113,6 +114,7 @@ public record DockerSettings(Map<String, String> environment) {
     }
     String context =
         envVariable("DOCKER_CONTEXT").isEmpty() ? currentContext() : envVariable("DOCKER_CONTEXT");
+    // Docker stores a context in a folder named after the SHA-256 of the context's name.
     boolean exists =
         context.isEmpty()
             || context.equals("default")

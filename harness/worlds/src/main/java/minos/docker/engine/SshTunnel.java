@@ -13,10 +13,10 @@ import java.util.Map;
 import minos.local.LocalProgram;
 
 /**
- * Forwards the socket of a remote engine to a local socket, with the user's own ssh, keys and
- * settings. Minos uses one tunnel per engine, which ends when Minos exits.
+ * Forwards the socket of a remote Docker engine to a local socket, with the user's own ssh, keys
+ * and settings. Minos uses one tunnel per engine, which ends when Minos exits.
  *
- * @param socket the local socket of the engine
+ * @param socket the local end of the tunnel
  * @param host the real name of the Docker host, after resolving any alias in the ssh settings
  */
 public record SshTunnel(Process ssh, URI socket, String host) {

@@ -3,8 +3,9 @@ package minos.docker.network;
 import java.util.List;
 
 /**
- * Chooses the published ports of nodes if container addresses cannot be reached. The ports are
- * derived from the node's address, so that a restart keeps them and no two clusters share a port.
+ * Chooses the ports of the Docker host that are forwarded to nodes, for clients that cannot reach
+ * container addresses. The ports are derived from the node's address, so that a restart keeps them
+ * and no two clusters share a port.
  */
 public final class PublishedPorts {
   private static final int FIRST_PORT = 10_240;
@@ -23,7 +24,7 @@ public final class PublishedPorts {
    */
   public static int portFor(String address, int portsPerNode, int portIndex) {
     List<String> octets = List.of(address.split("\\.", -1));
-    // In 10.213.7.2, the network is 7 and the node is 0.
+    // In 10.213.7.2, the network is 7 and the node index is 0, since nodes begin at .2.
     int network = Integer.parseInt(octets.get(2));
     int node = Integer.parseInt(octets.get(3)) - FIRST_NODE_OCTET;
     int offset = node * portsPerNode + portIndex;

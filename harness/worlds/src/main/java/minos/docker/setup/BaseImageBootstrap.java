@@ -37,6 +37,7 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
       runDebootstrap(root);
       build(engine, folder, root);
     } finally {
+      // An interrupted debootstrap leaves these mounted.
       LocalProgram.of("umount", root + "/proc", root + "/sys").runWithLog(COMMAND_TIMEOUT, log);
       LocalProgram.of("rm", "-rf", "--one-file-system", folder.toString())
           .runWithLog(COMMAND_TIMEOUT, log);

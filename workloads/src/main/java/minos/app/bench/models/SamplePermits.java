@@ -34,7 +34,8 @@ final class SamplePermits implements SampleObject<List<Long>> {
     if (f.equals("read")) {
       return new Effect<>(state, state.getFirst());
     }
-    long freePermits = state.getFirst() + (f.equals("release") ? 1 : -1) * arguments.getFirst();
+    int sign = f.equals("release") ? 1 : -1;
+    long freePermits = state.getFirst() + sign * arguments.getFirst();
     boolean isInRange = freePermits >= 0 && freePermits <= PERMITS;
     return new Effect<>(isInRange ? List.of(freePermits) : state, isInRange);
   }

@@ -13,7 +13,7 @@ import minos.kv.StoredQueue;
 import minos.kv.StoredSet;
 import minos.raft.Membership;
 
-/** Formats log entries, showing commands in shell syntax. */
+/** Formats Raft log entries, showing commands as they are typed in {@code minos shell}. */
 final class LogEntryText {
   private LogEntryText() {}
 

@@ -14,7 +14,7 @@ import minos.kv.StoredLock;
 import minos.kv.StoredQueue;
 import minos.kv.StoredSet;
 
-/** Commands on registers, counters, sets, lists, queues and locks. */
+/** The commands of {@code minos shell} on registers, counters, sets, lists, queues and locks. */
 final class ObjectVerbs {
   private static final String DEFAULT_LOCK_OWNER = "shell";
 
@@ -28,13 +28,13 @@ final class ObjectVerbs {
 
   private static List<Verb> registers() {
     return List.of(
-        change("put KEY VALUE", "set a register", a -> new Change.Put(a.get(0), a.get(1))),
-        query("get KEY", "read a register", a -> new StateQuery.Get(a.get(0))),
+        change("put KEY VALUE", "set a register", args -> new Change.Put(args.get(0), args.get(1))),
+        query("get KEY", "read a register", args -> new StateQuery.Get(args.get(0))),
         change(
             "cas KEY EXPECTED VALUE",
             "set a register if it has the expected value",
-            a -> new Change.CompareAndSet(a.get(0), a.get(1), a.get(2))),
-        change("delete KEY", "delete a register", a -> new Change.Delete(a.get(0))));
+            args -> new Change.CompareAndSet(args.get(0), args.get(1), args.get(2))),
+        change("delete KEY", "delete a register", args -> new Change.Delete(args.get(0))));
   }
 
   private static List<Verb> countersAndSets() {
@@ -42,21 +42,22 @@ final class ObjectVerbs {
         change(
             "add COUNTER AMOUNT",
             "add to a counter (initially 0) and show the sum",
-            a -> new StoredCounter.Add(a.get(0), ShellWords.parseNumber(a.get(1)))),
-        query("sum COUNTER", "read a counter", a -> new StoredCounter.Read(a.get(0))),
+            args -> new StoredCounter.Add(args.get(0), ShellWords.parseNumber(args.get(1)))),
+        query("sum COUNTER", "read a counter", args -> new StoredCounter.Read(args.get(0))),
         change(
             "sadd SET ELEMENT",
             "add an element to a set",
-            a -> new StoredSet.Add(a.get(0), a.get(1))),
+            args -> new StoredSet.Add(args.get(0), args.get(1))),
         change(
             "srem SET ELEMENT",
             "remove an element from a set",
-            a -> new StoredSet.Remove(a.get(0), a.get(1))),
+            args -> new StoredSet.Remove(args.get(0), args.get(1))),
         query(
             "scontains SET ELEMENT",
             "check if an element is in a set",
-            a -> new StoredSet.Contains(a.get(0), a.get(1))),
-        query("smembers SET", "read all elements of a set", a -> new StoredSet.Read(a.get(0))));
+            args -> new StoredSet.Contains(args.get(0), args.get(1))),
+        query(
+            "smembers SET", "read all elements of a set", args -> new StoredSet.Read(args.get(0))));
   }
 
   private static List<Verb> listsAndTransactions() {
@@ -64,8 +65,8 @@ final class ObjectVerbs {
         change(
             "append LIST ELEMENT",
             "append an element to a list and show the length",
-            a -> new StoredList.Append(a.get(0), a.get(1))),
-        query("list LIST", "read all elements of a list", a -> new StoredList.Read(a.get(0))),
+            args -> new StoredList.Append(args.get(0), args.get(1))),
+        query("list LIST", "read all elements of a list", args -> new StoredList.Read(args.get(0))),
         change(
             "txn STEP...",
             "run steps on several lists as one transaction: append LIST ELEMENT, or read LIST",
@@ -77,24 +78,24 @@ final class ObjectVerbs {
         change(
             "create_queue LABEL",
             "create a queue if it does not exist, and show its id (QID)",
-            a -> new StoredQueue.Create(a.get(0))),
-        query("get_qid LABEL", "show the id of a queue", a -> new StoredQueue.IdOf(a.get(0))),
+            args -> new StoredQueue.Create(args.get(0))),
+        query("get_qid LABEL", "show the id of a queue", args -> new StoredQueue.IdOf(args.get(0))),
         change(
             "push QID ITEM",
             "append an item to a queue",
-            a -> new StoredQueue.Push(ShellWords.parseNumber(a.get(0)), a.get(1))),
+            args -> new StoredQueue.Push(ShellWords.parseNumber(args.get(0)), args.get(1))),
         change(
             "pop QID",
             "remove the oldest item of a queue",
-            a -> new StoredQueue.Pop(ShellWords.parseNumber(a.get(0)))),
+            args -> new StoredQueue.Pop(ShellWords.parseNumber(args.get(0)))),
         query(
             "top QID",
             "show the oldest item of a queue",
-            a -> new StoredQueue.Top(ShellWords.parseNumber(a.get(0)))),
+            args -> new StoredQueue.Top(ShellWords.parseNumber(args.get(0)))),
         query(
             "qsize QID",
             "show the number of items in a queue",
-            a -> new StoredQueue.Size(ShellWords.parseNumber(a.get(0)))));
+            args -> new StoredQueue.Size(ShellWords.parseNumber(args.get(0)))));
   }
 
   private static List<Verb> locks() {
@@ -102,12 +103,16 @@ final class ObjectVerbs {
         change(
             "lock LOCK [OWNER]",
             "acquire a lock if it is free (default owner: " + DEFAULT_LOCK_OWNER + ")",
-            a -> new StoredLock.Acquire(a.get(0), a.size() > 1 ? a.get(1) : DEFAULT_LOCK_OWNER)),
+            args ->
+                new StoredLock.Acquire(
+                    args.get(0), args.size() > 1 ? args.get(1) : DEFAULT_LOCK_OWNER)),
         change(
             "unlock LOCK [OWNER]",
             "release a lock if this owner holds it",
-            a -> new StoredLock.Release(a.get(0), a.size() > 1 ? a.get(1) : DEFAULT_LOCK_OWNER)),
-        query("holder LOCK", "show the owner of a lock", a -> new StoredLock.Read(a.get(0))));
+            args ->
+                new StoredLock.Release(
+                    args.get(0), args.size() > 1 ? args.get(1) : DEFAULT_LOCK_OWNER)),
+        query("holder LOCK", "show the owner of a lock", args -> new StoredLock.Read(args.get(0))));
   }
 
   private static ListTransaction transaction(List<String> words) {
@@ -134,7 +139,8 @@ final class ObjectVerbs {
   }
 
   private static Verb query(String usage, String help, Function<List<String>, StateQuery> query) {
-    return verb(usage, help, a -> new ClientCall.Read(query.apply(a), /* allowsFollower= */ false));
+    return verb(
+        usage, help, args -> new ClientCall.Read(query.apply(args), /* allowsFollower= */ false));
   }
 
   private static Verb verb(String usage, String help, Function<List<String>, ClientCall> parser) {
@@ -143,7 +149,7 @@ final class ObjectVerbs {
         help,
         (session, arguments) -> {
           ClientCall call = parser.apply(arguments);
-          session.rememberName(arguments.getFirst());
+          session.rememberName(arguments.getFirst()); // for tab completion
           return ReplyText.toResult(session.call(call));
         });
   }
