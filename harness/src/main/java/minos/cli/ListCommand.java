@@ -88,7 +88,7 @@ final class ListCommand implements Callable<Integer> {
             ? null
             : extensions.system(DESCRIBED_STORE_SYSTEM, ResolvedRun.splitCommand(program));
     if (topic != null) {
-      for (String topicName : topics(topic)) {
+      for (String topicName : expandTopic(topic)) {
         printTopic(topicName, store);
       }
     } else if (store != null) {
@@ -101,7 +101,7 @@ final class ListCommand implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  private static List<String> topics(String name) throws BadArguments {
+  private static List<String> expandTopic(String name) throws BadArguments {
     if (name.equals(ALL)) {
       return TOPICS;
     }
@@ -127,12 +127,14 @@ final class ListCommand implements Callable<Integer> {
   }
 
   private static String abridged(List<String> names) {
-    int shown = names.size();
-    while (shown > 1 && String.join(", ", names.subList(0, shown)).length() > NAMES_LENGTH_MAX) {
-      shown--;
+    int shownCount = names.size();
+    while (shownCount > 1
+        && String.join(", ", names.subList(0, shownCount)).length() > NAMES_LENGTH_MAX) {
+      shownCount--;
     }
-    String more = shown == names.size() ? "" : ", and " + (names.size() - shown) + " more";
-    return String.join(", ", names.subList(0, shown)) + more;
+    String more =
+        shownCount == names.size() ? "" : ", and " + (names.size() - shownCount) + " more";
+    return String.join(", ", names.subList(0, shownCount)) + more;
   }
 
   private void printTopic(String name, @Nullable SystemUnderTest store) {
@@ -232,7 +234,7 @@ final class ListCommand implements Callable<Integer> {
 
   private static Map<String, String> schedules() {
     Map<String, String> schedules = new LinkedHashMap<>();
-    // Common schedules go first, since the overview is truncated.
+    // Common schedules go first, since the overview is truncated; a second put keeps the position.
     Stream.of(SchedulePattern.TURNS, SchedulePattern.DENSE, SchedulePattern.KNOWN_SEQUENCES)
         .forEach(common -> schedules.put(common.label(), common.summary()));
     for (SchedulePattern schedule : SchedulePattern.values()) {

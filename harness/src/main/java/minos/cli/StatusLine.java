@@ -113,7 +113,7 @@ public final class StatusLine implements RunListener {
   }
 
   static String format(RunStatus status, Progress checkProgress, Optional<Duration> plannedTime) {
-    Duration elapsed = Duration.ofSeconds(status.nanos() / 1_000_000_000);
+    Duration elapsed = Duration.ofSeconds(status.elapsedNanos() / 1_000_000_000);
     return Durations.label(elapsed)
         + switch (status.phase()) {
           case LOAD ->

@@ -20,7 +20,8 @@ final class LinearizabilityExtension implements TestTemplateInvocationContextPro
       ExtensionContext context) {
     LinearizabilityTest annotation =
         context.getRequiredTestMethod().getAnnotation(LinearizabilityTest.class);
-    if (!annotation.model().isEmpty()) {
+    boolean testsJavaObject = !annotation.model().isEmpty();
+    if (testsJavaObject) {
       return IntStream.rangeClosed(1, annotation.runs())
           .mapToObj(run -> new JavaObjectRun(annotation.model(), run, annotation.runs()));
     }

@@ -76,7 +76,7 @@ public record FaultPeriod(
         fault.requestedNanos(),
         Objects.requireNonNullElse(fault.injectedNanos(), fault.requestedNanos()),
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.requestedNanos())),
-        new Proof(!fault.hitNoNode(), fault.proven(), fault.healed(), evidence),
+        new Proof(/* applicable= */ !fault.hitNoNode(), fault.proven(), fault.healed(), evidence),
         fault.exposure());
   }
 
@@ -123,7 +123,7 @@ public record FaultPeriod(
    */
   public String family() {
     if (kind.startsWith(POWER_LOSS)) {
-      return POWER_LOSS;
+      return POWER_LOSS; // counts as one word, despite its hyphen
     }
     return Fault.fromRecordedLabel(kind)
         .filter(fault -> fault.family() == Family.CUSTOM)

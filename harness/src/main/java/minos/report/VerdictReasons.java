@@ -23,6 +23,7 @@ public final class VerdictReasons {
   /**
    * Returns the reasons as whole sentences without control characters, the most important first.
    *
+   * @param shown the contradiction that the report displays in detail, if any
    * @param fullListSource the file or option that lists all reasons
    * @param formatter formats a reason
    */
@@ -38,12 +39,12 @@ public final class VerdictReasons {
       otherKeysNote(contradictions, contradiction, fullListSource).ifPresent(lines::add);
     });
     List<Reason> others =
-        Reasons.unwrap(verdict.reasons()).stream()
+        Reasons.fromSentences(verdict.reasons()).stream()
             .filter(reason -> !describesContradiction(reason, contradictions))
             .toList();
     others.stream().limit(REASONS_MAX).map(formatter).forEach(lines::add);
     if (others.size() > REASONS_MAX) {
-      lines.add(others.size() - REASONS_MAX + " more reasons: see " + fullListSource);
+      lines.add((others.size() - REASONS_MAX) + " more reasons: see " + fullListSource);
     }
     return lines.stream().map(Paint::harmless).toList();
   }

@@ -79,7 +79,7 @@ public record OccurrenceShrinker(
   private static Occurrence withShrunkRun(
       Scenario scenario, RecordedFailure.ShrinkOutcome shrunk, Occurrence occurrence) {
     // If the scenario does not fail again, the runs with fewer faults may have passed by luck.
-    boolean isMinimal = shrunk.isMinimal() && scenario.failedRuns() > 0;
+    boolean isMinimal = shrunk.hasMinimalFaultGroups() && scenario.failedRuns() > 0;
     return new Occurrence(
         occurrence.symptom(),
         occurrence.explanation(),

@@ -44,17 +44,17 @@ public record RecordedFailure(
   /**
    * The result of shrinking.
    *
-   * @param isComplete whether all smaller candidates were tried
-   * @param isMinimal whether the search for the groups of faults that the failure needs has
-   *     finished; see {@link Shrinker#hasMinimalFaultGroups}
+   * @param triedAllCandidates whether all smaller candidates were tried
+   * @param hasMinimalFaultGroups whether the search for the groups of faults that the failure needs
+   *     has finished; see {@link Shrinker#hasMinimalFaultGroups}
    * @param otherTriggers other kinds of faults that also trigger the failure
    * @param otherFindingRuns the first run for each unrelated finding, keyed by title
    */
   public record ShrinkOutcome(
       RealTrials.Result<Optional<FinishedRun>> result,
       long runCount,
-      boolean isComplete,
-      boolean isMinimal,
+      boolean triedAllCandidates,
+      boolean hasMinimalFaultGroups,
       List<String> otherTriggers,
       Map<String, FinishedRun> otherFindingRuns) {
 
@@ -108,7 +108,7 @@ public record RecordedFailure(
             recorded.history(),
             ShrinkCandidateRun.contradiction(targetFinding),
             ShrinkCandidateRun.findingNanos(
-                targetFinding, VerdictJson.wrongBallastNanos(recorded.folder())),
+                targetFinding, VerdictJson.readBallastViolationTimes(recorded.folder())),
             ShrinkCandidateRun.messageFaults(recorded.folder(), test),
             /* recording= */ Optional.empty()));
   }
@@ -170,7 +170,7 @@ public record RecordedFailure(
             ignoreReductions);
     List<String> otherTriggers = List.of();
     if (isForSuite) {
-      shrinker.withoutNewPauses().reduceFaultGroups();
+      shrinker.neverReplacingKillsWithPauses().reduceFaultGroups();
       if (targetFinding.kind() == Finding.Kind.CONTRADICTION) {
         otherTriggers = trials.findOtherTriggers();
       }

@@ -29,7 +29,7 @@ final class ComparePage {
         || b.isEmpty()
         || query.getString("a").isEmpty()
         || query.getString("b").isEmpty()) {
-      return WebResponse.error(400, "select two runs to compare, one as a and one as b");
+      return WebResponse.plainText(400, "select two runs to compare, one as a and one as b");
     }
     MarkupWriter markup = PageLayout.begin("Compare runs");
     writeTable(markup, query, "Verdict", verdictRows(a.get()), verdictRows(b.get()));

@@ -54,7 +54,7 @@ final class FilesPage {
       }
     }
     if (resolved.isEmpty()) {
-      return WebResponse.error(404, "no such file in the results folder");
+      return WebResponse.plainText(404, "no such file in the results folder");
     }
     Path path = resolved.get();
     return Files.isDirectory(path)
@@ -64,7 +64,7 @@ final class FilesPage {
 
   private static WebResponse serveFile(Path file) throws IOException {
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-      return WebResponse.error(404, "not a regular file");
+      return WebResponse.plainText(404, "not a regular file");
     }
     String name = file.getFileName().toString();
     boolean isPage = PAGES.contains(name);
@@ -85,7 +85,7 @@ final class FilesPage {
   static WebResponse serveZip(ResultsPathResolver resolver, String encodedPath) throws IOException {
     Optional<Path> folder = resolver.findFolder(encodedPath);
     if (folder.isEmpty() || folder.get().equals(resolver.results().toRealPath())) {
-      return WebResponse.error(404, "no such folder in the results folder");
+      return WebResponse.plainText(404, "no such folder in the results folder");
     }
     Path root = folder.get();
     String name = resolver.urlPath(root).replaceAll("[^A-Za-z0-9._-]", "-") + ".zip";

@@ -47,13 +47,13 @@ final class PageRouter {
         case "/compare" -> ComparePage.respond(resolver, query);
         case "/trends" -> WebResponse.page(TrendsPage.render(matchingRuns(query), query));
         case "/suites" -> WebResponse.page(SuitesPage.render(SuiteResults.of(results), query));
-        case "/robots.txt" -> WebResponse.error(200, "User-agent: *\nDisallow: /");
+        case "/robots.txt" -> WebResponse.plainText(200, "User-agent: *\nDisallow: /");
         default -> serveFiles(path);
       };
     } catch (IllegalArgumentException e) {
-      return WebResponse.error(400, String.valueOf(e.getMessage()));
+      return WebResponse.plainText(400, String.valueOf(e.getMessage()));
     } catch (FileAccessException | IOException e) {
-      return WebResponse.error(500, String.valueOf(e.getMessage()));
+      return WebResponse.plainText(500, String.valueOf(e.getMessage()));
     }
   }
 
@@ -79,6 +79,6 @@ final class PageRouter {
       return FilesPage.serveZip(
           resolver, path.substring(ZIP_PREFIX.length(), path.length() - ".zip".length()));
     }
-    return WebResponse.error(404, "no such page");
+    return WebResponse.plainText(404, "no such page");
   }
 }

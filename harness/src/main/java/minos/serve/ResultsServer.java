@@ -89,10 +89,10 @@ public final class ResultsServer implements AutoCloseable {
 
   private WebResponse respond(HttpExchange exchange) {
     if (!ALLOWED_METHODS.contains(exchange.getRequestMethod())) {
-      return WebResponse.error(405, "this server is read-only: use GET or HEAD");
+      return WebResponse.plainText(405, "this server is read-only: use GET or HEAD");
     }
     if (!hasAllowedHost(exchange)) {
-      return WebResponse.error(
+      return WebResponse.plainText(
           403, "unknown host name: open this server as localhost or by its address");
     }
     return router.respond(

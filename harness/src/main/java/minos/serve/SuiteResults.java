@@ -136,7 +136,7 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
         .formatted(
             suiteCase.option(SuiteCase.SYSTEM),
             suiteCase.option(SuiteCase.WORKLOAD),
-            suiteCase.groupName())
+            suiteCase.nameWithoutSeeds())
         .strip();
   }
 }

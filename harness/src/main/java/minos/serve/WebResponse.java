@@ -20,7 +20,7 @@ record WebResponse(
     Body body) {
   private static final String HTML = "text/html; charset=utf-8";
 
-  /** Pages of the server load nothing and run no script. */
+  /** Pages of {@code minos serve} load nothing and run no script. */
   private static final String STRICT_SECURITY_POLICY =
       "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none';"
           + " frame-ancestors 'none'";
@@ -35,7 +35,7 @@ record WebResponse(
   }
 
   /** Creates a plain-text response, usually for an error. */
-  static WebResponse error(int status, String line) {
+  static WebResponse plainText(int status, String line) {
     return ofString(status, "text/plain; charset=utf-8", STRICT_SECURITY_POLICY, line + "\n");
   }
 

@@ -78,7 +78,7 @@ public record CaseReport(
         : new CaseReport(
             testCase,
             CaseStatus.UNAVAILABLE,
-            testCase.groupName() + ": " + attempts.getLast().reason(),
+            testCase.nameWithoutSeeds() + ": " + attempts.getLast().reason(),
             attempts);
   }
 

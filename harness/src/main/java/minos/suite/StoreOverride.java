@@ -70,6 +70,6 @@ public record StoreOverride(
                 testCase.expectation(),
                 /* isOptional= */ true,
                 testCase.location())
-            .withAttemptLimit(testCase.validRunLimit()));
+            .withValidRunLimit(testCase.validRunLimit()));
   }
 }

@@ -67,10 +67,10 @@ public record SuiteCase(
   /**
    * Marks a case that replays the scenario of an earlier finding.
    *
-   * @param isWeakened whether the replay uses weaker faults. A failure then indicates a different
-   *     bug
+   * @param usesWeakerFaults whether the replay uses weaker faults. A failure then indicates a
+   *     different bug
    */
-  public record Replay(String fingerprint, boolean isWeakened) {}
+  public record Replay(String fingerprint, boolean usesWeakerFaults) {}
 
   /** Creates a case whose store has the name of its system. */
   public SuiteCase(
@@ -145,7 +145,7 @@ public record SuiteCase(
   }
 
   /** A copy that may run several times until it finds its bug. */
-  public SuiteCase withAttemptLimit(int maxAttempts) {
+  public SuiteCase withValidRunLimit(int maxAttempts) {
     return new SuiteCase(
         suite, name, options, expectation, isOptional, location, store, maxAttempts, replay);
   }
@@ -200,7 +200,7 @@ public record SuiteCase(
   }
 
   /** The title without the seeds. */
-  public String groupTitle() {
+  public String titleWithoutSeeds() {
     return withoutPartSeeds(title().replaceFirst(", seed -?\\d+$", ""));
   }
 
@@ -216,7 +216,7 @@ public record SuiteCase(
   }
 
   /** The name without the seeds. */
-  public String groupName() {
+  public String nameWithoutSeeds() {
     return withoutPartSeeds(SEED_IN_NAME.matcher(name).replaceFirst(""));
   }
 

@@ -31,7 +31,7 @@ public record RunTrace(
   }
 
   /** The time of the last operation or event. */
-  public long end() {
+  public long endNanos() {
     long lastOpNanos = ops().isEmpty() ? 0 : ops().getLast().time();
     return events.isEmpty() ? lastOpNanos : Math.max(lastOpNanos, events.getLast().nanos());
   }
@@ -41,7 +41,7 @@ public record RunTrace(
     return TracedNodeEvent.extractFrom(events);
   }
 
-  /** The type of a message, ignoring its envelope. */
+  /** The type of a message; if it wraps another in its field "message", the type of that one. */
   public static String messageType(Object body) {
     if (!(MessageBodyConverter.convert(body) instanceof Map<?, ?> fields)) {
       return body.getClass().getSimpleName();

@@ -60,7 +60,7 @@ public final class SimulationTracer {
     hasDiverged =
         comparedOpCount == recordedOps.size() || !op.equals(recordedOps.get(comparedOpCount));
     comparedOpCount++;
-    if (hasDiverged || op.time() > window.end()) {
+    if (hasDiverged || op.time() > window.endNanos()) {
       throw new RunAbortedException();
     }
     if (op.time() - lastProgressNanos >= PROGRESS_INTERVAL_NANOS) {

@@ -72,7 +72,7 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
   }
 
   /** The end of the last period. */
-  long end() {
+  long endNanos() {
     return periods.lastEntry().getValue();
   }
 

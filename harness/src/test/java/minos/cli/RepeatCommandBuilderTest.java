@@ -132,7 +132,8 @@ class RepeatCommandBuilderTest {
   void has_the_option_and_asks_for_the_same_run(String option) throws Exception {
     RunRequest asked = asked(Objects.requireNonNull(TYPED.get(option)));
 
-    String command = RepeatCommandBuilder.of(asked.test(), asked.failFast(), asked.limits());
+    String command =
+        RepeatCommandBuilder.buildCommand(asked.test(), asked.failFast(), asked.limits());
 
     List<String> words = asShellSplits(command);
     assertEquals(List.of("./minos", "run"), words.subList(0, 2));
@@ -202,7 +203,7 @@ class RepeatCommandBuilderTest {
     assertEquals(
         "./minos run --in sim --system other --workload register --nodes 5"
             + " --faults partition,kill,pause --seed 1",
-        RepeatCommandBuilder.of(asked.test(), asked.failFast(), asked.limits()));
+        RepeatCommandBuilder.buildCommand(asked.test(), asked.failFast(), asked.limits()));
   }
 
   @Test

@@ -29,7 +29,7 @@ class ChosenSettingsTest {
       for (minos.run.Test drawn :
           List.of(
               SwarmTestGenerator.draw(pattern, Map.of()),
-              new TargetedTestGenerator(pattern, true, Map.of()).drawStaggered(),
+              new TargetedTestGenerator(pattern, true, Map.of()).drawStaggeredFaults(),
               new TargetedTestGenerator(pattern, true, Map.of()).drawKnownSequences())) {
         assertEquals(10, drawn.clients().settings().surge(), drawn::toString);
         assertFalse(drawn.clients().settings().readsFromAll(), drawn::toString);

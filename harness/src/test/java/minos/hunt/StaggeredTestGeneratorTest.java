@@ -71,6 +71,6 @@ class StaggeredTestGeneratorTest {
 
   private static minos.run.Test drawn(long seed, boolean choosesServers) {
     return new TargetedTestGenerator(SampleReports.TEST.withSeed(seed), choosesServers, Map.of())
-        .drawStaggered();
+        .drawStaggeredFaults();
   }
 }

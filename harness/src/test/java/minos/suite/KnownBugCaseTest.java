@@ -22,7 +22,7 @@ class KnownBugCaseTest {
               SuiteCase.Expectation.INVALID,
               false,
               "gallery.yaml:9")
-          .withAttemptLimit(3);
+          .withValidRunLimit(3);
   private static final CaseRunResult UNKNOWN_BUG =
       SampleCases.attempt(CaseRunResult.Ending.INVALID, "stale read");
   private static final CaseRunResult KNOWN_BUG =

@@ -100,8 +100,8 @@ class StoreOverrideTest {
     SuiteCase one = with(kill("sim", 1), "rate", "10");
     SuiteCase varied = with(with(kill("sim", 7), "part-seed", "faults=3,network=9"), "rate", "10");
 
-    assertEquals("register, kill, 3 nodes, rate 10", varied.groupTitle());
-    assertEquals(one.groupName(), varied.groupName());
+    assertEquals("register, kill, 3 nodes, rate 10", varied.titleWithoutSeeds());
+    assertEquals(one.nameWithoutSeeds(), varied.nameWithoutSeeds());
     assertNotEquals(with(kill("sim", 7), "rate", "10").name(), varied.name());
   }
 
@@ -161,7 +161,7 @@ class StoreOverrideTest {
 
   @Test
   void keeps_the_attempts_of_a_case() {
-    SuiteCase flaky = kill("sim", 1).withAttemptLimit(5);
+    SuiteCase flaky = kill("sim", 1).withValidRunLimit(5);
 
     assertEquals(5, EXEC.applyTo(flaky).orElseThrow().validRunLimit());
   }

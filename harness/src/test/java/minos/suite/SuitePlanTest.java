@@ -116,7 +116,7 @@ class SuitePlanTest {
                 plan.cases().stream().map(one -> one.systemAndWorkloadId() + one.name()).toList())
             .size());
     assertEquals("kill x5 in sim 30s [seed 1]", plan.cases().getFirst().name());
-    assertEquals("kill x5 in sim 30s", plan.cases().getFirst().groupName());
+    assertEquals("kill x5 in sim 30s", plan.cases().getFirst().nameWithoutSeeds());
   }
 
   @Test

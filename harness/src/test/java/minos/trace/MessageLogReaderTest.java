@@ -131,7 +131,7 @@ class MessageLogReaderTest {
         TracePage.of(
             "many",
             timeline,
-            new TraceFocus(List.of(), List.of(), Set.of(), 0, timeline.end()),
+            new TraceFocus(List.of(), List.of(), Set.of(), 0, timeline.endNanos()),
             List.of(),
             0);
 

@@ -27,12 +27,12 @@ final class ActiveSession {
   }
 
   /** Whether the window has room for another sequence number. */
-  boolean hasFreeNumber() {
+  boolean hasFreeSequenceNumber() {
     return lastSequence - acknowledgedUpTo() < WINDOW_SIZE;
   }
 
-  long allocateNumber() {
-    Assertion.that(hasFreeNumber(), "too many changes in this session have no outcome yet");
+  long allocateSequenceNumber() {
+    Assertion.that(hasFreeSequenceNumber(), "too many changes in this session have no outcome yet");
     outstanding.add(++lastSequence);
     return lastSequence;
   }

@@ -194,7 +194,7 @@ public final class ClientCore {
    */
   private boolean tryPrepareToSend(PendingCall pending) {
     if (pending.needsSession()) {
-      session.filter(ActiveSession::hasFreeNumber).ifPresent(pending::joinSession);
+      session.filter(ActiveSession::hasFreeSequenceNumber).ifPresent(pending::joinSession);
     }
     return !pending.needsSession();
   }
@@ -205,7 +205,7 @@ public final class ClientCore {
     switch (response) {
       case ClientResponse.Answered(long id, Reply reply) -> {
         routing.onAnswered(pending);
-        routing.resetBackoff();
+        routing.resetBackoffLimit();
         onReply(pending, reply);
       }
       case ClientResponse.Administered(long id, ClusterView cluster) -> {
@@ -284,7 +284,7 @@ public final class ClientCore {
   // Time
 
   private void handleTimeouts() {
-    while (!userCalls.isEmpty() && userCalls.firstEntry().getValue().deadline() <= nowNanos) {
+    while (!userCalls.isEmpty() && userCalls.firstEntry().getValue().deadlineNanos() <= nowNanos) {
       PendingCall overdue = userCalls.firstEntry().getValue();
       boolean wasInFlight = unfinished.remove(overdue);
       if (wasInFlight) {
@@ -298,7 +298,7 @@ public final class ClientCore {
   }
 
   private void onAttemptTimeout(UnfinishedCalls.Attempt attempt) {
-    PendingCall pending = attempt.pending();
+    PendingCall pending = attempt.call();
     pending.markInDoubt();
     pending.recordFailure(attempt.server() + " did not answer");
     routing.skipUnresponsive(attempt.server(), pending);
@@ -336,7 +336,8 @@ public final class ClientCore {
 
   /** The time at which the next {@link Event.Tick} is needed; Long.MAX_VALUE if none is. */
   public long nextDeadlineNanos() {
-    long callDeadline = userCalls.isEmpty() ? NEVER : userCalls.firstEntry().getValue().deadline();
+    long callDeadline =
+        userCalls.isEmpty() ? NEVER : userCalls.firstEntry().getValue().deadlineNanos();
     long backoffEnd = routing.backoffUntil();
     boolean waitsForBackoff = unfinished.hasQueued() && nowNanos < backoffEnd;
     long sendDeadline = waitsForBackoff ? backoffEnd : NEVER;

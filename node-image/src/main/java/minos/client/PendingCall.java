@@ -12,7 +12,7 @@ final class PendingCall {
   private final long ordinal;
   private final long callNumber;
   private final ClientCall clientCall;
-  private final long deadline;
+  private final long deadlineNanos;
   private Optional<ActiveSession> session = Optional.empty();
   private long sequence;
   private boolean inDoubt;
@@ -29,7 +29,7 @@ final class PendingCall {
     this.ordinal = ordinal;
     this.callNumber = callNumber;
     this.clientCall = clientCall;
-    this.deadline = deadline;
+    this.deadlineNanos = deadline;
   }
 
   long ordinal() {
@@ -44,8 +44,8 @@ final class PendingCall {
     return clientCall;
   }
 
-  long deadline() {
-    return deadline;
+  long deadlineNanos() {
+    return deadlineNanos;
   }
 
   /** Whether a follower may serve this call. */
@@ -61,7 +61,7 @@ final class PendingCall {
   void joinSession(ActiveSession current) {
     Assertion.that(needsSession(), "a change must have only one sequence number");
     session = Optional.of(current);
-    sequence = current.allocateNumber();
+    sequence = current.allocateSequenceNumber();
   }
 
   boolean isInSession(ActiveSession other) {

@@ -37,12 +37,12 @@ final class RequestRouting {
 
   /** Cancels any backoff when a call starts after an idle period. */
   void resetAfterIdle(long now) {
-    resetBackoff();
+    resetBackoffLimit();
     backoffUntil = now;
   }
 
   /** Makes the next backoff the shortest one; does not end the current backoff. */
-  void resetBackoff() {
+  void resetBackoffLimit() {
     backoffLimit = BACKOFF_MIN_NANOS;
   }
 

@@ -20,7 +20,7 @@ final class UnfinishedCalls {
    *
    * @param deadline when the attempt times out
    */
-  record Attempt(PendingCall pending, NodeId server, long deadline) {}
+  record Attempt(PendingCall call, NodeId server, long deadline) {}
 
   /** The unanswered requests by id, oldest first, and therefore ordered by deadline. */
   private final LinkedHashMap<Long, Attempt> inFlight = new LinkedHashMap<>();
@@ -67,11 +67,11 @@ final class UnfinishedCalls {
     if (isInFlight) {
       inFlight.remove(response.id());
     } else if (hasResult(response)) {
-      boolean ignored = remove(attempt.pending); // cancels the retry, queued or in flight
+      boolean ignored = remove(attempt.call); // cancels the retry, queued or in flight
     } else {
       return Optional.empty();
     }
-    return Optional.of(attempt.pending);
+    return Optional.of(attempt.call);
   }
 
   private static boolean hasResult(ClientResponse response) {
@@ -84,7 +84,7 @@ final class UnfinishedCalls {
     List<PendingCall> requeued =
         inFlight.values().stream()
             .filter(attempt -> attempt.server.equals(server))
-            .map(Attempt::pending)
+            .map(Attempt::call)
             .toList();
     inFlight.values().removeIf(attempt -> attempt.server.equals(server));
     queued.addAll(requeued);
@@ -96,14 +96,14 @@ final class UnfinishedCalls {
     Map.Entry<Long, Attempt> first = inFlight.pollFirstEntry();
     Attempt attempt = first.getValue();
     timedOut.put(first.getKey(), attempt);
-    queued.add(attempt.pending);
+    queued.add(attempt.call);
     return attempt;
   }
 
   /** Ignores further answers to this call's timed-out attempts. */
   void forgetTimedOutAttempts(PendingCall pending) {
     if (!timedOut.isEmpty()) {
-      timedOut.values().removeIf(attempt -> attempt.pending == pending);
+      timedOut.values().removeIf(attempt -> attempt.call == pending);
     }
   }
 
@@ -120,6 +120,6 @@ final class UnfinishedCalls {
   boolean remove(PendingCall pending) {
     forgetTimedOutAttempts(pending);
     queued.remove(pending);
-    return inFlight.values().removeIf(attempt -> attempt.pending == pending);
+    return inFlight.values().removeIf(attempt -> attempt.call == pending);
   }
 }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeviationCounter {
   /**
-   * Caches a generated {@link RulesDelegate} constructor per flaw class. Only the rules that the
-   * flaw overrides go through the counting proxy.
+   * For each flaw class, the constructor of a generated {@link RulesDelegate}. It passes the rules
+   * that the flaw overrides to the counting proxy, and all others directly to the flaw.
    */
   private static final ClassValue<Constructor<?>> DELEGATE_CONSTRUCTORS =
       new ClassValue<>() {
@@ -35,7 +35,7 @@ public final class DeviationCounter {
     this.flaw = flaw;
   }
 
-  /** Whether a flaw overrides this rule; overrides in the base class do not count. */
+  /** Whether a flaw overrides this rule; overrides in {@link Flaw} itself do not count. */
   private static boolean isOverriddenBy(Class<?> flaw, Method rule) {
     try {
       Class<?> declaringClass =

@@ -83,7 +83,7 @@ final class ElectionTimeoutChecker {
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
     long waitedNanos = server.monotonicNanos() - timer.startedAt;
     PropertyViolationError.throwUnless(
-        waitedNanos <= LivenessChecker.ELECTION_TIMEOUT_MAX + SLACK_NANOS,
+        waitedNanos <= LivenessChecker.ELECTION_TIMEOUT_MAX_NANOS + SLACK_NANOS,
         "A server without a leader must start an election in time",
         after,
         waitedNanos);

@@ -26,7 +26,7 @@ public final class LeaderChecker {
    * the next heartbeat.
    */
   private static final long TRANSFER_MAX_NANOS =
-      LivenessChecker.ELECTION_TIMEOUT_MIN + Duration.ofMillis(100).toNanos();
+      LivenessChecker.ELECTION_TIMEOUT_MIN_NANOS + Duration.ofMillis(100).toNanos();
 
   /**
    * One leader's term; times are on its monotonic clock. Heartbeats are numbered by round, and a
@@ -240,11 +240,11 @@ public final class LeaderChecker {
 
   private void assertConfirmed(ObservedServer server, Leadership leadership, long requestedAt) {
     long now = server.monotonicNanos();
-    if (now - leadership.membershipChangedAt < LivenessChecker.ELECTION_TIMEOUT_MAX) {
+    if (now - leadership.membershipChangedAt < LivenessChecker.ELECTION_TIMEOUT_MAX_NANOS) {
       return; // a lease may still rely on the old majority
     }
     boolean mayUseLease = timing.usesLeases() && !leadership.sentTimeoutNow;
-    long leaseNanos = (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
+    long leaseNanos = (long) (LivenessChecker.ELECTION_TIMEOUT_MIN_NANOS / (1 + timing.drift()));
     long earliestLeaseStart = now - leaseNanos;
     long minRoundSentAt = mayUseLease ? Math.min(requestedAt, earliestLeaseStart) : requestedAt;
     Membership membership = server.membership();
@@ -287,7 +287,7 @@ public final class LeaderChecker {
       leadership.membershipChangedAt = now;
       leadership.matchIndex.keySet().retainAll(leadership.membership.all());
     }
-    long stepDownTimeoutNanos = 2 * LivenessChecker.ELECTION_TIMEOUT_MAX;
+    long stepDownTimeoutNanos = 2 * LivenessChecker.ELECTION_TIMEOUT_MAX_NANOS;
     long leadsThisMembershipSince = Math.max(leadership.electedAt, leadership.membershipChangedAt);
     PropertyViolationError.throwUnless(
         now - leadsThisMembershipSince <= stepDownTimeoutNanos

@@ -18,8 +18,8 @@ import minos.raft.Role;
  * Deadlines include some slack, and use each server's own monotonic clock.
  */
 public final class LivenessChecker {
-  static final long ELECTION_TIMEOUT_MIN = Duration.ofMillis(300).toNanos();
-  static final long ELECTION_TIMEOUT_MAX = 2 * ELECTION_TIMEOUT_MIN;
+  static final long ELECTION_TIMEOUT_MIN_NANOS = Duration.ofMillis(300).toNanos();
+  static final long ELECTION_TIMEOUT_MAX_NANOS = 2 * ELECTION_TIMEOUT_MIN_NANOS;
 
   /** A server accepts at least this many pending requests. */
   private static final int MIN_REQUEST_CAPACITY = 1_000;
@@ -37,7 +37,7 @@ public final class LivenessChecker {
   private final long preVoteMaxNanos;
 
   public LivenessChecker(SafetyChecker safetyChecker, TimingAssumptions timing) {
-    this.preVoteMaxNanos = ELECTION_TIMEOUT_MAX + timing.pauseNanos();
+    this.preVoteMaxNanos = ELECTION_TIMEOUT_MAX_NANOS + timing.pauseNanos();
     this.safetyChecker = safetyChecker;
     this.leaderChecker = new LeaderChecker(safetyChecker, timing, lastContact);
   }
@@ -137,10 +137,10 @@ public final class LivenessChecker {
     }
     // A server detects a pause if its election timeout is overdue by the threshold. That timeout is
     // random, so the shortest one says when it may detect a pause, and the longest when it must.
-    long pauseThresholdNanos = ELECTION_TIMEOUT_MIN / 2;
+    long pauseThresholdNanos = ELECTION_TIMEOUT_MIN_NANOS / 2;
     long silentNanos = server.monotonicNanos() - heardAt;
-    boolean mayDetectPause = silentNanos >= ELECTION_TIMEOUT_MIN + pauseThresholdNanos;
-    boolean mustDetectPause = silentNanos >= ELECTION_TIMEOUT_MAX + pauseThresholdNanos;
+    boolean mayDetectPause = silentNanos >= ELECTION_TIMEOUT_MIN_NANOS + pauseThresholdNanos;
+    boolean mustDetectPause = silentNanos >= ELECTION_TIMEOUT_MAX_NANOS + pauseThresholdNanos;
     if (!mayDetectPause) {
       return;
     }
@@ -237,6 +237,6 @@ public final class LivenessChecker {
     return before.role() == Role.LEADER
         || (before.leader().isPresent()
             && heardAt != null
-            && server.monotonicNanos() - heardAt < ELECTION_TIMEOUT_MIN);
+            && server.monotonicNanos() - heardAt < ELECTION_TIMEOUT_MIN_NANOS);
   }
 }

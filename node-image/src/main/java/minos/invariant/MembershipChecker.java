@@ -119,7 +119,7 @@ public final class MembershipChecker {
   private Optional<PersistentState> diskOf(Membership membership, NodeId server) {
     long expectedIncarnation = membership.incarnationOf(server);
     return Optional.ofNullable(
-        expectedIncarnation == Member.UNKNOWN
+        expectedIncarnation == Member.UNKNOWN_INCARNATION
             ? currentDisks.get(server)
             : disksByIncarnation.get(new ServerIncarnation(server, expectedIncarnation)));
   }
@@ -172,7 +172,8 @@ public final class MembershipChecker {
   /** Whether the server's incarnation (disk id) matches the membership's, or none is recorded. */
   public static boolean matchesIncarnation(Membership membership, ServerIncarnation server) {
     long expectedIncarnation = membership.incarnationOf(server.id());
-    return expectedIncarnation == Member.UNKNOWN || expectedIncarnation == server.number();
+    return expectedIncarnation == Member.UNKNOWN_INCARNATION
+        || expectedIncarnation == server.number();
   }
 
   /** The number of memberships that leaders have appended. */

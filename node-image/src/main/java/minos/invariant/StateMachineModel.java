@@ -14,7 +14,7 @@ public final class StateMachineModel implements StoreModel {
   public Reply apply(long index, TimestampedCommand command) {
     machine.advanceTimeTo(command.timeNanos());
     Reply reply = machine.apply(index, command.command());
-    List<Long> ignored = machine.drainExpiredSessions();
+    List<Long> ignored = machine.drainExpiredSessions(); // or their ids would pile up
     return reply;
   }
 

@@ -32,7 +32,7 @@ final class ClientSession {
   /**
    * Whether this sequence number was already executed or acknowledged, and so must not run again.
    */
-  boolean isFinished(long sequence) {
+  boolean wasExecutedOrAcknowledged(long sequence) {
     return sequence <= acknowledgedUpTo || replies.containsKey(sequence);
   }
 

@@ -51,7 +51,7 @@ final class SortedStringSet implements StringCollection {
 
   /**
    * Replaces a leaf after an insert, splitting it in half if too large. If the new string is the
-   * last in the leaf, only that string is split off.
+   * last in the leaf, only that string is split off, so that ascending inserts leave full leaves.
    */
   private void setOrSplit(int leafIndex, String[] leaf, int insertIndex) {
     if (leaf.length <= LEAF_SIZE_MAX) {

@@ -130,7 +130,7 @@ public final class StateMachine {
     activeSnapshot.ifPresent(encoder -> encoder.beforeSessionUse(sessionId, session));
     session.touch(sessions.timeNanos());
     session.acknowledge(acknowledgedUpTo);
-    if (!rules.mayExecute(session.isFinished(sequence), changeKind(change))) {
+    if (!rules.mayExecute(session.wasExecutedOrAcknowledged(sequence), changeKind(change))) {
       return session.replyTo(sequence).orElseGet(Reply.NoSession::new);
     }
     activeSnapshot.ifPresent(encoder -> store.affectedNames(change).forEach(encoder::beforeChange));

@@ -81,6 +81,6 @@ final class SabotageCommands {
     json.put("failed", report.failed());
     json.put("wallMillis", System.currentTimeMillis());
     json.put("monotonicNanos", System.nanoTime());
-    return JsonFormatter.of(json);
+    return JsonFormatter.toJson(json);
   }
 }

@@ -41,7 +41,7 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String status() {
-    return computeOnLoop(replica -> JsonFormatter.of(statusFields(replica)));
+    return computeOnLoop(replica -> JsonFormatter.toJson(statusFields(replica)));
   }
 
   /**
@@ -106,16 +106,16 @@ record StatusReport(
   private String formatMetrics(Replica replica) {
     RaftCore.Status raftStatus = replica.status();
     Collection<OutboundPeerLink> links = peers.links().values();
-    long connected = links.stream().filter(OutboundPeerLink::isConnected).count();
-    long waiting = links.stream().mapToLong(OutboundPeerLink::queueSize).sum();
-    long dropped = links.stream().mapToLong(OutboundPeerLink::droppedCount).sum();
+    long connectedPeers = links.stream().filter(OutboundPeerLink::isConnected).count();
+    long waitingFrames = links.stream().mapToLong(OutboundPeerLink::queueSize).sum();
+    long droppedFrames = links.stream().mapToLong(OutboundPeerLink::droppedCount).sum();
     PrometheusText metrics =
         new PrometheusText()
             .labelled(
                 "info",
                 "gauge",
                 "Always 1; the labels identify the server.",
-                Map.of(labels(raftStatus.self()), 1L))
+                Map.of(identityLabels(raftStatus.self()), 1L))
             .labelled(
                 "role",
                 "gauge",
@@ -138,12 +138,12 @@ record StatusReport(
                 "disk_bytes",
                 "Bytes that wait to become durable.",
                 loop.diskThread().backlogBytes())
-            .gauge("peers_connected", "Peers that answer pings.", connected)
-            .gauge("peer_frames_waiting", "Messages to peers that wait to be sent.", waiting)
+            .gauge("peers_connected", "Peers that answer pings.", connectedPeers)
+            .gauge("peer_frames_waiting", "Messages to peers that wait to be sent.", waitingFrames)
             .counter(
                 "peer_frames_dropped_total",
                 "Messages to peers dropped because a queue was full.",
-                dropped)
+                droppedFrames)
             .gauge("clients_connected", "Connected clients.", clients.count())
             .gauge(
                 "client_bytes",
@@ -158,7 +158,7 @@ record StatusReport(
     return metrics.toString();
   }
 
-  private static String labels(NodeId self) {
+  private static String identityLabels(NodeId self) {
     return PrometheusText.label("id", self.name())
         + ","
         + PrometheusText.label("version", NodeMain.version());

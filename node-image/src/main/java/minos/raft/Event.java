@@ -16,11 +16,11 @@ public sealed interface Event {
    * A message arrived; it may be late, duplicated or out of order.
    *
    * @param incarnation the id of the sender's disk, which changes when the disk is wiped; {@link
-   *     Member#UNKNOWN} if it is not checked
+   *     Member#UNKNOWN_INCARNATION} if it is not checked
    */
   record Received(NodeId from, long incarnation, Message message) implements Event {
     public Received(NodeId from, Message message) {
-      this(from, Member.UNKNOWN, message);
+      this(from, Member.UNKNOWN_INCARNATION, message);
     }
   }
 

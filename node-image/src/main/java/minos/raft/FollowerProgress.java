@@ -27,7 +27,7 @@ final class FollowerProgress {
   private long lastHeardNanos;
   private long lastHeartbeatNanos;
   private boolean probing;
-  private long incarnation = Member.UNKNOWN;
+  private long incarnation = Member.UNKNOWN_INCARNATION;
 
   /**
    * Starts tracking a follower.

@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Copies the leader's log to its followers (§5.3); {@link AppendEntriesHandler} is the receiver.
- * The leader sends entries before they are on its own disk (dissertation §10.2.1).
+ * Copies the leader's log to its followers (Raft paper §5.3); {@link AppendEntriesHandler} is the
+ * receiver. The leader sends entries before they are on its own disk (dissertation §10.2.1).
  *
  * <p>Each request carries the number of the leader's newest heartbeat round, which the reply
  * echoes. A round that a majority has answered confirms reads and extends the leader's lease.
+ *
+ * <p>Each call of {@code rules} decides as the paper does, unless a flaw (a bug) was planted.
  */
 final class LogReplication {
   private final ServerState server;
@@ -71,7 +73,7 @@ final class LogReplication {
 
   private boolean maySendNewEntriesTo(FollowerProgress follower) {
     return follower.maySend(server.config().batching().windowBytes())
-        && follower.nextIndex() > server.log().base().index()
+        && follower.nextIndex() > server.log().base().index() // not compacted yet
         && follower.nextIndex() <= server.log().lastIndex();
   }
 
@@ -122,8 +124,8 @@ final class LogReplication {
   }
 
   /**
-   * Whether a follower needs a heartbeat. A leader that minimizes messages skips a follower to
-   * which it has recently sent entries.
+   * Whether a follower needs a heartbeat. A leader that is configured to minimize messages skips a
+   * follower to which it has recently sent entries.
    */
   private boolean isHeartbeatDue(FollowerProgress follower) {
     return !server.config().batching().minimizesMessages()
@@ -179,7 +181,8 @@ final class LogReplication {
             server.commitIndex(),
             leadership.reads().newestRound());
     long logWrite = server.unsyncedWrites().pendingLogWrite(server.log().lastIndex());
-    server.emit(new Effect.Send(peer, request, rules.appendLeavesAfter(logWrite)));
+    server.emit(
+        new Effect.Send(peer, request, /* afterWrite= */ rules.appendLeavesAfter(logWrite)));
   }
 
   /** Keeps replicating in the new term after being deposed. Only planted flaws do this. */
@@ -267,6 +270,7 @@ final class LogReplication {
     }
   }
 
+  /** Sends a probe: a request that tests whether the logs match just before the new nextIndex. */
   private void probeAgain(LeaderState leadership, NodeId follower, FollowerProgress progress) {
     if (server.config().batching().minimizesMessages()) {
       progress.endProbing(); // the next batch of entries serves as the probe

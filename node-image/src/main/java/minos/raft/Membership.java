@@ -78,17 +78,17 @@ public record Membership(
   /** Whether the incarnations of all members are known. */
   public boolean hasAllIncarnations() {
     for (Member member : members.values()) {
-      if (member.incarnation() == Member.UNKNOWN) {
+      if (member.incarnation() == Member.UNKNOWN_INCARNATION) {
         return false;
       }
     }
     return true;
   }
 
-  /** The incarnation of a member; {@link Member#UNKNOWN} if none is known. */
+  /** The incarnation of a member; {@link Member#UNKNOWN_INCARNATION} if none is known. */
   public long incarnationOf(NodeId server) {
     Member member = members.get(server);
-    return member == null ? Member.UNKNOWN : member.incarnation();
+    return member == null ? Member.UNKNOWN_INCARNATION : member.incarnation();
   }
 
   /**
@@ -114,8 +114,9 @@ public record Membership(
   Membership withIncarnations(SortedMap<NodeId, Long> incarnations) {
     SortedMap<NodeId, Member> newMembers = new TreeMap<>(members);
     newMembers.replaceAll((id, member) ->
-        member.incarnation() == Member.UNKNOWN
-            ? new Member(member.address(), incarnations.getOrDefault(id, Member.UNKNOWN))
+        member.incarnation() == Member.UNKNOWN_INCARNATION
+            ? new Member(
+                member.address(), incarnations.getOrDefault(id, Member.UNKNOWN_INCARNATION))
             : member);
     return new Membership(voters, outgoing, learners, newMembers);
   }
@@ -146,9 +147,9 @@ public record Membership(
   private static SortedMap<NodeId, Member> placeholderMembers(
       Collection<NodeId> voters, Collection<NodeId> outgoing, Collection<NodeId> learners) {
     SortedMap<NodeId, Member> members = new TreeMap<>();
-    voters.forEach(id -> members.put(id, Member.at("")));
-    outgoing.forEach(id -> members.put(id, Member.at("")));
-    learners.forEach(id -> members.put(id, Member.at("")));
+    voters.forEach(id -> members.put(id, Member.withUnknownIncarnation("")));
+    outgoing.forEach(id -> members.put(id, Member.withUnknownIncarnation("")));
+    learners.forEach(id -> members.put(id, Member.withUnknownIncarnation("")));
     return members;
   }
 }

@@ -76,11 +76,11 @@ public interface MembershipRules {
    * Whether the sender's incarnation (disk id) matches the membership. Raft relies on persistent
    * state, so a wiped server counts as a different server. It must be removed and added again.
    *
-   * @param recorded the incarnation in the membership, or {@link Member#UNKNOWN}
+   * @param recorded the incarnation in the membership, or {@link Member#UNKNOWN_INCARNATION}
    * @param claimed the sender's incarnation
    */
   default boolean isSameServer(long recorded, long claimed) {
-    return recorded == Member.UNKNOWN || recorded == claimed;
+    return recorded == Member.UNKNOWN_INCARNATION || recorded == claimed;
   }
 
   /**

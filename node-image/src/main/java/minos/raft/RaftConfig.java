@@ -6,8 +6,8 @@ import java.util.OptionalDouble;
 /**
  * Fixed settings of a server.
  *
- * @param incarnation a random id of this server's disk; {@link Member#UNKNOWN} disables the check
- *     for wiped disks
+ * @param incarnation a random id of this server's disk; {@link Member#UNKNOWN_INCARNATION} disables
+ *     the check for wiped disks
  * @param initialMembership the members of a new cluster, identical on all its servers; {@link
  *     Membership#EMPTY} when joining. A membership in the log takes precedence
  * @param seed the random seed for election timeouts
@@ -75,7 +75,7 @@ public record RaftConfig(
   /** Creates settings for clusters whose disks are never wiped. */
   public RaftConfig(
       NodeId self, List<NodeId> servers, RaftTimeouts timeouts, int maxBatchBytes, long seed) {
-    this(self, Member.UNKNOWN, Membership.of(servers), timeouts, maxBatchBytes, seed);
+    this(self, Member.UNKNOWN_INCARNATION, Membership.of(servers), timeouts, maxBatchBytes, seed);
   }
 
   /** Creates settings with default timeouts. */
@@ -85,7 +85,7 @@ public record RaftConfig(
 
   /** Whether disks may be wiped, so that incarnations must be checked. */
   boolean checksIncarnations() {
-    return incarnation != Member.UNKNOWN;
+    return incarnation != Member.UNKNOWN_INCARNATION;
   }
 
   /** A copy with leases, for clocks whose speeds differ by at most this much. */
@@ -99,7 +99,7 @@ public record RaftConfig(
   }
 
   /** A copy with a new limit of unacknowledged bytes per follower. */
-  public RaftConfig withWindow(int bytes) {
+  public RaftConfig withWindowBytes(int bytes) {
     return with(
         new Batching(batching.maxBytes(), bytes, batching.minimizesMessages()),
         leaseDrift,

@@ -53,8 +53,8 @@ public interface RaftRules
   }
 
   /**
-   * The term and vote after a server enters a term; only a new term clears the vote: "Each server
-   * will vote for at most one candidate in a given term" (§5.2).
+   * The ballot (term and vote) after a server enters a term; only a new term clears the vote: "Each
+   * server will vote for at most one candidate in a given term" (§5.2).
    */
   default TermAndVote ballotIn(long term, TermAndVote current) {
     return term == current.term() ? current : new TermAndVote(term, Optional.empty());

@@ -242,10 +242,10 @@ record Reconfiguration(
     boolean allKnown = true;
     boolean learnersKnown = true;
     for (NodeId id : current.all()) {
-      if (current.incarnationOf(id) == Member.UNKNOWN) {
+      if (current.incarnationOf(id) == Member.UNKNOWN_INCARNATION) {
         long incarnation = observedIncarnation(leadership, id);
         observedIncarnations.put(id, incarnation);
-        if (incarnation == Member.UNKNOWN) {
+        if (incarnation == Member.UNKNOWN_INCARNATION) {
           allKnown = false;
           learnersKnown &= !current.learners().contains(id);
         }

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
  * Holds client requests while there is no leader, so that an election causes no retry storm. Held
  * requests are limited in number and size, and wait at most an election timeout. Once a leader is
  * known, clients are redirected to it. A read that a follower may answer itself is not redirected:
- * it waits here for the leader's read index (dissertation §6.4).
+ * it waits here for the leader's read index (Raft dissertation §6.4).
  */
 final class RequestsAwaitingLeader {
   /** The maximum number of held requests; further ones are rejected at once. */
@@ -27,7 +27,7 @@ final class RequestsAwaitingLeader {
    * @param deadlineNanos the time at which the request is rejected
    */
   private record HeldRequest(
-      long request, Optional<Payload> command, boolean allowsFollower, long deadlineNanos) {
+      long number, Optional<Payload> command, boolean allowsFollower, long deadlineNanos) {
     long bytes() {
       return command.map(payload -> (long) payload.size()).orElse(0L);
     }
@@ -63,12 +63,12 @@ final class RequestsAwaitingLeader {
   }
 
   void propose(long request, Payload command) {
-    holdOrReject(
+    queueHoldOrReject(
         new HeldRequest(request, Optional.of(command), /* allowsFollower= */ false, newDeadline()));
   }
 
   void read(long request, boolean allowsFollower) {
-    holdOrReject(
+    queueHoldOrReject(
         new HeldRequest(request, /* command= */ Optional.empty(), allowsFollower, newDeadline()));
   }
 
@@ -76,7 +76,7 @@ final class RequestsAwaitingLeader {
     return server.nowNanos() + server.maxElectionTimeoutNanos();
   }
 
-  private void holdOrReject(HeldRequest request) {
+  private void queueHoldOrReject(HeldRequest request) {
     if (followsKnownLeader()) {
       if (request.allowsFollower()) {
         queuedReads.addLast(request);
@@ -103,15 +103,15 @@ final class RequestsAwaitingLeader {
   }
 
   /**
-   * Whether this server leads, or a leader will contact it. No leader contacts a non-member, so it
-   * rejects requests at once, and its clients reach a member in time.
+   * Whether this server leads, or a leader will contact it. No leader contacts a non-member, which
+   * therefore rejects requests at once, so that its clients can still try a member.
    */
   private boolean expectsLeader() {
     return server.leaderState().isPresent() || server.membership().all().contains(server.self());
   }
 
   private void reject(HeldRequest request) {
-    server.emit(new Effect.Reject(request.request(), server.leader()));
+    server.emit(new Effect.Reject(request.number(), server.leader()));
   }
 
   /**
@@ -150,11 +150,11 @@ final class RequestsAwaitingLeader {
   private void resume(HeldRequest request, LogReplication replication) {
     Optional<LeaderState> leadership = server.leaderState();
     if (leadership.isEmpty()) {
-      holdOrReject(request);
+      queueHoldOrReject(request);
     } else if (request.command().isPresent()) {
-      replication.propose(leadership.get(), request.request(), request.command().get());
+      replication.propose(leadership.get(), request.number(), request.command().get());
     } else {
-      leadership.get().reads().add(new PendingReads.Reader.Local(request.request()));
+      leadership.get().reads().add(new PendingReads.Reader.Local(request.number()));
     }
   }
 
@@ -183,9 +183,9 @@ final class RequestsAwaitingLeader {
       pendingQuery = Optional.empty();
       for (HeldRequest read : answered.get().reads()) {
         if (reply.granted()) {
-          server.emit(new Effect.ServeRead(read.request(), rules.servesReadAt(reply.index())));
+          server.emit(new Effect.ServeRead(read.number(), rules.servesReadAt(reply.index())));
         } else {
-          server.emit(new Effect.Reject(read.request(), /* leader= */ Optional.empty()));
+          server.emit(new Effect.Reject(read.number(), /* leader= */ Optional.empty()));
         }
       }
     }

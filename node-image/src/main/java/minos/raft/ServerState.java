@@ -8,8 +8,8 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 
 /**
- * One server's Raft state (figure 2) and its transitions, shared by all parts of the protocol. Each
- * transition emits its effects.
+ * One server's state (figure 2 of the Raft paper) and its transitions, shared by all parts of the
+ * protocol. Each transition emits its effects.
  *
  * <p>The file is long because almost every transition involves several fields (term, log, commit
  * index, membership); a split would scatter their invariants.
@@ -20,10 +20,10 @@ final class ServerState {
   private final Log log;
   private final UnsyncedWrites writes;
 
-  /** Entries of the log that are not written yet. */
+  /** Entries of the log for which no disk write has been emitted yet. */
   private final List<Entry> unwrittenEntries = new ArrayList<>();
 
-  private final long damagedInTerm;
+  private final long damagedInTerm; // when the log was last found damaged; 0 if never
   private final MembershipHistory memberships;
   private Membership membership;
   private Quorum quorum;
@@ -220,7 +220,7 @@ final class ServerState {
     }
   }
 
-  /** Replaces log and state by a leader's snapshot. */
+  /** Replaces log and state by a leader's snapshot; {@code keepsSuffix} keeps entries after it. */
   void installSnapshot(SnapshotMetadata metadata, boolean keepsSuffix) {
     Assertion.that(role != Role.LEADER, "a leader must not overwrite its log (§5.3)");
     Assertion.above(metadata.index(), commitIndex, "a committed entry must not be removed");
@@ -270,7 +270,7 @@ final class ServerState {
     if (!latest.equals(membership)) {
       membership = latest;
       quorum = quorumOf(latest);
-      trackAllFollowers(memberships.lastIndex());
+      trackAllFollowers(/* nextIndex= */ memberships.lastIndex());
       emit(new Effect.MembershipChanged(latest));
     }
   }

@@ -39,7 +39,7 @@ class SimulatedDiskTest extends DiskContract {
   /** With forces that take their time, as those of a server that runs. */
   @Override
   protected Disk disk() {
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     return disk;
   }
 
@@ -47,7 +47,7 @@ class SimulatedDiskTest extends DiskContract {
   protected Disk restarted() throws IOException {
     disk.finishFsyncs();
     disk.losePower(new SplittableRandom(1));
-    disk.beginInstantFsyncs();
+    disk.resetForNewProcess();
     return disk;
   }
 
@@ -56,7 +56,7 @@ class SimulatedDiskTest extends DiskContract {
     int lost = 0;
     for (int seed = 0; seed < 50; seed++) {
       SimulatedDisk each = new SimulatedDisk(StorageFileRoles::of, point -> {});
-      each.beginSlowFsyncs();
+      each.beginDeferringFsyncs();
       Disk.File file = each.open("f");
       file.write(0, DATA);
       file.fsync();
@@ -71,7 +71,7 @@ class SimulatedDiskTest extends DiskContract {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void keeps_what_it_has_fsynced(long seed) throws IOException {
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     Disk.File file = disk.open("f");
     disk.fsyncFolder();
     file.write(0, DATA);
@@ -96,8 +96,8 @@ class SimulatedDiskTest extends DiskContract {
     Disk.File ballots = dying.open(TermAndVoteFile.FILE);
     Disk.File log = dying.open(LogSegments.fileName(1));
     dying.fsyncFolder();
-    dying.beginSlowFsyncs();
-    dying.execute("crash before-log-force");
+    dying.beginDeferringFsyncs();
+    dying.executeFaultCommand("crash before-log-force");
     ballots.write(0, DATA);
     ballots.fsync();
     log.write(0, DATA);
@@ -110,25 +110,25 @@ class SimulatedDiskTest extends DiskContract {
 
   @Test
   void keeps_what_was_written_when_only_the_process_ends() throws IOException {
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     Disk.File file = disk.open("f");
     file.write(0, DATA);
     file.fsync();
 
-    disk.beginInstantFsyncs();
+    disk.resetForNewProcess();
 
     assertArrayEquals(DATA, disk.open("f").read(0, 3));
   }
 
   @Test
   void fails_an_fsync_at_once_and_loses_its_writes() throws IOException {
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     Disk.File file = disk.open("f");
     disk.fsyncFolder();
     file.write(0, DATA);
     file.fsync();
     disk.finishFsyncs();
-    SabotagedDisk.Report ignored = disk.execute("fail");
+    SabotagedDisk.Report ignored = disk.executeFaultCommand("fail");
     file.write(3, DATA);
 
     assertThrows(IOException.class, file::fsync);
@@ -139,14 +139,14 @@ class SimulatedDiskTest extends DiskContract {
 
   @Test
   void drops_the_fsyncs_that_an_earlier_process_requested() throws IOException {
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     Disk.File file = disk.open("f");
     file.write(0, DATA);
     file.fsync();
 
     disk.losePower(new SplittableRandom(1));
-    disk.beginInstantFsyncs();
-    disk.beginSlowFsyncs();
+    disk.resetForNewProcess();
+    disk.beginDeferringFsyncs();
 
     assertDoesNotThrow(disk::finishFsyncs);
   }
@@ -157,7 +157,7 @@ class SimulatedDiskTest extends DiskContract {
   void never_loses_what_a_restarted_server_has_found_on_it(long seed) throws IOException {
     TermAndVote vote = new TermAndVote(7, Optional.of(N1));
     DurableLog first = reopened();
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     first.stage(new Effect.Write(1, Optional.of(vote), OptionalLong.empty(), List.of()));
     first.commit();
 
@@ -179,8 +179,8 @@ class SimulatedDiskTest extends DiskContract {
               throw new IllegalStateException(point.label());
             });
     DurableLog log = DurableLog.open(each, SETTINGS, line -> {});
-    each.beginSlowFsyncs();
-    SabotagedDisk.Report ignored = each.execute("crash before-ballot-force");
+    each.beginDeferringFsyncs();
+    SabotagedDisk.Report ignored = each.executeFaultCommand("crash before-ballot-force");
     Entry entry = new Entry(new EntryId(7, 1), Entry.Kind.COMMAND, new Payload(DATA));
     log.stage(
         new Effect.Write(
@@ -191,7 +191,7 @@ class SimulatedDiskTest extends DiskContract {
 
     assertThrows(IllegalStateException.class, log::commit);
     each.losePower(new SplittableRandom(seed));
-    each.beginInstantFsyncs();
+    each.resetForNewProcess();
 
     assertEquals(List.of(), DurableLog.open(each, SETTINGS, line -> {}).takeRecovered().log());
   }
@@ -199,7 +199,7 @@ class SimulatedDiskTest extends DiskContract {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void has_fsynced_the_earlier_writes_where_a_later_fsync_has_ended(long seed) throws IOException {
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     Disk.File first = disk.open("f");
     Disk.File second = disk.open("g");
     disk.fsyncFolder();
@@ -213,7 +213,7 @@ class SimulatedDiskTest extends DiskContract {
   }
 
   private DurableLog reopened() throws IOException {
-    disk.beginInstantFsyncs();
+    disk.resetForNewProcess();
     return DurableLog.open(disk, SETTINGS, line -> {});
   }
 }

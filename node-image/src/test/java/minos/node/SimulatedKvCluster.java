@@ -163,7 +163,7 @@ final class SimulatedKvCluster {
     Server target = server(to);
     if (target.isUp() && !detached.contains(from) && !detached.contains(to)) {
       target.replica.orElseThrow().tick(now);
-      target.replica.orElseThrow().onMessage(from, Member.UNKNOWN, message);
+      target.replica.orElseThrow().onMessage(from, Member.UNKNOWN_INCARNATION, message);
     }
   }
 

@@ -214,7 +214,7 @@ class LogReplicationTest {
   /** An entry counts 32 bytes beside its payload: the no-op 32, a command of 100 bytes 132. */
   @Test
   void streams_ahead_of_the_acknowledgements_as_far_as_its_window_of_bytes() {
-    RaftConfig config = SingleServer.config(ANNA, BERT).withWindow(32 + 7 * 132 + 1);
+    RaftConfig config = SingleServer.config(ANNA, BERT).withWindowBytes(32 + 7 * 132 + 1);
     SingleServer leader =
         new SingleServer(RecoveredState.EMPTY, RaftRules.OF_THE_PAPER, config)
             .takesOffice(ANNA, BERT);
@@ -241,7 +241,7 @@ class LogReplicationTest {
 
   @Test
   void streams_on_with_a_whole_window_after_what_was_under_way_is_lost() {
-    RaftConfig config = SingleServer.config(ANNA, BERT).withWindow(200);
+    RaftConfig config = SingleServer.config(ANNA, BERT).withWindowBytes(200);
     SingleServer leader =
         new SingleServer(RecoveredState.EMPTY, RaftRules.OF_THE_PAPER, config)
             .takesOffice(ANNA, BERT);

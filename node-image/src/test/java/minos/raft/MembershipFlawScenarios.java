@@ -38,7 +38,8 @@ final class MembershipFlawScenarios {
   }
 
   private static RaftConfig config(Membership initial) {
-    return new RaftConfig(ME, Member.UNKNOWN, initial, RaftTimeouts.DEFAULT, 1 << 10, 1);
+    return new RaftConfig(
+        ME, Member.UNKNOWN_INCARNATION, initial, RaftTimeouts.DEFAULT, 1 << 10, 1);
   }
 
   private static Membership members(
@@ -143,7 +144,14 @@ final class MembershipFlawScenarios {
   private static Object roleByAWipedServer(RaftRules rules) {
     Membership named =
         Membership.of(
-            new TreeMap<>(Map.of(ANNA, new Member("", 1), BERT, Member.at(""), ME, Member.at(""))));
+            new TreeMap<>(
+                Map.of(
+                    ANNA,
+                    new Member("", 1),
+                    BERT,
+                    Member.withUnknownIncarnation(""),
+                    ME,
+                    Member.withUnknownIncarnation(""))));
     SingleServer server = new SingleServer(RecoveredState.EMPTY, rules, config(named));
     server.timesOut();
     server.steps(new Event.Received(ANNA, 2, new Message.PreVoteReply(0, true)));

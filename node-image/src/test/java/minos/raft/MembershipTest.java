@@ -37,9 +37,9 @@ class MembershipTest {
                   BERT,
                   new Member("", Long.MAX_VALUE),
                   CARL,
-                  Member.at("host-c:3"),
+                  Member.withUnknownIncarnation("host-c:3"),
                   DORA,
-                  Member.at("\u00fc"))));
+                  Member.withUnknownIncarnation("\u00fc"))));
 
   @Test
   void comes_out_of_its_bytes_as_it_went_in() throws MalformedBytesException {

@@ -60,7 +60,8 @@ final class ScriptedCluster {
   /** Starts another server, which waits until the cluster adds it. */
   ScriptedCluster start(int number) {
     RaftConfig config =
-        new RaftConfig(node(number), Member.UNKNOWN, Membership.EMPTY, RaftTimeouts.DEFAULT, 1, 7);
+        new RaftConfig(
+            node(number), Member.UNKNOWN_INCARNATION, Membership.EMPTY, RaftTimeouts.DEFAULT, 1, 7);
     start(config);
     return this;
   }

@@ -122,11 +122,11 @@ final class ServiceFlawScenarios {
       replica = new Replica(new RaftCore(config, RecoveredState.EMPTY, rules, 0), machine, this);
       replica.tick(replica.nextDeadlineNanos());
       for (NodeId other : others) {
-        replica.onMessage(other, Member.UNKNOWN, new Message.PreVoteReply(0, true));
+        replica.onMessage(other, Member.UNKNOWN_INCARNATION, new Message.PreVoteReply(0, true));
       }
       flush();
       for (NodeId other : others) {
-        replica.onMessage(other, Member.UNKNOWN, new Message.VoteReply(1, true));
+        replica.onMessage(other, Member.UNKNOWN_INCARNATION, new Message.VoteReply(1, true));
       }
       flush();
     }
@@ -183,7 +183,9 @@ final class ServiceFlawScenarios {
     Driven leader = new Driven(rules, ANNA, BERT);
     leader.ask(1, in(1, 1, new Change.Put("k", "v")));
     leader.replica.onMessage(
-        ANNA, Member.UNKNOWN, new Message.AppendRequest(2, EntryId.NONE, List.of(), 0, 0));
+        ANNA,
+        Member.UNKNOWN_INCARNATION,
+        new Message.AppendRequest(2, EntryId.NONE, List.of(), 0, 0));
     return leader.answers.getLast().getClass().getSimpleName();
   }
 
@@ -207,7 +209,7 @@ final class ServiceFlawScenarios {
     return orInvariant(() -> {
       follower.onMessage(
           ANNA,
-          Member.UNKNOWN,
+          Member.UNKNOWN_INCARNATION,
           new Message.AppendRequest(1, EntryId.NONE, List.of(noOp, poison), 2, 0));
       return follower.appliedIndex();
     });

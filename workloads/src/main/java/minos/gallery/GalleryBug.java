@@ -14,7 +14,7 @@ import minos.cluster.ObservedViolation;
  * @param fixedVersion the first version without the bug; empty if unknown
  * @param options the {@code minos run} options that find the bug, by name without dashes
  * @param attempts the maximum number of runs needed to find the bug
- * @param cleanRun a valid control run, which shows that the bug alone causes the violation
+ * @param controlRun a valid control run, which shows that the bug alone causes the violation
  * @param isInShortSuite whether the short suite includes this bug
  */
 record GalleryBug(
@@ -24,7 +24,7 @@ record GalleryBug(
     String fixedVersion,
     Map<String, String> options,
     int attempts,
-    CleanRun cleanRun,
+    CleanRun controlRun,
     boolean isInShortSuite) {
 
   /**
@@ -35,7 +35,7 @@ record GalleryBug(
    *     if the bug needs no fault
    */
   record Symptoms(List<String> expectedAnomalies, List<String> triggerFaults) {
-    boolean match(ObservedViolation violation) {
+    boolean matches(ObservedViolation violation) {
       return hasTriggerFault(violation.faults())
           && !violation.anomalies().isEmpty()
           && expectedAnomalies.containsAll(violation.anomalies());
@@ -60,6 +60,6 @@ record GalleryBug(
     String requiredWorkload = options.get("workload");
     boolean workloadMatches =
         requiredWorkload == null || requiredWorkload.equals(violation.workload());
-    return workloadMatches && symptoms.match(violation);
+    return workloadMatches && symptoms.matches(violation);
   }
 }

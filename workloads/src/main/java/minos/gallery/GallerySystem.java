@@ -117,7 +117,7 @@ final class GallerySystem extends DescribedStoreSystem {
   /** The options of this version's first control run: a run in which a bug must not show. */
   private Optional<Map<String, String>> controlRunOptions() {
     return store.bugs().stream()
-        .map(GalleryBug::cleanRun)
+        .map(GalleryBug::controlRun)
         .filter(run -> run.version().equals(version.name()))
         .map(GalleryBug.CleanRun::options)
         .findFirst();

@@ -69,7 +69,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
       if (servers instanceof Containers containers) {
         containers.control(control, /* hasFaketime= */ hasClockFaults(setup));
       } else {
-        setup.nodes().forEach(node -> servers.node(node).use(control.apply(node)));
+        setup.nodes().forEach(node -> servers.node(node).enableFaults(control.apply(node)));
       }
     }
   }

@@ -69,7 +69,7 @@ public final class QueueWorkload {
             .toList();
     Generator drainOnce = Generators.each(drain);
     // The setting holds --checks; without it, the workload checks linearizability.
-    boolean checksLinearizability = options.settings().text(RunChecker.SETTING).isEmpty();
+    boolean checksLinearizability = options.settings().text(RunChecker.CHECKS_SETTING).isEmpty();
     return checksLinearizability
         ? drainOnce
         : Generators.sequence(drainOnce, Generators.delay(REDELIVERY_DELAY.toNanos(), drainOnce));

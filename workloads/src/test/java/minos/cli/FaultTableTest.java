@@ -194,7 +194,7 @@ class FaultTableTest {
             Containers.limitObstacle(),
             VolumeAccessCheck.whyUnsupported(),
             VdsoClock.whyUnsupported(),
-            SupervisorProbe.local().whyCannotWatch(),
+            SupervisorProbe.local().whyCannotWatchFileCalls(),
             RelayedServers.whyUnsupported());
     return Stream.concat(
             obstacles.flatMap(Optional::stream), Stream.of("the kernel of the Docker host"))

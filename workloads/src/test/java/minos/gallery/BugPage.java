@@ -77,7 +77,7 @@ final class BugPage {
   }
 
   private static String section(GalleryStore store, GalleryBug bug) {
-    GalleryBug.CleanRun clean = bug.cleanRun();
+    GalleryBug.CleanRun clean = bug.controlRun();
     return """
 
     ## %s

@@ -51,8 +51,8 @@ class GalleryFileParserTest {
     GalleryBug bug = store.bugs().getFirst();
     assertEquals(Map.of("nodes", "3", "faults", "kill,pause"), bug.options());
     assertEquals(3, bug.attempts());
-    assertEquals("1.1", bug.cleanRun().version());
-    assertEquals(Map.of("nodes", "5", "faults", "kill,pause"), bug.cleanRun().options());
+    assertEquals("1.1", bug.controlRun().version());
+    assertEquals(Map.of("nodes", "5", "faults", "kill,pause"), bug.controlRun().options());
     assertEquals("1.1", store.versions().getLast().name());
   }
 

@@ -52,7 +52,7 @@ final class GallerySuite {
                   store.systemName(bug.version()),
                   options(store, bug.options()),
                   List.of("expect: invalid", "attempts: " + bug.attempts())));
-          GalleryBug.CleanRun clean = bug.cleanRun();
+          GalleryBug.CleanRun clean = bug.controlRun();
           scenarios.add(
               scenario(
                   "without the bug: " + bug.knownBug().violation(),

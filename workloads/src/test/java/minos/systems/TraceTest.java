@@ -93,7 +93,7 @@ class TraceTest {
         case Traced.Noted noted -> {}
       }
     }
-    long late = timeline.end() - Duration.ofSeconds(1).toNanos();
+    long late = timeline.endNanos() - Duration.ofSeconds(1).toNanos();
 
     assertEquals(List.of(), open.values().stream().filter(out -> out.nanos() < late).toList());
   }

@@ -38,7 +38,7 @@ class FindingsRunTest {
   void needs_python_and_a_supervisor() {
     assumeTrue(
         LocalProgram.find("python3").isPresent()
-            && SupervisorProbe.local().whyCannotWatch().isEmpty());
+            && SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty());
   }
 
   private Path describe(String mode) throws IOException {

@@ -104,7 +104,7 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
   void find_a_store_that_forgets_behind_the_quarantine_of_a_missing_fsync() throws Exception {
     assumeTrue(
         LocalProgram.find("python3").isPresent()
-            && SupervisorProbe.local().whyCannotWatch().isEmpty());
+            && SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty());
     String suite =
         Files.writeString(
                 folder.resolve("night.yaml"),

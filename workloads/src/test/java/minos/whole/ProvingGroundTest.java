@@ -77,7 +77,7 @@ class ProvingGroundTest {
 
   @Test
   void gets_its_latency_without_link_ports_and_faults() throws Exception {
-    assumeTrue(SupervisorProbe.local().whyCannotRedirect().isEmpty());
+    assumeTrue(SupervisorProbe.local().whyCannotRedirectConnections().isEmpty());
     peerPort = "{peer}";
     try (MinosProcess run = run("", "--faults=none", "--latency=50ms", "--time=4s")) {
       int unused = run.exit();
@@ -129,7 +129,7 @@ class ProvingGroundTest {
 
   @Test
   void strikes_an_armed_crash_in_the_election_that_a_later_fault_causes() throws Exception {
-    assumeTrue(SupervisorProbe.local().whyCannotWatch().isEmpty());
+    assumeTrue(SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty());
     Path script =
         Files.writeString(
             folder.resolve("script.json"),
@@ -150,7 +150,7 @@ class ProvingGroundTest {
 
   @Test
   void cuts_a_node_off_while_an_armed_stall_holds_its_call() throws Exception {
-    assumeTrue(SupervisorProbe.local().whyCannotWatch().isEmpty());
+    assumeTrue(SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty());
     Path script =
         Files.writeString(
             folder.resolve("script.json"),

@@ -75,7 +75,7 @@ class WorkloadsTest {
       assertTrue(run.result.totalCounts().ok() > 300, () -> run.result.totalCounts().toString());
       Coverage.ReadBack read = run.result.operations().coverage().readBack();
       // The state of a lock without tokens cannot be read.
-      assertEquals(name.equals("mutex") ? 0 : read.changed(), read.anywhere(), "seed " + seed);
+      assertEquals(name.equals("mutex") ? 0 : read.changed(), read.readAtAnyNode(), "seed " + seed);
     }
   }
 

@@ -61,7 +61,7 @@ public record Verdict(
     List<Reason> reasons = new ArrayList<>();
     for (Verdict part : parts) {
       validity = validity.and(part.validity());
-      for (Reason reason : Reasons.unwrap(part.reasons())) {
+      for (Reason reason : Reasons.fromSentences(part.reasons())) {
         reasons.add(Reason.of(reasonPrefix(checker, part), reason));
       }
     }

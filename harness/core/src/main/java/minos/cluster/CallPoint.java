@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A fault at one of a server's file system calls.
+ * A fault at one of the system calls that a server makes on its files.
  *
  * @param kind the call, file pattern and preceding call, as in {@code fsync wal/*.log after write}.
- *     Until the call is chosen, it is {@link #ANY_KIND_PREFIX} followed by a seed, or {@link
- *     #NUMBERED_KIND_PREFIX} followed by a number
+ *     While the call is still to be chosen, this is instead {@link #ANY_KIND_PREFIX} and the seed
+ *     for the choice, or {@link #NUMBERED_KIND_PREFIX} and a number
  * @param isAfterCall whether the fault follows the call
  * @param holdMillis how long the calling thread is blocked while other threads run
  */
@@ -51,7 +51,7 @@ public record CallPoint(
     NOW(""),
     /** Waits after a server restart, so it can hit a call during recovery. */
     AFTER_RESTART("restart; "),
-    /** Waits until healed. Later faults proceed, and may trigger the call. */
+    /** Waits in the background until healed. Later faults proceed, and may trigger the call. */
     ARMED("armed; ");
 
     private final String prefix;

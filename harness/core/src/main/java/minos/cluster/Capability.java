@@ -89,8 +89,8 @@ public enum Capability {
 
   /** Whether the capability needs support from the store, not just from its operating system. */
   public boolean needsHelp() {
-    // LOG_FILES, SNAPSHOT_FILES, LEARNERS and TRANSFER depend on the store, but are in OS_LEVEL:
-    // they matter only together with DISK_ROT or MEMBER_ROLES, which are not.
+    // False for LOG_FILES, SNAPSHOT_FILES, LEARNERS and TRANSFER, although they depend on the
+    // store: they matter only together with DISK_ROT or MEMBER_ROLES, for which this is true.
     return !Capabilities.OS_LEVEL.contains(this);
   }
 

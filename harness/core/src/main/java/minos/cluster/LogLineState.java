@@ -30,7 +30,7 @@ public final class LogLineState {
         }
       }
     }
-    if (mayHaveField(format, line)) {
+    if (mayHaveJsonField(format, line)) {
       addFields(format, line.substring(line.indexOf('{')), state);
     }
     return state;
@@ -40,7 +40,7 @@ public final class LogLineState {
    * Whether the line may contain a JSON field of the format: a cheap filter before the slow JSON
    * parse. Lines with Unicode escapes pass, since these may encode a field name.
    */
-  public static boolean mayHaveField(ServerLogFormat format, String line) {
+  public static boolean mayHaveJsonField(ServerLogFormat format, String line) {
     if (format.fields().isEmpty() || line.indexOf('{') < 0) {
       return false;
     }

@@ -41,7 +41,7 @@ public final class OperationArguments {
    *
    * @throws IllegalArgumentException if the value is not a pair
    */
-  public static List<?> casPair(Op op) {
+  public static List<?> requirePair(Op op) {
     if (op.value() instanceof List<?> pair && pair.size() == 2) {
       return pair;
     }

@@ -28,7 +28,7 @@ public record ServerExit(
 
   /** Creates an exit from a message alone, if the cluster has no details. */
   public static ServerExit fromMessage(String message) {
-    String node = message.split("\\W", 2)[0];
+    String node = message.split("\\W", 2)[0]; // the first word
     return new ServerExit(
         node,
         message,

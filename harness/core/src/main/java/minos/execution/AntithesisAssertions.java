@@ -29,7 +29,9 @@ final class AntithesisAssertions {
   /** Failed assertions, keyed by their identifying message. */
   private final Map<String, Finding> failures = new TreeMap<>();
 
+  /** The assertions that a run must reach and satisfy at least once. */
   private final Set<String> mustHitMessages = new TreeSet<>();
+
   private final Set<String> passedMessages = new HashSet<>();
 
   AntithesisAssertions(Predicate<NodeLogs.Line> isExcusedByFault) {
@@ -60,9 +62,10 @@ final class AntithesisAssertions {
     // 'reachable' and 'unreachable' both have the type "reachability". Only 'reachable' has
     // must_hit, so a hit without it means that unreachable code ran.
     boolean holds = type.equals("reachability") ? mustHit : assertion.path("condition").asBoolean();
+    boolean mustAlwaysHold = !type.equals("sometimes");
     if (holds) {
       passedMessages.add(message);
-    } else if (!type.equals("sometimes") && !isExcusedByFault.test(line)) {
+    } else if (mustAlwaysHold && !isExcusedByFault.test(line)) {
       String sentence = "An assertion has failed at %s: %s.".formatted(line.node(), message);
       String details =
           "location: %.500s\ndetails: %.2000s"

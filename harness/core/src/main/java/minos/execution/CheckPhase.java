@@ -53,7 +53,7 @@ final class CheckPhase {
   }
 
   /** Cancels a running history check, and skips {@link #checkRepeatability}. Thread-safe. */
-  void cancelIfStarted() {
+  void cancelAndSkipRerun() {
     stopRequested = true;
     if (checking) {
       timedCheck.cancel();
@@ -176,7 +176,7 @@ final class CheckPhase {
       Verdict verdict =
           live.map(liveChecker -> liveChecker.combinedWith(timed.verdict()))
               .orElse(timed.verdict());
-      return new CheckedHistory(history, verdict, timed.nanos());
+      return new CheckedHistory(history, verdict, timed.elapsedNanos());
     } catch (HistoryTooLongException e) {
       String why = "No operations are shown: " + e.getMessage() + ".";
       Verdict verdict =

@@ -121,7 +121,7 @@ public final class RunExecution {
     // try other faults.
     storeMemory.addTested(finished.faults());
     Outcome outcome = finished.outcome();
-    storeMemory.addOpening(request.test(), finished.faults(), outcome.validity());
+    storeMemory.addOpeningCoverage(request.test(), finished.faults(), outcome.validity());
     if (outcome.findings().isEmpty()) {
       storeMemory.addCleanRun(finished.faults());
     } else {
@@ -136,7 +136,7 @@ public final class RunExecution {
    */
   public void stop() {
     loadPhase.stop();
-    checkPhase.cancelIfStarted();
+    checkPhase.cancelAndSkipRerun();
   }
 
   /**
@@ -186,7 +186,7 @@ public final class RunExecution {
     try (ActiveFaultJournal journal = openJournal(folder);
         ProbedCluster probed = startAndProbe(folder, time)) {
       Cluster cluster = probed.cluster();
-      storeMemory.shareCallHits(cluster.nodes());
+      storeMemory.shareSystemCallHits(cluster.nodes());
       RunInfo fullInfo =
           info.withClusterInfo(masker.mask(cluster.description()))
               .withStoreName(request.system().storeName());

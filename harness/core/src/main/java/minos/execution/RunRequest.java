@@ -36,7 +36,7 @@ public record RunRequest(
      * Skips the determinism check, which runs the seed a second time, because another run of the
      * series does it.
      */
-    ONLY_ONCE
+    SKIP_DETERMINISM_CHECK
   }
 
   /** A request with default modes and limits. */
@@ -101,6 +101,8 @@ public record RunRequest(
    * may end early.
    */
   boolean rerunsSeed() {
-    return system().simulatesForeignCode() && !modes.contains(Mode.ONLY_ONCE) && !failFast();
+    return system().simulatesForeignCode()
+        && !modes.contains(Mode.SKIP_DETERMINISM_CHECK)
+        && !failFast();
   }
 }

@@ -75,7 +75,7 @@ final class ServerLogCheck {
     NodeLogs.Selection selection =
         new NodeLogs.Selection(
             KeywordFilter.prefilterFor(format.lines())
-                .or(text -> LogLineState.mayHaveField(format, text)),
+                .or(text -> LogLineState.mayHaveJsonField(format, text)),
             line ->
                 isInCheckedRole.test(line.node())
                     && !LogLineState.parse(format, line.text()).isEmpty());

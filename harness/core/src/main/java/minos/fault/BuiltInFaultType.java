@@ -1,6 +1,6 @@
 package minos.fault;
 
-import static minos.fault.FaultDefinition.atCall;
+import static minos.fault.FaultDefinition.atSystemCall;
 import static minos.fault.FaultDefinition.corruption;
 import static minos.fault.FaultDefinition.crash;
 import static minos.fault.FaultDefinition.define;
@@ -86,7 +86,7 @@ public enum BuiltInFaultType implements FaultType {
               Capability.KILL_FOR_GOOD,
               "kill -9, never restarted; a majority stays up")
           .hitsMinorityOnly()
-          .denseUse(DenseUse.ALONE)),
+          .denseUse(DenseUse.OWN_ROUND)),
   PAUSE(
       define(Family.PAUSE, Capability.PAUSE, "SIGSTOP, later SIGCONT")
           .withAction(Node::pause)
@@ -249,19 +249,20 @@ public enum BuiltInFaultType implements FaultType {
           .notSelectedWithFamily()
           .provokes(BugClass.CRASHES)),
   CRASH_AT_CALL(
-      atCall(
+      atSystemCall(
               CallPoint.Action.KILL,
               "kill -9 before or after a system call on a file, such as a rename")
           .denseWeight(2)),
   POWER_LOSS_AT_CALL(
-      atCall(CallPoint.Action.POWER_LOSS, "power loss before or after a system call on a file")
+      atSystemCall(
+              CallPoint.Action.POWER_LOSS, "power loss before or after a system call on a file")
           .denseWeight(3)),
   STALL_AT_CALL(
-      atCall(
+      atSystemCall(
           CallPoint.Action.GO_ON,
           "holds one thread at a system call on a file, mostly for up to 3 s")),
   ERROR_AT_CALL(
-      atCall(
+      atSystemCall(
               CallPoint.Action.FAIL,
               "fails one write, creation or rename of a file (ENOSPC); restarted later")
           .notSelectedWithFamily()

@@ -6,13 +6,13 @@ public enum FamilyTrait {
    * A run passes only if it tests this family. Applies to partitions and to faults enabled by the
    * store description.
    */
-  REQUIRED,
+  MUST_BE_TESTED,
   /** The faults change the links between nodes, not the nodes. */
-  OF_LINKS,
+  AFFECTS_LINKS,
   /** The faults end or pause processes, and change nothing else. */
-  OF_PROCESSES,
+  KILLS_OR_PAUSES,
   /** A fault can hit a node that already has a fault of this family. */
-  ADDS_UP,
+  STACKS_ON_NODE,
   /** The faults make no sense for a single node. */
   NEEDS_PEERS,
   /** The family has variants that hit a majority or all nodes. */

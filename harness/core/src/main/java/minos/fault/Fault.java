@@ -1,18 +1,18 @@
 package minos.fault;
 
-import static minos.fault.DenseUse.ALONE;
 import static minos.fault.DenseUse.BACKGROUND;
-import static minos.fault.DenseUse.SEPARATE;
-import static minos.fault.FamilyTrait.ADDS_UP;
+import static minos.fault.DenseUse.CUTS_OFF_NODES;
+import static minos.fault.DenseUse.OWN_ROUND;
+import static minos.fault.FamilyTrait.AFFECTS_LINKS;
 import static minos.fault.FamilyTrait.HEALED_BY_RESTART;
 import static minos.fault.FamilyTrait.HITS_MANY;
 import static minos.fault.FamilyTrait.INSIDE_PROCESS;
 import static minos.fault.FamilyTrait.KEEPS_PROCESSES;
+import static minos.fault.FamilyTrait.KILLS_OR_PAUSES;
+import static minos.fault.FamilyTrait.MUST_BE_TESTED;
 import static minos.fault.FamilyTrait.NEEDS_PEERS;
 import static minos.fault.FamilyTrait.NODE_BY_NODE;
-import static minos.fault.FamilyTrait.OF_LINKS;
-import static minos.fault.FamilyTrait.OF_PROCESSES;
-import static minos.fault.FamilyTrait.REQUIRED;
+import static minos.fault.FamilyTrait.STACKS_ON_NODE;
 import static minos.fault.FamilyTrait.TAKES_NODES_DOWN;
 import static minos.fault.target.TargetChooser.RequiredState.ANY;
 import static minos.fault.target.TargetChooser.RequiredState.RUNNING;
@@ -153,36 +153,46 @@ public sealed interface Fault {
         "start-partition",
         "stop-partition",
         ANY,
-        ALONE,
-        Set.of(REQUIRED, OF_LINKS, ADDS_UP, NEEDS_PEERS, HITS_MANY, KEEPS_PROCESSES)),
+        OWN_ROUND,
+        Set.of(
+            MUST_BE_TESTED,
+            AFFECTS_LINKS,
+            STACKS_ON_NODE,
+            NEEDS_PEERS,
+            HITS_MANY,
+            KEEPS_PROCESSES)),
     // A packet fault cannot be proven on links to a node that is down.
     PACKETS(
         "start-packets",
         "stop-packets",
         RUNNING,
         BACKGROUND,
-        Set.of(OF_LINKS, ADDS_UP, NEEDS_PEERS, HITS_MANY, KEEPS_PROCESSES)),
-    KILL("", "start", UP, SEPARATE, Set.of(OF_PROCESSES, HITS_MANY, TAKES_NODES_DOWN)),
-    PAUSE("", "resume", UP, SEPARATE, Set.of(OF_PROCESSES, HITS_MANY, KEEPS_PROCESSES)),
+        Set.of(AFFECTS_LINKS, STACKS_ON_NODE, NEEDS_PEERS, HITS_MANY, KEEPS_PROCESSES)),
+    KILL("", "start", UP, CUTS_OFF_NODES, Set.of(KILLS_OR_PAUSES, HITS_MANY, TAKES_NODES_DOWN)),
+    PAUSE("", "resume", UP, CUTS_OFF_NODES, Set.of(KILLS_OR_PAUSES, HITS_MANY, KEEPS_PROCESSES)),
     CLOCK("set-clock", "reset-clock", RUNNING, BACKGROUND, Set.of(INSIDE_PROCESS)),
     DISK(
         "harm-disk",
         "heal-disk",
         RUNNING,
-        ALONE,
-        Set.of(REQUIRED, INSIDE_PROCESS, HEALED_BY_RESTART)),
+        OWN_ROUND,
+        Set.of(MUST_BE_TESTED, INSIDE_PROCESS, HEALED_BY_RESTART)),
     CRASH(
         "crash",
         "restart",
         RUNNING,
-        ALONE,
+        OWN_ROUND,
         Set.of(TAKES_NODES_DOWN, INSIDE_PROCESS, HEALED_BY_RESTART)),
-    WIPE("", "readmit", ANY, ALONE, Set.of(NEEDS_PEERS, TAKES_NODES_DOWN)),
+    WIPE("", "readmit", ANY, OWN_ROUND, Set.of(NEEDS_PEERS, TAKES_NODES_DOWN)),
     MEMBERS(
-        "change-members", "restore-members", ANY, ALONE, Set.of(REQUIRED, ADDS_UP, NEEDS_PEERS)),
-    RESOURCES("", "free-resources", RUNNING, ALONE, Set.of(HEALED_BY_RESTART)),
-    UPGRADE("", "downgrade", RUNNING, ALONE, Set.of(REQUIRED, HITS_MANY, NODE_BY_NODE)),
-    CUSTOM("", "heal-custom", RUNNING, ALONE, Set.of(REQUIRED, HITS_MANY, NODE_BY_NODE));
+        "change-members",
+        "restore-members",
+        ANY,
+        OWN_ROUND,
+        Set.of(MUST_BE_TESTED, STACKS_ON_NODE, NEEDS_PEERS)),
+    RESOURCES("", "free-resources", RUNNING, OWN_ROUND, Set.of(HEALED_BY_RESTART)),
+    UPGRADE("", "downgrade", RUNNING, OWN_ROUND, Set.of(MUST_BE_TESTED, HITS_MANY, NODE_BY_NODE)),
+    CUSTOM("", "heal-custom", RUNNING, OWN_ROUND, Set.of(MUST_BE_TESTED, HITS_MANY, NODE_BY_NODE));
 
     /** The name of the operation that injects these faults; if empty, the type's label is used. */
     final String injectOperation;

@@ -63,7 +63,7 @@ public final class FaultDefinition {
   static FaultDefinition partition(Manner manner, Capability requiredCapability, String summary) {
     FaultDefinition partition = define(Family.PARTITION, requiredCapability, summary);
     partition.dropMode = Optional.of(manner);
-    return partition.denseUse(DenseUse.SEPARATE).provokes(BugClass.PARTITIONS);
+    return partition.denseUse(DenseUse.CUTS_OFF_NODES).provokes(BugClass.PARTITIONS);
   }
 
   static FaultDefinition packets(Trouble packetFault) {
@@ -86,11 +86,11 @@ public final class FaultDefinition {
   }
 
   /** A fault that strikes when the server makes a system call on a file. */
-  static FaultDefinition atCall(CallPoint.Action callAction, String summary) {
+  static FaultDefinition atSystemCall(CallPoint.Action callAction, String summary) {
     FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
     atCall.operationName = Optional.empty(); // use the type's label, not the family's operation
     return atCall
-        .withChange(seed -> NodeChanges.atCall(callAction, seed))
+        .withChange(seed -> NodeChanges.atSystemCall(callAction, seed))
         .survivable()
         .denseUse(DenseUse.AT_CALL)
         .provokes(BugClass.NARROW_WINDOWS);

@@ -26,7 +26,7 @@ public final class FaultGroups {
   private FaultGroups() {}
 
   public static String of(FaultType type) {
-    if (type.losesPower() || type == BuiltInFaultType.POWER_LOSS_AT_CALL) {
+    if (type.losesPowerImmediately() || type == BuiltInFaultType.POWER_LOSS_AT_CALL) {
       return POWER_LOSS;
     }
     if (type == BuiltInFaultType.STALL_AT_CALL) {
@@ -36,7 +36,7 @@ public final class FaultGroups {
       return Fault.Family.DISK.label();
     }
     // To a node, packets that are late or lost look like a short partition.
-    if (type.family().has(FamilyTrait.OF_LINKS)) {
+    if (type.family().has(FamilyTrait.AFFECTS_LINKS)) {
       return NETWORK;
     }
     if (type.family() == Fault.Family.CRASH) {

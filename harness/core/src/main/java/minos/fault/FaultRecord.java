@@ -115,7 +115,8 @@ public record FaultRecord(
    * fewer nodes.
    */
   public boolean isTotalPowerLoss(Roles roles) {
-    return fault.type().losesPower() && nodes().containsAll(roles.nodes(NodeRole::isFaultTarget));
+    return fault.type().losesPowerImmediately()
+        && nodes().containsAll(roles.nodes(NodeRole::isFaultTarget));
   }
 
   /** A copy that records why clients could not have seen the fault's effect. */
@@ -217,7 +218,7 @@ public record FaultRecord(
    * active.
    */
   public Collection<String> unavailableNodes(List<String> allNodes) {
-    boolean cutsNodesOff = fault.type().denseUse() == DenseUse.SEPARATE;
+    boolean cutsNodesOff = fault.type().denseUse() == DenseUse.CUTS_OFF_NODES;
     if (!cutsNodesOff) {
       return List.of();
     }

@@ -183,7 +183,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /** Whether this type cuts the power immediately, rather than at a server's system call. */
-  default boolean losesPower() {
+  default boolean losesPowerImmediately() {
     return this == BuiltInFaultType.POWER_LOSS || this == BuiltInFaultType.POWER_LOSS_TORN;
   }
 }

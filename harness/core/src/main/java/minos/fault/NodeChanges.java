@@ -49,7 +49,7 @@ final class NodeChanges {
    * Draws a fault at a system call. Stalls, and half of the crashes, hold the thread for a
    * log-uniform time. One crash in five first restarts the node, to hit a call during recovery.
    */
-  static NodeChange atCall(CallPoint.Action action, Seed seed) {
+  static NodeChange atSystemCall(CallPoint.Action action, Seed seed) {
     boolean isStall = action == CallPoint.Action.GO_ON;
     boolean holdsThread = isStall || (action.kills() && seed.child("holds").flip());
     int holdMillisMax = isStall ? 3_000 : 200;

@@ -38,7 +38,7 @@ public record FlawResult(
   }
 
   /** A number of trials whose verdict was unknown for similar reasons, and the first such trial. */
-  public record Doubt(long trials, Test first, String reason) {}
+  public record Doubt(long trials, Test firstTest, String reason) {}
 
   /** The first trial that caught the flaw. */
   public Optional<Example> firstExample() {

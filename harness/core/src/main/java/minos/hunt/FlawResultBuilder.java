@@ -68,7 +68,7 @@ final class FlawResultBuilder {
     doubtsByReason.merge(
         generalReason,
         new FlawResult.Doubt(/* trials= */ 1, test, reason),
-        (sum, added) -> new FlawResult.Doubt(sum.trials() + 1, sum.first(), sum.reason()));
+        (sum, added) -> new FlawResult.Doubt(sum.trials() + 1, sum.firstTest(), sum.reason()));
   }
 
   private void addCatch(TrialConditions conditions, Test test, Trial.Result result) {

@@ -229,7 +229,8 @@ public final class Hunt {
     return switch (new Seed(test.seed()).child("generator").below(3)) {
       case 0 -> SwarmTestGenerator.draw(test, missingCapabilities);
       case 1 ->
-          new TargetedTestGenerator(test, canReadFromAll, missingCapabilities).drawStaggered();
+          new TargetedTestGenerator(test, canReadFromAll, missingCapabilities)
+              .drawStaggeredFaults();
       default ->
           new TargetedTestGenerator(test, canReadFromAll, missingCapabilities).drawKnownSequences();
     };

@@ -141,11 +141,11 @@ final class SwarmTestGenerator {
                     seed.child("rate").pick(List.of(30, 100, 200)),
                     seed.child("keys").pick(List.of(1, 3, 5)))
                 .with(template.clients().settings()))
-        .with(faultPlan(faults, schedule, intervalMillis))
+        .with(faultSelection(faults, schedule, intervalMillis))
         .withTime(time);
   }
 
-  static FaultSelection faultPlan(
+  static FaultSelection faultSelection(
       List<String> faults, SchedulePattern schedule, long intervalMillis) {
     FaultTiming timing = new FaultTiming(schedule, Optional.of(Duration.ofMillis(intervalMillis)));
     return new FaultSelection(faults, /* script= */ Optional.empty(), timing);

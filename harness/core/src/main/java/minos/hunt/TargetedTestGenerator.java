@@ -94,7 +94,7 @@ record TargetedTestGenerator(
     boolean hasRandomSetup = seed.child("unusual").below(RANDOM_SETUP_ONE_IN) == 0;
     return baseTest(seed, nodeCount, hasRandomSetup)
         .with(
-            SwarmTestGenerator.faultPlan(
+            SwarmTestGenerator.faultSelection(
                 safeFaultNames(chosen),
                 SchedulePattern.KNOWN_SEQUENCES,
                 seed.child("interval").pick(List.of(1000, 1500, 2000))));
@@ -104,13 +104,13 @@ record TargetedTestGenerator(
    * Draws a partition and usually a kill or power loss. May add a membership change and other
    * faults. Each fault has its own start and end.
    */
-  Test drawStaggered() {
+  Test drawStaggeredFaults() {
     Seed seed = new Seed(template.seed()).child("staggered");
     int nodeCount = seed.child("nodes").pick(CLUSTER_SIZES);
     Stream<List<String>> singleFaultGroups = drawFaults(seed, nodeCount).stream().map(List::of);
     return baseTest(seed, nodeCount, /* hasRandomSetup= */ true)
         .with(
-            SwarmTestGenerator.faultPlan(
+            SwarmTestGenerator.faultSelection(
                 safeFaultNames(supportedGroups(singleFaultGroups, nodeCount)),
                 SchedulePattern.STAGGERED,
                 seed.child("interval").pick(List.of(1000, 1750, 2750))));

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the Debian mirror among apt's sources. Suite names are ambiguous: other vendors also use
- * {@code bookworm} or {@code stable}.
+ * Finds the Debian mirror among apt's sources. The name of a release (apt's "suite") does not
+ * identify it: other vendors also use {@code bookworm} or {@code stable}.
  */
 public final class DebianMirror {
   /** The {@code apt-get indextargets} format that prints each source with its origin. */

@@ -19,7 +19,7 @@ public record Doubt(RunCheck check, Rank rank, Reason reason) {
   }
 
   public static List<Doubt> of(RunCheck check, Rank rank, List<String> sentences) {
-    return Reasons.unwrap(sentences).stream()
+    return Reasons.fromSentences(sentences).stream()
         .map(reason -> new Doubt(check, rank, reason))
         .toList();
   }

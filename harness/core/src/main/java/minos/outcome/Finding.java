@@ -67,7 +67,7 @@ public record Finding(
     return new Finding(
         check,
         isViolation,
-        Reasons.unwrap(sentences),
+        Reasons.fromSentences(sentences),
         new Signature(name, /* frames= */ List.of()),
         Evidence.of(Optional.empty()));
   }

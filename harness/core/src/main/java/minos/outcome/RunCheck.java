@@ -19,16 +19,21 @@ public enum RunCheck {
   /** Reads back the background writes that are not in the history. */
   BALLAST(Finding.Kind.CONTRADICTION),
   REPLICAS(Finding.Kind.CONTRADICTION),
+  /** The faults were proven, healed, effective and observed. */
   FAULTS,
   NODES(Finding.Kind.CRASH),
+  /** Enough operations succeeded. */
   PROGRESS,
+  /** The store serves clients again after the faults. */
   RECOVERY(Finding.Kind.HANG),
+  /** The machine that runs the test was not overloaded. */
   OVERLOAD,
   COVERAGE,
   /** The server logs contain all required lines, and no forbidden line. */
   LOG_LINES(Finding.Kind.LOG_REPORT),
   /** The server logs contain no report of a sanitizer or of a failed Antithesis assertion. */
   LOG_REPORTS(Finding.Kind.LOG_REPORT),
+  /** A simulated run is deterministic. */
   REPEATABILITY,
   /** The server logs show at most one leader per term, and no decreasing commit index. */
   SERVER_LOGS(Finding.Kind.LOG_REPORT);

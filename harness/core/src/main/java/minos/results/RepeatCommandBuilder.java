@@ -47,10 +47,10 @@ public final class RepeatCommandBuilder {
    * @param folder the run's folder, as the user would type it: some runs can only be repeated from
    *     their files
    */
-  static String of(Test test, boolean failFast, Limits limits, String folder) {
+  static String buildCommand(Test test, boolean failFast, Limits limits, String folder) {
     return needsReplay(test)
         ? MinosCommandName.get() + " replay " + ShellText.quote(folder)
-        : of(test, failFast, limits);
+        : buildCommand(test, failFast, limits);
   }
 
   /** Whether a test cannot be expressed as options, and so needs {@code minos replay}. */
@@ -68,8 +68,8 @@ public final class RepeatCommandBuilder {
   }
 
   /** Returns the command for a test that its options describe completely. */
-  public static String of(Test test, boolean failFast, Limits limits) {
-    return of(neededOptions(test, failFast, limits));
+  public static String buildCommand(Test test, boolean failFast, Limits limits) {
+    return buildCommand(neededOptions(test, failFast, limits));
   }
 
   /** The minimal options that repeat a test, whatever its store's defaults are. */
@@ -79,7 +79,7 @@ public final class RepeatCommandBuilder {
   }
 
   /** Returns the command with these options. */
-  public static String of(Map<String, String> options) {
+  public static String buildCommand(Map<String, String> options) {
     return MinosCommandName.get() + " run " + ShellText.quoteAll(RunOptions.arguments(options));
   }
 

@@ -163,7 +163,7 @@ public record RunInfo(
    * @param folder the run's folder, as the user would type it
    */
   public String repeatCommand(String folder) {
-    return RepeatCommandBuilder.of(test, failFast, limits, folder);
+    return RepeatCommandBuilder.buildCommand(test, failFast, limits, folder);
   }
 
   /**

@@ -53,7 +53,7 @@ public final class VerdictJson {
         tested
             .putObject("objects")
             .put("changed", readBack.changed())
-            .put("readBack", readBack.anywhere());
+            .put("readBack", readBack.readAtAnyNode());
     readBack.byNode().forEach(objects.putObject("readBackAt")::put);
     fillBackground(tested, coverage.background());
     NotTestedText.sentences(coverage.notTested()).forEach(tested.putArray("advice")::add);
@@ -89,7 +89,7 @@ public final class VerdictJson {
    * @param model the objects' model
    * @param modelSource how the model was chosen: "asked" (by the user), or inferred from the
    *     "operations" or the "run"
-   * @param omissions events missing because malformed lines were skipped
+   * @param missingEvents events missing because malformed lines were skipped
    * @param jepsen Jepsen's verdict, if stored next to the history
    */
   public record CheckedFile(
@@ -98,7 +98,7 @@ public final class VerdictJson {
       String modelSource,
       long operations,
       long objects,
-      MissingEventCounts omissions,
+      MissingEventCounts missingEvents,
       Optional<JepsenResults> jepsen) {}
 
   /** Formats the output of {@code minos check --json}: one line, with its line break. */
@@ -106,10 +106,10 @@ public final class VerdictJson {
     ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", checkedFile.file());
     root.put("model", checkedFile.model()).put("modelFrom", checkedFile.modelSource());
     root.put("operations", checkedFile.operations()).put("objects", checkedFile.objects());
-    root.put("skipped", checkedFile.omissions().lineCount());
-    if (checkedFile.omissions().lineCount() > 0) {
+    root.put("skipped", checkedFile.missingEvents().lineCount());
+    if (checkedFile.missingEvents().lineCount() > 0) {
       ObjectNode omitted = root.putObject("omitted");
-      checkedFile.omissions().byLabel().forEach(omitted::put);
+      checkedFile.missingEvents().byLabel().forEach(omitted::put);
     }
     fillVerdict(root, verdict);
     fillSecondOpinion(root, verdict);
@@ -118,7 +118,7 @@ public final class VerdictJson {
         .ifPresent(jepsenResults -> {
           ObjectNode jepsen = root.putObject("jepsen").put("verdict", jepsenResults.validity());
           jepsen.put("agrees", jepsenAgrees(jepsenResults, verdict.validity()));
-          jepsenResults.checkers().forEach(jepsen.putArray("checkers")::add);
+          jepsenResults.failedCheckers().forEach(jepsen.putArray("checkers")::add);
         });
     root.put("checkMillis", checkNanos / 1_000_000);
     return root + "\n";
@@ -174,7 +174,7 @@ public final class VerdictJson {
   }
 
   /** The end times of the first wrong read of ballast, and of the write it missed. */
-  public static List<Long> wrongBallastNanos(RunFolder folder) throws FileAccessException {
+  public static List<Long> readBallastViolationTimes(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.VERDICT, root -> root.at("/tested/ballast").findValues("nanos"))
         .stream()
@@ -203,8 +203,8 @@ public final class VerdictJson {
         .maintenance()
         .forEach(
             (kind, count) -> tested.withObjectProperty("maintenance").put(kind.label(), count));
-    if (background.calls().seen() > 0) {
-      tested.set("kindsOfCalls", JSON.valueToTree(background.calls()));
+    if (background.syscallKinds().seen() > 0) {
+      tested.set("kindsOfCalls", JSON.valueToTree(background.syscallKinds()));
     }
     background
         .situations()

@@ -11,7 +11,7 @@ import minos.fault.Situation;
  * The results of the checks outside the history.
  *
  * @param maintenance counts of snapshots, compactions and similar events
- * @param calls the kinds of system calls that were seen, and those that faults hit
+ * @param syscallKinds the kinds of system calls that were seen, and those that faults hit
  * @param situations how often each hard-to-reach cluster state, such as a crash in an election,
  *     occurred; no entry if never
  * @param verdicts the ballast and replica verdicts that did not pass
@@ -19,7 +19,7 @@ import minos.fault.Situation;
 public record BackgroundResults(
     Ballast ballast,
     Map<StoreEvent.Kind, Long> maintenance,
-    SystemCalls.Kinds calls,
+    SystemCalls.Kinds syscallKinds,
     Map<Situation, Integer> situations,
     Replicas replicas,
     List<Verdict> verdicts) {

@@ -42,11 +42,11 @@ public record Coverage(
    * Counts of the objects read after all faults were healed.
    *
    * @param changed how many objects may have been written; a workload without keys has one object
-   * @param anywhere how many of those were read from at least one node
+   * @param readAtAnyNode how many of those were read from at least one node
    * @param byNode how many of those were read from each node; empty if clients choose their own
    *     nodes
    */
-  public record ReadBack(long changed, long anywhere, Map<String, Long> byNode) {}
+  public record ReadBack(long changed, long readAtAnyNode, Map<String, Long> byNode) {}
 
   /** Counts of successful operations; read-modify-writes count as changes. */
   public record Successes(long reads, long changes) {

@@ -75,11 +75,11 @@ public record FaultPlan(
         isUserSelected,
         unscheduled,
         shared,
-        shared.opening(test));
+        shared.openingCoverage(test));
   }
 
   /** The fault types that earlier runs already tested. Empty if the user chose the faults. */
-  public Set<FaultType> skippableTypes() {
+  public Set<FaultType> typesTestedByEarlierRuns() {
     return isUserSelected ? Set.of() : storeMemory.testedTypes();
   }
 
@@ -90,9 +90,7 @@ public record FaultPlan(
             .flatMap(kind -> kind.faults().stream())
             .map(Fault::type)
             .collect(Collectors.toSet());
-    return isUserSelected
-        ? Set.of()
-        : storeMemory.drawSuspectTypes(selected, seed.child("avoided"));
+    return isUserSelected ? Set.of() : storeMemory.drawTypesToSkip(selected, seed.child("avoided"));
   }
 
   /** Draws what this run skips of the opening: what earlier runs have tested, or nothing. */

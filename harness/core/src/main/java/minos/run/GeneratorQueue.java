@@ -56,7 +56,7 @@ public final class GeneratorQueue {
    * Sets a function that maps the current time to the delay before the next operation, in
    * nanoseconds.
    */
-  public void setDelay(LongUnaryOperator function) {
+  public void setDelayFunction(LongUnaryOperator function) {
     delayFunction = function;
   }
 

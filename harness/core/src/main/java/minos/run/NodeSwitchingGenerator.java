@@ -16,11 +16,12 @@ import minos.generate.Seed;
  *
  * <p>Only reads switch, since a timed-out write would leave the state unknown.
  *
- * @param reads mean number of reads per node before switching
+ * @param meanReadsPerNode mean number of reads per node before switching
  * @param nodes the node names
  * @param operations the workload's generator
  */
-public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, Generator operations)
+public record NodeSwitchingGenerator(
+    Seed seed, int meanReadsPerNode, List<String> nodes, Generator operations)
     implements Generator {
 
   @Override
@@ -28,13 +29,13 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
     return switch (operations.next(context)) {
       case Next.Invoke(Invocation invocation, Generator rest) -> {
         boolean switchesNode =
-            isSingleNodeRead(invocation) && seed.child("switch").below(reads) == 0;
+            isSingleNodeRead(invocation) && seed.child("switch").below(meanReadsPerNode) == 0;
         yield new Next.Invoke(
             switchesNode ? routeTo(seed.child("node").pick(nodes), invocation) : invocation,
-            new NodeSwitchingGenerator(seed.next(), reads, nodes, rest));
+            new NodeSwitchingGenerator(seed.next(), meanReadsPerNode, nodes, rest));
       }
       case Next.Wait(long until, Generator rest) ->
-          new Next.Wait(until, new NodeSwitchingGenerator(seed, reads, nodes, rest));
+          new Next.Wait(until, new NodeSwitchingGenerator(seed, meanReadsPerNode, nodes, rest));
       case Next.Done done -> done;
     };
   }
@@ -55,7 +56,7 @@ public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, G
 
   @Override
   public Generator surge(int factor) {
-    return new NodeSwitchingGenerator(seed, reads, nodes, operations.surge(factor));
+    return new NodeSwitchingGenerator(seed, meanReadsPerNode, nodes, operations.surge(factor));
   }
 
   /** Repeats each read of a generator at every node. */

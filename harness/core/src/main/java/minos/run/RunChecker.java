@@ -19,7 +19,7 @@ import minos.text.ClosestMatch;
 /** Chooses the checker of a run: the workload's checker, unless {@code --checks} names others. */
 public final class RunChecker {
   /** The name of the setting in which a run stores {@code --checks}; every workload accepts it. */
-  public static final String SETTING = "checks";
+  public static final String CHECKS_SETTING = "checks";
 
   /** Replaces the comma between checks, since commas already separate settings. */
   private static final String CHECK_SEPARATOR = "+";
@@ -37,13 +37,13 @@ public final class RunChecker {
 
   /** The {@code --checks} value stored in these settings; empty if none. */
   public static String toOption(WorkloadSettings settings) {
-    return settings.text(SETTING).orElse("").replace(CHECK_SEPARATOR, ",");
+    return settings.text(CHECKS_SETTING).orElse("").replace(CHECK_SEPARATOR, ",");
   }
 
-  /** The settings without {@link #SETTING}. */
+  /** The settings without {@link #CHECKS_SETTING}. */
   public static WorkloadSettings withoutChecks(WorkloadSettings settings) {
     Map<String, String> others = new TreeMap<>(settings.values());
-    others.remove(SETTING);
+    others.remove(CHECKS_SETTING);
     return new WorkloadSettings(others);
   }
 
@@ -53,7 +53,7 @@ public final class RunChecker {
    * @throws IllegalArgumentException with one clear line if a check is unknown
    */
   public static Checker of(Workload workload, Workload.Options options) {
-    Optional<String> requestedChecks = options.settings().text(SETTING);
+    Optional<String> requestedChecks = options.settings().text(CHECKS_SETTING);
     if (requestedChecks.isEmpty()) {
       Checker workloadChecker = workload.checker(options);
       return workloadChecker instanceof Linearizability linearizability

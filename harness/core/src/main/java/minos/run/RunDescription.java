@@ -129,7 +129,7 @@ public final class RunDescription {
   }
 
   /** A copy with default entries for a map option, such as the settings; explicit entries win. */
-  public RunDescription withDefaultPairs(
+  public RunDescription withDefaultEntries(
       RunOption<Map<String, String>> option, Map<String, String> pairs) {
     return with(option, option.type().merger().apply(pairs, get(option)));
   }

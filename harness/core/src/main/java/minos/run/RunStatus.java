@@ -7,7 +7,7 @@ import minos.check.Counts;
 /**
  * The current state of a run, reported about once a second and when a phase ends.
  *
- * @param nanos since the run began
+ * @param elapsedNanos since the run began
  * @param counts client operations so far
  * @param opsLastSecond operations that completed in the last whole second
  * @param faults labels of the active faults
@@ -15,7 +15,7 @@ import minos.check.Counts;
  */
 public record RunStatus(
     RunResult.Phase phase,
-    long nanos,
+    long elapsedNanos,
     Counts counts,
     long opsLastSecond,
     List<String> faults,

@@ -53,7 +53,7 @@ public final class StoreMemory {
   public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
 
   /** Makes the nodes share their system call hit counts with other runs. */
-  public void shareCallHits(List<Node> nodes) {
+  public void shareSystemCallHits(List<Node> nodes) {
     nodes.forEach(
         node -> node.systemCalls().ifPresent(calls -> calls.countHitsIn(hitsBySystemCall)));
   }
@@ -81,7 +81,7 @@ public final class StoreMemory {
   }
 
   /** Ignores runs that are not valid: one with an unknown verdict may have overlooked damage. */
-  public void addOpening(Test test, List<FaultRecord> faults, Validity validity) {
+  public void addOpeningCoverage(Test test, List<FaultRecord> faults, Validity validity) {
     if (validity != Validity.VALID) {
       return;
     }
@@ -126,11 +126,11 @@ public final class StoreMemory {
   }
 
   /** The openings that the store has survived with this test's deployment and workload. */
-  OpeningCoverage opening(Test test) {
+  OpeningCoverage openingCoverage(Test test) {
     return openings.getOrDefault(OpeningSetup.of(test), OpeningCoverage.NONE);
   }
 
-  Set<FaultType> drawSuspectTypes(Set<FaultType> selected, Seed seed) {
+  Set<FaultType> drawTypesToSkip(Set<FaultType> selected, Seed seed) {
     return suspects.drawSkippedTypes(selected, testedTypes, seed);
   }
 

@@ -88,7 +88,7 @@ final class SuspectFaults {
    * skipped.
    */
   private static boolean isSkippable(FaultType type) {
-    return type.denseUse() == DenseUse.ALONE
+    return type.denseUse() == DenseUse.OWN_ROUND
         || type.denseUse() == DenseUse.DAMAGE
         || type.denseUse() == DenseUse.BACKGROUND
         || type == BuiltInFaultType.ERROR_AT_CALL
@@ -97,6 +97,6 @@ final class SuspectFaults {
   }
 
   private static boolean discardsUnsyncedData(FaultType type) {
-    return type.losesPower() || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
+    return type.losesPowerImmediately() || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
   }
 }

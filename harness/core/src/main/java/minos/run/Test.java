@@ -40,7 +40,7 @@ public record Test(
     options
         .find(RunOptions.CHECKS)
         .filter(checks -> !checks.isEmpty())
-        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.toSetting(checks)));
+        .ifPresent(checks -> settings.put(RunChecker.CHECKS_SETTING, RunChecker.toSetting(checks)));
     return new Test(
         new Deployment(
             options.get(RunOptions.SYSTEM),

@@ -38,7 +38,7 @@ public final class TimedCheck {
   }
 
   /** A verdict and the duration of the check. */
-  public record TimedVerdict(Verdict verdict, long nanos) {}
+  public record TimedVerdict(Verdict verdict, long elapsedNanos) {}
 
   /** Checks a history; if the checker crashes, the verdict is unknown. */
   public TimedVerdict check(History history, Checker checker) {

@@ -36,7 +36,7 @@ final class CandidateBatches<R> {
   private final RealTrials.Listener listener;
   private final ParallelRuns<ActiveRun<R>, Ending<R>> pool = new ParallelRuns<>();
   private int finishedRuns;
-  private long failedRunNanos;
+  private long amortizedFailedRunNanos;
 
   /** A run in progress; compared by identity, since one schedule may run twice concurrently. */
   private static final class ActiveRun<R> {
@@ -80,8 +80,8 @@ final class CandidateBatches<R> {
    * The duration of the latest failed run, including cluster startup, divided by the number of
    * concurrent runs.
    */
-  long failedRunNanos() {
-    return failedRunNanos;
+  long amortizedFailedRunNanos() {
+    return amortizedFailedRunNanos;
   }
 
   /**
@@ -151,7 +151,7 @@ final class CandidateBatches<R> {
       failed.add(new Failed<>(run.candidate.schedule(), failure));
       long runNanos = run.nanosLeftAtStart - deadline.remainingNanos();
       int concurrentRuns = 1 + pool.activeJobs().size();
-      failedRunNanos = runNanos / concurrentRuns;
+      amortizedFailedRunNanos = runNanos / concurrentRuns;
     }
     if (ending instanceof Ending.Aborted<R>(String why, boolean wasCancelled)) {
       if (!wasCancelled) {

@@ -116,7 +116,7 @@ final class ExecutedOperations {
     return schedule
         .withOps(ops)
         .withFinalReads(finalReads.stream().distinct().toList())
-        .withClients(highestClient + 1);
+        .withClientCount(highestClient + 1);
   }
 
   /**

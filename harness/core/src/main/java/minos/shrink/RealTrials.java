@@ -239,7 +239,7 @@ public final class RealTrials<R> implements Trials {
     if (!hasReproduced()) {
       return List.of();
     }
-    return WeakerFaults.lagVariants(smallest.schedule()).stream()
+    return WeakerFaults.variantsInOtherGroups(smallest.schedule()).stream()
         .filter(variant -> !tryTwice(withTrialTiming(variant).schedule()).failed().isEmpty())
         .map(Reduction::description)
         .toList();
@@ -280,7 +280,7 @@ public final class RealTrials<R> implements Trials {
   /** The time to reserve for {@link #measureResult}; at most a third of the whole time. */
   private long reservedNanos() {
     return hasReproduced()
-        ? Math.min(deadline.budgetNanos() / 3, RESULT_REPEATS * runs.failedRunNanos())
+        ? Math.min(deadline.budgetNanos() / 3, RESULT_REPEATS * runs.amortizedFailedRunNanos())
         : 0;
   }
 

@@ -270,7 +270,7 @@ public record RunSchedule(
         : this;
   }
 
-  RunSchedule withClients(int count) {
+  RunSchedule withClientCount(int count) {
     return new RunSchedule(
         ops, finalReads, faults, nodeCount, firstNode, count, seed, messageFaults, generatedLoad);
   }
@@ -366,7 +366,7 @@ public record RunSchedule(
             newOps.stream()
                 .map(op -> reschedule(op, op.time(), active.indexOf(op.process())))
                 .toList())
-        .withClients(Math.max(1, active.size()));
+        .withClientCount(Math.max(1, active.size()));
   }
 
   /** The numbers of the clients that have operations. */

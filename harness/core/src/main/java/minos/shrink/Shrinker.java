@@ -84,7 +84,7 @@ public final class Shrinker {
    * Never replaces kills with pauses. In a suite, a pause could trigger a known bug and mask the
    * new bug.
    */
-  public Shrinker withoutNewPauses() {
+  public Shrinker neverReplacingKillsWithPauses() {
     mayReplaceKillsWithPauses = false;
     return this;
   }

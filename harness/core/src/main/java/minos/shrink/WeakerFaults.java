@@ -88,7 +88,7 @@ public final class WeakerFaults {
   }
 
   /** Replaces each fault that includes a kill, such as a power loss, with a plain kill. */
-  public static List<FaultScript.Entry> withKills(List<FaultScript.Entry> faults) {
+  public static List<FaultScript.Entry> withPlainKills(List<FaultScript.Entry> faults) {
     List<FaultScript.Entry> weaker = new ArrayList<>(faults);
     REPLACEMENTS.stream()
         .filter(it -> it.weak() == BuiltInFaultType.KILL)
@@ -109,7 +109,7 @@ public final class WeakerFaults {
     originalGroups.forEach(group ->
         descriptionByFaults.putIfAbsent(
             faultsInGroups(all, other -> !other.equals(group)), "no " + group));
-    descriptionByFaults.putIfAbsent(withKills(all), "plain kills");
+    descriptionByFaults.putIfAbsent(withPlainKills(all), "plain kills");
     List<Reduction> reductions = new ArrayList<>();
     descriptionByFaults.forEach((faults, description) -> {
       if (!groupsOf(faults).equals(originalGroups)) {
@@ -125,7 +125,7 @@ public final class WeakerFaults {
    * replaces it with a fault of the new group on one node. Network faults never become pauses,
    * since a pause is the stronger fault.
    */
-  static List<Reduction> lagVariants(RunSchedule schedule) {
+  static List<Reduction> variantsInOtherGroups(RunSchedule schedule) {
     List<String> originalGroups = groupsOf(schedule.faults());
     boolean hasOnlyOneLagGroup =
         LAG_FAULT_TYPES.stream()

@@ -33,7 +33,7 @@ public final class Polling {
    * Like {@link #until(Duration, Condition)}, but backs off to two polls per second. Use it if each
    * poll sends a request, to avoid flooding a starting server's log.
    */
-  public static <E extends Exception> boolean untilWithBackoff(
+  public static <E extends Exception> boolean untilWithLongPauses(
       Duration limit, Condition<E> condition) throws E {
     return until(limit, condition, REQUEST_PAUSE_MAX_MILLIS);
   }

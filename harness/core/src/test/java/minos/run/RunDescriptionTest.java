@@ -38,7 +38,7 @@ class RunDescriptionTest {
     RunDescription run =
         chosen
             .withDefaults(RunDescription.parse(Map.of("keys", "2", "rate", "0.5")))
-            .withDefaultPairs(RunOptions.SET, new TreeMap<>(Map.of("a", "0", "b", "2")));
+            .withDefaultEntries(RunOptions.SET, new TreeMap<>(Map.of("a", "0", "b", "2")));
 
     assertEquals(Map.of("keys", "7", "rate", "0.5", "set", "a=1,b=2"), run.toStringMap());
   }

@@ -83,17 +83,17 @@ class StoreMemoryTest {
 
     addPassedRun(List.of(fault("power-loss-majority", "n1", "n2"), fault("kill-leader", "n1")));
     addPassedRun(List.of(unobserved(blackout), fault("partition-followers", "n2")));
-    memory.addOpening(minos.run.Test.of(OPTIONS), List.of(blackout), Validity.UNKNOWN);
+    memory.addOpeningCoverage(minos.run.Test.of(OPTIONS), List.of(blackout), Validity.UNKNOWN);
 
     assertEquals(OpeningCoverage.NONE, opening(OPTIONS));
   }
 
   private void addPassedRun(List<FaultRecord> faults) {
-    memory.addOpening(minos.run.Test.of(OPTIONS), faults, Validity.VALID);
+    memory.addOpeningCoverage(minos.run.Test.of(OPTIONS), faults, Validity.VALID);
   }
 
   private OpeningCoverage opening(RunDescription options) {
-    return memory.opening(minos.run.Test.of(options));
+    return memory.openingCoverage(minos.run.Test.of(options));
   }
 
   private static FaultRecord fault(String label, String... nodes) {

@@ -184,7 +184,7 @@ public final class CheckCommand implements Callable<Integer> {
       return printer.print(
           CheckInput.STDIN_NAME,
           streamModel.choice(),
-          outcome.countsByFunction(),
+          outcome.operationCounts(),
           /* columns= */ Optional.empty(),
           MissingEventCounts.NONE,
           outcome.checkResult());

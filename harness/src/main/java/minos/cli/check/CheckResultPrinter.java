@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prints the result for each history, and returns its exit code.
  *
- * @param resultLine whether to print JSON instead of text
+ * @param printsJson whether to print JSON instead of text
  * @param explain whether to explain violations step by step
  * @param htmlFile where to write the HTML report; null for none
  * @param isSingleHistory whether there is only one history; only then are details printed
  */
 record CheckResultPrinter(
     Console console,
-    boolean resultLine,
+    boolean printsJson,
     boolean explain,
     @Nullable Path htmlFile,
     boolean isSingleHistory) {
@@ -63,8 +63,8 @@ record CheckResultPrinter(
             counts,
             missingEvents,
             checkResult.verdictWithHints(),
-            checkResult.nanos());
-    if (resultLine) {
+            checkResult.elapsedNanos());
+    if (printsJson) {
       console.print(jsonLine(summary, choice.model(), checkResult));
     } else {
       Paint paint = console.paint();
@@ -95,16 +95,17 @@ record CheckResultPrinter(
             model.source().label(),
             summary.counts().ops(),
             summary.counts().keys(),
-            summary.omissions(),
-            checkResult.jepsen());
-    return VerdictJson.resultLine(checkedFile, checkResult.verdictWithHints(), checkResult.nanos());
+            summary.missingEvents(),
+            checkResult.jepsenVerdict());
+    return VerdictJson.resultLine(
+        checkedFile, checkResult.verdictWithHints(), checkResult.elapsedNanos());
   }
 
   /** Prints why a history could not be checked, and returns the given exit code. */
   int printFailure(String name, Exception failure, int code) {
     String why = String.valueOf(failure.getMessage());
     console.complain(why);
-    if (resultLine) {
+    if (printsJson) {
       console.print(VerdictJson.unreadableLine(name, why));
     }
     return code;
@@ -112,7 +113,7 @@ record CheckResultPrinter(
 
   int printDisagreement(String name, HistoryChecker.CheckersDisagree failure) {
     console.complain(String.valueOf(failure.getMessage()));
-    if (resultLine) {
+    if (printsJson) {
       console.print(VerdictJson.disagreementLine(name, failure.opinion()));
     }
     return ExitCode.FAILED;
@@ -120,7 +121,7 @@ record CheckResultPrinter(
 
   /** Whether more than the verdict line is printed. If not, explanations need not be computed. */
   boolean showsDetails() {
-    return isSingleHistory || resultLine;
+    return isSingleHistory || printsJson;
   }
 
   void warn(List<String> warnings) {

@@ -34,8 +34,7 @@ final class FollowOption {
   private boolean isSet;
 
   /** The verdict, and the counts of the operations that it covers. */
-  record Outcome(
-      OperationCounts countsByFunction, CheckResult checkResult, List<String> warnings) {}
+  record Outcome(OperationCounts operationCounts, CheckResult checkResult, List<String> warnings) {}
 
   boolean isSet() {
     return isSet;
@@ -71,7 +70,7 @@ final class FollowOption {
         new CheckResult(
             HistoryTrustCheck.checkSuccessRate(verdict, successes),
             clock.nanos() - startNanos,
-            /* checkerNote= */ ""),
+            /* knossosNote= */ ""),
         ops.warnings());
   }
 

@@ -100,8 +100,8 @@ public final class CaseRunResultFactory {
   }
 
   /**
-   * The verdict's reasons, plus a note on any undetected flaw. CI shows only the first reason, so
-   * it is prefixed with the kind of failure.
+   * The verdict's reasons, plus a note if a planted bug (flaw) went undetected. CI shows only the
+   * first reason, so it is prefixed with the kind of failure.
    */
   private static List<String> reasons(RunReport report, Optional<StoreFailure> failure) {
     List<String> reasons = new ArrayList<>(report.reasons());
@@ -126,8 +126,10 @@ public final class CaseRunResultFactory {
                 firstFinding.check() == RunCheck.HISTORY
                     ? "not linearizable"
                     : "failed check of " + firstFinding.check().label());
-    Optional<Instant> firstSeen = Optional.empty();
-    if (firstFinding.kind() != Finding.Kind.CONTRADICTION && firstFinding.hasSpecificSignature()) {
+    Optional<Instant> firstSeen = Optional.empty(); // empty marks a finding as new
+    boolean signatureNamesCause =
+        firstFinding.kind() != Finding.Kind.CONTRADICTION && firstFinding.hasSpecificSignature();
+    if (signatureNamesCause) {
       if (firstFinding.check() == RunCheck.LOG_REPORTS) {
         anomaly = firstFinding.kind().displayName();
       }
@@ -139,7 +141,8 @@ public final class CaseRunResultFactory {
       return new CaseRunResult.Finding(
           anomaly, Paint.harmless(detail), fingerprint, firstSeen, knownBug, occurrences);
     }
-    if (anomaly.equals(CheckFindings.DEFAULT_ANOMALY)) {
+    boolean isGenericName = anomaly.equals(CheckFindings.DEFAULT_ANOMALY);
+    if (isGenericName) {
       anomaly += " in " + workload(finished);
     }
     String circumstances =
@@ -200,11 +203,12 @@ public final class CaseRunResultFactory {
   }
 
   private static CaseRunResult.FaultCounts faultCounts(List<FaultRecord> records) {
-    List<FaultRecord> hits = records.stream().filter(fault -> !fault.hitNoNode()).toList();
+    List<FaultRecord> faultsWithTarget =
+        records.stream().filter(fault -> !fault.hitNoNode()).toList();
     return new CaseRunResult.FaultCounts(
-        hits.size(),
-        hits.stream().filter(FaultRecord::proven).count(),
-        hits.stream().filter(FaultRecord::healed).count());
+        faultsWithTarget.size(),
+        faultsWithTarget.stream().filter(FaultRecord::proven).count(),
+        faultsWithTarget.stream().filter(FaultRecord::healed).count());
   }
 
   private static CaseRunResult.Metrics metrics(RunReport report, List<FaultRecord> faults) {

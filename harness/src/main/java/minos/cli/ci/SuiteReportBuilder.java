@@ -76,13 +76,13 @@ public final class SuiteReportBuilder {
         started,
         wallTime,
         /* complete= */ true,
-        versions(),
+        softwareVersions(),
         problems,
         List.copyOf(cases),
         FindingSummary.NONE);
   }
 
-  public static Map<String, String> versions() {
+  public static Map<String, String> softwareVersions() {
     return JsonTrees.stringFields(JsonTrees.toTree(SoftwareVersions.current()));
   }
 

@@ -79,7 +79,7 @@ public final class ResultsCommand implements Callable<Integer> {
       return ExitCode.VALID;
     }
     Paint paint = console.paint();
-    RunTable.of(shown, paint, console.columns()).forEach(console::say);
+    RunTable.formatLines(shown, paint, console.columns()).forEach(console::say);
     console.say(summaryLine(all, matching, shown));
     return ExitCode.VALID;
   }

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 /**
  * Chooses the default results folder.
  *
- * @param standard {@code ./results}, unless the launcher sets another folder
- * @param temporary the fallback if {@code standard} is not writable. It is fixed per user, so later
- *     commands find the runs
+ * @param preferred {@code ./results}, unless the launcher sets another folder
+ * @param temporary the fallback if {@code preferred} is not writable. It is fixed per user, so
+ *     later commands find the runs
  */
-record DefaultResultsFolder(Path standard, Path temporary) {
+record DefaultResultsFolder(Path preferred, Path temporary) {
 
   static DefaultResultsFolder of(String standard, Path tempRoot, String user) {
     return new DefaultResultsFolder(
@@ -23,13 +23,13 @@ record DefaultResultsFolder(Path standard, Path temporary) {
 
   /** The folder to read runs from. */
   Path forReading() {
-    return !isWritable(standard) && Files.isDirectory(temporary) ? temporary : standard;
+    return !isWritable(preferred) && Files.isDirectory(temporary) ? temporary : preferred;
   }
 
   /** The folder to write runs to; creates the temporary folder if needed. */
   Path prepareForWriting() {
-    if (isWritable(standard)) {
-      return standard;
+    if (isWritable(preferred)) {
+      return preferred;
     }
     try {
       if (!Files.exists(temporary, LinkOption.NOFOLLOW_LINKS)) {

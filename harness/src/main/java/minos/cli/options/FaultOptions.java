@@ -149,7 +149,7 @@ public final class FaultOptions {
               && options.has(FAULT_SCRIPT)
               && !FaultsJson.isRecorded(options.get(FAULT_SCRIPT));
       return script
-          .map(it -> isHandWritten ? it.strictRunTime(defaultTime) : it.runTime(defaultTime))
+          .map(it -> isHandWritten ? it.runTimeWithoutGrace(defaultTime) : it.runTime(defaultTime))
           .orElse(defaultTime);
     } catch (FileAccessException e) {
       throw new BadArguments("--fault-script: " + e.getMessage());

@@ -37,12 +37,12 @@ public final class ResultsOption {
     } catch (UncheckedIOException e) {
       throw new FileAccessException(
           "cannot write to %s or to a temporary folder (%s); choose a folder with --results"
-              .formatted(folders.standard().toAbsolutePath(), e.getCause()));
+              .formatted(folders.preferred().toAbsolutePath(), e.getCause()));
     }
-    if (!folders.standard().equals(optionValue)) {
+    if (!folders.preferred().equals(optionValue)) {
       console.complain(
           "cannot write to %s; results go to %s (choose another folder with --results or MINOS_RESULTS)"
-              .formatted(folders.standard().toAbsolutePath(), optionValue));
+              .formatted(folders.preferred().toAbsolutePath(), optionValue));
     }
   }
 

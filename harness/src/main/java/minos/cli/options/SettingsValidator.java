@@ -24,7 +24,7 @@ public final class SettingsValidator {
           WorkloadSettings.BALLAST,
           WorkloadSettings.READS,
           PowerLossRule.SETTING,
-          RunChecker.SETTING);
+          RunChecker.CHECKS_SETTING);
 
   private SettingsValidator() {}
 

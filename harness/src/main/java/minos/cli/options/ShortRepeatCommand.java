@@ -44,7 +44,7 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
       return fullCommand;
     }
     try {
-      return RepeatCommandBuilder.of(neededOptions(info));
+      return RepeatCommandBuilder.buildCommand(neededOptions(info));
     } catch (BadArguments e) {
       return fullCommand; // the store description changed during the run
     }

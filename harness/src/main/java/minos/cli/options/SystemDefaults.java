@@ -82,8 +82,8 @@ final class SystemDefaults {
     }
     return userOptions
         .withDefaults(defaults)
-        .withDefaultPairs(SET, defaults.get(SET))
-        .withDefaultPairs(VAR, defaults.get(VAR));
+        .withDefaultEntries(SET, defaults.get(SET))
+        .withDefaultEntries(VAR, defaults.get(VAR));
   }
 
   /** The number of nodes that the user chose, or the default of the system. */
@@ -106,13 +106,13 @@ final class SystemDefaults {
     Map<String, String> settings = new HashMap<>();
     system
         .promisedChecks(workload.name())
-        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.toSetting(checks)));
+        .ifPresent(checks -> settings.put(RunChecker.CHECKS_SETTING, RunChecker.toSetting(checks)));
     system
         .profile()
         .weakReadGuarantee()
         .ifPresent(reads -> settings.put(WorkloadSettings.READS, reads));
     if (!userOptions.faultTiming().isDense()) {
-      return userOptions.withDefaultPairs(SET, settings);
+      return userOptions.withDefaultEntries(SET, settings);
     }
     if (system instanceof DescribedStore && !system.isAttached()) {
       settings.put(WorkloadSettings.BALLAST, BallastLimits.DEFAULT_VALUE_SIZE.label());
@@ -123,7 +123,7 @@ final class SystemDefaults {
     }
     RunDescription dense =
         userOptions
-            .withDefaultPairs(SET, settings)
+            .withDefaultEntries(SET, settings)
             .withDefault(KEYS, DENSE_KEYS)
             .withDefault(RATE, DENSE_RATE);
     return system.hasCostlyClients() ? dense : dense.withDefault(CONCURRENCY, DENSE_CONCURRENCY);

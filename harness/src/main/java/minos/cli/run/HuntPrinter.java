@@ -238,7 +238,9 @@ final class HuntPrinter {
       console.say(
           "  %s unknown, such as: %s".formatted(formatRuns(doubt.trials()), doubt.reason()));
       console.say(
-          "    " + RepeatCommandBuilder.of(doubt.first(), /* failFast= */ false, Limits.DEFAULT));
+          "    "
+              + RepeatCommandBuilder.buildCommand(
+                  doubt.firstTest(), /* failFast= */ false, Limits.DEFAULT));
     }
   }
 
@@ -320,12 +322,13 @@ final class HuntPrinter {
       Test test = example.test().withNodeChecks(!example.test().deployment().swarm());
       console.say(
           "its faults and history: "
-              + RepeatCommandBuilder.of(test, /* failFast= */ false, Limits.DEFAULT));
+              + RepeatCommandBuilder.buildCommand(test, /* failFast= */ false, Limits.DEFAULT));
     }
     console.say(
         "reproduce it with: "
             + (example.detectors().contains(BugDetector.HISTORY)
-                ? RepeatCommandBuilder.of(example.test(), /* failFast= */ false, Limits.DEFAULT)
+                ? RepeatCommandBuilder.buildCommand(
+                    example.test(), /* failFast= */ false, Limits.DEFAULT)
                 : "%s --flaw %s %s".formatted(REPRODUCE_COMMAND, flaw, reproOptions(example))));
   }
 

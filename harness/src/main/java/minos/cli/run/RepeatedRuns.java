@@ -35,14 +35,14 @@ public final class RepeatedRuns {
   /**
    * The result of one run.
    *
-   * @param nanos the real time from start to verdict
+   * @param elapsedNanos the real time from start to verdict
    * @param report empty for a valid run
    */
   public record Result(
       RunInfo info,
       Validity validity,
       long ops,
-      long nanos,
+      long elapsedNanos,
       CaseRunResult caseResult,
       Optional<RunReport> report) {}
 
@@ -93,7 +93,9 @@ public final class RepeatedRuns {
     // Only the first seed may be run twice to check determinism.
     boolean isLaterRun = test.seed() != firstRequest.test().seed();
     FinishedRun finished =
-        runs.execute(firstRequest.with(test).with(RunRequest.Mode.ONLY_ONCE, isLaterRun), listener);
+        runs.execute(
+            firstRequest.with(test).with(RunRequest.Mode.SKIP_DETERMINISM_CHECK, isLaterRun),
+            listener);
     Validity validity = finished.outcome().validity();
     RunReport report = CaseRunResultFactory.writeReport(finished);
     long nanos = clock.nanos() - startNanos;

@@ -56,7 +56,7 @@ final class RepeatedRunsPrinter {
                 .map(VerdictLine::verdict)
                 .orElseGet(() -> VerdictLine.verdict(result.validity(), property)),
             result.ops(),
-            Durations.readable(result.nanos())));
+            Durations.readable(result.elapsedNanos())));
     result
         .report()
         .ifPresent(

@@ -60,7 +60,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
                   verdicts.size() + 1,
                   Math.max(plannedRuns, verdicts.size() + 1),
                   result.report().map(VerdictLine::verdict).orElse("valid"),
-                  Durations.readable(result.nanos())));
+                  Durations.readable(result.elapsedNanos())));
       // Print one report per kind of verdict.
       if (!verdicts.contains(result.validity())) {
         result

@@ -57,7 +57,8 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       RecordedFailure.ShrinkOutcome shrunk =
           failure.shrink(/* isForSuite= */ false, tempFolder, deadline, progress);
       RealTrials.Result<Optional<FinishedRun>> result = shrunk.result();
-      progress.printSummary(result.smallest().schedule(), shrunk.runCount(), shrunk.isComplete());
+      progress.printSummary(
+          result.smallest().schedule(), shrunk.runCount(), shrunk.triedAllCandidates());
       if (result.repeats() > 0) {
         progress.printLine(
             "repeated, it failed in %d of %d runs"

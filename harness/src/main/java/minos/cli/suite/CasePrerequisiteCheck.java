@@ -28,7 +28,7 @@ final class CasePrerequisiteCheck {
         String.join(
             " ",
             testCase.systemAndWorkloadId(),
-            testCase.groupName(),
+            testCase.nameWithoutSeeds(),
             testCase.option(SuiteCase.FAULTS));
     return obstaclesByTest.computeIfAbsent(cacheKey, key -> findObstacle(testCase));
   }

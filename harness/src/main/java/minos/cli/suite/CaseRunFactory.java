@@ -139,7 +139,7 @@ final class CaseRunFactory {
   }
 
   /** Makes the Docker engine of a finished run available for the next. */
-  void releaseEngine(int index) {
+  void releaseDockerEngine(int index) {
     String engine = engineByCaseIndex.remove(index);
     if (engine != null) {
       freeEngines.addLast(engine);

@@ -60,12 +60,12 @@ record CurrentCommit(String hash) {
    * Derives the {@code --night} number, which selects the seeds; see {@link
    * minos.suite.Suite#forNight}.
    */
-  long night() {
+  long nightNumber() {
     return Long.parseLong(hash.substring(0, NIGHT_HEX_DIGITS), 16);
   }
 
   String describeSeeds() {
     return "seeds of commit %s; --night %d repeats them"
-        .formatted(hash.substring(0, DIGITS_SHOWN), night());
+        .formatted(hash.substring(0, DIGITS_SHOWN), nightNumber());
   }
 }

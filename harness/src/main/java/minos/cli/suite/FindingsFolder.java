@@ -28,9 +28,9 @@ import minos.suite.triage.Triage;
  * <p>Each file is replaced atomically, {@code finding.json} last. So a killed job leaves each
  * finding in either its old or its new state.
  *
- * @param isExplicit whether the user named the folder with {@code --findings}
+ * @param isNamedByUser whether the user named the folder with {@code --findings}
  */
-record FindingsFolder(Path path, boolean isExplicit) {
+record FindingsFolder(Path path, boolean isNamedByUser) {
   private static final String README = "README.md";
 
   /** Matches {@code /home/ci/src/} in {@code /home/ci/src/log.c:7}; group 1 is {@code /home}. */
@@ -43,7 +43,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
     while (!Files.exists(nearestExisting)) {
       nearestExisting = Objects.requireNonNull(nearestExisting.getParent());
     }
-    if (isExplicit) {
+    if (isNamedByUser) {
       BadArguments.unless(
           Files.isDirectory(nearestExisting) && Files.isWritable(nearestExisting),
           "--findings %s: %s is not a writable folder; name another"
@@ -91,7 +91,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
     FindingMemory before = read();
     Triage.Result result =
         Triage.classify(
-            before, report, isExplicit ? Optional.of(path.toString()) : Optional.empty());
+            before, report, isNamedByUser ? Optional.of(path.toString()) : Optional.empty());
     if (report.request().shard().isPresent()) {
       return result.report();
     }

@@ -23,7 +23,7 @@ final class FindingsOption {
    */
   FindingsFolder folder(Path results, String suite) {
     return explicitPath == null
-        ? new FindingsFolder(results.resolve("findings").resolve(suite), /* isExplicit= */ false)
-        : new FindingsFolder(explicitPath, /* isExplicit= */ true);
+        ? new FindingsFolder(results.resolve("findings").resolve(suite), /* isNamedByUser= */ false)
+        : new FindingsFolder(explicitPath, /* isNamedByUser= */ true);
   }
 }

@@ -86,7 +86,7 @@ record ReplayCases(
     List<SuiteCase> cases = new ArrayList<>();
     cases.add(
         asCase(finding, scenario, templateCase, /* isWeakened= */ false)
-            .withAttemptLimit(replayCount(finding)));
+            .withValidRunLimit(replayCount(finding)));
     // Also replay with plain kills in place of faults such as power losses. That distinguishes a
     // missing fsync from a store that loses all its data on restart.
     Scenario weaker = withPlainKills(scenario);
@@ -111,8 +111,8 @@ record ReplayCases(
     FaultSelection faults = scenario.test().faults();
     Optional<FaultScript> script = faults.script();
     Optional<FaultScript> weaker =
-        script.map(
-            it -> new FaultScript(it.source(), WeakerFaults.withKills(it.entries()), it.repeats()));
+        script.map(it ->
+            new FaultScript(it.source(), WeakerFaults.withPlainKills(it.entries()), it.repeats()));
     return scenario.withTest(scenario.test().with(faults.withScript(weaker)));
   }
 

@@ -279,7 +279,7 @@ public final class SuiteCommand implements Callable<Integer> {
     List<SuiteCase> cases = new ArrayList<>(plan.cases());
     if (resumedFolder.isPresent()) {
       cases.addAll(folder.read().replays());
-    } else if (findingsFolder.isExplicit()) {
+    } else if (findingsFolder.isNamedByUser()) {
       cases.addAll(
           new ReplayCases(loaded.plan(), loaded.quarantine(), parser, folder)
               .create(pastFindings, request.shard()));
@@ -300,7 +300,7 @@ public final class SuiteCommand implements Callable<Integer> {
       List<AttemptJson.Line> attempts = folder.readAttempts();
       printHeader(initialReport, attempts, resumedFolder);
       folder.writeInitial(initialReport);
-      boolean shouldShrink = findingsFolder.isExplicit();
+      boolean shouldShrink = findingsFolder.isNamedByUser();
       SuiteRunner.Config runnerConfig =
           runnerConfig(loaded.suite(), initialReport, shouldShrink, pastFindings);
       SuitePrinter printer = new SuitePrinter(console);
@@ -332,7 +332,7 @@ public final class SuiteCommand implements Callable<Integer> {
         started,
         Duration.ZERO,
         /* complete= */ false,
-        SuiteReportBuilder.versions(),
+        SuiteReportBuilder.softwareVersions(),
         /* problems= */ List.of(),
         /* cases= */ List.of(),
         FindingSummary.NONE);

@@ -83,7 +83,7 @@ final class SuiteLoader {
           requestedNight.isEmpty() && suite.seedsFromCommit()
               ? CurrentCommit.find(System.getenv(), Path.of(""))
               : Optional.empty();
-      Suite seededSuite = suite.forNight(commit.map(CurrentCommit::night).orElse(night));
+      Suite seededSuite = suite.forNight(commit.map(CurrentCommit::nightNumber).orElse(night));
       SuitePlan withOverride =
           withStoreNames(SuitePlan.of(seededSuite).withStore(override), caseParser);
       return new LoadedSuite(

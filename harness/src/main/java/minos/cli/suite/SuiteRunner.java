@@ -300,7 +300,7 @@ final class SuiteRunner {
   private void onRunEnded(ActiveRun ended, Attempt<CaseRunResult> result)
       throws FileAccessException {
     int index = ended.index();
-    runFactory.releaseEngine(index);
+    runFactory.releaseDockerEngine(index);
     if (result instanceof Attempt.Failed<CaseRunResult>) {
       stop("the results could not be written");
     }

@@ -32,8 +32,8 @@ final class StatisticsJson {
         .put("ok", statistics.ok())
         .put("fail", statistics.fail())
         .put("info", statistics.info())
-        .put("nanos", statistics.nanos())
-        .put("rate", statistics.rate());
+        .put("nanos", statistics.durationNanos())
+        .put("rate", statistics.opsPerSecond());
     putAvailability(root, run.availability().fraction(0, run.end()));
     root.put("p50Nanos", statistics.overallLatency().p50())
         .put("p99Nanos", statistics.overallLatency().p99());
@@ -42,7 +42,7 @@ final class StatisticsJson {
     replication.messages().ifPresent(number -> root.put("messages", number));
     replication.messagesPerOperation().ifPresent(number -> root.put("messagesPerOp", number));
     replication
-        .stableLatency()
+        .visibilityLatency()
         .ifPresent(stable ->
             root.putObject("stable")
                 .put("elements", stable.count())
@@ -95,7 +95,7 @@ final class StatisticsJson {
    * Reads the sentence that describes the contradiction; empty if there is none, or if the file
    * predates version 0.4.0.
    */
-  static Optional<String> readSentence(RunFolder folder) throws FileAccessException {
+  static Optional<String> readContradictionSentence(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.FIGURES, root -> root.path(CONTRADICTION).path(SENTENCE))
         .map(JsonNode::textValue);

@@ -84,7 +84,7 @@ public final class TraceWriter {
       throws FileAccessException {
     List<Long> contradictionTimes =
         readCounterexample(run.folder()).stream()
-            .flatMap(span -> Stream.of(span.from(), span.lastKnownTime()))
+            .flatMap(span -> Stream.of(span.startTime(), span.lastKnownTime()))
             .toList();
     return TraceWindow.of(run.history().ops(), from, to, contradictionTimes);
   }
@@ -131,7 +131,7 @@ public final class TraceWriter {
    * verdict.
    */
   private static List<String> reasons(RunFolder folder) throws FileAccessException {
-    Optional<String> sentence = StatisticsJson.readSentence(folder);
+    Optional<String> sentence = StatisticsJson.readContradictionSentence(folder);
     return sentence.isPresent()
         ? List.of(sentence.get())
         : VerdictJson.readReasons(folder).stream().limit(REASONS_MAX).toList();
@@ -144,14 +144,17 @@ public final class TraceWriter {
   private static List<Long> anchorTimes(RunTrace trace, TraceFocus focus) {
     long endNanos =
         Math.clamp(
-            focus.contradiction().isEmpty() ? focus.to() : focus.contradictionEndNanos(),
-            focus.from(),
-            focus.to());
+            focus.contradiction().isEmpty() ? focus.toNanos() : focus.contradictionEndNanos(),
+            focus.fromNanos(),
+            focus.toNanos());
     List<Long> anchorTimes =
-        NodeActivity.anchorTimes(trace.faults(), focus.contradiction(), focus.from(), endNanos);
+        NodeActivity.anchorTimes(
+            trace.faults(), focus.contradiction(), focus.fromNanos(), endNanos);
     if (focus.contradiction().isEmpty()) {
       Stream<Long> earliestFirst = anchorTimes.stream().filter(it -> it < endNanos).sorted();
-      return Stream.concat(Stream.of(focus.from()), earliestFirst).limit(ANCHOR_TIMES_MAX).toList();
+      return Stream.concat(Stream.of(focus.fromNanos()), earliestFirst)
+          .limit(ANCHOR_TIMES_MAX)
+          .toList();
     }
     return anchorTimes.stream().sorted(Comparator.reverseOrder()).limit(ANCHOR_TIMES_MAX).toList();
   }

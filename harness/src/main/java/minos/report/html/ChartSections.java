@@ -56,6 +56,7 @@ final class ChartSections {
       markup.textTag("p", "No operations to draw.");
       return;
     }
+    // The page's script unhides the buttons, and fills in the empty elements below.
     markup.open("div", "id", "tools", "hidden", "hidden");
     for (Button button : BUTTONS) {
       String tooltip = button.action() + " (key " + button.hotkey() + ")";

@@ -24,25 +24,26 @@ final class ContradictionSection {
   /**
    * Writes the section.
    *
-   * @param file a sibling file with the full contradiction, if any
+   * @param file the name of a file next to the page that has the full contradiction, if any
    */
   static void write(
       MarkupWriter markup, Timeline timeline, Contradiction contradiction, Optional<String> file) {
     markup.textTag("h2", "The smallest contradiction" + HtmlReport.keySuffix(contradiction.key()));
-    SequencedMap<Long, String> statesInOrder = contradiction.details().order().get();
-    writeTable(markup, contradiction, statesInOrder, file);
+    // The longest legal order: maps each operation's index to the object's state after it.
+    SequencedMap<Long, String> stateAfterOp = contradiction.details().order().get();
+    writeTable(markup, contradiction, stateAfterOp, file);
     writeFaults(markup, timeline, contradiction);
     new ContradictionChart(
             timeline.spansOf(contradiction.key()),
             contradiction.excerpt(ROWS_MAX).stream()
                 .map(OperationSpan::index)
                 .collect(Collectors.toSet()),
-            statesInOrder,
+            stateAfterOp,
             contradiction.illegalIndex(),
             timeline.faultPeriods())
         .draw(markup);
     markup.textTag("h3", "Why no order is legal").open("ul");
-    Reasons.unwrap(contradiction.details().explanation().get())
+    Reasons.fromSentences(contradiction.details().explanation().get())
         .forEach(sentence -> markup.textTag("li", timeline.formatWithTimes(sentence)));
     markup.close();
     writeRawRequests(markup, contradiction);
@@ -79,16 +80,16 @@ final class ContradictionSection {
   private static void writeTable(
       MarkupWriter markup,
       Contradiction contradiction,
-      SequencedMap<Long, String> statesInOrder,
+      SequencedMap<Long, String> stateAfterOp,
       Optional<String> file) {
     markup.open("div", "class", "scroll").open("table", "class", "core");
     List<String> headings =
         List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
     List<String> withoutOrderAndState = headings.subList(1, headings.size() - 1);
-    Html.headings(markup, (statesInOrder.isEmpty() ? withoutOrderAndState : headings).stream());
+    Html.headings(markup, (stateAfterOp.isEmpty() ? withoutOrderAndState : headings).stream());
     contradiction
         .excerpt(ROWS_MAX)
-        .forEach(span -> writeRow(markup, contradiction, span, statesInOrder));
+        .forEach(span -> writeRow(markup, contradiction, span, stateAfterOp));
     markup.close().close();
     int omittedCount = contradiction.operations().size() - ROWS_MAX;
     if (omittedCount > 0) {
@@ -104,15 +105,15 @@ final class ContradictionSection {
       MarkupWriter markup,
       Contradiction contradiction,
       OperationSpan span,
-      SequencedMap<Long, String> statesInOrder) {
+      SequencedMap<Long, String> stateAfterOp) {
     boolean isIllegal = contradiction.illegalIndex() == span.index();
-    int position = List.copyOf(statesInOrder.keySet()).indexOf(span.index());
+    int position = List.copyOf(stateAfterOp.keySet()).indexOf(span.index());
     markup.open("tr", "class", isIllegal ? "refused" : "agreed");
-    if (!statesInOrder.isEmpty()) {
+    if (!stateAfterOp.isEmpty()) {
       String markIfUnordered = isIllegal ? "✗" : "";
       markup.textTag("td", position >= 0 ? position + 1 : markIfUnordered, "class", "number");
     }
-    markup.textTag("td", formatSeconds(span.from()), "class", "number");
+    markup.textTag("td", formatSeconds(span.startTime()), "class", "number");
     String end =
         span.latestEffectTime() == Long.MAX_VALUE ? "open" : formatSeconds(span.latestEffectTime());
     // On narrow screens, a row becomes a sentence, with data-before as each value's prefix.
@@ -122,9 +123,9 @@ final class ContradictionSection {
     markup.textTag("td", span.callText(), "class", "call");
     markup.textTag(
         "td", span.resultText() + (isIllegal ? "  ← fits no order" : ""), "data-before", "→");
-    if (!statesInOrder.isEmpty()) {
+    if (!stateAfterOp.isEmpty()) {
       markup.textTag(
-          "td", statesInOrder.getOrDefault(span.index(), ""), "data-before", "state after:");
+          "td", stateAfterOp.getOrDefault(span.index(), ""), "data-before", "state after:");
     }
     markup.close();
   }

@@ -47,7 +47,7 @@ final class VerdictSection {
       run.missedFlawNote().ifPresent(note -> markup.textTag("p", note));
       markup.textTag("p", StatisticsText.allFaults(run));
     }
-    List<String> tested = CoverageText.of(run);
+    List<String> tested = CoverageText.testedLines(run);
     if (!tested.isEmpty()) {
       markup.textTag("p", "Tested: " + String.join(". ", tested));
     }

@@ -121,12 +121,12 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     boolean isDown = period.state() == State.DOWN;
     long to =
         spans.stream()
-            .filter(span -> span.from() > period.from() && span.from() < period.to())
+            .filter(span -> span.startTime() > period.from() && span.startTime() < period.to())
             .filter(span -> span.outcome() == Op.Type.OK && span.node().equals(node))
             // A node that is down refuses requests, so it was up when this one was sent. A paused
             // node only delays them, so only the response proves that it resumed.
             .mapToLong(
-                span -> isDown ? span.from() : Math.min(span.latestEffectTime(), period.to()))
+                span -> isDown ? span.startTime() : Math.min(span.latestEffectTime(), period.to()))
             .min()
             .orElse(period.to());
     return new StatePeriod(period.state(), period.from(), to, period.description());

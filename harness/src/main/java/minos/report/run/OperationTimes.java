@@ -82,7 +82,7 @@ public record OperationTimes(List<OperationSpan> spans) {
 
   private static Optional<String> timeSuffix(OperationSpan span, OptionalLong endIndex) {
     return endIndex.isEmpty()
-        ? Optional.of(", begun at " + formatSeconds(span.from()))
+        ? Optional.of(", begun at " + formatSeconds(span.startTime()))
         : Optional.ofNullable(span.completion())
             .filter(completion -> completion.index() == endIndex.getAsLong())
             .map(completion -> " at " + formatSeconds(completion.time()));

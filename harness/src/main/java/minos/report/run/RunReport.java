@@ -205,7 +205,7 @@ public record RunReport(
     Stream<OperationSpan> ballast =
         contradiction.get().operations().stream().filter(span -> span.index() > lastHistoryIndex);
     return Stream.concat(spans.stream(), ballast)
-        .sorted(Comparator.comparingLong(OperationSpan::from))
+        .sorted(Comparator.comparingLong(OperationSpan::startTime))
         .toList();
   }
 
@@ -216,6 +216,6 @@ public record RunReport(
 
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
   public long end() {
-    return timeline().end();
+    return timeline().endNanos();
   }
 }

@@ -35,7 +35,7 @@ public record Timeline(
    * The time at which the last operation or fault ended, in nanoseconds since the run began; at
    * least 1.
    */
-  public long end() {
+  public long endNanos() {
     long lastOperationEnd =
         spans.stream().mapToLong(OperationSpan::lastKnownTime).reduce(1, Math::max);
     return faultPeriods.stream().mapToLong(FaultPeriod::to).reduce(lastOperationEnd, Math::max);
@@ -53,7 +53,7 @@ public record Timeline(
     long illegalStartNanos =
         violation.operations().stream()
             .filter(span -> span.index() == violation.illegalIndex())
-            .mapToLong(OperationSpan::from)
+            .mapToLong(OperationSpan::startTime)
             .findFirst()
             .orElse(violation.startNanos());
     List<String> active = new ArrayList<>();

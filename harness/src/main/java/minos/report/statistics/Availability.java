@@ -11,7 +11,7 @@ import minos.report.picture.OperationSpan;
 
 /** How available the system was to clients during a run. */
 public final class Availability {
-  private static final long SLICE_NANOS = 250_000_000L;
+  private static final long SLICE_MIN_NANOS = 250_000_000L;
   private static final long SLICES_MAX = 1_000_000;
 
   /** Start times of successful operations, ascending. */
@@ -21,7 +21,7 @@ public final class Availability {
   private final long[] okEnds;
 
   /** {@code earliestEnd[i] = min(okEnds[i..])}. */
-  private final long[] earliestEnd;
+  private final long[] earliestEndFrom;
 
   private final long sliceNanos;
 
@@ -42,14 +42,14 @@ public final class Availability {
   public Availability(List<OperationSpan> spans, List<FaultPeriod> faults) {
     this.faults = faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList();
     List<OperationSpan> ok = spans.stream().filter(span -> span.outcome() == Op.Type.OK).toList();
-    okStarts = ok.stream().mapToLong(OperationSpan::from).toArray();
+    okStarts = ok.stream().mapToLong(OperationSpan::startTime).toArray();
     okEnds = ok.stream().mapToLong(OperationSpan::latestEffectTime).toArray();
-    earliestEnd = Arrays.copyOf(okEnds, okEnds.length);
-    for (int i = earliestEnd.length - 2; i >= 0; i--) {
-      earliestEnd[i] = Math.min(earliestEnd[i], earliestEnd[i + 1]);
+    earliestEndFrom = Arrays.copyOf(okEnds, okEnds.length);
+    for (int i = earliestEndFrom.length - 2; i >= 0; i--) {
+      earliestEndFrom[i] = Math.min(earliestEndFrom[i], earliestEndFrom[i + 1]);
     }
     long end = spans.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(0);
-    sliceNanos = Math.max(SLICE_NANOS, end / SLICES_MAX);
+    sliceNanos = Math.max(SLICE_MIN_NANOS, end / SLICES_MAX);
     int slices = (int) (end / sliceNanos) + 1;
     servedSlices = new boolean[slices];
     for (long okEnd : okEnds) {
@@ -60,18 +60,18 @@ public final class Availability {
 
   /** How a fault affected clients. */
   public FaultImpact impactOf(FaultPeriod fault) {
-    long okDuring = 0;
+    long okCountDuringFault = 0;
     for (int i = firstStartAtOrAfter(fault.from());
         i < okStarts.length && okStarts[i] <= fault.to();
         i++) {
-      okDuring += okEnds[i] <= fault.to() ? 1 : 0;
+      okCountDuringFault += okEnds[i] <= fault.to() ? 1 : 0;
     }
     int firstAfterHeal = firstStartAtOrAfter(fault.to());
     OptionalLong nanosToFirstOk =
         firstAfterHeal < okStarts.length
-            ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEnd[firstAfterHeal]))
+            ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEndFrom[firstAfterHeal]))
             : OptionalLong.empty();
-    return new FaultImpact(okDuring, nanosToFirstOk, fraction(fault.from(), fault.to()));
+    return new FaultImpact(okCountDuringFault, nanosToFirstOk, fraction(fault.from(), fault.to()));
   }
 
   /** The time within a period during which no fault was active. */
@@ -87,16 +87,16 @@ public final class Availability {
   }
 
   /**
-   * Splits the period into 250 ms slices, and returns (slices with a success) / (slices with a
-   * pending operation).
+   * Splits the period into slices (250 ms; longer in very long runs), and returns (slices with a
+   * success) / (slices with a pending operation).
    *
    * @return empty if no operation was pending
    */
   public OptionalDouble fraction(long from, long to) {
     int busyCount = 0;
     int servedCount = 0;
-    long last = Math.min(to / sliceNanos, busySlices.length - 1L);
-    for (int i = (int) Math.max(0, from / sliceNanos); i <= last; i++) {
+    long lastSlice = Math.min(to / sliceNanos, busySlices.length - 1L);
+    for (int i = (int) Math.max(0, from / sliceNanos); i <= lastSlice; i++) {
       busyCount += busySlices[i] ? 1 : 0;
       servedCount += busySlices[i] && servedSlices[i] ? 1 : 0;
     }
@@ -106,15 +106,15 @@ public final class Availability {
   }
 
   private boolean[] busySlices(List<OperationSpan> spans, int slices) {
-    int[] pendingChanges = new int[slices + 1];
+    int[] pendingCountDeltas = new int[slices + 1];
     for (OperationSpan span : spans) {
-      pendingChanges[(int) (span.from() / sliceNanos)]++;
-      pendingChanges[(int) (span.lastKnownTime() / sliceNanos) + 1]--;
+      pendingCountDeltas[(int) (span.startTime() / sliceNanos)]++;
+      pendingCountDeltas[(int) (span.lastKnownTime() / sliceNanos) + 1]--;
     }
     boolean[] isBusy = new boolean[slices];
     int pending = 0;
     for (int i = 0; i < slices; i++) {
-      pending += pendingChanges[i];
+      pending += pendingCountDeltas[i];
       isBusy[i] = pending > 0;
     }
     return isBusy;

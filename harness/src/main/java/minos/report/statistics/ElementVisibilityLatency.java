@@ -40,7 +40,7 @@ final class ElementVisibilityLatency {
             .filter(span ->
                 span.outcome() == Op.Type.OK && READ_FUNCTIONS.contains(span.invocation().f()))
             .filter(span -> !returnedLists(span).isEmpty())
-            .sorted(Comparator.comparingLong(OperationSpan::from).reversed())
+            .sorted(Comparator.comparingLong(OperationSpan::startTime).reversed())
             .toList();
     List<Long> latencies = latencies(reads, firstKnownAt(spans, reads));
     return latencies.isEmpty() ? Optional.empty() : Optional.of(Percentiles.of(latencies));
@@ -95,7 +95,7 @@ final class ElementVisibilityLatency {
           // This is the last read that misses the element. If no later read has it, it is lost.
           iterator.remove();
           if (seenInLaterReads.contains(element.getKey())) {
-            latencies.add(Math.max(0, read.from() - element.getValue()));
+            latencies.add(Math.max(0, read.startTime() - element.getValue()));
           }
         }
       }

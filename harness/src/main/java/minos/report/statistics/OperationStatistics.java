@@ -10,7 +10,7 @@ import minos.report.picture.OperationSpan;
 /**
  * The number, rate and latencies of the operations in a run.
  *
- * @param nanos the time from the first invocation to the last completion
+ * @param durationNanos the time from the first invocation to the last completion
  * @param overallLatency the latencies of all successful operations
  * @param latencies the latencies of successful operations, by function
  */
@@ -18,7 +18,7 @@ public record OperationStatistics(
     long ok,
     long fail,
     long info,
-    long nanos,
+    long durationNanos,
     Percentiles overallLatency,
     Map<String, Percentiles> latencies) {
 
@@ -29,7 +29,7 @@ public record OperationStatistics(
     long end = 0;
     for (OperationSpan span : spans) {
       counts.merge(span.outcome(), 1L, Long::sum);
-      start = Math.min(start, span.from());
+      start = Math.min(start, span.startTime());
       end = Math.max(end, span.lastKnownTime());
       if (span.outcome() == Op.Type.OK) {
         okLatencies
@@ -53,7 +53,7 @@ public record OperationStatistics(
   }
 
   /** Operations per second, whatever their outcome. */
-  public double rate() {
-    return nanos == 0 ? 0 : ops() * 1e9 / nanos;
+  public double opsPerSecond() {
+    return durationNanos == 0 ? 0 : ops() * 1e9 / durationNanos;
   }
 }

@@ -18,13 +18,13 @@ import minos.time.Durations;
  * @param okShare the share of the operations that succeeded
  * @param messages the number of messages between nodes; empty if unknown
  * @param messagesPerOperation the average number of these messages per operation
- * @param stableLatency how long it takes until every read finds an added element
+ * @param visibilityLatency how long it takes until every read finds an added element
  */
 public record ReplicationStatistics(
     double okShare,
     OptionalLong messages,
     OptionalDouble messagesPerOperation,
-    Optional<Percentiles> stableLatency) {
+    Optional<Percentiles> visibilityLatency) {
   private static final double PERCENT = 100;
 
   public static ReplicationStatistics of(
@@ -52,7 +52,7 @@ public record ReplicationStatistics(
             "%.2f messages between nodes per operation; %.2f %% of the operations succeeded",
             messagesPerOperation.getAsDouble(),
             PERCENT * okShare));
-    stableLatency.ifPresent(latency ->
+    visibilityLatency.ifPresent(latency ->
         lines.put(
             "stable",
             "%,d elements; time until every read finds an element: p50 %s, p95 %s, p99 %s, max %s"

@@ -35,21 +35,21 @@ public final class CheckReportText {
    * @param name the name of the file or folder
    * @param property the checked property, such as {@code linearizable}
    * @param model the model's name, and how it was chosen
-   * @param omissions the ignored events in malformed lines
-   * @param nanos how long the check took
+   * @param missingEvents the ignored events in malformed lines
+   * @param checkNanos how long the check took
    */
   public record Summary(
       String name,
       String property,
       String model,
       OperationCounts counts,
-      MissingEventCounts omissions,
+      MissingEventCounts missingEvents,
       Verdict verdict,
-      long nanos) {
+      long checkNanos) {
     /** Describes how the history was checked, and which parts of it were ignored. */
     public String describeCheck() {
-      long malformedLines = omissions.lineCount();
-      String ignoredEvents = omissions.describe();
+      long malformedLines = missingEvents.lineCount();
+      String ignoredEvents = missingEvents.describe();
       String noun = malformedLines == 1 ? "line" : "lines";
       return model
           + " · "
@@ -59,7 +59,7 @@ public final class CheckReportText {
               : " · %,d malformed %s ignored".formatted(malformedLines, noun))
           + (ignoredEvents.isEmpty() ? "" : " (" + ignoredEvents + ")")
           + " · checked in "
-          + Durations.readable(nanos);
+          + Durations.readable(checkNanos);
     }
   }
 

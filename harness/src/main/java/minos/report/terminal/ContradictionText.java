@@ -105,7 +105,7 @@ final class ContradictionText {
   static List<String> explanation(
       Contradiction contradiction, Function<Reason, String> reasonFormatter, int columns) {
     List<String> lines = new ArrayList<>(List.of("why no order is legal"));
-    for (Reason sentence : Reasons.unwrap(contradiction.details().explanation().get())) {
+    for (Reason sentence : Reasons.fromSentences(contradiction.details().explanation().get())) {
       lines.addAll(
           WordWrap.hanging(STEP_BULLET, Paint.harmless(reasonFormatter.apply(sentence)), columns));
     }
@@ -122,7 +122,7 @@ final class ContradictionText {
 
   private static List<String> row(OperationSpan span, boolean showsTimes) {
     return List.of(
-        showsTimes ? formatSeconds(span.from()) : "op " + span.index(),
+        showsTimes ? formatSeconds(span.startTime()) : "op " + span.index(),
         formatEnd(span, showsTimes),
         Integer.toString(span.process()),
         Paint.harmless(span.node()),

@@ -26,7 +26,7 @@ public final class CoverageText {
   private CoverageText() {}
 
   /** Formats the coverage of a run; empty if no operation succeeded. */
-  public static List<String> of(RunReport run) {
+  public static List<String> testedLines(RunReport run) {
     Coverage coverage = run.finished().coverage();
     if (coverage.total().reads() + coverage.total().changes() == 0) {
       return List.of();
@@ -34,7 +34,7 @@ public final class CoverageText {
     List<String> lines = new ArrayList<>(List.of(successes(coverage)));
     List<String> events = new ArrayList<>();
     leaderChanges(coverage).ifPresent(events::add);
-    SystemCalls.Kinds syscalls = coverage.background().calls();
+    SystemCalls.Kinds syscalls = coverage.background().syscallKinds();
     if (syscalls.hit() > 0) {
       events.add("faults at " + syscalls.hit() + " of " + syscalls.seen() + " crash points");
     }
@@ -76,7 +76,7 @@ public final class CoverageText {
   private static String readBack(Coverage.ReadBack counts) {
     List<String> nodesThatReadAll =
         counts.byNode().entrySet().stream()
-            .filter(node -> node.getValue() > 0 && node.getValue() == counts.anywhere())
+            .filter(node -> node.getValue() > 0 && node.getValue() == counts.readAtAnyNode())
             .map(Map.Entry::getKey)
             .toList();
     String nodeList =
@@ -86,7 +86,7 @@ public final class CoverageText {
     return String.format(
             Locale.ROOT,
             "%,d of %,d changed objects read back",
-            counts.anywhere(),
+            counts.readAtAnyNode(),
             counts.changed())
         + (nodesThatReadAll.isEmpty() ? "" : " at " + nodeList);
   }

@@ -28,7 +28,7 @@ public final class RunTable {
    * @param columns the line width; only the reason column is truncated to fit, and errors of
    *     unreadable runs stay whole
    */
-  public static List<String> of(List<RunSummary> runs, Paint paint, int columns) {
+  public static List<String> formatLines(List<RunSummary> runs, Paint paint, int columns) {
     if (runs.isEmpty()) {
       return List.of();
     }

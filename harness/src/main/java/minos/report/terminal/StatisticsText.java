@@ -29,7 +29,8 @@ public final class StatisticsText {
    */
   static String operations(OperationStatistics statistics) {
     StringJoiner line =
-        new StringJoiner(" · ").add(String.format(Locale.ROOT, "%,.1f ops/s", statistics.rate()));
+        new StringJoiner(" · ")
+            .add(String.format(Locale.ROOT, "%,.1f ops/s", statistics.opsPerSecond()));
     statistics
         .latencies()
         .forEach((f, latency) ->

@@ -143,7 +143,7 @@ public final class TerminalReport {
       lines.addAll(labelled("roles", List.of(run.test().roles().describe()), columns));
     }
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
-    lines.addAll(labelled("tested", CoverageText.of(run), columns));
+    lines.addAll(labelled("tested", CoverageText.testedLines(run), columns));
     lines.addAll(notTested("not tested", CoverageText.notTested(run), columns));
     return lines;
   }
@@ -184,7 +184,7 @@ public final class TerminalReport {
   /** Formats the content of {@code counterexample.txt}. */
   public static String counterexample(RunReport run, Contradiction contradiction) {
     List<String> lines = new ArrayList<>(List.of(Paint.harmless(VerdictLine.of(run)), ""));
-    Reasons.unwrap(run.verdict().reasons())
+    Reasons.fromSentences(run.verdict().reasons())
         .forEach(it -> lines.add(Paint.harmless(run.formatWithTimes(it))));
     lines.add("");
     lines.addAll(ContradictionText.table(contradiction, contradiction.operations(), Paint.NONE));

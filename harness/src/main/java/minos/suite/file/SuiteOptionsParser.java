@@ -99,7 +99,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
                   expectation(section),
                   section.flag(IF_AVAILABLE),
                   section.location())
-              .withAttemptLimit(attempts(section)));
+              .withValidRunLimit(attempts(section)));
     }
     return cases;
   }

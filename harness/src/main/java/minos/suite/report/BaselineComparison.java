@@ -78,7 +78,8 @@ public final class BaselineComparison {
     for (CaseReport each : report.cases()) {
       if (each.status() == CaseStatus.PASSED
           && each.attempts().getLast().ending() == CaseRunResult.Ending.VALID) {
-        String group = each.testCase().systemAndWorkloadId() + " " + each.testCase().groupName();
+        String group =
+            each.testCase().systemAndWorkloadId() + " " + each.testCase().nameWithoutSeeds();
         groups.computeIfAbsent(group, any -> new ArrayList<>()).add(each.attempts().getLast());
       }
     }

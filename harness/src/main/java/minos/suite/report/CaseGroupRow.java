@@ -37,7 +37,7 @@ record CaseGroupRow(
     Map<List<String>, List<CaseReport>> groups = new LinkedHashMap<>();
     for (CaseReport each : cases) {
       List<String> group =
-          List.of(each.testCase().systemAndWorkloadId(), each.testCase().groupName());
+          List.of(each.testCase().systemAndWorkloadId(), each.testCase().nameWithoutSeeds());
       groups.computeIfAbsent(group, any -> new ArrayList<>()).add(each);
     }
     return groups.values().stream().map(CaseGroupRow::row).toList();
@@ -53,7 +53,7 @@ record CaseGroupRow(
     return new CaseGroupRow(
         cases.getFirst().testCase().storeAndWorkloadId(),
         cases.getFirst().testCase().store(),
-        cases.getFirst().testCase().groupTitle(),
+        cases.getFirst().testCase().titleWithoutSeeds(),
         statuses.stream().filter(each -> each == CaseStatus.PASSED).count(),
         statuses.stream().filter(each -> !each.isSkipped()).count(),
         SuiteReport.formatCounts(statuses.stream().filter(each -> each != CaseStatus.PASSED)),

@@ -116,7 +116,7 @@ public final class SuiteJson {
     SuiteCase testCase = report.testCase();
     node.put("classname", testCase.systemAndWorkloadId())
         .put("name", testCase.name())
-        .put("group", testCase.groupName())
+        .put("group", testCase.nameWithoutSeeds())
         .put("store", testCase.store())
         .put("title", testCase.title())
         .put("where", testCase.location());
@@ -128,7 +128,8 @@ public final class SuiteJson {
         .put("standing", report.status().label());
     testCase
         .replay()
-        .ifPresent(it -> node.put("replays", it.fingerprint()).put("weakened", it.isWeakened()));
+        .ifPresent(
+            it -> node.put("replays", it.fingerprint()).put("weakened", it.usesWeakerFaults()));
     if (testCase.validRunLimit() > 1) {
       node.put(ATTEMPTS_MAX, testCase.validRunLimit());
     }
@@ -149,7 +150,7 @@ public final class SuiteJson {
                     JsonTrees.requiredString(node, "expects").toUpperCase(Locale.ROOT)),
                 node.path("ifAvailable").asBoolean(),
                 JsonTrees.requiredString(node, "where"))
-            .withAttemptLimit(node.path(ATTEMPTS_MAX).asInt(1))
+            .withValidRunLimit(node.path(ATTEMPTS_MAX).asInt(1))
             .withReplay(
                 optionalString(node, "replays")
                     .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean())));

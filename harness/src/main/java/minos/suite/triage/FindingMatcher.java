@@ -122,7 +122,7 @@ public final class FindingMatcher {
   Optional<FindingKey> replayedFinding(SuiteCase testCase) {
     return testCase
         .replay()
-        .filter(it -> !it.isWeakened())
+        .filter(it -> !it.usesWeakerFaults())
         .flatMap(it -> pastFindings.find(it.fingerprint()))
         .map(TrackedFinding::key);
   }

@@ -42,17 +42,17 @@ class CheckThreadsTest {
         HistoryShape.of(HistoryShape.Kind.GROWING_SET, OPERATIONS, 20).withKeyCount(KEYS);
     return Stream.of(
         register.withCrashRate(0.01),
-        register.falsified(),
-        register.withCrashRate(0.01).falsified(),
+        register.withFalsifiedResult(),
+        register.withCrashRate(0.01).withFalsifiedResult(),
         register.withDistinctValues(5).withCrashRate(0.01),
-        register.withDistinctValues(5).falsified(),
-        register.withDistinctValues(5).withCrashRate(0.01).falsified(),
+        register.withDistinctValues(5).withFalsifiedResult(),
+        register.withDistinctValues(5).withCrashRate(0.01).withFalsifiedResult(),
         queue.withCrashRate(0.01),
-        queue.falsified(),
+        queue.withFalsifiedResult(),
         set.withCrashRate(0.01),
-        set.withCrashRate(0.01).falsified(),
+        set.withCrashRate(0.01).withFalsifiedResult(),
         growing.withCrashRate(0.01),
-        growing.falsified());
+        growing.withFalsifiedResult());
   }
 
   @ParameterizedTest

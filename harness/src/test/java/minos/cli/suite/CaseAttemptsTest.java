@@ -77,7 +77,7 @@ class CaseAttemptsTest {
 
   @Test
   void has_all_attempts_to_find_a_bug_left_after_an_error() {
-    SuiteCase twice = WITH_BUG.withAttemptLimit(2);
+    SuiteCase twice = WITH_BUG.withValidRunLimit(2);
     CaseRunResult error = SampleCases.attempt(Ending.ERROR, "no engine");
     CaseRunResult missed = SampleCases.attempt(Ending.VALID);
 

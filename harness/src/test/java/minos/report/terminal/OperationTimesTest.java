@@ -132,7 +132,7 @@ class OperationTimesTest {
     assertEquals(List.of("key 1: process 2 wrote 4 (ops 2-3)", "Stopped."), whole.reasons());
     assertEquals(
         "key 1: process 2 wrote 4 at 13.880 s",
-        new OperationTimes(SPANS).format(Reasons.unwrap(whole.reasons()).getFirst()));
+        new OperationTimes(SPANS).format(Reasons.fromSentences(whole.reasons()).getFirst()));
   }
 
   @Test

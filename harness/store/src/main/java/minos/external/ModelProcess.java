@@ -69,7 +69,8 @@ final class ModelProcess<T> {
   private List<String> nextBatch(List<String> waiting) {
     int count = 1;
     int characters = waiting.getFirst().length();
-    while (supportsBatches && hasAnswered && count < waiting.size()) {
+    boolean mayBatch = supportsBatches && hasAnswered; // the very first request goes alone
+    while (mayBatch && count < waiting.size()) {
       characters += waiting.get(count).length();
       if (characters > BATCH_CHARACTERS_MAX) {
         break;
@@ -88,7 +89,7 @@ final class ModelProcess<T> {
     List<T> answers =
         process.exchangeWithin(
             ANSWER_TIMEOUT,
-            batch.getFirst(),
+            /* request= */ batch.getFirst(), // quoted in error messages
             running -> {
               for (String request : batch) {
                 running.writeLine(request);
@@ -121,7 +122,7 @@ final class ModelProcess<T> {
       wasUsedRecently = false;
       scheduleIdleCheck(watched);
     } else {
-      Optional<String> unused = finish();
+      Optional<String> unused = finish(); // an error stays in the field failure
     }
   }
 

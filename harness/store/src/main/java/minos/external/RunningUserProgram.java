@@ -33,7 +33,7 @@ final class RunningUserProgram implements AutoCloseable {
 
   /**
    * The number of watchdog ticks left before the current request times out. Counting ticks is
-   * cheaper than a timer per request, which would cost more than most requests.
+   * cheap; scheduling a timer per request would take longer than most requests do.
    */
   private final AtomicLong ticksLeft = new AtomicLong(Long.MAX_VALUE);
 

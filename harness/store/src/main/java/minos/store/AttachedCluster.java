@@ -51,7 +51,7 @@ final class AttachedCluster extends ServerCluster {
   private String removeByPrefix(BuiltInClientDescription client) {
     String dataLabel = "the data of this run (" + keys.prefix() + "*)";
     try (StoreDriver driver =
-        client.connect(
+        client.createDriver(
             placeholders, placeholders.clientFacingServers(), keys.prefix(), new RealTime())) {
       Optional<String> failure = driver.removeAll();
       return failure
@@ -66,7 +66,7 @@ final class AttachedCluster extends ServerCluster {
 
   private String removeByRequests() {
     String leftoverMessage = "the keys of this run, from %d on, remain".formatted(keys.firstKey());
-    if (keys.hasUndeletables()) {
+    if (keys.hasUndeletableObjects()) {
       return leftoverMessage + ": only registers can be deleted";
     }
     if (!placeholders.store().clients().operations().contains("delete")) {

@@ -71,7 +71,7 @@ record ConfiguredFaults(StoreDescription store) {
     String subject =
         store.source().file() + (store.hasRoles() ? ", in the role " + role.name() + "," : "");
     Optional<MembershipRequests> members = role.requests().members();
-    if (members.isEmpty() || members.get().isAutoJoin()) {
+    if (members.isEmpty() || members.get().serversJoinByThemselves()) {
       missing.put(Capability.MEMBERSHIP, subject + " defines no requests in 'members'");
     }
     Map.of(Change.ADD_LEARNER, Capability.LEARNERS, Change.TRANSFER, Capability.TRANSFER)

@@ -218,7 +218,7 @@ public record StoreTrial(StoreDescription store) {
       clientNodes.sort(leaderFirst);
       StoreTrialSender sender =
           new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
-      Optional<StoreTrialStep> probeWrite = StoreTrialStep.probe(steps);
+      Optional<StoreTrialStep> probeWrite = StoreTrialStep.probeWrite(steps);
       Optional<String> servingNode =
           probeWrite.isEmpty()
               ? Optional.empty()
@@ -247,7 +247,7 @@ public record StoreTrial(StoreDescription store) {
     RoleDescription role = placeholders.store().roleOf(node);
     String imageNote = role.hasImage() && !role.hasCommand() ? "started by its image " : "";
     String command =
-        role.initialVersion(node).server().argv(placeholders.ofServer(node)).stream()
+        role.initialVersion(node).server().argv(placeholders.valuesForServer(node)).stream()
             .map(argument -> argument.isEmpty() ? "''" : argument)
             .collect(Collectors.joining(" "));
     listener.onStarted(

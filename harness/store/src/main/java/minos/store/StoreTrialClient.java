@@ -92,7 +92,7 @@ interface StoreTrialClient extends AutoCloseable {
           DescribedStoreClient.placeholderValues(server, call.request(), op);
       ExchangeLog log = new ExchangeLog(SHOWN_CHARS_MAX);
       RequestResult result =
-          sender.sendAndVerify(
+          sender.sendAndCheckCompleteness(
               call, values, store.clients().connection().timeout().orElse(TIMEOUT), log);
       String request = log.entries().getFirst();
       String answer = log.entries().stream().skip(1).collect(Collectors.joining("\n"));
@@ -120,7 +120,7 @@ interface StoreTrialClient extends AutoCloseable {
         ServerLocation server,
         String prefix) {
       this.protocolName = description.protocol().label();
-      this.driver = description.connect(cluster, List.of(server), prefix, time);
+      this.driver = description.createDriver(cluster, List.of(server), prefix, time);
       this.client = driver.open(/* process= */ 0);
     }
 

@@ -29,7 +29,7 @@ record StoreTrialSender(
     listener.at("waiting for the first successful " + probe.op().f(), /* progress= */ "");
     List<String> serving = new ArrayList<>();
     boolean unused =
-        Polling.untilWithBackoff(
+        Polling.untilWithLongPauses(
             placeholders.store().failoverTime().multipliedBy(ELECTION_ROUNDS_MAX),
             () -> {
               for (String node : nodes) {
@@ -68,7 +68,7 @@ record StoreTrialSender(
       throws ClusterFailed {
     List<Step> retries = new ArrayList<>();
     boolean isRight =
-        Polling.untilWithBackoff(
+        Polling.untilWithLongPauses(
             placeholders.store().failoverTime(),
             () -> {
               retries.add(attempt(client, read));
@@ -91,7 +91,7 @@ record StoreTrialSender(
     for (String node : nodes) {
       Polling.Condition<ClusterFailed> hasProbeKey =
           () -> !attemptAt(node, StoreTrialStep.PROBE_READ).isNil();
-      if (!Polling.untilWithBackoff(
+      if (!Polling.untilWithLongPauses(
           placeholders.store().failoverTime().multipliedBy(ELECTION_ROUNDS_MAX), hasProbeKey)) {
         Step read = attemptAt(node, StoreTrialStep.PROBE_READ);
         listener.onStep(

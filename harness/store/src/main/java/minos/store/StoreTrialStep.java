@@ -45,7 +45,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
    * Copies the first write among the steps to {@link #PROBE_KEY}, so that it can be retried until
    * the cluster is ready without affecting them.
    */
-  static Optional<StoreTrialStep> probe(List<StoreTrialStep> steps) {
+  static Optional<StoreTrialStep> probeWrite(List<StoreTrialStep> steps) {
     return steps.stream()
         .filter(StoreTrialStep::isBuiltInWrite)
         .map(StoreTrialStep::op)

@@ -229,7 +229,7 @@ class BrokenExchangeTest {
               .clients()
               .driver()
               .map(it ->
-                  it.connect(
+                  it.createDriver(
                       new ClusterPlaceholders(
                           store.withNodes(List.of("n1")), List.of(server), List.of(server)),
                       List.of(server),

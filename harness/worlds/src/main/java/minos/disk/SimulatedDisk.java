@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * An in-memory disk whose fsyncs take virtual time. After {@link #beginSlowFsyncs}, an fsync is
- * deferred: the call returns immediately, but takes effect only at {@link #finishFsyncs} or at the
- * next fsync. Unsynced writes survive a process crash, but not a power failure. A failed fsync
+ * An in-memory disk whose fsyncs take virtual time. After {@link #beginDeferringFsyncs}, an fsync
+ * is deferred: the call returns immediately, but takes effect only at {@link #finishFsyncs} or at
+ * the next fsync. Unsynced writes survive a process crash, but not a power failure. A failed fsync
  * discards the unsynced data, as some file systems do (Rebello et al.: Can applications recover
  * from fsync failures?, ATC 2020).
  */
@@ -53,14 +53,14 @@ public final class SimulatedDisk extends ForwardingDisk {
    * Prepares the disk for a new process: clears all faults, and makes fsyncs take no time while the
    * process starts.
    */
-  public void beginInstantFsyncs() {
+  public void resetForNewProcess() {
     defersFsyncs = false;
     pendingFsync = Optional.empty();
     SabotagedDisk.Report ignored = sabotagedDisk.execute("none");
   }
 
   /** Injects or clears disk faults; see {@link SabotagedDisk#execute}. */
-  public SabotagedDisk.Report execute(String command) {
+  public SabotagedDisk.Report executeFaultCommand(String command) {
     return sabotagedDisk.execute(command);
   }
 
@@ -74,7 +74,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     return cache;
   }
 
-  public void beginSlowFsyncs() {
+  public void beginDeferringFsyncs() {
     defersFsyncs = true;
   }
 

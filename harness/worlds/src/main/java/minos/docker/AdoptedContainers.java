@@ -94,7 +94,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       for (String id : containers) {
         String name = setup.nodes().get(nodes.size());
         containerIds.put(name, id);
-        toolSidecars.add(AdoptedContainer.createTools(engine, id, labels));
+        toolSidecars.add(AdoptedContainer.createToolsSidecar(engine, id, labels));
         AdoptedContainer container =
             new AdoptedContainer(engine, name, id, toolSidecars.getLast(), addressPreserver);
 

@@ -19,7 +19,7 @@ import minos.host.cluster.StoreAdapter;
 import minos.text.MinosCommandName;
 import minos.time.Time;
 
-/** Starts a cluster in containers, for a system under test that is written in Java. */
+/** Starts a cluster in containers, for a system under test that is defined by Java code. */
 public final class ContainerCluster extends ServerCluster {
   private ContainerCluster(
       Containers containers,
@@ -67,7 +67,7 @@ public final class ContainerCluster extends ServerCluster {
     }
   }
 
-  /** See {@link minos.cluster.SystemUnderTest#removeLeftovers}. */
+  /** Removes what killed runs left, heals clusters that they kept, and describes each action. */
   public static List<String> removeLeftovers(List<BrokenOff> abandonedRuns) throws ClusterFailed {
     try (Engine engine = Engine.connect()) {
       List<String> messages = new ArrayList<>();

@@ -30,7 +30,7 @@ import minos.docker.node.SelfReportedClockProbe;
 import minos.host.clock.PreloadedLibraryClockProbe;
 import minos.host.cluster.HostServers;
 import minos.host.disk.LoopDisk;
-import minos.host.syscall.CallStatistics;
+import minos.host.syscall.SyscallStatistics;
 import minos.local.CommandResult;
 import minos.time.Time;
 
@@ -67,7 +67,7 @@ public final class Containers extends HostServers<ContainerNode> {
     nodes.stream()
         .filter(node -> node.spec().settings().settableClocks())
         .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
-    CallStatistics callStatistics = new CallStatistics();
+    SyscallStatistics callStatistics = new SyscallStatistics();
     nodes.forEach(node -> node.watchSyscalls(callStatistics));
   }
 
@@ -227,7 +227,7 @@ public final class Containers extends HostServers<ContainerNode> {
   public void control(Function<String, NodeControl> control, boolean hasFaketime) {
     for (ContainerNode node : nodes) {
       NodeControl nodeControl = control.apply(node.name());
-      node.use(nodeControl);
+      node.enableFaults(nodeControl);
       if (hasFaketime) {
         useClocks(node, new SelfReportedClockProbe(nodeControl, time));
       }

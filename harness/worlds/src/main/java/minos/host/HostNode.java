@@ -69,12 +69,12 @@ public class HostNode implements ServerNode {
   }
 
   /** Enables clock faults. */
-  public void use(NodeClock nodeClock) {
+  public void enableFaults(NodeClock nodeClock) {
     clock = Optional.of(nodeClock);
   }
 
   /** Enables the faults that the server injects into itself. */
-  public void use(Saboteur builtInSaboteur) {
+  public void enableFaults(Saboteur builtInSaboteur) {
     saboteur = Optional.of(builtInSaboteur);
   }
 
@@ -86,7 +86,7 @@ public class HostNode implements ServerNode {
    */
   public void enableLoopDiskFaults(Map<String, Path> folders) {
     loopDisk = Optional.of(new LoopDiskSaboteur(this, folders));
-    use(loopDisk.get());
+    enableFaults(loopDisk.get());
   }
 
   @Override

@@ -74,7 +74,7 @@ final class AttachedPods implements PodSource {
         pods.whyNotDeletable = pods.whyNotDeletable.or(pod::whyNotDeletable);
       }
     }
-    if (!Polling.untilWithBackoff(EARLIER_RUN_TIMEOUT, pods::hasNoOtherRun)) {
+    if (!Polling.untilWithLongPauses(EARLIER_RUN_TIMEOUT, pods::hasNoOtherRun)) {
       throw new FaultNotInjected(
           "another Minos run uses the pods of " + selector + "; wait for it to finish");
     }
@@ -108,7 +108,8 @@ final class AttachedPods implements PodSource {
   /** After a deletion, waits for the controller's replacement pod, which may have another name. */
   @Override
   public synchronized List<ReadyPod> providePods(List<String> nodes) throws FaultNotInjected {
-    if (!Polling.untilWithBackoff(START_TIMEOUT, () -> unattachedPods().size() >= nodes.size())) {
+    if (!Polling.untilWithLongPauses(
+        START_TIMEOUT, () -> unattachedPods().size() >= nodes.size())) {
       throw new FaultNotInjected(
           "no new pod of "
               + selector

@@ -19,7 +19,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
   private static final List<String> STREAMING_VERBS = List.of("create", "get");
 
   /** For clusters that Minos creates itself. */
-  public static final KubernetesRights OWN_PODS =
+  public static final KubernetesRights FOR_CREATING_CLUSTERS =
       new KubernetesRights(
           Map.of(
               "namespaces",
@@ -38,14 +38,14 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
               STREAMING_VERBS));
 
   /**
-   * The permissions needed to start a job. Includes {@link #OWN_PODS} if the job starts clusters of
-   * pods itself, because users can grant only permissions that they hold.
+   * The permissions needed to start a job. Includes {@link #FOR_CREATING_CLUSTERS} if the job
+   * starts clusters of pods itself, because users can grant only permissions that they hold.
    */
   static KubernetesRights forJob(boolean runsClusters) {
     Map<String, List<String>> verbs =
         new TreeMap<>(
             runsClusters
-                ? OWN_PODS.verbs
+                ? FOR_CREATING_CLUSTERS.verbs
                 : Map.of(
                     "serviceaccounts",
                     List.of("create"),

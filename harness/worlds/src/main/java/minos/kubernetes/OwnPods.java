@@ -20,7 +20,7 @@ record OwnPods(
     implements PodSource {
   static OwnPods create(List<PodSpec> specs) throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
-    KubernetesRights.OWN_PODS.require(cluster);
+    KubernetesRights.FOR_CREATING_CLUSTERS.require(cluster);
     // If several storage classes are marked as the default, Kubernetes uses the newest.
     Optional<JsonNode> storageClass =
         cluster.list("storageclasses", Kubectl.NO_SELECTOR).stream()

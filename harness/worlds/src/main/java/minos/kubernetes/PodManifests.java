@@ -16,8 +16,8 @@ final class PodManifests {
   static final String TOOLS_CONTAINER = "tools";
 
   /**
-   * The run's folder, on a volume shared by the server and tools containers. An ephemeral container
-   * uses its own file system instead.
+   * The run's folder, on a volume shared by the server and tools containers. A tools container that
+   * Minos adds to an existing pod has it on its own file system instead.
    */
   static final String RUN_FOLDER = "/minos/run";
 
@@ -92,6 +92,7 @@ final class PodManifests {
           .withObject("securityContext")
           .put(i == 0 ? "runAsUser" : "runAsGroup", Long.parseLong(uidAndGid.get(i)));
     }
+    // Data folder i of the server is the subfolder i of the data volume.
     String folders =
         IntStream.rangeClosed(0, spec.dataFolders().size())
             .mapToObj(i -> "/data/" + i)
@@ -145,7 +146,7 @@ final class PodManifests {
                 Map.of("add", List.of("NET_ADMIN", "NET_RAW", "SYS_PTRACE"))));
   }
 
-  /** Doubles dollar signs, which Kubernetes would otherwise expand as variables. */
+  /** Builds a container. Doubles the command's dollar signs, or Kubernetes would expand them. */
   private static ObjectNode container(String name, String image, List<String> command) {
     return JsonTrees.newObject()
         .put("name", name)

@@ -92,7 +92,7 @@ public final class PodNode extends RemoteNode {
       stop();
     }
     source.kubectl().run(/* input= */ "", "delete", "pod", access.podName(), "--wait=false");
-    if (!Polling.untilWithBackoff(DELETION_TIMEOUT, this::isPodGone)) {
+    if (!Polling.untilWithLongPauses(DELETION_TIMEOUT, this::isPodGone)) {
       throw new FaultNotInjected(
           "pod " + podName() + " still exists after " + DELETION_TIMEOUT.toMinutes() + " minutes");
     }

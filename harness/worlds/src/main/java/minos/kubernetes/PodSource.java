@@ -55,7 +55,7 @@ interface PodSource extends AutoCloseable {
                 || !statuses.get(name).isUp()
                 || !statuses.get(name).runningContainers().containsAll(containers);
     boolean areUp =
-        Polling.untilWithBackoff(
+        Polling.untilWithLongPauses(
             START_TIMEOUT,
             () -> {
               for (PodStatus pod : PodStatus.list(kubectl(), selector)) {

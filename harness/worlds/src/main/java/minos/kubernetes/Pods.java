@@ -197,8 +197,8 @@ public final class Pods extends RemoteServers<PodNode> {
    * not forward yet.
    */
   @Override
-  public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
-    List<String> closedPorts = super.silentPorts(internal, external);
+  public List<String> closedPorts(ServerLocation internal, ServerLocation external) {
+    List<String> closedPorts = super.closedPorts(internal, external);
     return closedPorts.isEmpty() ? external.closedPorts() : closedPorts;
   }
 

@@ -179,7 +179,7 @@ public final class SubmittedJob {
     return List.of(
         Kubectl.newManifest(rbacApiGroup + "/v1", "ClusterRole")
             .putPOJO("metadata", metadata)
-            .putPOJO("rules", KubernetesRights.OWN_PODS.rules()),
+            .putPOJO("rules", KubernetesRights.FOR_CREATING_CLUSTERS.rules()),
         Kubectl.newManifest(rbacApiGroup + "/v1", "ClusterRoleBinding")
             .putPOJO("metadata", metadata)
             .putPOJO(

@@ -44,7 +44,7 @@ public final class ClientPrograms implements AutoCloseable {
 
   /** The last lines that a client wrote to its standard error; empty if there are none. */
   public String lastOutput(String name) {
-    return Files.exists(output.file(name, ProgramOutput.STDERR)) ? output.lastOutput(name) : "";
+    return Files.exists(output.file(name, ProgramOutput.STDERR)) ? output.crashReason(name) : "";
   }
 
   /** Copies the standard error of all clients to {@code target/<name>/stderr}. */

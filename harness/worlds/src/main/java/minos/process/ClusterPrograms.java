@@ -126,7 +126,7 @@ public final class ClusterPrograms implements AutoCloseable {
    * run's logs.
    */
   public ClusterFailed failure(String node, String why) {
-    if (logFolder.isEmpty() || outputFiles.lastOutput(node).isEmpty()) {
+    if (logFolder.isEmpty() || outputFiles.crashReason(node).isEmpty()) {
       return new ClusterFailed(why);
     }
     try {

@@ -15,7 +15,7 @@ record PendingStart(ProcessNode node, RunningProgram program, Duration timeout)
     try {
       if (!program.ready().get(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new FaultNotInjected(
-            node.name() + " ended before it was ready: it " + node.lastWordsOf(program));
+            node.name() + " ended before it was ready: it " + node.statusAndLastOutputOf(program));
       }
     } catch (TimeoutException e) {
       throw new FaultNotInjected(node.whyNotReady(timeout.toSeconds() + " s after the start"), e);

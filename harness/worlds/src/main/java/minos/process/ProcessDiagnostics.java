@@ -49,8 +49,8 @@ final class ProcessDiagnostics {
     // output too: it may show why a server in a crash loop is not ready.
     String lastOutput =
         program.state().isGone()
-            ? output.lastOutput(node, outputStartOf(program))
-            : output.lastOutput(node);
+            ? output.crashReason(node, outputStartOf(program))
+            : output.crashReason(node);
     return program.describeStatus()
         + (startCount > 1 && program.state().isGone() ? " after a restart" : "")
         + (lastOutput.isEmpty() ? " without any output" : "; last output: " + lastOutput);

@@ -301,10 +301,10 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized String lastWords() {
-    return current == null ? "" : lastWordsOf(current);
+    return current == null ? "" : statusAndLastOutputOf(current);
   }
 
-  synchronized String lastWordsOf(RunningProgram program) {
+  synchronized String statusAndLastOutputOf(RunningProgram program) {
     return diagnostics.statusAndLastOutput(program.processTree());
   }
 

@@ -36,12 +36,12 @@ public record ProgramOutput(Path folder) {
   }
 
   /** Extracts the crash reason from the tail of a node's output; see {@link CrashReasonFinder}. */
-  String lastOutput(String node) {
-    return lastOutput(node, Position.START);
+  String crashReason(String node) {
+    return crashReason(node, Position.START);
   }
 
-  /** Like {@link #lastOutput(String)}, but ignores everything before a position. */
-  String lastOutput(String node, Position from) {
+  /** Like {@link #crashReason(String)}, but ignores everything before a position. */
+  String crashReason(String node, Position from) {
     String stream = preferredStream(node, from);
     long offset = stream.equals(STDOUT) ? from.stdoutBytes() : from.stderrBytes();
     return CrashReasonFinder.reasonIn(readTail(node, stream, offset, TAIL_BYTES));
@@ -101,7 +101,7 @@ public record ProgramOutput(Path folder) {
     return isStderrEmpty && end.stdoutBytes() > from.stdoutBytes() ? STDOUT : STDERR;
   }
 
-  /** Where {@link #copyTo} puts the file that {@link #lastOutput} reads. */
+  /** Where {@link #copyTo} puts the file that {@link #crashReason} reads. */
   Path pathOfCopy(Path target, String node) {
     return target.resolve(node).resolve(preferredStream(node, Position.START));
   }

@@ -12,7 +12,7 @@ final class BlockingFsyncDisk extends ForwardingDisk {
   BlockingFsyncDisk(SimulatedDisk disk, Runnable blockProcess) {
     super(disk);
     this.blockProcess = blockProcess;
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
   }
 
   @Override

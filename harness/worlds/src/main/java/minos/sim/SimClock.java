@@ -7,7 +7,7 @@ import minos.time.Time;
 
 /**
  * A simulated machine's monotonic and wall clocks, which outlive its processes. Both run at the
- * same adjustable rate. The wall clock can also jump.
+ * same adjustable rate. The wall clock can also jump. "True" time is that of the simulation.
  */
 final class SimClock implements NodeClock {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -49,7 +49,7 @@ final class SimClock implements NodeClock {
   public Evidence set(ClockSetting setting) {
     settingGeneration++;
     switch (setting) {
-      case ClockSetting.Right() -> {
+      case ClockSetting.Right() -> { // back to the correct time
         setRate(1);
         setWallSkew(0);
       }

@@ -78,6 +78,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   /** Starts the cluster of a run, with the settings of {@link SimSettings#of}. */
   public static Cluster start(SimSystem<?> system, SystemUnderTest.Setup setup, Time time)
       throws ClusterFailed {
+    // A swarm run draws its settings from the seed; after healing, it uses a reliable network.
     SimSettings healedSettings =
         setup.deployment().swarm() ? SimSettings.RELIABLE : SimSettings.DEFAULT;
     return new SimCluster<>(
@@ -99,17 +100,17 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     SimProcess.Identity identity =
         new SimProcess.Identity(
             "client-" + process,
-            PartitionPacketFilter.CLIENTS,
+            PartitionPacketFilter.CLIENTS, // in place of a node index
             /* incarnation= */ 1,
             new SimLogFiles(),
             new SimMachine(shared.time(), new SimulatedDisk(FileRole::byName, crashPoint -> {})));
-    SimProcess host =
+    SimProcess clientProcess =
         new SimProcess(
             identity, shared, SimCluster::rethrowClientFailure, /* afterStep= */ () -> {});
-    SimClient client = system.connect(host);
-    host.setProgram(client);
-    shared.network().register(host);
-    return new OpenClient(client, host, shared.network());
+    SimClient client = system.connect(clientProcess);
+    clientProcess.setProgram(client);
+    shared.network().register(clientProcess);
+    return new OpenClient(client, clientProcess, shared.network());
   }
 
   /** A client is part of the harness: its exception is a bug in Minos, and must end the run. */
@@ -202,6 +203,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     return system.flawDeviations();
   }
 
+  /** Why the idle cluster has not settled, such as a missing leader; empty if it has. */
   @Override
   public Optional<String> unrest() {
     List<P> programs = new ArrayList<>();
@@ -222,7 +224,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     nodes.forEach(SimNode::shutDown);
   }
 
-  private record OpenClient(SimClient client, SimProcess host, SimNetwork network)
+  private record OpenClient(SimClient client, SimProcess clientProcess, SimNetwork network)
       implements Client {
     @Override
     public void invoke(Op invocation, Consumer<Completion> done) {
@@ -232,8 +234,8 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     @Override
     public void close() {
       client.close();
-      host.end();
-      network.unregister(host);
+      clientProcess.end();
+      network.unregister(clientProcess);
     }
   }
 }

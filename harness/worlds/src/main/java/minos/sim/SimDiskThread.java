@@ -36,7 +36,7 @@ public final class SimDiskThread {
    * completes.
    */
   public void run(Work work) {
-    disk.beginSlowFsyncs();
+    disk.beginDeferringFsyncs();
     try {
       work.run();
     } catch (IOException e) {

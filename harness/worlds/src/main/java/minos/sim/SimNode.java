@@ -93,7 +93,7 @@ final class SimNode<P extends SimProgram> implements Node {
               shared,
               this::handleCrash,
               this::checkInvariants);
-      machine.disk().beginInstantFsyncs();
+      machine.disk().resetForNewProcess();
       process = newProcess;
       try {
         P newProgram = system.boot(newProcess);
@@ -161,7 +161,7 @@ final class SimNode<P extends SimProgram> implements Node {
   @Override
   public Saboteur saboteur() {
     return command -> {
-      SabotagedDisk.Report report = machine.disk().execute(command);
+      SabotagedDisk.Report report = machine.disk().executeFaultCommand(command);
       return new Saboteur.Report(
           report.disk(),
           report.armed(),

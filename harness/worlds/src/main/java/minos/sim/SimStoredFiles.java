@@ -16,7 +16,7 @@ record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFi
     T apply(Disk.File file) throws IOException;
   }
 
-  /** Opens a file, applies an action, and fsyncs. An action without a result returns the file. */
+  /** Opens a file, applies an action, and fsyncs. Actions with no result return a dummy value. */
   private <T> T withFile(String name, FileAction<T> action) throws FaultNotInjected {
     try (Disk.File file = disk.open(name)) {
       T result = action.apply(file);

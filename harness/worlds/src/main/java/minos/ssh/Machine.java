@@ -29,7 +29,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
 
   private final Map<Integer, Integer> localPortsByRemotePort = new ConcurrentHashMap<>();
   private volatile MachineSurvey survey = new MachineSurvey(Map.of());
-  private volatile String prelude = "";
+  private volatile String shellPrelude = "";
 
   /**
    * Creates a machine without logging in.
@@ -78,7 +78,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
   }
 
   /** The address at which Minos reaches the machine's port: directly, or through an SSH tunnel. */
-  InetSocketAddress forwardIfNeeded(int port) throws FaultNotInjected, IOException {
+  InetSocketAddress reachableAddress(int port) throws FaultNotInjected, IOException {
     if (isDirectlyReachable()) {
       return new InetSocketAddress(addresses().address(), port);
     }
@@ -92,12 +92,12 @@ final class Machine implements RemoteAccess, AutoCloseable {
   }
 
   /** Sets the shell lines that enter the server's folder and put its programs on the PATH. */
-  void setPrelude(String lines) {
-    prelude = lines;
+  void setShellPrelude(String lines) {
+    shellPrelude = lines;
   }
 
-  String prelude() {
-    return prelude;
+  String shellPrelude() {
+    return shellPrelude;
   }
 
   @Override
@@ -110,7 +110,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
   @Override
   public CommandResult runInServerEnv(Duration timeout, List<String> command) {
     return connection
-        .command(List.of("sh", "-c", prelude + "\nexec " + ShellText.quoteAll(command)))
+        .command(List.of("sh", "-c", shellPrelude + "\nexec " + ShellText.quoteAll(command)))
         .run(timeout);
   }
 

@@ -93,7 +93,7 @@ public final class MachineNode extends RemoteNode {
   @Override
   public synchronized Optional<String> release() {
     try {
-      boolean isOff = powerCycle.map(PowerCycle::awaitLateShutdown).orElse(false);
+      boolean isOff = powerCycle.map(PowerCycle::isOffAfterWaiting).orElse(false);
       if (isOff) {
         switchOn();
       }

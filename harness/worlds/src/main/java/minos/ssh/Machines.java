@@ -185,7 +185,7 @@ public final class Machines extends RemoteServers<MachineNode> {
         progress);
     names.forEach(name ->
         machine(name)
-            .setPrelude(
+            .setShellPrelude(
                 "cd %s; PATH=$PWD/.minos/bin:$PATH"
                     .formatted(installation.remoteFolder(node(name).host()))));
   }
@@ -217,7 +217,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     node(node)
         .setLaunch(
             new ServerLaunch(
-                machine(node).prelude() + "; " + exportHome,
+                machine(node).shellPrelude() + "; " + exportHome,
                 command,
                 launch.environment(),
                 launch.files(),
@@ -255,7 +255,7 @@ public final class Machines extends RemoteServers<MachineNode> {
   @Override
   public InetSocketAddress address(String node, int port) throws ClusterFailed {
     try {
-      return machine(node).forwardIfNeeded(port);
+      return machine(node).reachableAddress(port);
     } catch (FaultNotInjected | IOException e) {
       throw new ClusterFailed(destination(node) + ": " + e.getMessage(), e);
     }
@@ -268,7 +268,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     }
     try {
       for (String name : names) {
-        node(name).use(new MachineClock(node(name).host()));
+        node(name).enableFaults(new MachineClock(node(name).host()));
       }
       return Map.of();
     } catch (FaultNotInjected e) {

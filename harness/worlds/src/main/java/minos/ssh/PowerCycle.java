@@ -61,7 +61,7 @@ final class PowerCycle {
   }
 
   /** Like {@link #isOff}, but waits for a machine that may still be shutting down. */
-  boolean awaitLateShutdown() {
+  boolean isOffAfterWaiting() {
     boolean mayStillGoDown =
         offResult
             .filter(it -> it.succeeded() || it.exitCode() == CommandResult.TIMED_OUT)
@@ -72,7 +72,7 @@ final class PowerCycle {
   /** Whether the machine goes down within the timeout; false at once if 'off' has not been run. */
   private boolean awaitDown(Duration timeout) {
     if (!isDown && offResult.isPresent()) {
-      isDown = Polling.untilWithBackoff(timeout, () -> !isReachable.getAsBoolean());
+      isDown = Polling.untilWithLongPauses(timeout, () -> !isReachable.getAsBoolean());
     }
     return isDown;
   }

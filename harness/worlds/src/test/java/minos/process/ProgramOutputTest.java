@@ -21,6 +21,6 @@ class ProgramOutputTest {
     Files.writeString(outputFiles.file("n1", ProgramOutput.STDERR), "");
     Files.writeString(outputFiles.file("n1", ProgramOutput.STDOUT), "port in use\n");
 
-    assertEquals("port in use", outputFiles.lastOutput("n1"));
+    assertEquals("port in use", outputFiles.crashReason("n1"));
   }
 }

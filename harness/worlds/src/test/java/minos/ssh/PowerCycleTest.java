@@ -57,9 +57,9 @@ class PowerCycleTest {
             .contains("still answers"));
     assertFalse(cycle.isOff());
     Files.createFile(folder.resolve("now"));
-    assertTrue(cycle.awaitLateShutdown());
+    assertTrue(cycle.isOffAfterWaiting());
     cycle.switchOn(this::isUp);
-    assertFalse(cycle.awaitLateShutdown());
+    assertFalse(cycle.isOffAfterWaiting());
   }
 
   @Test

@@ -22,7 +22,7 @@ final class ServerConnection {
   private final Credentials credentials;
   private final BiConsumer<ServerConnection, ClientCore.Event> listener;
   private final Outbox outbox = new Outbox(/* maxFrames= */ 1024, /* maxBytes= */ 32L << 20);
-  private final Thread thread;
+  private final Thread writerThread;
 
   /**
    * Creates a connection without starting it.
@@ -39,7 +39,7 @@ final class ServerConnection {
     this.address = address;
     this.credentials = credentials;
     this.listener = listener;
-    this.thread = ClientSockets.threadBuilder("to-" + server).unstarted(this::run);
+    this.writerThread = ClientSockets.threadBuilder("to-" + server).unstarted(this::run);
   }
 
   NodeId server() {
@@ -47,7 +47,7 @@ final class ServerConnection {
   }
 
   void start() {
-    thread.start();
+    writerThread.start();
   }
 
   /** Sends a request without blocking. */
@@ -57,7 +57,7 @@ final class ServerConnection {
 
   /** Closes the connection; its threads end soon afterwards. */
   void close() {
-    thread.interrupt();
+    writerThread.interrupt();
   }
 
   private void run() {
@@ -72,7 +72,7 @@ final class ServerConnection {
         stream.close();
         reader.join();
       }
-    } catch (IOException | InterruptedException e) {
+    } catch (IOException | InterruptedException e) { // writeLoop ends only by an exception
       listener.accept(
           this,
           connected
@@ -108,7 +108,7 @@ final class ServerConnection {
       // The writing thread reports the reason.
     } finally {
       stream.close();
-      thread.interrupt(); // the writer may be waiting for a frame
+      writerThread.interrupt(); // the writer may be waiting for a frame
     }
   }
 }

@@ -49,7 +49,10 @@ public record ServerOptions(
   /** The membership to use before the log's first membership entry. */
   public Membership initialMembership() {
     SortedMap<NodeId, Member> members = new TreeMap<>();
-    peers.servers().forEach((id, address) -> members.put(id, Member.at(address.toString())));
+    peers
+        .servers()
+        .forEach(
+            (id, address) -> members.put(id, Member.withUnknownIncarnation(address.toString())));
     return peers.joinsExisting() ? Membership.EMPTY : Membership.of(members);
   }
 

@@ -13,14 +13,14 @@ import minos.raft.CompactionSettings;
  *
  * @param folder the data folder
  * @param diskKind what a kill does to writes without an fsync
- * @param segmentBytes size of the log's files
+ * @param segmentBytes the size of each log file (segment)
  */
 public record StorageOptions(
     Path folder, Kind diskKind, CompactionSettings compaction, int segmentBytes) {
   /** Matches a size such as {@code 65536} or {@code 64k}. */
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kmg]?)");
 
-  private static final Map<String, Long> UNITS =
+  private static final Map<String, Long> BYTES_PER_UNIT =
       Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
 
   private static final long SEGMENT_MIN = 64 << 10;
@@ -75,6 +75,6 @@ public record StorageOptions(
     }
     long amount = Long.parseLong(matcher.group(1));
     String unit = matcher.group(2);
-    return amount * UNITS.getOrDefault(unit, 1L);
+    return amount * BYTES_PER_UNIT.getOrDefault(unit, 1L);
   }
 }

@@ -24,7 +24,9 @@ public record CourseOptions(
    * that the course's simulator awards.
    */
   private static final InMemoryServerOptions DEFAULTS =
-      new InMemoryServerOptions(/* flaw= */ Optional.empty(), RaftTimeouts.ofMillis(450, 150));
+      new InMemoryServerOptions(
+          /* flaw= */ Optional.empty(),
+          RaftTimeouts.ofMillis(/* electionMin= */ 450, /* heartbeat= */ 150));
 
   /**
    * Parses the command line.
@@ -48,7 +50,7 @@ public record CourseOptions(
     }
     return new CourseOptions(
         (int) port,
-        simulatorArguments.get(1),
+        /* id= */ simulatorArguments.get(1),
         List.copyOf(simulatorArguments.subList(2, simulatorArguments.size())),
         server);
   }

@@ -58,7 +58,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
 
   /** Sends the message that registers this replica with the network. */
   void sendHello() {
-    sender.accept(JsonFormatter.of(newMessage(BROADCAST_ID, "hello")));
+    sender.accept(JsonFormatter.toJson(newMessage(BROADCAST_ID, "hello")));
   }
 
   void tick(long nanos) {
@@ -138,7 +138,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
       if (withValue) {
         message.put("value", values.getOrDefault(waiting.key(), ""));
       }
-      sender.accept(JsonFormatter.of(message));
+      sender.accept(JsonFormatter.toJson(message));
     }
   }
 
@@ -146,7 +146,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   public void send(NodeId to, Message message) {
     Map<String, Object> fields = newMessage(to.name(), message.getClass().getSimpleName());
     fields.put(RAFT_MESSAGE_FIELD, MessageCodec.toBase64(message));
-    sender.accept(JsonFormatter.of(fields));
+    sender.accept(JsonFormatter.toJson(fields));
   }
 
   private Map<String, Object> newMessage(String target, String type) {

@@ -58,7 +58,7 @@ public final class CourseServer {
     return options
         .server()
         .config(servers.getFirst(), servers, BATCH_BYTES, seed)
-        .withWindow(BATCH_BYTES)
+        .withWindowBytes(BATCH_BYTES)
         .withLeases(LEASE_DRIFT)
         .withFewerMessages();
   }

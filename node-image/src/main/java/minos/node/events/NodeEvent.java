@@ -58,6 +58,6 @@ public record NodeEvent(Kind kind, long term, long index, Map<String, Object> de
     line.put("term", term);
     line.put("index", index);
     line.putAll(new TreeMap<>(details));
-    return JsonFormatter.of(line);
+    return JsonFormatter.toJson(line);
   }
 }

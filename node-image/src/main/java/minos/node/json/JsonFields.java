@@ -38,7 +38,7 @@ public record JsonFields(Map<?, ?> members) {
 
   /** Returns the value of a required field as JSON, whatever its type. */
   public String rawJson(String name) {
-    return JsonFormatter.of(field(name).orElseThrow(() -> missingField(name)));
+    return JsonFormatter.toJson(field(name).orElseThrow(() -> missingField(name)));
   }
 
   /** Returns a nested object. */
@@ -67,6 +67,6 @@ public record JsonFields(Map<?, ?> members) {
   /** Formats the object as JSON. */
   @Override
   public String toString() {
-    return JsonFormatter.of(members);
+    return JsonFormatter.toJson(members);
   }
 }

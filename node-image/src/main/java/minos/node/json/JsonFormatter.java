@@ -13,18 +13,18 @@ public final class JsonFormatter {
    * Formats maps, lists, strings, numbers, booleans, optionals (empty as null) and {@link
    * JsonReader} results.
    */
-  public static String of(Object value) {
+  public static String toJson(Object value) {
     return switch (value) {
       case Map<?, ?> map ->
           map.entrySet().stream()
-              .map(entry -> quote(entry.getKey().toString()) + ":" + of(entry.getValue()))
+              .map(entry -> quote(entry.getKey().toString()) + ":" + toJson(entry.getValue()))
               .collect(Collectors.joining(",", "{", "}"));
       case List<?> list ->
-          list.stream().map(JsonFormatter::of).collect(Collectors.joining(",", "[", "]"));
-      case Optional<?> optional -> optional.map(JsonFormatter::of).orElse("null");
+          list.stream().map(JsonFormatter::toJson).collect(Collectors.joining(",", "[", "]"));
+      case Optional<?> optional -> optional.map(JsonFormatter::toJson).orElse("null");
       case Number number -> number.toString();
       case Boolean flag -> flag.toString();
-      case JsonReader.Located located -> of(located.value());
+      case JsonReader.Located located -> toJson(located.value());
       case JsonReader.Literal literal -> literal.text();
       default -> quote(value.toString());
     };

@@ -169,7 +169,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   }
 
   private static String body(String type, String data) {
-    return JsonFormatter.of(Map.of("type", type, DATA_FIELD, data));
+    return JsonFormatter.toJson(Map.of("type", type, DATA_FIELD, data));
   }
 
   private void sendLine(String target, String body) {

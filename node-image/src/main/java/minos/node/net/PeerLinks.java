@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * next membership change.
  *
  * <p>Each connection attempt looks up the peer's address again. It tries the local configuration
- * first, since operators update it, then the membership, and last the peer's hello frame.
+ * first, since operators update it, then the membership, and last the address that the peer
+ * announced in its hello frame when it connected.
  *
  * <p>Thread-safe, except for {@link #send} and {@link #membershipChanged}.
  */

@@ -20,8 +20,8 @@ import minos.wire.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection without TLS, read by the {@link Reactor}. The sending thread writes its frame; the
- * reactor finishes partial writes.
+ * A connection without TLS, read by the {@link Reactor}. A thread that sends a frame writes it to
+ * the socket itself; the reactor finishes partial writes.
  */
 final class PlaintextTransport implements Transport {
   /** Size limit for frames encoded into one buffer. */
@@ -77,7 +77,7 @@ final class PlaintextTransport implements Transport {
   void register(Selector selector) {
     try {
       key = channel.register(selector, SelectionKey.OP_READ, this);
-      decodeFrames(stream.bufferedBytes());
+      decodeFrames(stream.bufferedBytes()); // what was read ahead during the handshake
       flush();
     } catch (IOException | CancelledKeyException e) {
       closeWith(e instanceof IOException io ? io : new ClosedChannelException());

@@ -111,7 +111,8 @@ public final class Replica {
   /**
    * Handles a message from a peer.
    *
-   * @param incarnation the id of the sender's disk; {@link Member#UNKNOWN} if it is not checked
+   * @param incarnation the id of the sender's disk; {@link Member#UNKNOWN_INCARNATION} if it is not
+   *     checked
    */
   public void onMessage(NodeId from, long incarnation, Message message) {
     step(new Event.Received(from, incarnation, message));

@@ -40,7 +40,7 @@ public final class DurableLog implements AutoCloseable {
   private final StorageRules rules;
   private final TermAndVoteFile voteFile;
   private Optional<RecoveredState> recovered;
-  private final EntryId base;
+  private final EntryId entryBeforeFirst;
   private final List<LogRecord> staged = new ArrayList<>();
   private Optional<TermAndVote> stagedTermAndVote = Optional.empty();
   private final SegmentManifest manifest;
@@ -64,7 +64,7 @@ public final class DurableLog implements AutoCloseable {
     this.rules = settings.rules();
     this.voteFile = recovery.voteFile();
     LogRebuilder rebuilder = recovery.rebuilder();
-    this.base = rebuilder.base();
+    this.entryBeforeFirst = rebuilder.base();
     this.recovered = Optional.of(recoveredState(List.copyOf(rebuilder.entries())));
     this.manifest = new SegmentManifest(recovery.headers(), rebuilder);
     this.appender =
@@ -112,8 +112,8 @@ public final class DurableLog implements AutoCloseable {
   /**
    * The entry before the first recovered one; {@link EntryId#NONE} if the log begins at index 1.
    */
-  public EntryId base() {
-    return base;
+  public EntryId entryBeforeFirst() {
+    return entryBeforeFirst;
   }
 
   /** Adds a write to the next batch. */
@@ -291,7 +291,7 @@ public final class DurableLog implements AutoCloseable {
    */
   RecoveredState recoverWithoutSnapshot(RecoveredState state) throws IOException {
     String quarantinePrefix = voteFile.recordDamage(manifest.extent());
-    boolean startsAtFirstIndex = base.equals(EntryId.NONE);
+    boolean startsAtFirstIndex = entryBeforeFirst.equals(EntryId.NONE);
     if (startsAtFirstIndex) {
       return recoveredState(state.log());
     }

@@ -41,7 +41,8 @@ public final class IdentityFile {
       if (stored.isPresent()) {
         return stored.get();
       }
-      long incarnation = randomNumber == Member.UNKNOWN ? 1 : randomNumber; // UNKNOWN is reserved
+      long incarnation =
+          randomNumber == Member.UNKNOWN_INCARNATION ? 1 : randomNumber; // UNKNOWN is reserved
       file.truncate(0);
       file.write(0, encode(incarnation));
       file.fsync();
@@ -73,6 +74,8 @@ public final class IdentityFile {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     long incarnation = buffer.getLong();
     boolean isIntact = buffer.getInt() == VersionedBlock.checksum(bytes, Long.BYTES);
-    return isIntact && incarnation != Member.UNKNOWN ? Optional.of(incarnation) : Optional.empty();
+    return isIntact && incarnation != Member.UNKNOWN_INCARNATION
+        ? Optional.of(incarnation)
+        : Optional.empty();
   }
 }

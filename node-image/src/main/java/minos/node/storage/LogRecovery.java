@@ -10,8 +10,9 @@ import minos.raft.EntryId;
 import minos.raft.NodeId;
 
 /**
- * Reads and repairs the log at startup. Removes a torn write, and moves damaged data to quarantine
- * files.
+ * Reads and repairs the log at startup. Removes a torn write, and sets damaged data aside in
+ * quarantine files. The log consists of numbered files (segments). The vote file's latest slot
+ * (record) holds term and vote, and the log's extent: which segments are in use.
  */
 record LogRecovery(
     Disk disk, DurableLog.Settings settings, Consumer<String> logger, LogSegments segments) {
@@ -56,7 +57,7 @@ record LogRecovery(
       voteFile = TermAndVoteFile.create(disk, settings.owner(), settings.folderId());
     } else {
       throw new LogCorruptedException(
-          TermAndVoteFile.FILE, 0, "the file is missing, but there is a log");
+          TermAndVoteFile.FILE, /* offset= */ 0, "the file is missing, but there is a log");
     }
     NodeId owner = voteFile.latestSlot().owner();
     if (!owner.equals(settings.owner())) {
@@ -73,7 +74,7 @@ record LogRecovery(
     if (hadSegments) {
       throw new LogCorruptedException(
           LogSegments.fileName(slot.extent().lastSegment()),
-          0,
+          /* offset= */ 0,
           "the file is missing, like all other segments");
     }
     return createFirstSegment(voteFile, firstHeader(slot));
@@ -139,8 +140,8 @@ record LogRecovery(
         new LogReader(disk, voteFile.latestSlot(), settings.rules()).read(segmentNames);
     DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, voteFile);
     if (scan.damage().isPresent()) {
-      if (settings.rules().endsBeforeBadRecord(true)) {
-        discardDamage(scan, segmentNames, quarantine); // only a planted flaw does this
+      if (settings.rules().endsBeforeBadRecord(/* maybeAcked= */ true)) {
+        discardDamage(scan, segmentNames, quarantine); // only a planted bug does this
       } else {
         quarantineDamage(scan, segmentNames, voteFile, quarantine);
       }

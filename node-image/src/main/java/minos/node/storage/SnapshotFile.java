@@ -36,17 +36,18 @@ public final class SnapshotFile implements AutoCloseable {
     int version = version(magic);
     boolean isSnapshot = version > 0;
     if (isSnapshot && version < SUPPORTED_VERSION) {
-      // An older header has no checksum that could rule out damage first.
+      // An older header has no checksum. A newer one is rejected in readMetadata, once its checksum
+      // has ruled out damage.
       throw new UnsupportedFormatException(name, version, SUPPORTED_VERSION);
     }
-    int length = isSnapshot ? header.getInt() : -1;
+    int metadataBytes = isSnapshot ? header.getInt() : -1;
     this.stateOffset =
-        SnapshotWriter.PREAMBLE_BYTES + (long) length + SnapshotWriter.HEADER_CRC_BYTES;
-    if (length < 0 || stateOffset + SnapshotWriter.TRAILER_BYTES > size) {
+        SnapshotWriter.PREAMBLE_BYTES + (long) metadataBytes + SnapshotWriter.HEADER_CRC_BYTES;
+    if (metadataBytes < 0 || stateOffset + SnapshotWriter.TRAILER_BYTES > size) {
       throw new SnapshotCorruptedException(
           name, "damaged header", /* metadata= */ Optional.empty());
     }
-    this.metadata = readMetadata(length, version);
+    this.metadata = readMetadata(metadataBytes, version);
   }
 
   /**

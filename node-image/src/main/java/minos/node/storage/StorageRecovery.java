@@ -36,19 +36,19 @@ record StorageRecovery(
   private ServerStorage recoverWithSnapshots(SnapshotStore snapshots) throws IOException {
     Optional<SnapshotMetadata> metadata = snapshots.newest().map(SnapshotFile::metadata);
     EntryId lastIncluded = metadata.map(SnapshotMetadata::last).orElse(EntryId.NONE);
-    boolean hasGapBeforeLog = log.base().index() > lastIncluded.index();
+    boolean hasGapBeforeLog = log.entryBeforeFirst().index() > lastIncluded.index();
     if (hasGapBeforeLog) {
       snapshots.close();
       throw new SnapshotCorruptedException(
           SnapshotStore.FILE,
           "the log begins after index "
-              + log.base().index()
+              + log.entryBeforeFirst().index()
               + ", but there is no snapshot of earlier entries",
           metadata);
     }
     RecoveredState combined = logState.withSnapshot(metadata, logState.log());
     boolean isEmptyLogNotAtSnapshotEnd =
-        logState.log().isEmpty() && !log.base().equals(lastIncluded);
+        logState.log().isEmpty() && !log.entryBeforeFirst().equals(lastIncluded);
     if (combined.isLogSuperseded() || isEmptyLogNotAtSnapshotEnd) {
       log.reset(lastIncluded);
       return new ServerStorage(
@@ -83,7 +83,7 @@ record StorageRecovery(
 
   /** Whether the log can replace a damaged snapshot, whose metadata may be unreadable. */
   private boolean logHoldsAllEntriesOf(Optional<SnapshotMetadata> snapshot) {
-    boolean startsAtFirstIndex = log.base().equals(EntryId.NONE);
+    boolean startsAtFirstIndex = log.entryBeforeFirst().equals(EntryId.NONE);
     if (!startsAtFirstIndex) {
       return false;
     }

@@ -29,6 +29,7 @@ public abstract class Flaw implements RaftRules {
     return card;
   }
 
+  /** A flawed server does not halt when it violates Raft, so that clients see the effects. */
   @Override
   public boolean stopsOnViolation() {
     return false;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
-/** The list of all flaws. */
+/** The list of all flaws: the known Raft bugs that can be planted in the reference store. */
 public final class Flaws {
   private static final List<Flaw> BUILT_IN =
       Stream.of(

@@ -203,7 +203,7 @@ class CourseReplicaTest {
     message.put("src", "1000");
     message.put("dst", replica);
     message.put("leader", "FFFF");
-    replica(replica).receive(JsonFormatter.of(message));
+    replica(replica).receive(JsonFormatter.toJson(message));
   }
 
   private static Map<String, String> answered(String leader, String mid, String value) {

@@ -87,11 +87,11 @@ class CompactedLogTest {
         if (random.nextInt(5) == 0) {
           log.close();
           log = open(disk);
-          int base = (int) log.base().index();
+          int base = (int) log.entryBeforeFirst().index();
           assertTrue(base <= committed, "seed " + seed);
           assertEquals(
               model.subList(base, model.size()), log.takeRecovered().log(), "seed " + seed);
-          assertEquals(base == 0 ? EntryId.NONE : model.get(base - 1).id(), log.base());
+          assertEquals(base == 0 ? EntryId.NONE : model.get(base - 1).id(), log.entryBeforeFirst());
         }
       }
       assertEquals(List.of(), notices, "seed " + seed);

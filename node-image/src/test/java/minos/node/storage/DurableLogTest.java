@@ -206,7 +206,7 @@ class DurableLogTest {
     log.close();
 
     DurableLog again = open(disk);
-    assertEquals(id(1, 2), again.base());
+    assertEquals(id(1, 2), again.entryBeforeFirst());
     RecoveredState found = again.takeRecovered();
     assertEquals(List.of(large(3), large(4)), found.log());
     assertEquals(0, found.damagedInTerm());
@@ -223,7 +223,7 @@ class DurableLogTest {
     commit(log, write(ballot(7, "n2"), 0, entry(7, 101, "z")));
 
     DurableLog again = open(disk);
-    assertEquals(id(7, 100), again.base());
+    assertEquals(id(7, 100), again.entryBeforeFirst());
     assertEquals(List.of(entry(7, 101, "z")), again.takeRecovered().log());
     assertEquals(List.of("ballot", "log-0000000006", "log-0000000007"), List.copyOf(disk.names()));
   }
@@ -249,10 +249,10 @@ class DurableLogTest {
       DurableLog again = open(below);
       RecoveredState found = again.takeRecovered();
 
-      if (again.base().equals(EntryId.NONE)) {
+      if (again.entryBeforeFirst().equals(EntryId.NONE)) {
         assertEquals(4, found.log().size(), "seed " + seed);
       } else {
-        assertEquals(id(7, 100), again.base(), "seed " + seed);
+        assertEquals(id(7, 100), again.entryBeforeFirst(), "seed " + seed);
         assertEquals(List.of(), found.log(), "seed " + seed);
       }
       assertEquals(0, found.damagedInTerm(), "seed " + seed);

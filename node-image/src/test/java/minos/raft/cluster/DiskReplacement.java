@@ -28,7 +28,7 @@ final class DiskReplacement {
     Membership members = committed.get();
     boolean named =
         !members.members().containsKey(server.id)
-            || members.incarnationOf(server.id) != Member.UNKNOWN;
+            || members.incarnationOf(server.id) != Member.UNKNOWN_INCARNATION;
     return named
         && all.stream()
             .filter(other -> other != server)

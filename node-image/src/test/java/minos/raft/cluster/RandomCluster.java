@@ -94,7 +94,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
                 RaftTimeouts.DEFAULT,
                 conditions.batchBytes(),
                 random.nextLong())
-            .withWindow(Math.max(512, 4 * conditions.batchBytes()))
+            .withWindowBytes(Math.max(512, 4 * conditions.batchBytes()))
             .with(conditions.compaction());
     RaftConfig spoken = savesMessages ? config.withFewerMessages() : config;
     return conditions.clocks().leases() ? spoken.withLeases(conditions.clocks().drift()) : spoken;

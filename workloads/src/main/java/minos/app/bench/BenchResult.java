@@ -7,12 +7,13 @@ import java.util.function.ToDoubleFunction;
 /**
  * The throughput and latency of one system under one load.
  *
- * @param p50 median latency in milliseconds
- * @param p99 99th percentile of the latency in milliseconds
+ * @param p50Millis median latency in milliseconds
+ * @param p99Millis 99th percentile of the latency in milliseconds
  * @param cpuMicros CPU time per operation, of all servers and the client
  * @param failed number of failed requests
  */
-record BenchResult(double opsPerSecond, double p50, double p99, double cpuMicros, long failed) {
+record BenchResult(
+    double opsPerSecond, double p50Millis, double p99Millis, double cpuMicros, long failed) {
   private static final double NANOS_PER_MILLI = 1e6;
   private static final double NANOS_PER_MICRO = 1e3;
 
@@ -29,8 +30,8 @@ record BenchResult(double opsPerSecond, double p50, double p99, double cpuMicros
   static BenchResult median(List<BenchResult> rounds) {
     return new BenchResult(
         median(rounds, BenchResult::opsPerSecond),
-        median(rounds, BenchResult::p50),
-        median(rounds, BenchResult::p99),
+        median(rounds, BenchResult::p50Millis),
+        median(rounds, BenchResult::p99Millis),
         median(rounds, BenchResult::cpuMicros),
         rounds.stream().mapToLong(BenchResult::failed).sum());
   }
@@ -46,8 +47,8 @@ record BenchResult(double opsPerSecond, double p50, double p99, double cpuMicros
             Locale.ROOT,
             "%,8.0f ops/s  p50 %7.2f ms  p99 %7.2f ms  cpu %4.0f us/op",
             opsPerSecond,
-            p50,
-            p99,
+            p50Millis,
+            p99Millis,
             cpuMicros);
     return failed == 0 ? line : line + "  " + failed + " FAILED";
   }

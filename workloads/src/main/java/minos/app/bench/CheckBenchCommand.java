@@ -154,7 +154,7 @@ final class CheckBenchCommand implements Callable<Integer> {
     shapes.add(multiKeyShape(Kind.REGISTER, ops, 20));
     shapes.add(multiKeyShape(Kind.REGISTER, ops, 20).withDistinctValues(5));
     shapes.add(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01));
-    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).falsified());
+    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).withFalsifiedResult());
     for (int processes : new int[] {5, 20, 100}) {
       HistoryShape fewValues =
           HistoryShape.of(Kind.REGISTER, smallOps, processes).withDistinctValues(5);
@@ -162,30 +162,31 @@ final class CheckBenchCommand implements Callable<Integer> {
       shapes.add(fewValues.withCrashRate(0.01));
       shapes.add(HistoryShape.of(Kind.REGISTER, mediumOps, processes).withDistinctValues(5));
     }
-    shapes.add(HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).falsified());
+    shapes.add(
+        HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).withFalsifiedResult());
     shapes.add(
         HistoryShape.of(Kind.REGISTER, smallOps, 20)
             .withDistinctValues(5)
             .withCrashRate(0.001)
-            .falsified());
+            .withFalsifiedResult());
     shapes.add(
         HistoryShape.of(Kind.REGISTER, smallOps, 20)
             .withDistinctValues(5)
             .withCrashRate(0.01)
-            .falsified());
+            .withFalsifiedResult());
     shapes.add(HistoryShape.of(Kind.LONG_QUEUE, ops, 20));
     shapes.add(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01));
     shapes.add(HistoryShape.of(Kind.SET, ops, 20));
     shapes.add(HistoryShape.of(Kind.GROWING_SET, smallOps, 20).withCrashRate(0.01));
-    shapes.add(HistoryShape.of(Kind.GROWING_SET, smallOps, 20).falsified());
+    shapes.add(HistoryShape.of(Kind.GROWING_SET, smallOps, 20).withFalsifiedResult());
     for (Kind kind : List.of(Kind.STACK, Kind.PRIORITY_QUEUE, Kind.LOCK, Kind.SET, Kind.MAP)) {
       HistoryShape plain = HistoryShape.of(kind, mediumOps, 10);
-      shapes.addAll(List.of(plain, plain.withCrashRate(0.01), plain.falsified()));
+      shapes.addAll(List.of(plain, plain.withCrashRate(0.01), plain.withFalsifiedResult()));
     }
 
     shapes.add(multiKeyShape(Kind.GROWING_TEXT, mediumOps, 10));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps, 10));
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps / 10, 10).falsified());
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps / 10, 10).withFalsifiedResult());
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, 300), 50));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps, 500));
     shapes.add(HistoryShape.of(Kind.TEXT, smallOps, 50));
@@ -194,7 +195,7 @@ final class CheckBenchCommand implements Callable<Integer> {
 
   private void measureSequentialConsistency() {
     HistoryShape valid = HistoryShape.of(Kind.REGISTER, Math.min(ops, 10_000), /* processes= */ 10);
-    for (HistoryShape shape : List.of(valid, valid.falsified())) {
+    for (HistoryShape shape : List.of(valid, valid.withFalsifiedResult())) {
       measure(
           "sequential: " + name(shape),
           new SequentialConsistency(shape.kind().model()),

@@ -30,11 +30,11 @@ record ElleBenchmark(String classPath, BenchOutput out) {
   void measure(Kind kind, Columns history, int rounds) throws IOException {
     Path folder = Files.createTempDirectory("minos-elle-");
     Path script = folder.resolve("elle.clj");
-    Path file = folder.resolve("history.edn");
+    Path historyFile = folder.resolve("history.edn");
     Path resultFile = folder.resolve("answer");
     try {
       Files.writeString(script, BundledText.read(ElleBenchmark.class, SCRIPT));
-      try (Writer edn = Files.newBufferedWriter(file)) {
+      try (Writer edn = Files.newBufferedWriter(historyFile)) {
         var unused = HistoryConverter.writeForElle(history, edn);
       } catch (NotRepresentableException e) {
         throw new IllegalStateException(e);
@@ -43,7 +43,9 @@ record ElleBenchmark(String classPath, BenchOutput out) {
           LocalProgram.java()
               .withArguments("-cp", classPath, "clojure.main", script.toString())
               .withArguments(
-                  kind.name().toLowerCase(Locale.ROOT), file.toString(), String.valueOf(rounds))
+                  kind.name().toLowerCase(Locale.ROOT),
+                  historyFile.toString(),
+                  String.valueOf(rounds))
               .runRedirected(
                   Duration.ofDays(1),
                   /* input= */ Optional.empty(),

@@ -32,7 +32,8 @@ import minos.time.RealTime;
 /**
  * Compares Minos with an external checker (the peer) on the same files.
  *
- * @param peerCommand a shell command; empty to measure only Minos
+ * @param peerCommand a shell command that exits with 0 for valid and 1 for invalid; empty to
+ *     measure only Minos
  */
 record PeerBenchmark(Console console, Optional<String> peerCommand) {
   private static final int ROUNDS = 3;
@@ -95,7 +96,7 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
         HistoryShape.of(Kind.REGISTER, smallOps, 20),
         HistoryShape.of(Kind.REGISTER, smallOps, 5).withDistinctValues(5),
         HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5),
-        HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).falsified(),
+        HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).withFalsifiedResult(),
         HistoryShape.of(Kind.GROWING_TEXT, Math.min(smallOps, 300), 10),
         multiKeyShape(Kind.GROWING_TEXT, smallOps, 10),
         HistoryShape.of(Kind.TEXT, Math.min(smallOps, 1_712), 50));
@@ -139,17 +140,17 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
 
   private Timing measureFastest(Check check) throws IOException, BadArguments {
     Validity validity = Validity.UNKNOWN;
-    long best = Long.MAX_VALUE;
+    long bestNanos = Long.MAX_VALUE;
     for (int round = 0; round < ROUNDS; round++) {
       long startNanos = RealTime.systemNanos();
       validity = check.run();
-      best = Math.min(best, RealTime.systemNanos() - startNanos);
-      boolean isTooSlowToRepeat = best >= CHECK_TIME_LIMIT.toNanos() / 2;
+      bestNanos = Math.min(bestNanos, RealTime.systemNanos() - startNanos);
+      boolean isTooSlowToRepeat = bestNanos >= CHECK_TIME_LIMIT.toNanos() / 2;
       if (isTooSlowToRepeat) {
         break;
       }
     }
-    return new Timing(validity, best);
+    return new Timing(validity, bestNanos);
   }
 
   private Validity checkWithMinos(Model<?> model, Path file) throws IOException {

@@ -83,7 +83,7 @@ final class RepeatedValueBenchmark {
   private static Columns history(HistoryShape shape) {
     if (shape.seed() % FALSIFY_EVERY_NTH == 0) {
       try {
-        return HardHistoryGenerator.generate(shape.falsified());
+        return HardHistoryGenerator.generate(shape.withFalsifiedResult());
       } catch (IllegalArgumentException e) {
         // No read can be made invalid: with 100 clients, every value always has a pending write.
       }

@@ -128,13 +128,14 @@ final class SimBenchCommand implements Callable<Integer> {
   private Validity runSequentially(RunRequest request) throws FileAccessException, ClusterFailed {
     List<RepeatedRuns.Result> results = new ArrayList<>();
     new RepeatedRuns(request, runs, /* threads= */ 1, RunListener.NONE).run(results::add);
-    List<Long> sortedNanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
+    List<Long> sortedNanos =
+        results.stream().map(RepeatedRuns.Result::elapsedNanos).sorted().toList();
     printLine(
         "%s runs of %s one by one: first %s, median %s, longest %s"
             .formatted(
                 runs,
                 Durations.label(request.test().time()),
-                Durations.readable(results.getFirst().nanos()),
+                Durations.readable(results.getFirst().elapsedNanos()),
                 Durations.readable(sortedNanos.get(sortedNanos.size() / 2)),
                 Durations.readable(sortedNanos.getLast())));
     return worstValidity(results);

@@ -58,7 +58,7 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
       BenchResult theirs = medians.get(1);
       out.printLine(
           "%29s %.2f times the throughput at %.2f times the p99 latency",
-          "", ours.opsPerSecond() / theirs.opsPerSecond(), ours.p99() / theirs.p99());
+          "", ours.opsPerSecond() / theirs.opsPerSecond(), ours.p99Millis() / theirs.p99Millis());
     }
   }
 }

@@ -111,7 +111,7 @@ public final class InitCommand implements Callable<Integer> {
     description
         .text()
         .lines()
-        .filter(line -> line.contains(DescriptionText.OPEN_PREFIX))
+        .filter(line -> line.contains(DescriptionText.OPEN_QUESTION_PREFIX))
         .forEach(line -> console.say("  " + line.strip()));
     if (startCommands.isEmpty()) {
       console.say("Answer what is open, then: " + MinosCommandName.get() + " try " + file);
@@ -127,7 +127,7 @@ public final class InitCommand implements Callable<Integer> {
     reusedDataFile.ifPresent(it ->
         console.complain(
             "%sthe servers still write to %s; make them use {data}, or a run will start with old values"
-                .formatted(DescriptionText.OPEN_PREFIX, it)));
+                .formatted(DescriptionText.OPEN_QUESTION_PREFIX, it)));
     return reusedDataFile.isEmpty() ? exitCode : ExitCode.UNKNOWN;
   }
 

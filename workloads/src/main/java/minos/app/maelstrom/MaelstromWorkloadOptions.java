@@ -49,7 +49,7 @@ final class MaelstromWorkloadOptions {
   private @Nullable String topology;
 
   /**
-   * Returns the value of {@code --set}; empty if no option was given.
+   * Translates these options to a value for Minos's {@code --set}; empty if no option was given.
    *
    * @param notes receives a line for each option that the workload does not use
    */
@@ -72,7 +72,7 @@ final class MaelstromWorkloadOptions {
         settings.keySet().retainAll(each.settings().keySet());
       }
     }
-    putIfSet(settings, WorkloadSettings.AVAILABILITY, availability);
+    putIfSet(settings, WorkloadSettings.AVAILABILITY, availability); // applies to every workload
     return settings.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(","));

@@ -23,7 +23,7 @@ final class CondaPackages {
 
   private CondaPackages() {}
 
-  /** Returns the first installed client, or micromamba if none is installed. */
+  /** Returns the first of the three programs that is installed, or micromamba if none is. */
   static RegistryClient client(RegistryClientRunner runner) {
     return CLIENTS.stream()
         .filter(client -> runner.unavailableReason(client).isEmpty())

@@ -18,7 +18,7 @@ import minos.local.Folders;
  * @param aptFolder the folder for the release's package lists
  */
 record DebianPackages(Path aptFolder, String release, RegistryClientRunner runner) {
-  static final RegistryClient CLIENT =
+  static final RegistryClient APT_GET =
       new RegistryClient(
           "apt-get",
           RegistryClient.FETCHING,
@@ -88,7 +88,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
   private String aptSource() throws PackagesUnavailableException {
     Optional<String> mirror =
         DebianMirror.find(
-            runner.run(CLIENT, aptFolder, List.of("-o", NO_LOCK, "--print-uris", "update")),
+            runner.run(APT_GET, aptFolder, List.of("-o", NO_LOCK, "--print-uris", "update")),
             origins());
     if (mirror.isEmpty()) {
       throw new PackagesUnavailableException(
@@ -104,7 +104,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
   private List<String> origins() {
     try {
       return runner.run(
-          CLIENT,
+          APT_GET,
           aptFolder,
           List.of("-o", NO_LOCK, "indextargets", "--format", DebianMirror.ORIGIN_FORMAT));
     } catch (PackagesUnavailableException e) {
@@ -131,7 +131,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
       aptArguments.addAll(List.of("-o", option));
     }
     aptArguments.addAll(List.of(arguments));
-    return runner.run(CLIENT, folder, aptArguments);
+    return runner.run(APT_GET, folder, aptArguments);
   }
 
   /**

@@ -52,7 +52,7 @@ public record StoreCache(Path root, String searchPath) {
     }
     List<RegistryClient> clients = new ArrayList<>();
     if (!packages.debian().isEmpty()) {
-      clients.add(DebianPackages.CLIENT);
+      clients.add(DebianPackages.APT_GET);
     }
     if (!packages.maven().isEmpty()) {
       clients.addAll(List.of(MavenPackages.CLIENT, COMPILER));

@@ -21,15 +21,15 @@ final class Cs3700Client implements Client {
   /** The maximum number of redirects that a read follows; reached only during an election. */
   private static final int REDIRECTS_MAX = 3;
 
-  private final String name;
-  private final String id;
+  private final String name; // in Minos's message network
+  private final String id; // in the messages of the course's protocol
   private final int process;
   private final Cs3700Protocol protocol;
   private final MessageNetwork network;
   private @Nullable RequestInFlight pending;
 
   /** The id of the leader according to the last response. */
-  private String lastLeader = Cs3700Protocol.NO_LEADER;
+  private String lastLeaderId = Cs3700Protocol.NO_LEADER;
 
   private record RequestInFlight(
       String messageId, Op op, String node, int redirects, Consumer<Completion> done) {
@@ -52,7 +52,7 @@ final class Cs3700Client implements Client {
   public void invoke(Op invocation, Consumer<Completion> done) {
     send(
         invocation,
-        protocol.chooseReplica(process, lastLeader, network::hasReceiver),
+        protocol.chooseReplica(process, lastLeaderId, network::hasReceiver),
         /* redirects= */ 0,
         done);
   }
@@ -78,8 +78,8 @@ final class Cs3700Client implements Client {
       return; // a late answer, or a duplicate
     }
     pending = null;
-    lastLeader = message.path("leader").asText();
-    Optional<String> leader = protocol.replicaWithId(lastLeader);
+    lastLeaderId = message.path("leader").asText();
+    Optional<String> leader = protocol.replicaWithId(lastLeaderId);
     String type = message.path("type").asText();
     switch (type) {
       case "ok" -> {

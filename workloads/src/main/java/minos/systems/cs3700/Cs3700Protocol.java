@@ -75,7 +75,7 @@ final class Cs3700Protocol implements MessageProtocol {
    * @param isRunning whether a replica is still running
    */
   String chooseReplica(int process, String lastLeader, Predicate<String> isRunning) {
-    return Stream.of(leaderId(), lastLeader)
+    return Stream.of(lastReportedLeaderId(), lastLeader)
         .flatMap(id -> replicaWithId(id).stream())
         .filter(isRunning)
         .findFirst()
@@ -153,12 +153,12 @@ final class Cs3700Protocol implements MessageProtocol {
     return JsonTrees.newObject()
         .put("src", source)
         .put("dst", target)
-        .put("leader", leaderId())
+        .put("leader", lastReportedLeaderId())
         .put("type", type);
   }
 
   /** The most recently reported leader id. */
-  String leaderId() {
+  String lastReportedLeaderId() {
     return List.copyOf(reportedLeaders().values()).reversed().stream()
         .filter(id -> !id.equals(NO_LEADER))
         .findFirst()

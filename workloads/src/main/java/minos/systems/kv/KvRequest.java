@@ -10,7 +10,7 @@ import minos.kv.StateQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the store, and a function that interprets the reply.
+ * A request to the reference store, and a function that interprets the reply.
  *
  * @param mayTakeEffect whether the operation may take effect once this request is sent
  */

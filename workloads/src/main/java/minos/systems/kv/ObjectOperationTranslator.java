@@ -41,7 +41,7 @@ record ObjectOperationTranslator(Op op, String name) {
       case "read", "get" -> query(new StateQuery.Get(name), Reply.Value.class, this::parseValue);
       case "write", "put" -> write(new Change.Put(name, OpArguments.text(op)), Reply.Done.class);
       case "delete" -> write(new Change.Delete(name), Reply.Done.class);
-      case "cas" -> compareAndSet(OperationArguments.casPair(op));
+      case "cas" -> compareAndSet(OperationArguments.requirePair(op));
       default -> throw OpArguments.unknown(op, "registers", "read, write, cas, delete, get, put");
     };
   }

@@ -28,7 +28,7 @@ final class KafkaWorkloadClient {
   /** The offset to read next, by log. */
   private final Map<String, Long> positions = new TreeMap<>();
 
-  /** The positions to adopt if the current operation succeeds. */
+  /** How far the current poll has read; copied to {@link #positions} once it is committed. */
   private final Map<String, Long> pendingPositions = new TreeMap<>();
 
   private final Map<String, List<Object>> messagesByLog = new TreeMap<>();

@@ -121,7 +121,7 @@ final class MaelstromClient implements Client {
     if (request == null) {
       return; // a late answer, or a duplicate
     }
-    if (protocol.translator().hasZeroRead(body)) {
+    if (protocol.translator().readsZeroForMissingKey(body)) {
       protocol.addRemark(
           "the program returned 0 for keys that do not exist; Maelstrom's protocol asks for null");
     }

@@ -109,7 +109,7 @@ record WorkloadRpcTranslator(String workload) {
           JsonTrees.toJava(body.path(workload.equals(BROADCAST) ? "messages" : "value"));
       case "txn" ->
           JsonTrees.toJava(
-              hasZeroRead(body) ? withNullForZero(body.path("txn")) : body.path("txn"));
+              readsZeroForMissingKey(body) ? withNullForZero(body.path("txn")) : body.path("txn"));
       default -> op.value();
     };
   }
@@ -119,7 +119,7 @@ record WorkloadRpcTranslator(String workload) {
    * null for a missing register. Maelstrom accepts this, and it is unambiguous because no client
    * writes 0.
    */
-  boolean hasZeroRead(JsonNode body) {
+  boolean readsZeroForMissingKey(JsonNode body) {
     return workload.equals(TXN_RW_REGISTER)
         && body.path("txn").valueStream().anyMatch(WorkloadRpcTranslator::isReadOfZero);
   }

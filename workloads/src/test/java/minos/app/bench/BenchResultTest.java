@@ -26,8 +26,8 @@ class BenchResultTest {
     BenchResult figure = BenchResult.of(samples, 0.5, 3_000_000, 7);
 
     assertEquals(200, figure.opsPerSecond(), EXACT);
-    assertEquals(50, figure.p50(), EXACT);
-    assertEquals(99, figure.p99(), EXACT);
+    assertEquals(50, figure.p50Millis(), EXACT);
+    assertEquals(99, figure.p99Millis(), EXACT);
     assertEquals(30, figure.cpuMicros(), EXACT);
     assertEquals(7, figure.failed());
   }

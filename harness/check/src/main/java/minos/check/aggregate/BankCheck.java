@@ -114,7 +114,7 @@ final class BankCheck {
 
   private void checkSameAccounts(int read, int firstRead) {
     if (!balances(read).keySet().equals(balances(firstRead).keySet())) {
-      findings.addViolationIfStrict(
+      findings.addViolationOrNote(
           Reason.of("%s found the accounts %s, but %s found %s.")
               .formatted(
                   history.describe(read),

@@ -20,7 +20,7 @@ final class BroadcastCheck {
       List.of("broadcast", "add", "read", FinalReads.READ_ALL);
 
   private final ObjectHistory history;
-  private final AddOperationFinder additions;
+  private final AddsByElement additions;
   private final CheckFindings findings;
   private final List<Integer> reads = new ArrayList<>();
 
@@ -33,7 +33,7 @@ final class BroadcastCheck {
   private BroadcastCheck(ObjectHistory history) {
     this.history = history;
     this.findings = new CheckFindings(history);
-    this.additions = new AddOperationFinder(history);
+    this.additions = new AddsByElement(history);
   }
 
   static CheckFindings run(ObjectHistory history) {

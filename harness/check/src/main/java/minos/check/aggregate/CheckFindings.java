@@ -47,7 +47,7 @@ public final class CheckFindings {
   /**
    * Creates empty findings.
    *
-   * @param strict whether {@link #addViolationIfStrict} adds a violation instead of a note
+   * @param strict whether {@link #addViolationOrNote} adds a violation instead of a note
    */
   public CheckFindings(ObjectHistory history, boolean strict) {
     this.history = history;
@@ -91,7 +91,7 @@ public final class CheckFindings {
   }
 
   /** Adds a violation in strict mode, and otherwise a note. */
-  public void addViolationIfStrict(Reason sentence, int offender, int... others) {
+  public void addViolationOrNote(Reason sentence, int offender, int... others) {
     if (strict) {
       addViolation(sentence, offender, others);
     } else {

@@ -101,7 +101,7 @@ final class LongForkCheck {
         .filter(seen -> !isWritten(seen.getKey(), seen.getValue()))
         .findFirst()
         .ifPresent(seen ->
-            findings.addViolationIfStrict(
+            findings.addViolationOrNote(
                 Reason.of("%s read %s as %s, which nobody wrote.")
                     .formatted(history.describe(operation), seen.getKey(), seen.getValue()),
                 operation));

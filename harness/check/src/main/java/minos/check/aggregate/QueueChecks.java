@@ -135,7 +135,7 @@ final class QueueChecks {
         Reason.of("%s returned %s, %s.")
             .formatted(history.describe(operation), element, whyImpossible(element));
     if (isAllowedByJepsen) {
-      findings.addViolationIfStrict(sentence, operation);
+      findings.addViolationOrNote(sentence, operation);
     } else {
       findings.addViolation(sentence, operation);
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 import minos.check.proof.Reason;
 
 /**
- * Jepsen's {@code check} checker: compares the last completed read with all adds. The read must
+ * Jepsen's {@code set} checker: compares the last completed read with all adds. The read must
  * contain every acknowledged element, even if the add completed during or after the read. Every
  * element read needs a matching add, which may have failed.
  */
@@ -15,12 +15,12 @@ final class SetCheck {
   private static final List<String> OPERATIONS = List.of("add", "read");
 
   private final ObjectHistory history;
-  private final AddOperationFinder additions;
+  private final AddsByElement additions;
   private final CheckFindings findings;
 
   private SetCheck(ObjectHistory history, boolean strict) {
     this.history = history;
-    this.additions = new AddOperationFinder(history);
+    this.additions = new AddsByElement(history);
     this.findings = new CheckFindings(history, strict);
   }
 

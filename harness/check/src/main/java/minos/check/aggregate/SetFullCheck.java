@@ -14,7 +14,7 @@ import minos.check.proof.Reason;
 import minos.history.Events;
 
 /**
- * Jepsen's {@code check-full} checker: checks that added elements appear in later reads. An element
+ * Jepsen's {@code set-full} checker: checks that added elements appear in later reads. An element
  * is <em>known</em> once its add succeeds or a read returns it. Among the reads that overlap or
  * follow the add, the one invoked last classifies the element: it is <em>stable</em> if that read
  * has it, <em>lost</em> if the read lacks it although it was already known, and otherwise
@@ -29,7 +29,7 @@ final class SetFullCheck {
   private static final int NEVER = -1;
 
   private final ObjectHistory history;
-  private final AddOperationFinder additions;
+  private final AddsByElement additions;
   private final CheckFindings findings;
   private final Map<Object, ElementTrace> traces = new LinkedHashMap<>();
 
@@ -52,7 +52,7 @@ final class SetFullCheck {
 
   private SetFullCheck(ObjectHistory history, boolean strict) {
     this.history = history;
-    this.additions = new AddOperationFinder(history);
+    this.additions = new AddsByElement(history);
     this.findings = new CheckFindings(history, strict);
     this.reads =
         history.okOperationsInCompletionOrder("read").stream()

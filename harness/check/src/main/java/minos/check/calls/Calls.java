@@ -34,7 +34,8 @@ public record Calls(
   public static final int NEVER = Integer.MAX_VALUE;
 
   /** Creates calls, ranking each event by its index in {@code events}. */
-  public static Calls ranked(Columns columns, int[] op, int[] kind, int kindCount, int[] events) {
+  public static Calls fromEvents(
+      Columns columns, int[] op, int[] kind, int kindCount, int[] events) {
     int[] invoked = new int[op.length];
     int[] returned = new int[op.length];
     Arrays.fill(returned, NEVER);
@@ -100,7 +101,7 @@ public record Calls(
 
   /** A copy whose ranks begin at 0 and have no gaps. */
   public Calls reranked() {
-    return ranked(columns, op, kind, kindCount, events);
+    return fromEvents(columns, op, kind, kindCount, events);
   }
 
   /** A copy truncated after the given call's return. */

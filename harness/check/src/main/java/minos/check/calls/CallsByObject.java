@@ -178,7 +178,7 @@ public final class CallsByObject {
         events[eventCount++] = Calls.eventOf(callOf[operation], /* isReturn= */ true);
       }
     }
-    return Calls.ranked(
+    return Calls.fromEvents(
         columns,
         Arrays.copyOf(operationByCall, callCount),
         /* kind= */ new int[0],

@@ -172,7 +172,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   }
 
   @Override
-  public boolean overwrites(int kind) {
+  public boolean isBlindWrite(int kind) {
     return overwrites[kind];
   }
 

@@ -67,7 +67,7 @@ public record RegisterTransitions(
   }
 
   @Override
-  public boolean overwrites(int kind) {
+  public boolean isBlindWrite(int kind) {
     return expected[kind] == ANY && written[kind] != ANY;
   }
 

@@ -37,7 +37,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
    * Whether this kind is a blind write: legal in every state, and always producing the same state.
    * The answer does not depend on other calls.
    */
-  boolean overwrites(int kind);
+  boolean isBlindWrite(int kind);
 
   /** Whether the result of a completed call of this kind depends on the state. */
   boolean observesState(int kind);

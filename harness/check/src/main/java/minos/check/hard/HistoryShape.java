@@ -105,7 +105,7 @@ public record HistoryShape(
         kind, operations, processes, keyCount, crashRate, number, isFalsified, seed);
   }
 
-  public HistoryShape falsified() {
+  public HistoryShape withFalsifiedResult() {
     return new HistoryShape(
         kind,
         operations,

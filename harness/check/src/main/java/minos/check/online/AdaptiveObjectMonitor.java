@@ -74,7 +74,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
         && delegate instanceof SegmentedObjectMonitor<?> segmented) {
       maySwitchToRechecking = false;
       segmented
-          .eventsIfUncut()
+          .eventsIfNoneDiscarded()
           .ifPresent(
               events -> switchTo(new RecheckingObjectMonitor(discardedEffects, limits), events));
     }
@@ -146,7 +146,9 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
 
   /** The estimated memory of the elements kept from discarded operations. */
   long discardedEffectBytes() {
-    return discardedEffects.bytes() == 0 ? 0 : OBJECT_BYTES + discardedEffects.bytes();
+    return discardedEffects.estimatedBytes() == 0
+        ? 0
+        : OBJECT_BYTES + discardedEffects.estimatedBytes();
   }
 
   /** The estimated memory of a segment postponed as too hard to check; 0 if there is none. */
@@ -191,7 +193,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
    */
   private LinearizabilityViolation restoreElements(LinearizabilityViolation stripped) {
     Operation refused = stripped.refused();
-    return discardedEffects.bytes() == 0
+    return discardedEffects.estimatedBytes() == 0
         ? stripped
         : new LinearizabilityViolation(
             new Operation(

@@ -78,7 +78,7 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
   }
 
   /** The estimated memory of the effects. */
-  long bytes() {
+  long estimatedBytes() {
     return (long) elements.length * Long.BYTES;
   }
 

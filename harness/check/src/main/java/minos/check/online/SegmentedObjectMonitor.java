@@ -137,7 +137,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   /** All events so far, if none has been discarded yet. */
-  Optional<List<Op>> eventsIfUncut() {
+  Optional<List<Op>> eventsIfNoneDiscarded() {
     return checkedEvents == 0 && !isFinished() ? Optional.of(events) : Optional.empty();
   }
 

@@ -26,22 +26,24 @@ public final class Reasons extends AbstractList<String> {
   }
 
   /** Returns the reason behind each sentence. Plain strings become reasons without references. */
-  public static List<Reason> unwrap(List<String> sentences) {
+  public static List<Reason> fromSentences(List<String> sentences) {
     return sentences instanceof Reasons typed
         ? typed.reasons
         : sentences.stream().map(Reason::of).toList();
   }
 
   public static List<String> concat(List<String> first, List<String> second) {
-    return of(Stream.concat(unwrap(first).stream(), unwrap(second).stream()).toList());
+    return of(
+        Stream.concat(fromSentences(first).stream(), fromSentences(second).stream()).toList());
   }
 
   public static List<String> map(List<String> sentences, UnaryOperator<Reason> change) {
-    return of(unwrap(sentences).stream().map(change).toList());
+    return of(fromSentences(sentences).stream().map(change).toList());
   }
 
   public static List<String> without(List<String> sentences, List<String> excluded) {
-    return of(unwrap(sentences).stream().filter(it -> !excluded.contains(it.toString())).toList());
+    return of(
+        fromSentences(sentences).stream().filter(it -> !excluded.contains(it.toString())).toList());
   }
 
   @Override

@@ -74,7 +74,7 @@ public final class CustomModelRefutation {
         callsWhere(call ->
             needed.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= windowStart));
     List<WindowOrderSearch.OrderedCall> longest =
-        search.map(WindowOrderSearch::longestOrder).orElse(List.of());
+        search.map(WindowOrderSearch::orderBeforeRefusal).orElse(List.of());
     longest.stream()
         .map(WindowOrderSearch.OrderedCall::call)
         .filter(needed::get)
@@ -171,7 +171,7 @@ public final class CustomModelRefutation {
     WindowOrderSearch search = new WindowOrderSearch(input, subset, violation.call(), budget);
     return search.provesViolation(starts)
             && window.stream()
-                .noneMatch(call -> !subset.get(call) && search.hasStateChangedBy(call))
+                .noneMatch(call -> !subset.get(call) && search.changesAnyVisitedState(call))
         ? Optional.of(search)
         : Optional.empty();
   }

@@ -28,7 +28,7 @@ final class WindowOrderSearch {
   private final List<OrderedCall> order = new ArrayList<>();
   private final BitSet visitedStates = new BitSet();
   private final Set<Integer> statesAtRefusal = new LinkedHashSet<>();
-  private List<OrderedCall> longestOrder = List.of();
+  private List<OrderedCall> orderBeforeRefusal = List.of();
 
   /** A point of the search; {@code placed} holds indices into {@link #members}. */
   private record Configuration(BitSet placed, int state) {}
@@ -70,7 +70,7 @@ final class WindowOrderSearch {
   }
 
   /** Whether the given call would change any visited state. */
-  boolean hasStateChangedBy(int call) {
+  boolean changesAnyVisitedState(int call) {
     return visitedStates.stream()
         .anyMatch(state -> {
           int next = transitions.step(state, calls.kind()[call]);
@@ -87,8 +87,8 @@ final class WindowOrderSearch {
    * A legal order of the calls that returned before the refused call. Of several such orders, the
    * one with the fewest calls of unknown outcome.
    */
-  List<OrderedCall> longestOrder() {
-    return longestOrder;
+  List<OrderedCall> orderBeforeRefusal() {
+    return orderBeforeRefusal;
   }
 
   /** Whether the order can be extended past the refused call; also true if a limit is hit. */
@@ -104,8 +104,8 @@ final class WindowOrderSearch {
     visitedStates.set(state);
     boolean isRefusedCallDue = nextReturn == calls.returned()[refusedCall];
     if (isRefusedCallDue) {
-      if (statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longestOrder)) {
-        longestOrder = List.copyOf(order);
+      if (statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(orderBeforeRefusal)) {
+        orderBeforeRefusal = List.copyOf(order);
       }
       statesAtRefusal.add(state);
     }

@@ -129,7 +129,8 @@ final class BestFirstSearch {
     }
     while (!tasks.isEmpty()) {
       if (!budget.trySpendStep()
-          || !budget.fitsInMemory(seen.bytes() + moves.bytes() + TASK_BYTES * tasks.size())) {
+          || !budget.fitsInMemory(
+              seen.bytes() + moves.estimatedBytes() + TASK_BYTES * tasks.size())) {
         int returnedCount =
             (int) Arrays.stream(calls.events(), 0, furthestReturn).filter(Calls::isReturn).count();
         return new SearchResult.OutOfBudget(calls.callAt(furthestReturn), returnedCount);
@@ -237,7 +238,7 @@ final class BestFirstSearch {
 
   private boolean tryOpenCall(int openIndex) {
     int kind = moves.openCalls().kind(openIndex);
-    if (moves.isEagerRead(kind) || !moves.isNextOfKind(current, openIndex)) {
+    if (moves.isEagerRead(kind) || !moves.isNextAmongIdenticalCalls(current, openIndex)) {
       return false;
     }
     int state = transitions.step(SearchMoves.state(current), kind);

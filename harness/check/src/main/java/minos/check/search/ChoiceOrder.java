@@ -165,7 +165,7 @@ final class ChoiceOrder {
       int kind = open.kind(i);
       if (expected(kind) == SearchMoves.state(configuration)
           && !moves.isEagerRead(kind)
-          && moves.isNextOfKind(configuration, i)) {
+          && moves.isNextAmongIdenticalCalls(configuration, i)) {
         choicePoints.addChoice(kind, i);
       }
     }
@@ -185,7 +185,7 @@ final class ChoiceOrder {
       if (isPromising == goalWriters
           && !wasAddedAsCas
           && !moves.isEagerRead(kind)
-          && moves.isNextOfKind(configuration, i)
+          && moves.isNextAmongIdenticalCalls(configuration, i)
           && isLegal(configuration, kind)) {
         choicePoints.addChoice(kind, i);
       }

@@ -264,14 +264,14 @@ final class FrontierSearch {
   }
 
   private long bytes() {
-    return seen.bytes() + nextFrontier.bytes() + frontier.bytes() + moves.bytes();
+    return seen.bytes() + nextFrontier.bytes() + frontier.bytes() + moves.estimatedBytes();
   }
 
   private void expandByOpenCalls() {
     OpenCalls open = moves.openCalls();
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      if (!moves.isEagerRead(kind) && moves.isNextOfKind(current, i)) {
+      if (!moves.isEagerRead(kind) && moves.isNextAmongIdenticalCalls(current, i)) {
         int state = transitions.step(SearchMoves.state(current), kind);
         if (state != StateTransitions.ILLEGAL) {
           System.arraycopy(current, 0, successor, 0, current.length);

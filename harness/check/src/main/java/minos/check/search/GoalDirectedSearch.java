@@ -267,7 +267,7 @@ final class GoalDirectedSearch {
   }
 
   private long bytes() {
-    return seen.bytes() + choicePoints.bytes() + moves.bytes();
+    return seen.bytes() + choicePoints.bytes() + moves.estimatedBytes();
   }
 
   /**

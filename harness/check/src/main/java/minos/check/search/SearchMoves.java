@@ -100,7 +100,7 @@ final class SearchMoves {
             ? register.lastNeededRanks(calls)
             : new int[0];
     for (int kind = 0; optimizations.settling() && kind < isWriteKind.length; kind++) {
-      isWriteKind[kind] = transitions.overwrites(kind);
+      isWriteKind[kind] = transitions.isBlindWrite(kind);
       mayApplyAfterSettling[kind] =
           isWriteKind[kind] || (transitions.isCustomModel() && !transitions.onlyReads(kind));
       needsUsedBits |= mayApplyAfterSettling[kind];
@@ -134,7 +134,7 @@ final class SearchMoves {
     return Objects.requireNonNull(paths).order(pathNode, calls, this::isWrite);
   }
 
-  long bytes() {
+  long estimatedBytes() {
     return transitions.estimatedBytes() + (paths == null ? 0 : paths.bytes());
   }
 
@@ -324,7 +324,7 @@ final class SearchMoves {
   }
 
   /** Whether the open call is the next of its kind to take effect. */
-  boolean isNextOfKind(long[] configuration, int i) {
+  boolean isNextAmongIdenticalCalls(long[] configuration, int i) {
     int previousSlot = optimizations.symmetry() ? open.previousSlotOfKind(i) : -1;
     return isPending(configuration, i) && isAbsentOrDone(configuration, open.kind(i), previousSlot);
   }

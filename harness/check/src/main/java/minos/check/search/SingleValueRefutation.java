@@ -116,7 +116,7 @@ record SingleValueRefutation(
     for (int call = openAtStart.nextSetBit(0); call >= 0; call = openAtStart.nextSetBit(call + 1)) {
       mayReturn.set(call);
       linearized.set(call, reduced.onlyReads(kind[call]));
-      boolean isCas = !reduced.onlyReads(kind[call]) && !reduced.overwrites(kind[call]);
+      boolean isCas = !reduced.onlyReads(kind[call]) && !reduced.isBlindWrite(kind[call]);
       openCasCount += isCas ? 1 : 0;
     }
     return openCasCount > OPEN_CAS_MAX

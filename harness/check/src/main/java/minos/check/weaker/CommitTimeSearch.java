@@ -40,7 +40,7 @@ final class CommitTimeSearch<S> {
   boolean run(int steps) {
     for (int step = 0; step < steps; step++) {
       order.addLegalReads();
-      int[] required = order.nextRequired();
+      int[] required = order.nextOkOperations();
       if (required.length == 0) {
         return true;
       }

@@ -134,7 +134,7 @@ final class Interleaving<S> {
    * The next operation of each process, if it completed ok; an order may omit those of unknown
    * outcome.
    */
-  int[] nextRequired() {
+  int[] nextOkOperations() {
     return IntStream.range(0, nextIndexByProcess.length)
         .map(this::next)
         .filter(next -> next != NONE && history.isOk(next))

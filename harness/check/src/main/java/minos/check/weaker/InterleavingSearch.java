@@ -50,7 +50,7 @@ final class InterleavingSearch<S> {
   private final Set<Interleaving.Fingerprint> deadEnds = new HashSet<>();
   private int maxOkCount = -1;
   private List<BlockedOperation> blocked = List.of();
-  private long configurations;
+  private long configurationCount;
 
   InterleavingSearch(OperationsByProcess<S> history, long memoryBytes) {
     this.history = history;
@@ -66,7 +66,7 @@ final class InterleavingSearch<S> {
       if (step == steps || isOutOfMemory()) {
         return Outcome.STOPPED;
       }
-      configurations++;
+      configurationCount++;
       Branch branch = path.getFirst();
       order.shrinkTo(branch.size());
       if (!branch.untriedProcesses().isEmpty()) {
@@ -78,7 +78,7 @@ final class InterleavingSearch<S> {
       if (order.okCount() > maxOkCount) {
         maxOkCount = order.okCount();
         blocked =
-            Arrays.stream(order.nextRequired())
+            Arrays.stream(order.nextOkOperations())
                 .mapToObj(next -> new BlockedOperation(next, order.describeState(next)))
                 .toList();
       }
@@ -110,8 +110,8 @@ final class InterleavingSearch<S> {
     return (long) deadEnds.size() * BYTES_PER_CONFIGURATION + order.estimatedBytes() > memoryBytes;
   }
 
-  long configurations() {
-    return configurations;
+  long configurationCount() {
+    return configurationCount;
   }
 
   /** The most ok operations in any legal prefix found. */

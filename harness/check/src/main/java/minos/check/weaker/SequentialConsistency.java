@@ -116,7 +116,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
         "%s, or test with fewer processes. %,d configurations were tried; of %,d operations at most %,d were put in order."
             .formatted(
                 stopReason,
-                exhaustiveSearch.configurations(),
+                exhaustiveSearch.configurationCount(),
                 byProcess.okCount(),
                 Math.max(exhaustiveSearch.maxOkCount(), heuristicSearch.maxOkCount())));
   }

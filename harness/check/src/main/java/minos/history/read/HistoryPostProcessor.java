@@ -85,7 +85,7 @@ public final class HistoryPostProcessor {
 
   /** Completes a history whose values need no conversion. */
   static Columns finishUnconverted(HistoryAssembler assembler, InvalidInputHandler problems) {
-    boolean hasOnlyCompletions = assembler.addEarlyCompletions();
+    boolean hasOnlyCompletions = assembler.addCompletionsWithoutInvocations();
     if (hasOnlyCompletions) {
       problems.warn(
           "no operation has an invocation, so all operations count as concurrent; record "

@@ -57,7 +57,7 @@ public record Contradiction(
 
   /** The time at which the first operation began, in nanoseconds since the run began. */
   public long startNanos() {
-    return operations.stream().mapToLong(OperationSpan::from).min().orElse(0);
+    return operations.stream().mapToLong(OperationSpan::startTime).min().orElse(0);
   }
 
   /** The time at which all operations had returned, in nanoseconds since the run began. */

@@ -148,7 +148,7 @@ public record ContradictionChart(
         steps.add(
             new LinearizationPath.Step(
                 state,
-                axis.x(span.from()),
+                axis.x(span.startTime()),
                 axis.x(span.latestEffectTime()),
                 centerY(lane) + BAR_HEIGHT / 2));
       }
@@ -160,7 +160,7 @@ public record ContradictionChart(
     List<Interval> intervals =
         spans.stream()
             .filter(this::isInContradiction)
-            .map(span -> new Interval(span.from(), span.lastKnownTime()))
+            .map(span -> new Interval(span.startTime(), span.lastKnownTime()))
             .toList();
     return TimeAxis.around(intervals);
   }
@@ -185,7 +185,7 @@ public record ContradictionChart(
    * client gave up.
    */
   private static boolean isVisible(TimeAxis axis, OperationSpan span) {
-    return axis.shows(span.from(), span.lastKnownTime());
+    return axis.shows(span.startTime(), span.lastKnownTime());
   }
 
   private boolean isInContradiction(OperationSpan span) {
@@ -228,7 +228,7 @@ public record ContradictionChart(
       int lane,
       List<OperationSpan> laneSpans,
       LabelSpace labels) {
-    double left = axis.x(span.from());
+    double left = axis.x(span.startTime());
     double right = axis.x(Math.min(span.latestEffectTime(), latestBarEnd(axis, span, laneSpans)));
     double width = Math.max(BAR_WIDTH_MIN, right - left);
     double top = centerY(lane) - BAR_HEIGHT / 2;
@@ -257,8 +257,8 @@ public record ContradictionChart(
   private static long latestBarEnd(
       TimeAxis axis, OperationSpan span, List<OperationSpan> laneSpans) {
     return laneSpans.stream()
-        .filter(other -> other.from() > span.from())
-        .mapToLong(OperationSpan::from)
+        .filter(other -> other.startTime() > span.startTime())
+        .mapToLong(OperationSpan::startTime)
         .min()
         .orElse(axis.to());
   }
@@ -291,8 +291,8 @@ public record ContradictionChart(
             span.callText(),
             span.resultText(),
             span.node().isEmpty() ? "" : ", answered by " + span.node(),
-            OperationSpan.formatSeconds(span.from()),
-            hasEnd ? " to " + OperationSpan.formatSeconds(span.from() + span.latency()) : "");
+            OperationSpan.formatSeconds(span.startTime()),
+            hasEnd ? " to " + OperationSpan.formatSeconds(span.startTime() + span.latency()) : "");
   }
 
   private String caption(TimeAxis axis, long shownCount) {

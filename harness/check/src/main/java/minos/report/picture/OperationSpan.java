@@ -42,7 +42,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
     return invocation.process();
   }
 
-  public long from() {
+  public long startTime() {
     return invocation.time();
   }
 
@@ -114,7 +114,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
 
   /** The table row label: {@code 14.200 s, process 6: read}. */
   public String heading() {
-    return formatSeconds(from()) + ", process " + process() + ": " + callText();
+    return formatSeconds(startTime()) + ", process " + process() + ": " + callText();
   }
 
   /** Formats a time as reports do: {@code 14.213 s}. */

@@ -72,7 +72,7 @@ class HardHistoryGeneratorTest {
       HistoryShape honest = HistoryShape.of(kind, 600, 4).withCrashRate(seed % 2 * 0.01).seed(seed);
 
       assertEquals(Validity.VALID, judged(honest), honest::toString);
-      assertEquals(Validity.INVALID, judged(honest.falsified()), honest::toString);
+      assertEquals(Validity.INVALID, judged(honest.withFalsifiedResult()), honest::toString);
     }
   }
 
@@ -83,7 +83,7 @@ class HardHistoryGeneratorTest {
           HistoryShape.of(HistoryShape.Kind.REGISTER, 600, 4).withDistinctValues(5).seed(seed);
 
       assertEquals(Validity.VALID, judged(honest), honest::toString);
-      assertEquals(Validity.INVALID, judged(honest.falsified()), honest::toString);
+      assertEquals(Validity.INVALID, judged(honest.withFalsifiedResult()), honest::toString);
     }
   }
 

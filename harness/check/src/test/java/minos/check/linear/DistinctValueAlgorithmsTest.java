@@ -39,7 +39,7 @@ class DistinctValueAlgorithmsTest {
     HistoryShape valid = HistoryShape.of(kind, 10_000, clients).withCrashRate(crashed);
 
     assertEquals(Validity.VALID, withoutMemoryToSearch(valid));
-    assertEquals(Validity.INVALID, withoutMemoryToSearch(valid.falsified()));
+    assertEquals(Validity.INVALID, withoutMemoryToSearch(valid.withFalsifiedResult()));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -67,7 +67,7 @@ class LinearizabilityMonitorTest {
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
 
-    HardHistoryGenerator.record(isWrong ? shape.falsified() : shape, ofShape::accept);
+    HardHistoryGenerator.record(isWrong ? shape.withFalsifiedResult() : shape, ofShape::accept);
 
     assertEquals(!isWrong, ofShape.close().validity() == Validity.VALID);
   }
@@ -90,7 +90,9 @@ class LinearizabilityMonitorTest {
   @Test
   void finds_the_lie_in_a_long_history_when_it_is_told() {
     HistoryShape shape =
-        HistoryShape.of(HistoryShape.Kind.REGISTER, 20_000, 5).withKeyCount(2).falsified();
+        HistoryShape.of(HistoryShape.Kind.REGISTER, 20_000, 5)
+            .withKeyCount(2)
+            .withFalsifiedResult();
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
     List<LinearizabilityViolation> seen = new ArrayList<>();

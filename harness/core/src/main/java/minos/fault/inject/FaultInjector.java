@@ -123,12 +123,12 @@ final class FaultInjector {
 
   /** Whether a fault can hit a node that already has a fault of the same family. */
   private static boolean canHitNodeAgain(Family family) {
-    return family.has(FamilyTrait.ADDS_UP);
+    return family.has(FamilyTrait.STACKS_ON_NODE);
   }
 
   /** Keeps a pending system call fault from killing its node while links change. */
   private FaultOutcome withLinkLock(Family family, Supplier<FaultOutcome> change) {
-    if (!family.has(FamilyTrait.OF_LINKS)) {
+    if (!family.has(FamilyTrait.AFFECTS_LINKS)) {
       return change.get();
     }
     synchronized (linkLock) {

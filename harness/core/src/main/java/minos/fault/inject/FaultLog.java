@@ -164,7 +164,7 @@ final class FaultLog {
   }
 
   private static boolean isProcessFault(Fault fault) {
-    return fault.family().has(FamilyTrait.OF_PROCESSES);
+    return fault.family().has(FamilyTrait.KILLS_OR_PAUSES);
   }
 
   /** Abandons unfinished healings, so that the next healing retries their faults. */

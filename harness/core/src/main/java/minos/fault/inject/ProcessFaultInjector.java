@@ -54,7 +54,7 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
 
   @Override
   public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
-    boolean losesPower = type.losesPower();
+    boolean losesPower = type.losesPowerImmediately();
     FaultOutcome prepared =
         losesPower && value.nodes().size() > 1
             ? preparePowerLoss(value.nodes())

@@ -45,7 +45,7 @@ final class CatchUpRound {
   boolean isPossible() {
     return targets.followers().size() > 1
         && faults.has(PARTITION_REJECT::equals)
-        && targets.hitsMainRole(PARTITION_REJECT);
+        && targets.isSelectedForMainRole(PARTITION_REJECT);
   }
 
   /**
@@ -87,7 +87,7 @@ final class CatchUpRound {
             STALL_MILLIS,
             CallPoint.Action.GO_ON,
             CallPoint.Timing.ARMED);
-    RoundStep release = steps.injectAtCall(STALL_AT_CALL, follower(), stall);
+    RoundStep release = steps.injectAtSyscall(STALL_AT_CALL, follower(), stall);
     steps.add(heal);
     steps.add(new RoundStep.AwaitArmedFault());
     RoundStep nextHeal = cutOffFollower();
@@ -109,7 +109,7 @@ final class CatchUpRound {
   }
 
   private boolean canStall() {
-    return faults.has(STALL_AT_CALL::equals) && targets.hitsMainRole(STALL_AT_CALL);
+    return faults.has(STALL_AT_CALL::equals) && targets.isSelectedForMainRole(STALL_AT_CALL);
   }
 
   private String follower() {

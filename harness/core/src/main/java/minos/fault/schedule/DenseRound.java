@@ -60,7 +60,7 @@ final class DenseRound {
 
   private static final List<Family> BACKGROUND_FAMILIES =
       Stream.of(BuiltInFaultType.values())
-          .filter(hasDenseRole(DenseUse.BACKGROUND))
+          .filter(hasDenseUse(DenseUse.BACKGROUND))
           .map(FaultType::family)
           .distinct()
           .toList();
@@ -88,7 +88,7 @@ final class DenseRound {
   }
 
   boolean canIsolate() {
-    return faults.has(hasDenseRole(DenseUse.SEPARATE));
+    return faults.has(hasDenseUse(DenseUse.CUTS_OFF_NODES));
   }
 
   /** Isolates the leader beyond the failover time, so that leases and sessions expire. */
@@ -96,7 +96,7 @@ final class DenseRound {
     FaultType type =
         faults
             .draw(FaultType::isNodePartition)
-            .or(() -> faults.draw(hasDenseRole(DenseUse.SEPARATE)))
+            .or(() -> faults.draw(hasDenseUse(DenseUse.CUTS_OFF_NODES)))
             .orElseThrow();
     moveHeals.add(steps.inject(type, DenseTargets::leaderInLargestMinority));
     steps.awaitElection();
@@ -119,13 +119,13 @@ final class DenseRound {
   List<RoundStep> singleFault() {
     roundHeals.add(
         steps.inject(
-            faults.draw(hasDenseRole(DenseUse.ALONE)).orElseThrow(), DenseTargets::onAnyTarget));
+            faults.draw(hasDenseUse(DenseUse.OWN_ROUND)).orElseThrow(), DenseTargets::onAnyTarget));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new RoundStep.RunLoad(/* electionTimes= */ 2));
     return finish();
   }
 
-  List<RoundStep> randomWalk() {
+  List<RoundStep> randomMoves() {
     BACKGROUND_FAMILIES.forEach(family ->
         maybeAddBackgroundFault(
             family,
@@ -157,7 +157,7 @@ final class DenseRound {
 
   private void maybeAddBackgroundFault(Family family, int percent) {
     Predicate<FaultType> filter =
-        hasDenseRole(DenseUse.BACKGROUND).and(type -> type.family() == family);
+        hasDenseUse(DenseUse.BACKGROUND).and(type -> type.family() == family);
     boolean isRequired = faults.hasUntested(filter) || !canIsolate();
     if (isRequired || steps.percentChance(percent)) {
       faults.draw(filter).ifPresent(type -> roundHeals.add(injectBackground(type)));
@@ -181,12 +181,12 @@ final class DenseRound {
     boolean followsEarlierMove = !earlierHeals.isEmpty();
     // If no fault can isolate nodes, file damage takes its place.
     boolean damagesFile =
-        faults.has(hasDenseRole(DenseUse.DAMAGE))
+        faults.has(hasDenseUse(DenseUse.DAMAGE))
             && (!canIsolate() || (losesLeader && followsEarlierMove && drawWhetherToDamage()));
     if (damagesFile) {
       roundHeals.addFirst(
           steps.inject(
-              faults.draw(hasDenseRole(DenseUse.DAMAGE)).orElseThrow(),
+              faults.draw(hasDenseUse(DenseUse.DAMAGE)).orElseThrow(),
               DenseTargets::onConnectedNodes));
     } else if (target == MoveTarget.NOBODY || steps.percentChance(style.restartPercent())) {
       restart(
@@ -205,7 +205,7 @@ final class DenseRound {
   }
 
   private boolean drawWhetherToDamage() {
-    return faults.hasUntested(hasDenseRole(DenseUse.DAMAGE))
+    return faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))
         || steps.percentChance(style.restartPercent() / 2);
   }
 
@@ -257,17 +257,19 @@ final class DenseRound {
 
   private Optional<FaultType> drawIsolationType() {
     boolean hasUntestedNonPartition =
-        faults.hasUntested(hasDenseRole(DenseUse.SEPARATE).and(type -> !type.isNodePartition()));
+        faults.hasUntested(
+            hasDenseUse(DenseUse.CUTS_OFF_NODES).and(type -> !type.isNodePartition()));
     boolean isPartition = !hasUntestedNonPartition && steps.percentChance(style.partitionPercent());
     return faults
-        .draw(hasDenseRole(DenseUse.SEPARATE).and(type -> type.isNodePartition() == isPartition))
-        .or(() -> faults.draw(hasDenseRole(DenseUse.SEPARATE)));
+        .draw(
+            hasDenseUse(DenseUse.CUTS_OFF_NODES).and(type -> type.isNodePartition() == isPartition))
+        .or(() -> faults.draw(hasDenseUse(DenseUse.CUTS_OFF_NODES)));
   }
 
   /** Kills and immediately restarts nodes, if a kill fault is selected. */
   private void restart(BiFunction<DenseTargets, FaultType, Fault> target) {
     Optional<FaultType> type =
-        faults.draw(hasDenseRole(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
+        faults.draw(hasDenseUse(DenseUse.CUTS_OFF_NODES).and(it -> it.family() == Family.KILL));
     type.ifPresent(it -> steps.add(steps.inject(it, target))); // adds the kill, then its heal
   }
 
@@ -305,7 +307,7 @@ final class DenseRound {
     return steps.finish();
   }
 
-  static Predicate<FaultType> hasDenseRole(DenseUse use) {
+  static Predicate<FaultType> hasDenseUse(DenseUse use) {
     return type -> type.denseUse() == use;
   }
 

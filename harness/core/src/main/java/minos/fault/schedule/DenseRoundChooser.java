@@ -1,6 +1,6 @@
 package minos.fault.schedule;
 
-import static minos.fault.schedule.DenseRound.hasDenseRole;
+import static minos.fault.schedule.DenseRound.hasDenseUse;
 
 import java.util.Collections;
 import java.util.List;
@@ -83,7 +83,7 @@ final class DenseRoundChooser {
         all.stream()
             .filter(type -> !targets.view().coverage().avoidedTypes().contains(type))
             .toList();
-    return notAvoided.stream().anyMatch(hasDenseRole(DenseUse.SEPARATE)) ? notAvoided : all;
+    return notAvoided.stream().anyMatch(hasDenseUse(DenseUse.CUTS_OFF_NODES)) ? notAvoided : all;
   }
 
   Choice choose() {
@@ -92,16 +92,18 @@ final class DenseRoundChooser {
     if (chanceOneIn(2, "missed types")) {
       faults.preferOnce(typesMissedBySuite());
     }
-    if (view.isSlow() && !chanceOneIn(SILENT_FAULT_ONE_IN, "silent")) {
+    if (view.hasSlowFailover() && !chanceOneIn(SILENT_FAULT_ONE_IN, "silent")) {
       faults.avoidSilentOutages();
     }
     DenseRound round = new DenseRound(faults, targets, steps, seed);
-    Optional<FaultType> powerLoss = allowedTypes.stream().filter(FaultType::losesPower).findFirst();
+    Optional<FaultType> powerLoss =
+        allowedTypes.stream().filter(FaultType::losesPowerImmediately).findFirst();
     if (powerLoss.isPresent() && isBlackoutDue()) {
       return choice(RoundKind.BLACKOUT, round.totalPowerLoss(powerLoss.get()));
     }
     // A slow store has so few rounds that the long isolation might never get its turn.
-    boolean isIsolationUrgent = view.isSlow() && round.canIsolate() && longIsolationCount() == 0;
+    boolean isIsolationUrgent =
+        view.hasSlowFailover() && round.canIsolate() && longIsolationCount() == 0;
     Optional<Choice> targeted =
         isIsolationUrgent || hasUrgentFaults() ? Optional.empty() : chooseTargetedRound();
     if (targeted.isPresent()) {
@@ -110,7 +112,7 @@ final class DenseRoundChooser {
     if (round.canIsolate() && isLongIsolationDue()) {
       return choice(RoundKind.LONG_ISOLATION, round.longIsolation());
     }
-    return choice(RoundKind.OTHER, isSoloRoundDue() ? round.singleFault() : round.randomWalk());
+    return choice(RoundKind.OTHER, isSoloRoundDue() ? round.singleFault() : round.randomMoves());
   }
 
   /** Chooses a round that aims at one part of the store; empty if none is due. */
@@ -122,7 +124,7 @@ final class DenseRoundChooser {
     FormerLeaderRound formerLeader = new FormerLeaderRound(faults, targets, steps);
     // Outages and catch-ups test system calls only in passing, so a dedicated round comes first.
     boolean areSyscallFaultsUrgent =
-        view.isSlow() && faults.hasUntested(hasDenseRole(DenseUse.AT_CALL));
+        view.hasSlowFailover() && faults.hasUntested(hasDenseUse(DenseUse.AT_CALL));
     if (areSyscallFaultsUrgent && maintenance.hasSyscallFaults()) {
       return Optional.of(choice(RoundKind.OTHER, maintenance.drawSyscallFaults(succession)));
     }
@@ -139,7 +141,7 @@ final class DenseRoundChooser {
     if (formerLeader.isPossible() && isFormerLeaderDue()) {
       return Optional.of(choice(RoundKind.OTHER, formerLeader.draw()));
     }
-    if (view.hasBallast() && maintenance.canInterrupt() && chanceOneIn(2, "action")) {
+    if (view.hasBallast() && maintenance.canInterruptCustomFault() && chanceOneIn(2, "action")) {
       return Optional.of(choice(RoundKind.OTHER, maintenance.drawInterruptedCustomFault()));
     }
     if (maintenance.hasSyscallFaults() && isSyscallRoundDue()) {
@@ -155,14 +157,14 @@ final class DenseRoundChooser {
     SuccessionPlan plan =
         SuccessionPlan.draw(view.coverage().situations(), view.hasBallast(), seed.child("plan"));
     FollowerLag lag = snapshotLag();
-    Choice choice = choice(RoundKind.SUCCESSION, round.draw(plan, lag.nanos()));
+    Choice choice = choice(RoundKind.SUCCESSION, round.draw(plan, lag.durationNanos()));
     return plan.needsSnapshot() ? choice.withLag(lag) : choice;
   }
 
   private Choice drawCatchUp(CatchUpRound round) {
     if (view.hasBallast() && chanceOneIn(2, "snapshot")) {
       FollowerLag lag = snapshotLag();
-      return choice(RoundKind.CATCH_UP, round.draw(lag.nanos())).withLag(lag);
+      return choice(RoundKind.CATCH_UP, round.draw(lag.durationNanos())).withLag(lag);
     }
     return choice(RoundKind.CATCH_UP, round.draw(/* lagNanos= */ 0));
   }
@@ -197,14 +199,14 @@ final class DenseRoundChooser {
   }
 
   private boolean isSoloRoundDue() {
-    List<FaultType> solo = allowedTypes.stream().filter(hasDenseRole(DenseUse.ALONE)).toList();
+    List<FaultType> solo = allowedTypes.stream().filter(hasDenseUse(DenseUse.OWN_ROUND)).toList();
     if (solo.isEmpty()) {
       return false;
     }
     boolean isUrgent = isCustomFaultDue() || !Collections.disjoint(solo, overdueTypes());
     boolean isPreferred = !Collections.disjoint(solo, preferredTypes());
     boolean isOnlyChoice =
-        allowedTypes.stream().allMatch(hasDenseRole(DenseUse.AT_CALL).or(solo::contains));
+        allowedTypes.stream().allMatch(hasDenseUse(DenseUse.AT_CALL).or(solo::contains));
     return isUrgent || isOnlyChoice || chanceOneIn(isPreferred ? 2 : SOLO_ROUND_ONE_IN, "alone");
   }
 
@@ -212,7 +214,7 @@ final class DenseRoundChooser {
   private boolean isCatchUpDue() {
     int otherRounds = past.roundCount(RoundKind.SUCCESSION) + past.roundCount(RoundKind.OTHER);
     boolean isBelowQuota = past.roundCount(RoundKind.CATCH_UP) * ROUNDS_PER_CATCH_UP <= otherRounds;
-    return view.isSlow() && untestedRequiredTypes().isEmpty() && isBelowQuota;
+    return view.hasSlowFailover() && untestedRequiredTypes().isEmpty() && isBelowQuota;
   }
 
   /**
@@ -220,7 +222,7 @@ final class DenseRoundChooser {
    * catch-up rounds do not count, or successions would crowd out all other rounds.
    */
   private boolean isSuccessionDue() {
-    int quotaPercent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
+    int quotaPercent = (view.hasSlowFailover() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
     int faultCount = past.faultCount() - past.faultCount(RoundKind.CATCH_UP);
     boolean isBelowQuota = 100 * past.faultCount(RoundKind.SUCCESSION) < quotaPercent * faultCount;
     return isBelowQuota && !chanceOneIn(4, "succession");
@@ -228,21 +230,21 @@ final class DenseRoundChooser {
 
   /** Outages are short, so a slow store gets many, once the required faults are tested. */
   private boolean isOutageDue() {
-    return view.isSlow() && untestedRequiredTypes().isEmpty() && chanceOneIn(2, "outage");
+    return view.hasSlowFailover() && untestedRequiredTypes().isEmpty() && chanceOneIn(2, "outage");
   }
 
   /** The round depends on quick restarts and elections, so a slow store does not get it. */
   private boolean isFormerLeaderDue() {
-    return !view.isSlow() && longIsolationCount() > 0 && chanceOneIn(3, "former leader");
+    return !view.hasSlowFailover() && longIsolationCount() > 0 && chanceOneIn(3, "former leader");
   }
 
   private boolean isSyscallRoundDue() {
     if (targets.selectedFaults().stream()
         .map(Fault::type)
-        .allMatch(hasDenseRole(DenseUse.AT_CALL))) {
+        .allMatch(hasDenseUse(DenseUse.AT_CALL))) {
       return true;
     }
-    boolean othersTested = untestedTypes.stream().allMatch(hasDenseRole(DenseUse.AT_CALL));
+    boolean othersTested = untestedTypes.stream().allMatch(hasDenseUse(DenseUse.AT_CALL));
     if (targets.roles().nodeCount() == 1) {
       // Most bugs of a single server are in its file handling.
       return othersTested ? !chanceOneIn(4, "calls") : chanceOneIn(4, "calls");
@@ -255,7 +257,7 @@ final class DenseRoundChooser {
     // Only random walks have background faults, and the run is extended until those are tested.
     boolean isWalkOverdue =
         elapsedNanos >= OVERDUE_NANOS
-            && preferredTypes().stream().anyMatch(hasDenseRole(DenseUse.BACKGROUND));
+            && preferredTypes().stream().anyMatch(hasDenseUse(DenseUse.BACKGROUND));
     return isCustomFaultDue() || !overdueTypes().isEmpty() || isWalkOverdue;
   }
 
@@ -294,7 +296,7 @@ final class DenseRoundChooser {
             .map(Fault::family)
             .toList();
     return untestedTypes.stream()
-        .filter(type -> type.family().has(FamilyTrait.REQUIRED))
+        .filter(type -> type.family().has(FamilyTrait.MUST_BE_TESTED))
         .filter(type -> !testedFamilies.contains(type.family()))
         .toList();
   }

@@ -149,7 +149,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   }
 
   /** Whether the type is selected for the main role. */
-  boolean hitsMainRole(FaultType type) {
+  boolean isSelectedForMainRole(FaultType type) {
     return !roles.areNamed() || drawMatching(type, this::namesMainRole).isPresent();
   }
 
@@ -180,7 +180,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
    * only they can pass on acknowledged writes.
    */
   Fault onConnectedNodes(FaultType type) {
-    if (!hitsMainRole(type)) {
+    if (!isSelectedForMainRole(type)) {
       return onAnyTarget(type);
     }
     Set<String> isolated = view.isolatedNodes();

@@ -34,7 +34,7 @@ public record FaultFootprint(Set<String> resources) {
    */
   public static FaultFootprint ofInjection(Fault fault) {
     Family family = fault.family();
-    if (family.has(FamilyTrait.OF_LINKS)) {
+    if (family.has(FamilyTrait.AFFECTS_LINKS)) {
       return new FaultFootprint(Set.of(LINKS));
     }
     if (family == Family.MEMBERS) {
@@ -49,7 +49,7 @@ public record FaultFootprint(Set<String> resources) {
       // The nodes are left out, so that a kill can interrupt a custom fault such as a compaction.
       return new FaultFootprint(Set.of(CUSTOM_FAULTS));
     }
-    return family.has(FamilyTrait.OF_PROCESSES)
+    return family.has(FamilyTrait.KILLS_OR_PAUSES)
         ? of(knownTargetNodes(fault), /* includesLinks= */ true)
         : EVERYTHING;
   }
@@ -61,10 +61,10 @@ public record FaultFootprint(Set<String> resources) {
    * @param faults the faults to heal, all from that family
    */
   public static FaultFootprint ofHealing(Family family, Collection<Fault> faults) {
-    if (family.has(FamilyTrait.OF_LINKS)) {
+    if (family.has(FamilyTrait.AFFECTS_LINKS)) {
       return new FaultFootprint(Set.of(LINKS));
     }
-    return family.has(FamilyTrait.OF_PROCESSES)
+    return family.has(FamilyTrait.KILLS_OR_PAUSES)
         ? of(allNodes(faults), /* includesLinks= */ !family.has(FamilyTrait.TAKES_NODES_DOWN))
         : EVERYTHING;
   }
@@ -107,6 +107,6 @@ public record FaultFootprint(Set<String> resources) {
 
   /** The target nodes known in advance; empty for link faults. */
   public static Set<String> knownTargetNodes(Fault fault) {
-    return fault.family().has(FamilyTrait.OF_LINKS) ? Set.of() : fault.namedNodes();
+    return fault.family().has(FamilyTrait.AFFECTS_LINKS) ? Set.of() : fault.namedNodes();
   }
 }

@@ -226,7 +226,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   /** The duration of the load for a user-written script, whose faults must all end within it. */
-  public Duration strictRunTime(Duration defaultTime) {
+  public Duration runTimeWithoutGrace(Duration defaultTime) {
     return runTime(defaultTime, Duration.ZERO);
   }
 

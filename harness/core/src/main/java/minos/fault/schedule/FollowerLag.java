@@ -20,7 +20,7 @@ record FollowerLag(int level, long roundStartNanos) {
     return new FollowerLag(causedSnapshot ? level : level + 1, nowNanos);
   }
 
-  long nanos() {
+  long durationNanos() {
     return DURATIONS.get(level % DURATIONS.size()).toNanos();
   }
 }

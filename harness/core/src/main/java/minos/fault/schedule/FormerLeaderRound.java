@@ -30,7 +30,7 @@ final class FormerLeaderRound {
     this.steps = steps;
     this.formerLeader = targets.leader();
     Predicate<FaultType> isolatesNodes =
-        DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
+        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES).and(targets::isSelectedForMainRole);
     this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
   }

@@ -37,16 +37,17 @@ final class MaintenanceRound {
     this.targets = targets;
     this.steps = steps;
     this.isKill =
-        DenseRound.hasDenseRole(DenseUse.SEPARATE)
+        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES)
             .and(type -> type.family() == Family.KILL)
-            .and(targets::hitsMainRole);
-    this.isSyscallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
+            .and(targets::isSelectedForMainRole);
+    this.isSyscallFault =
+        DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::isSelectedForMainRole);
     // A custom fault must first run alone, to show that its command works.
     this.isCustomFault =
         type ->
             type.family() == Family.CUSTOM
                 && !faults.hasUntested(type::equals)
-                && targets.hitsMainRole(type);
+                && targets.isSelectedForMainRole(type);
   }
 
   boolean hasCustomFault() {
@@ -54,7 +55,7 @@ final class MaintenanceRound {
   }
 
   /** Whether a kill or a system call fault can interrupt a custom fault. */
-  boolean canInterrupt() {
+  boolean canInterruptCustomFault() {
     return hasCustomFault() && faults.has(isKill.or(isSyscallFault));
   }
 

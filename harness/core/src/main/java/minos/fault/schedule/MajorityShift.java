@@ -39,9 +39,9 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
         switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
     List<Step> steps = new ArrayList<>();
     background.ifPresent(fault -> steps.add(Step.inject(0, retarget(sharedNodes, fault))));
-    steps.add(Step.inject(startAt, partitionOff(firstMinority)));
+    steps.add(Step.inject(startAt, partitionIsolating(firstMinority)));
     steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
-    steps.add(Step.inject(switchAt, partitionOff(secondMinority)));
+    steps.add(Step.inject(switchAt, partitionIsolating(secondMinority)));
     steps.add(Step.inject(sharedFaultAt, sharedFault));
     steps.add(Step.heal(endAt, Fault.Family.PARTITION));
     // Readmitting a node needs a majority, so such a fault is healed only after the partition.
@@ -60,7 +60,7 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     return fault.target() == AutomaticTargetNodes.ONE ? Fault.onNodes(fault.type(), nodes) : fault;
   }
 
-  static Fault partitionOff(List<String> nodes) {
+  static Fault partitionIsolating(List<String> nodes) {
     return new Fault.Partition(BuiltInFaultType.PARTITION, new ExplicitTargetNodes(nodes));
   }
 }

@@ -62,7 +62,7 @@ final class MembershipSplit {
                 changeAt,
                 new FaultAction.Inject(Fault.onNodes(BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
                 /* waitsForCompletion= */ false),
-            Step.inject(splitAt, MajorityShift.partitionOff(leaderSide)),
+            Step.inject(splitAt, MajorityShift.partitionIsolating(leaderSide)),
             Step.heal(healAt, Fault.Family.PARTITION),
             Step.heal(healAt, Fault.Family.PACKETS),
             Step.heal(healAt, Fault.Family.MEMBERS));

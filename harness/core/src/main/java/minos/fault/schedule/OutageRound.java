@@ -35,13 +35,14 @@ final class OutageRound {
     this.faults = faults;
     this.targets = targets;
     this.steps = steps;
-    this.isolatesNodes = DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
+    this.isolatesNodes =
+        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES).and(targets::isSelectedForMainRole);
     this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
-    this.isCrashAtSyscall = type -> isCrashAtCall(type) && targets.hitsMainRole(type);
+    this.isCrashAtSyscall = type -> isCrashAtSyscall(type) && targets.isSelectedForMainRole(type);
   }
 
-  static boolean isCrashAtCall(FaultType type) {
+  static boolean isCrashAtSyscall(FaultType type) {
     return type == BuiltInFaultType.CRASH_AT_CALL || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
   }
 
@@ -85,7 +86,7 @@ final class OutageRound {
   private void crashVoter() {
     RoundStep heal = isolate(targets.leader(), isolatesNodes);
     RoundStep restart =
-        steps.injectAtCall(
+        steps.injectAtSyscall(
             faults.draw(isCrashAtSyscall).orElseThrow(),
             targets.followers().getFirst(),
             CallPoint.Timing.ARMED);
@@ -104,7 +105,7 @@ final class OutageRound {
   private void killInStalledElection() {
     RoundStep heal = isolate(targets.leader(), isolatesNodes);
     RoundStep release =
-        steps.stallAtCall(targets.followers().getFirst(), stallNanos(), CallPoint.Timing.ARMED);
+        steps.stallAtSyscall(targets.followers().getFirst(), stallNanos(), CallPoint.Timing.ARMED);
     steps.add(new RoundStep.AwaitArmedFault());
     RoundStep restart = isolate(targets.followers().get(1), isKill);
     steps.add(release);
@@ -119,7 +120,7 @@ final class OutageRound {
 
   private boolean canStall() {
     return faults.has(BuiltInFaultType.STALL_AT_CALL::equals)
-        && targets.hitsMainRole(BuiltInFaultType.STALL_AT_CALL);
+        && targets.isSelectedForMainRole(BuiltInFaultType.STALL_AT_CALL);
   }
 
   /**
@@ -129,7 +130,7 @@ final class OutageRound {
   private void stallLeaderOfAbsentFollower() {
     long catchUpNanos = stallNanos() / 3;
     RoundStep heal = isolate(targets.followers().getFirst(), isPartition);
-    RoundStep release = steps.stallAtCall(targets.leader(), stallNanos(), CallPoint.Timing.NOW);
+    RoundStep release = steps.stallAtSyscall(targets.leader(), stallNanos(), CallPoint.Timing.NOW);
     steps.add(new RoundStep.Sleep(stallNanos() - catchUpNanos));
     steps.add(heal);
     steps.add(new RoundStep.Sleep(catchUpNanos));
@@ -144,7 +145,7 @@ final class OutageRound {
     heals.stream()
         .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);
-    RoundStep restart = steps.injectAtCall(type, node, CallPoint.Timing.ARMED);
+    RoundStep restart = steps.injectAtSyscall(type, node, CallPoint.Timing.ARMED);
     heals.stream()
         .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);

@@ -89,11 +89,11 @@ final class RoundBuilder {
   }
 
   /** Adds a fault at a system call of a node, and returns the step that heals it. */
-  RoundStep injectAtCall(FaultType type, String node, CallPoint.Timing when) {
-    return injectAtCall(type, node, drawCallPoint(type).withTiming(when));
+  RoundStep injectAtSyscall(FaultType type, String node, CallPoint.Timing when) {
+    return injectAtSyscall(type, node, drawCallPoint(type).withTiming(when));
   }
 
-  RoundStep injectAtCall(FaultType type, String node, CallPoint point) {
+  RoundStep injectAtSyscall(FaultType type, String node, CallPoint point) {
     Fault fault =
         new Fault.Resolved(
             Fault.onNodes(type, List.of(node)),
@@ -111,9 +111,9 @@ final class RoundBuilder {
   /**
    * Holds a thread of a node at a system call for this long, and returns the step that releases it.
    */
-  RoundStep stallAtCall(String node, long nanos, CallPoint.Timing when) {
+  RoundStep stallAtSyscall(String node, long nanos, CallPoint.Timing when) {
     FaultType type = BuiltInFaultType.STALL_AT_CALL;
-    return injectAtCall(
+    return injectAtSyscall(
         type, node, drawCallPoint(type).withHoldMillis(nanos / 1_000_000).withTiming(when));
   }
 

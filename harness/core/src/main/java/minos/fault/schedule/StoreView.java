@@ -134,7 +134,7 @@ public record StoreView(
     return events.containsKey(StoreEvent.Kind.BALLAST);
   }
 
-  boolean isSlow() {
+  boolean hasSlowFailover() {
     return failoverNanos >= SLOW_FAILOVER_NANOS;
   }
 }

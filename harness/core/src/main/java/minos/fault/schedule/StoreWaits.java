@@ -66,7 +66,9 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
     }
     // A slow store may take as long to reconnect to a node as to elect a leader.
     long catchUpNanos =
-        view.isSlow() ? Math.max(2 * loadUnitNanos(), electionNanos()) : 2 * loadUnitNanos();
+        view.hasSlowFailover()
+            ? Math.max(2 * loadUnitNanos(), electionNanos())
+            : 2 * loadUnitNanos();
     return startNanos
         + (view.hasSuccessfulWriteSince(startNanos)
             ? catchUpNanos

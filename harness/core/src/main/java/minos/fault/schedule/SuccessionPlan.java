@@ -44,7 +44,7 @@ record SuccessionPlan(
   /** An extra fault as a node rejoins. */
   enum ExtraFault {
     /** A crash or write error at a system call, set up before the node rejoins. */
-    AT_CALL,
+    AT_SYSCALL,
     /** The node is killed, stopped or partitioned again soon after rejoining. */
     INTERRUPT,
     /** Like INTERRUPT, but hits the leader that serves the catch-up. */
@@ -58,12 +58,12 @@ record SuccessionPlan(
   /** The list to draw from; a fault that is repeated is more likely. */
   private static final List<ExtraFault> EXTRA_FAULTS =
       List.of(
-          ExtraFault.AT_CALL,
-          ExtraFault.AT_CALL,
-          ExtraFault.AT_CALL,
-          ExtraFault.AT_CALL,
-          ExtraFault.AT_CALL,
-          ExtraFault.AT_CALL,
+          ExtraFault.AT_SYSCALL,
+          ExtraFault.AT_SYSCALL,
+          ExtraFault.AT_SYSCALL,
+          ExtraFault.AT_SYSCALL,
+          ExtraFault.AT_SYSCALL,
+          ExtraFault.AT_SYSCALL,
           ExtraFault.INTERRUPT,
           ExtraFault.INTERRUPT_LEADER,
           ExtraFault.RESTART_MAJORITY,
@@ -93,8 +93,8 @@ record SuccessionPlan(
         case LED_AFTER_DIFF -> successorNeedsSnapshot = false;
         case LED_AFTER_SNAPSHOT -> successorNeedsSnapshot = true;
         case SERVED_LAGGING_NODE -> extraFaults.remove(RejoinPoint.ELECTION);
-        case STRUCK_IN_CATCH_UP -> extraFaults.put(RejoinPoint.CATCH_UP, ExtraFault.AT_CALL);
-        case STRUCK_IN_ELECTION -> extraFaults.put(RejoinPoint.ELECTION, ExtraFault.AT_CALL);
+        case STRUCK_IN_CATCH_UP -> extraFaults.put(RejoinPoint.CATCH_UP, ExtraFault.AT_SYSCALL);
+        case STRUCK_IN_ELECTION -> extraFaults.put(RejoinPoint.ELECTION, ExtraFault.AT_SYSCALL);
         case STRUCK_IN_RECOVERY -> crashesInRecovery = true;
       }
     }

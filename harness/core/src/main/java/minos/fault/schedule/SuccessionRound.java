@@ -76,15 +76,17 @@ final class SuccessionRound {
     this.maintenance = new MaintenanceRound(faults, targets, steps);
     this.outage = new OutageRound(faults, targets, steps);
     this.followers = targets.followers();
-    this.isolatesNodes = DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
+    this.isolatesNodes =
+        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES).and(targets::isSelectedForMainRole);
     // A paused node does not lag: missed messages wait in its sockets.
     this.causesLag = isolatesNodes.and(type -> type.family() != Family.PAUSE);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
     Predicate<FaultType> isWipe = type -> type == BuiltInFaultType.WIPE_RESTART;
     Predicate<FaultType> damagesSnapshot =
         type -> hasSnapshots() && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type);
-    this.damagesData = isWipe.or(damagesSnapshot).and(targets::hitsMainRole);
-    this.isSyscallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    this.damagesData = isWipe.or(damagesSnapshot).and(targets::isSelectedForMainRole);
+    this.isSyscallFault =
+        DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::isSelectedForMainRole);
   }
 
   /** A majority must remain without the lagging followers. */
@@ -204,9 +206,9 @@ final class SuccessionRound {
       String node,
       @Nullable ExtraFault extraFault,
       boolean hasMajorityWithoutNode) {
-    if (extraFault == ExtraFault.AT_CALL && faults.has(isSyscallFault)) {
+    if (extraFault == ExtraFault.AT_SYSCALL && faults.has(isSyscallFault)) {
       RoundStep restart = rejoinWithSyscallFault(heals, node);
-      boolean canRepeat = hasMajorityWithoutNode && targets.view().isSlow();
+      boolean canRepeat = hasMajorityWithoutNode && targets.view().hasSlowFailover();
       while (canRepeat && steps.percentChance(REPEAT_SYSCALL_FAULT_PERCENT)) {
         restart = rejoinWithSyscallFault(List.of(restart), node);
       }
@@ -221,7 +223,7 @@ final class SuccessionRound {
       steps.add(restart);
     } else if (extraFault == ExtraFault.ACTION && maintenance.hasCustomFault()) {
       steps.sleepUpToMillis(500);
-      boolean isInterrupted = maintenance.canInterrupt() && steps.nextSeed().flip();
+      boolean isInterrupted = maintenance.canInterruptCustomFault() && steps.nextSeed().flip();
       maintenance.addCustomFault(node, isInterrupted);
     } else if (extraFault != null) {
       steps.sleepUpToMillis(1_000);
@@ -238,7 +240,7 @@ final class SuccessionRound {
   private RoundStep rejoinWithSyscallFault(List<RoundStep> heals, String node) {
     FaultType type = faults.draw(isSyscallFault).orElseThrow();
     RoundStep restart = outage.rejoinWithSyscallFault(heals, node, type);
-    if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().isSlow()) {
+    if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().hasSlowFailover()) {
       steps.add(new RoundStep.Sleep(RETRY_NANOS));
     }
     steps.runLoadUpToElectionTimes(1);
@@ -247,9 +249,9 @@ final class SuccessionRound {
 
   private void crashInRecovery() {
     faults
-        .draw(isSyscallFault.and(OutageRound::isCrashAtCall))
+        .draw(isSyscallFault.and(OutageRound::isCrashAtSyscall))
         .ifPresent(type ->
-            steps.add(steps.injectAtCall(type, successor(), CallPoint.Timing.AFTER_RESTART)));
+            steps.add(steps.injectAtSyscall(type, successor(), CallPoint.Timing.AFTER_RESTART)));
   }
 
   /** Adds a fault that cuts the nodes off, and returns the step that heals it. */
@@ -260,7 +262,7 @@ final class SuccessionRound {
   private RoundStep isolate(List<String> nodes, Predicate<FaultType> filter) {
     Predicate<FaultType> isPartition = filter.and(FaultType::isNodePartition);
     boolean prefersPartition =
-        targets.view().isSlow()
+        targets.view().hasSlowFailover()
             && faults.has(isPartition)
             && !faults.hasUntested(filter)
             && steps.percentChance(PREFER_PARTITION_PERCENT);

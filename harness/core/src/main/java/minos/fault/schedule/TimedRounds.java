@@ -27,9 +27,9 @@ record TimedRounds(
    * The faults of one round.
    *
    * @param steps sorted by their times, which are relative to the start of the round
-   * @param nanos the length of the round
+   * @param durationNanos the length of the round
    */
-  record Round(List<Step> steps, long nanos) {
+  record Round(List<Step> steps, long durationNanos) {
     /** These steps, stably sorted by time, followed by a pause. */
     static Round withPause(List<Step> steps, Pace pace, Seed seed) {
       List<Step> sorted = steps.stream().sorted(Comparator.comparingLong(Step::nanos)).toList();
@@ -77,6 +77,6 @@ record TimedRounds(
                 seed.next(),
                 roundsNeeded,
                 nextRound + 1,
-                startNanos + round.nanos())));
+                startNanos + round.durationNanos())));
   }
 }

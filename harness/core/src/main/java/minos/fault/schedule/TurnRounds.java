@@ -52,7 +52,7 @@ record TurnRounds(
    */
   static FaultSchedule withPowerLossFirst(List<NamedFaults> kinds, Pace pace, Seed seed) {
     Comparator<NamedFaults> powerLossFirst =
-        Comparator.comparing(kind -> !kind.faults().getFirst().type().losesPower());
+        Comparator.comparing(kind -> !kind.faults().getFirst().type().losesPowerImmediately());
     List<NamedFaults> cycle =
         seed.child("first round").shuffle(kinds).stream().sorted(powerLossFirst).toList();
     return RoundSchedule.of(

@@ -23,8 +23,8 @@ public record ErrorReport(Signature signature, String text) {
   private static final int LINE_LENGTH_MAX = 500;
 
   /**
-   * Matches the first line of a Go race detector or sanitizer report; a group captures the error
-   * kind.
+   * Matches the first line of a Go race detector or sanitizer report; exactly one of the three
+   * groups captures the error kind.
    */
   public static final Pattern SANITIZER_START =
       Pattern.compile(
@@ -45,7 +45,7 @@ public record ErrorReport(Signature signature, String text) {
             .orElseThrow();
     List<String> stacks = StackFrames.splitStacks(text);
     if (!kind.toLowerCase(Locale.ROOT).contains("data race")) {
-      return new ErrorReport(Signature.of(kind, topFrames(stacks)), excerpt(text));
+      return new ErrorReport(Signature.of(kind, signatureFrames(stacks)), excerpt(text));
     }
     // The first two stacks are the racing accesses. Sort them, since either may come first.
     List<String> accesses =
@@ -74,16 +74,16 @@ public record ErrorReport(Signature signature, String text) {
     boolean isAssertion = crash.filter(it -> it.reason().contains(": Assertion `")).isPresent();
     List<String> frames =
         Stream.of(rootCause(report), report, isAssertion ? "" : coreDumpStack)
-            .map(text -> topFrames(StackFrames.splitStacks(text)))
+            .map(text -> signatureFrames(StackFrames.splitStacks(text)))
             .filter(functions -> !functions.isEmpty())
             .findFirst()
             .orElse(List.of());
     Optional<String> message = crash.map(it -> withoutVaryingDetails(it.reason()));
-    // Fall back to the last message, unless a signal killed the server at an arbitrary line.
+    // Fall back to the last message, unless a signal killed the server: then it may be unrelated.
     if (message.isEmpty() && !status.contains("SIG")) {
       message = CrashReasonFinder.lastMessage(output);
     }
-    String text = crash.isPresent() ? report : lastLines(output, 5);
+    String text = crash.isPresent() ? report : lastLines(output, /* count= */ 5);
     return new ErrorReport(
         message.map(it -> Signature.of(it, frames)).orElse(new Signature(status, frames)),
         excerpt((text + "\n" + coreDumpStack).strip()));
@@ -111,7 +111,7 @@ public record ErrorReport(Signature signature, String text) {
   }
 
   /** The program's innermost functions in the first stack, or else in the second. */
-  private static List<String> topFrames(List<String> stacks) {
+  private static List<String> signatureFrames(List<String> stacks) {
     return stacks.stream()
         .limit(2)
         .map(stack -> StackFrames.topFunctions(stack, SIGNATURE_FRAMES))

@@ -31,8 +31,9 @@ public final class ClockOffsetCorrection {
     for (ClockOffsets measured : ClockOffsets.of(history)) {
       NavigableMap<Long, Long> largeOffsets = new TreeMap<>();
       measured.readings().stream()
-          .filter(reading -> Math.abs(reading.millis() * NANOS_PER_MILLI) > TOLERANCE_NANOS)
-          .forEach(it -> largeOffsets.put(it.nanos(), Math.round(it.millis() * NANOS_PER_MILLI)));
+          .filter(reading -> Math.abs(reading.offsetMillis() * NANOS_PER_MILLI) > TOLERANCE_NANOS)
+          .forEach(it ->
+              largeOffsets.put(it.timeNanos(), Math.round(it.offsetMillis() * NANOS_PER_MILLI)));
       correction.offsets.put(measured.node(), largeOffsets);
     }
     return correction;

@@ -16,10 +16,10 @@ public record ClockOffsets(String node, List<Reading> readings) {
   /**
    * One measurement of a clock.
    *
-   * @param nanos time since the run began
-   * @param millis how far the clock was ahead of the correct time
+   * @param timeNanos time since the run began
+   * @param offsetMillis how far the clock was ahead of the correct time
    */
-  public record Reading(long nanos, double millis) {}
+  public record Reading(long timeNanos, double offsetMillis) {}
 
   /** The offsets of every node that was measured, sorted by name. */
   public static List<ClockOffsets> of(History history) {

@@ -43,10 +43,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
    */
   private static final int LINES_PER_LOG_MAX = 20_000;
 
-  /**
-   * The files of a node that are not logs: see {@code nodesIfRunStarted/} in
-   * docs/reference/results.md.
-   */
+  /** The files of a node that are not logs: see {@code nodes/} in docs/reference/results.md. */
   private static final Pattern NON_LOG_FILES = Pattern.compile(".*\\.times|events.*\\.jsonl.*");
 
   /** The maximum delay between writing a line and its arrival, due to buffering. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunQuery(List<String> terms, String sortField, boolean descending) {
   /** A field to sort by; runs without a value come last. */
-  private record Sort<T extends Comparable<T>>(
+  private record SortKey<T extends Comparable<T>>(
       String name, Function<RunSummary, ? extends @Nullable T> value) {
     Comparator<RunSummary> comparator(boolean descending) {
       Comparator<T> order = descending ? Comparator.reverseOrder() : Comparator.naturalOrder();
@@ -32,22 +32,22 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
   private static final Map<String, Integer> VERDICT_RANK =
       Map.of("invalid", 0, "unknown", UNKNOWN_RANK, RunSummary.UNFINISHED, 2, "valid", 3);
 
-  private static final List<Sort<?>> SORTS =
+  private static final List<SortKey<?>> SORT_KEYS =
       List.of(
-          new Sort<String>("started", RunSummary::started),
-          new Sort<Integer>(
+          new SortKey<String>("started", RunSummary::started),
+          new SortKey<Integer>(
               "verdict", run -> VERDICT_RANK.getOrDefault(run.outcome().verdict(), UNKNOWN_RANK)),
-          new Sort<String>("test", run -> run.setup().name()),
-          new Sort<String>("in", run -> run.setup().world()),
-          new Sort<Long>("seed", run -> run.setup().seed()),
-          new Sort<String>("faults", run -> run.setup().faults()),
-          new Sort<String>("flaws", run -> run.setup().flaws()),
-          new Sort<Long>("ops", run -> run.metrics().ops()),
-          new Sort<Double>("availability", run -> run.metrics().availability()),
-          new Sort<Long>("p99", run -> run.metrics().p99Nanos()),
-          new Sort<Long>("recovery", run -> run.metrics().recoveryNanos()),
-          new Sort<Long>("seen", run -> run.metrics().detectedNanos()),
-          new Sort<String>("rule", run -> run.outcome().anomaly()));
+          new SortKey<String>("test", run -> run.setup().name()),
+          new SortKey<String>("in", run -> run.setup().world()),
+          new SortKey<Long>("seed", run -> run.setup().seed()),
+          new SortKey<String>("faults", run -> run.setup().faults()),
+          new SortKey<String>("flaws", run -> run.setup().flaws()),
+          new SortKey<Long>("ops", run -> run.metrics().ops()),
+          new SortKey<Double>("availability", run -> run.metrics().availability()),
+          new SortKey<Long>("p99", run -> run.metrics().p99Nanos()),
+          new SortKey<Long>("recovery", run -> run.metrics().recoveryNanos()),
+          new SortKey<Long>("seen", run -> run.metrics().detectedNanos()),
+          new SortKey<String>("rule", run -> run.outcome().anomaly()));
 
   private static final Map<String, Function<RunSummary, String>> SUBSTRING_FIELDS =
       Map.of(
@@ -72,7 +72,7 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
    * Parses a query.
    *
    * @param text terms separated by spaces
-   * @param order one of {@link #SORTS}, with a leading dash for descending order; empty for the
+   * @param order one of {@link #SORT_KEYS}, with a leading dash for descending order; empty for the
    *     newest first
    * @throws IllegalArgumentException with a one-line message if a field or the order is unknown
    */
@@ -92,7 +92,7 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
   }
 
   private static void requireKnownSort(String sortField) {
-    List<String> sorts = SORTS.stream().map(Sort::name).toList();
+    List<String> sorts = SORT_KEYS.stream().map(SortKey::name).toList();
     if (!sorts.contains(sortField)) {
       throw new IllegalArgumentException(
           "cannot sort by '" + sortField + "'; use one of " + String.join(", ", sorts));
@@ -106,8 +106,8 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
   public List<RunSummary> select(List<RunSummary> runs) {
     Predicate<RunSummary> matchesAll =
         terms.stream().map(RunQuery::parseTerm).reduce(run -> true, Predicate::and);
-    Sort<?> field =
-        SORTS.stream().filter(it -> it.name().equals(sortField)).findFirst().orElseThrow();
+    SortKey<?> field =
+        SORT_KEYS.stream().filter(it -> it.name().equals(sortField)).findFirst().orElseThrow();
     return runs.stream().filter(matchesAll).sorted(field.comparator(descending)).toList();
   }
 

@@ -42,7 +42,7 @@ final class ClientReserve {
   }
 
   /** Lets the next operation begin at once, because there is a new leader to ask. */
-  void release() {
+  void allowNextAtOnce() {
     latestIndex = NO_OPERATION;
   }
 

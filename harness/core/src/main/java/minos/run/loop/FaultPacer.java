@@ -138,7 +138,7 @@ final class FaultPacer {
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
-    Set<FaultType> testedByOtherRuns = plan.faults().skippableTypes();
+    Set<FaultType> testedByOtherRuns = plan.faults().typesTestedByEarlierRuns();
     // Count other runs' coverage only if the store is slow or time is up. A fast store has time for
     // every kind in every run.
     if (isStoreSlow() || nanos >= plan.loadDuration().toNanos()) {
@@ -206,10 +206,10 @@ final class FaultPacer {
    * Whether Minos chose the faults and a required kind is still untested. Extending the run may
    * avoid an unknown verdict.
    */
-  boolean lacksRequiredKind() {
+  boolean hasUntestedRequiredFault() {
     return !plan.faults().isUserSelected()
         && schedule.reactsToStore()
-        && untestedKinds.stream().anyMatch(kind -> kind.family().has(FamilyTrait.REQUIRED));
+        && untestedKinds.stream().anyMatch(kind -> kind.family().has(FamilyTrait.MUST_BE_TESTED));
   }
 
   /** Whether some kind was injected only once, and too close to the end of the load. */

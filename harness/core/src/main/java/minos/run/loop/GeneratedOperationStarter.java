@@ -31,7 +31,7 @@ final class GeneratedOperationStarter implements OperationStarter {
     this.processes = processes;
     this.recorder = recorder;
     this.queue = new GeneratorQueue(processes, time, recorder::nanos, this::beginGenerated);
-    queue.setDelay(this::delayNanos);
+    queue.setDelayFunction(this::delayNanos);
   }
 
   /** Rewrites each generated operation before it starts. */

@@ -82,7 +82,7 @@ final class LoadLength {
       return BASE_OVERTIME_NANOS;
     }
     // Slow restarts count only while a kind of fault that the run needs to pass is untested.
-    long restartNanos = nemesis.lacksRequiredKind() ? nemesis.slowestRestartNanos() : 0;
+    long restartNanos = nemesis.hasUntestedRequiredFault() ? nemesis.slowestRestartNanos() : 0;
     long failoverNanos = cluster.takeover().toNanos();
     long outageNanos = Math.max(failoverNanos, restartNanos);
     return Math.max(BASE_OVERTIME_NANOS, OVERTIME_OUTAGES * outageNanos);

@@ -215,7 +215,8 @@ final class NemesisProcess {
     if (stopped || !pacer.hasPendingFaults(plannedNanos)) {
       return false;
     }
-    return pacer.lacksRequiredKind() || overdueNanos < plannedNanos / 2 + nanosSpentInCalls();
+    return pacer.hasUntestedRequiredFault()
+        || overdueNanos < plannedNanos / 2 + nanosSpentInCalls();
   }
 
   private long nanosSpentInCalls() {
@@ -237,8 +238,8 @@ final class NemesisProcess {
   }
 
   /** Whether Minos chose the faults, and a required kind of fault is still untested. */
-  boolean lacksRequiredKind() {
-    return pacer.lacksRequiredKind();
+  boolean hasUntestedRequiredFault() {
+    return pacer.hasUntestedRequiredFault();
   }
 
   /** How often a server did not start again after a fault. */

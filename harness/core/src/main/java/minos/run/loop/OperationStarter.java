@@ -34,5 +34,5 @@ interface OperationStarter {
    * Shifts the remaining operations of a script in time, so that they stay aligned with their
    * faults.
    */
-  default void shift(long nanos) {}
+  default void shiftScriptBy(long nanos) {}
 }

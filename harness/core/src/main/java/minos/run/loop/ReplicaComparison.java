@@ -131,7 +131,7 @@ final class ReplicaComparison implements AutoCloseable {
             .orElse(List.of());
     List<String> silentNodes =
         stateComparison.stream()
-            .flatMap(comparison -> comparison.silentNodes().stream())
+            .flatMap(comparison -> comparison.failingMinority().stream())
             .filter(node -> runningNodes().contains(node))
             .toList();
     return new BackgroundResults.Replicas(agreeingNodes, silentNodes);

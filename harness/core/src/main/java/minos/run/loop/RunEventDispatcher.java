@@ -86,7 +86,7 @@ final class RunEventDispatcher {
 
   private void onElection(ClientReserve reserve) {
     router.ifPresent(it -> leaders.lastLeader().ifPresent(it::onLeaderElected));
-    reserve.release();
+    reserve.allowNextAtOnce();
     router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.formerLeader()));
   }

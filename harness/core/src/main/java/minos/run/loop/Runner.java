@@ -131,7 +131,7 @@ public final class Runner {
     Runnable onFaultChange =
         () -> {
           dispatcher.onFaultsChanged(nemesis.records());
-          load.shift(pacer.shiftNanos());
+          load.shiftScriptBy(pacer.shiftNanos());
         };
     Duration injectOrHealTimeout = plan.timeouts().faultTimeout().plus(cluster.startTimeout());
     this.nemesisProcess =
@@ -343,7 +343,7 @@ public final class Runner {
     } else {
       leaders.pollIfDue();
     }
-    time.after(ticks.delayUntilNext(recorder.nanos()), this::tick);
+    time.after(ticks.planNextTick(recorder.nanos()), this::tick);
   }
 
   private void reportStatus() {

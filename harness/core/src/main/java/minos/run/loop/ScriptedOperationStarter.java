@@ -48,7 +48,7 @@ final class ScriptedOperationStarter implements OperationStarter {
   }
 
   @Override
-  public void shift(long nanos) {
+  public void shiftScriptBy(long nanos) {
     if (nanos != shiftNanos) {
       shiftNanos = nanos;
       setTimers();

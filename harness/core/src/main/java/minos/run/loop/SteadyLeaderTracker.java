@@ -7,7 +7,7 @@ import minos.fault.schedule.StoreView;
 /**
  * Marks the leader's system calls as routine, from an acknowledged write until the next fault
  * begins or ends. That tells them from the rarer calls of an election, catch-up or recovery. See
- * {@link SystemCalls#setSteadyLeader}.
+ * {@link minos.cluster.SystemCalls#setSteadyLeader}.
  */
 final class SteadyLeaderTracker {
   private static final String NO_NODE = "";

@@ -25,7 +25,7 @@ final class Ticks {
   }
 
   /** Records when the next tick is due, and returns the delay until then. */
-  long delayUntilNext(long nanos) {
+  long planNextTick(long nanos) {
     dueNanos = nanos + PERIOD_NANOS;
     return PERIOD_NANOS;
   }

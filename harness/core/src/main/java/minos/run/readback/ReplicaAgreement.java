@@ -166,7 +166,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
    * Returns the nodes that still failed at the timeout, if a majority gave the same answer. Without
    * a majority, returns no nodes, since perhaps only the leader answers this kind of request.
    */
-  public List<String> silentNodes() {
+  public List<String> failingMinority() {
     List<String> failing = failingNodes(lastAnswers);
     boolean majorityAgrees =
         nodesByAnswer(lastAnswers).size() == 1 && 2 * failing.size() < lastAnswers.size();

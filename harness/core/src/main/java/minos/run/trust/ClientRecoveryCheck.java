@@ -123,7 +123,7 @@ public record ClientRecoveryCheck(
     // A server may refuse to work with a damaged file.
     boolean hasDamage =
         result.faults().stream().anyMatch(it -> it.proven() && it.fault().type().damagesFile());
-    boolean wasNothingReadBack = coverage.readBack().anywhere() == 0;
+    boolean wasNothingReadBack = coverage.readBack().readAtAnyNode() == 0;
     if (hasDamage || wasNothingReadBack) {
       return List.of();
     }

@@ -55,7 +55,7 @@ record CoverageGaps(
 
   /** The data that power losses kept ("spared"), since Minos could not safely discard it. */
   private Stream<NotTested> dataAssumedDurable() {
-    return background().calls().spared().stream()
+    return background().syscallKinds().spared().stream()
         .sorted()
         .map(data ->
             new NotTested(

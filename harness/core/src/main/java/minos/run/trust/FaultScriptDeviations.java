@@ -127,6 +127,6 @@ final class FaultScriptDeviations {
         : "the load ended at %s; use --time %s"
             .formatted(
                 formatSeconds(loadEndNanos),
-                Durations.label(script.strictRunTime(Duration.ofNanos(loadEndNanos))));
+                Durations.label(script.runTimeWithoutGrace(Duration.ofNanos(loadEndNanos))));
   }
 }

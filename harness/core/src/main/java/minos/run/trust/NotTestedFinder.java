@@ -33,7 +33,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
 
   /** Lists the required items that this run cannot test, and that therefore prevent a pass. */
   public List<NotTested> requiredButImpossible() {
-    return Stream.concat(untestedFaults().untestable(), unusedDescriptionParts())
+    return Stream.concat(untestedFaults().unplanned(), unusedDescriptionParts())
         .filter(NotTested::isRequired)
         .toList();
   }
@@ -71,14 +71,14 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
 
   private Stream<NotTested> unreadObjects(RunResult result) {
     Coverage.ReadBack readBack = result.operations().coverage().readBack();
-    if (readBack.anywhere() == readBack.changed()) {
+    if (readBack.readAtAnyNode() == readBack.changed()) {
       return Stream.empty();
     }
     String count =
         String.format(
             Locale.ROOT,
             "%,d of %,d were not read in the end",
-            readBack.changed() - readBack.anywhere(),
+            readBack.changed() - readBack.readAtAnyNode(),
             readBack.changed());
     boolean didFinalReadsFinish =
         !result.stopped()
@@ -129,7 +129,9 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   /** If the run had no power loss, {@link UntestedFaults} reports the reason. */
   private Stream<NotTested> durabilityGaps(RunResult result) {
     List<FaultRecord> powerLosses =
-        result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
+        result.faults().stream()
+            .filter(fault -> fault.fault().type().losesPowerImmediately())
+            .toList();
     List<FaultRecord> totalLosses =
         powerLosses.stream().filter(fault -> fault.isTotalPowerLoss(run.test().roles())).toList();
     boolean hasTestedTotalLoss = !UntestedFaults.testedFaults(totalLosses).isEmpty();
@@ -147,7 +149,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     }
     // Minos cannot discard some data, such as io_uring writes, which can hide a missing sync.
     Optional<SystemCalls.Spared> sparedData =
-        result.operations().coverage().background().calls().spared().stream()
+        result.operations().coverage().background().syscallKinds().spared().stream()
             .filter(SystemCalls.Spared::mayHideMissingSync)
             .sorted()
             .findFirst();
@@ -204,7 +206,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     Coverage coverage = result.operations().coverage();
     Coverage.ReadBack readBack = coverage.readBack();
     return readBack.byNode().entrySet().stream()
-        .filter(node -> node.getValue() < readBack.anywhere())
+        .filter(node -> node.getValue() < readBack.readAtAnyNode())
         .map(node -> {
           boolean hadNoSuccess =
               Coverage.Successes.NONE.equals(coverage.nodes().get(node.getKey()));

@@ -28,7 +28,7 @@ record UntestedFaults(
     ExcludedFaults excluded,
     Optional<DescribedStore> describedStore) {
   /** Lists the topics for which the plan has no fault, so they are known to stay untested. */
-  Stream<NotTested> untestable() {
+  Stream<NotTested> unplanned() {
     List<Fault> planned = plan.kinds().stream().flatMap(kind -> kind.faults().stream()).toList();
     return topics()
         .filter(topic -> !isSelected(topic))
@@ -103,7 +103,7 @@ record UntestedFaults(
   /** Whether another run of the suite has already tested this family or custom fault. */
   private boolean isTestedInSuite(FaultTopic topic) {
     return plan.kinds().stream().anyMatch(kind -> kind.family() == topic.family())
-        && plan.skippableTypes().stream()
+        && plan.typesTestedByEarlierRuns().stream()
             .anyMatch(type ->
                 topic.family() == Fault.Family.CUSTOM
                     ? topic.types().contains(type)

@@ -192,7 +192,7 @@ class DenseScheduleTest {
             .filter(step ->
                 step instanceof Next.Begin begin
                     && begin.action() instanceof FaultAction.Inject inject
-                    && inject.fault().type().losesPower())
+                    && inject.fault().type().losesPowerImmediately())
             .count());
   }
 

@@ -107,7 +107,7 @@ class SuccessionRoundTest {
                 Lag.DIFF,
                 Lag.DIFF,
                 false,
-                Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_CALL),
+                Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_SYSCALL),
                 false))) {
       if (step instanceof RoundStep.Inject inject) {
         actions.add(
@@ -131,7 +131,7 @@ class SuccessionRoundTest {
             Lag.DIFF,
             Lag.DIFF,
             isSuccessorNeeded,
-            Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_CALL),
+            Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_SYSCALL),
             false);
     StoreView view = view(3, takeoverSeconds * 1_000_000_000L);
 

@@ -73,7 +73,7 @@ class ReadBackTest {
     Set<Object> written = keys("write", Op.Type.INVOKE);
     assertTrue(written.size() > 400, () -> written.size() + " keys");
     NODES.forEach(node -> assertEquals(written, keysAskedAt(node), node));
-    assertEquals(written.size(), read.anywhere());
+    assertEquals(written.size(), read.readAtAnyNode());
     assertEquals(Set.of(read.changed()), Set.copyOf(read.byNode().values()));
   }
 
@@ -199,7 +199,7 @@ class ReadBackTest {
     Coverage.ReadBack read = runs.run().operations().coverage().readBack();
 
     assertEquals(Set.of(0L), keys("read", Op.Type.INVOKE));
-    assertEquals(0, read.anywhere());
+    assertEquals(0, read.readAtAnyNode());
     assertEquals(keys("write", Op.Type.INVOKE).size(), read.changed());
   }
 

@@ -47,7 +47,7 @@ class UntestedFaultsTest {
   void a_store_without_snapshots_can_pass_if_its_disk_is_hit(String faults, boolean canPass) {
     assertEquals(
         canPass,
-        untested(3, faults, new StoreMemory()).untestable().noneMatch(NotTested::isRequired));
+        untested(3, faults, new StoreMemory()).unplanned().noneMatch(NotTested::isRequired));
   }
 
   @ParameterizedTest

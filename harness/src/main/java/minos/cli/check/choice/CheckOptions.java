@@ -157,7 +157,7 @@ public final class CheckOptions {
       Model<?> unused = loadModel(requestedModel(modelName));
     }
     consistency.validate();
-    if (usesKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
+    if (usesKnossos() && !consistency.adjectiveIfValid().equals(InstalledExtensions.LINEARIZABLE)) {
       throw new BadArguments("Knossos checks linearizability only; drop --checker");
     }
   }
@@ -203,7 +203,7 @@ public final class CheckOptions {
   /** The checker for {@code --follow}, chosen before any operation is known. */
   public StreamModel streamModel() throws BadArguments {
     if (modelName == null
-        || !consistency.property().equals(InstalledExtensions.LINEARIZABLE)
+        || !consistency.adjectiveIfValid().equals(InstalledExtensions.LINEARIZABLE)
         || algorithm != Algorithm.AUTO) {
       throw new BadArguments(
           "--follow needs --model NAME, and checks linearizability only; drop --consistency,"
@@ -214,7 +214,7 @@ public final class CheckOptions {
     return new StreamModel(
         objectModel,
         new ChosenChecker(
-            Linearizability.ofRecorded(objectModel), assumed, consistency.property()));
+            Linearizability.ofRecorded(objectModel), assumed, consistency.adjectiveIfValid()));
   }
 
   private List<ChosenChecker> chooseCheckers(
@@ -229,7 +229,7 @@ public final class CheckOptions {
           new ChosenChecker(
               consistency.checker(checkerChoice().txnInitialValue(columns), nilReads()),
               new AssumedModel(consistency.label(), /* initial= */ null, AssumedModel.Source.ASKED),
-              consistency.property()));
+              consistency.adjectiveIfValid()));
     }
     boolean needsRealTime = modelName != null || consistency.needsRealTime();
     if (needsRealTime && !columns.hasRealTime()) {
@@ -252,7 +252,7 @@ public final class CheckOptions {
             new ChosenChecker(
                 consistency.checker(objectModel, linearizability),
                 assumed,
-                consistency.property()));
+                consistency.adjectiveIfValid()));
       }
       return choices;
     } catch (UncheckableHistoryException e) {

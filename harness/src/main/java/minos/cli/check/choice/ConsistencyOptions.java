@@ -140,7 +140,7 @@ final class ConsistencyOptions {
   }
 
   /** The adjective for a valid history, such as {@code serializable}. */
-  String property() {
+  String adjectiveIfValid() {
     if (consistency != null && checks.isEmpty()) {
       return consistency;
     }

@@ -32,26 +32,32 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   /**
    * A verdict and the time it took.
    *
-   * @param checkerNote a note on Knossos and its verdict; empty if Knossos did not run
-   * @param jepsen the verdict that Jepsen stored beside the history, if any
+   * @param knossosNote a note on Knossos and its verdict; empty if Knossos did not run
+   * @param jepsenVerdict the verdict that Jepsen stored beside the history, if any
    * @param hints suggested options that would make the history valid
    */
   public record CheckResult(
       Verdict verdict,
-      long nanos,
-      String checkerNote,
-      Optional<JepsenResults> jepsen,
+      long elapsedNanos,
+      String knossosNote,
+      Optional<JepsenResults> jepsenVerdict,
       List<String> hints) {
-    public CheckResult(Verdict verdict, long nanos, String checkerNote) {
-      this(verdict, nanos, checkerNote, /* jepsen= */ Optional.empty(), /* hints= */ List.of());
+    public CheckResult(Verdict verdict, long elapsedNanos, String knossosNote) {
+      this(
+          verdict,
+          elapsedNanos,
+          knossosNote,
+          /* jepsenVerdict= */ Optional.empty(),
+          /* hints= */ List.of());
     }
 
     public CheckResult mapVerdict(UnaryOperator<Verdict> change) {
-      return new CheckResult(change.apply(verdict), nanos, checkerNote, jepsen, hints);
+      return new CheckResult(
+          change.apply(verdict), elapsedNanos, knossosNote, jepsenVerdict, hints);
     }
 
     CheckResult withHints(List<String> newHints) {
-      return new CheckResult(verdict, nanos, checkerNote, jepsen, newHints);
+      return new CheckResult(verdict, elapsedNanos, knossosNote, jepsenVerdict, newHints);
     }
 
     /** The verdict with the hints as its first reasons. */
@@ -61,13 +67,13 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
 
     /** A copy that includes Jepsen's verdict, for comparison. */
     public CheckResult withJepsenResults(Optional<JepsenResults> jepsenResults) {
-      return new CheckResult(verdict, nanos, checkerNote, jepsenResults, hints);
+      return new CheckResult(verdict, elapsedNanos, knossosNote, jepsenResults, hints);
     }
 
     /** The notes about Knossos and Jepsen, for the verdict line. */
     public String notes() {
-      return checkerNote
-          + jepsen
+      return knossosNote
+          + jepsenVerdict
               .map(jepsenResults -> jepsenComparisonNote(jepsenResults, verdict.validity()))
               .orElse("");
     }
@@ -120,8 +126,8 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     public CheckResult resultWith(Verdict verdict) {
       return new CheckResult(
           verdict,
-          results.stream().mapToLong(CheckResult::nanos).sum(),
-          results.getFirst().checkerNote());
+          results.stream().mapToLong(CheckResult::elapsedNanos).sum(),
+          results.getFirst().knossosNote());
     }
   }
 
@@ -139,7 +145,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   /** Checks a history with Minos alone. */
   public CheckResult checkWithMinos(Columns columns, Checker checker) {
     TimedCheck.TimedVerdict timed = new TimedCheck(options.limits()).check(columns, checker);
-    return new CheckResult(timed.verdict(), timed.nanos(), /* checkerNote= */ "");
+    return new CheckResult(timed.verdict(), timed.elapsedNanos(), /* knossosNote= */ "");
   }
 
   private CheckResult checkWithKnossos(Columns columns, ChosenChecker choice) throws BadArguments {
@@ -147,7 +153,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       TimedCheck.TimedVerdict timed =
           new TimedCheck(options.limits())
               .check(columns, options.forKnossos(choice.model()), knossos.orElseThrow());
-      return new CheckResult(timed.verdict(), timed.nanos(), " · Knossos");
+      return new CheckResult(timed.verdict(), timed.elapsedNanos(), " · Knossos");
     } catch (KnossosMissingException e) {
       throw KnossosOptions.notInstalledError(e);
     }
@@ -166,7 +172,8 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
                   + verdictLabel(knossos.verdict());
           case DIFFERS -> throw new CheckersDisagree(name, opinion);
         };
-    return new CheckResult(opinion.combined(), minos.nanos() + knossos.nanos(), " · " + note);
+    return new CheckResult(
+        opinion.combined(), minos.elapsedNanos() + knossos.elapsedNanos(), " · " + note);
   }
 
   private static String verdictLabel(Verdict verdict) {
@@ -176,9 +183,9 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   /** Describes how a verdict compares with Jepsen's, for the verdict line. */
   private static String jepsenComparisonNote(JepsenResults jepsenResults, Validity validity) {
     String checkers =
-        jepsenResults.checkers().isEmpty()
+        jepsenResults.failedCheckers().isEmpty()
             ? ""
-            : " (" + String.join(", ", jepsenResults.checkers()) + ")";
+            : " (" + String.join(", ", jepsenResults.failedCheckers()) + ")";
     if (VerdictJson.jepsenAgrees(jepsenResults, validity)) {
       return " · Jepsen's results.edn agrees";
     }

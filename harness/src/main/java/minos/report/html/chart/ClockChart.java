@@ -11,7 +11,7 @@ import minos.results.logs.ClockOffsets;
 import minos.results.logs.ClockOffsets.Reading;
 
 /** Draws the clock offset of each node over time, with gaps where it was not measured. */
-public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, TimeAxis axis) {
+public record ClockChart(List<ClockOffsets> nodeOffsets, List<FaultPeriod> faults, TimeAxis axis) {
   private static final double TOP = 16;
   private static final double BOTTOM = 156;
   private static final double MARGIN = 8;
@@ -40,8 +40,8 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
           formatOffset(fraction * maxMillis, maxMillis));
     }
     markup.close();
-    for (int i = 0; i < lines.size(); i++) {
-      drawLine(markup, lines.get(i), i, maxMillis);
+    for (int i = 0; i < nodeOffsets.size(); i++) {
+      drawLine(markup, nodeOffsets.get(i), i, maxMillis);
     }
     markup.close();
   }
@@ -51,9 +51,9 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   }
 
   private double maxOffsetMillis() {
-    return lines.stream()
+    return nodeOffsets.stream()
         .flatMap(line -> line.readings().stream())
-        .mapToDouble(reading -> Math.abs(reading.millis()))
+        .mapToDouble(reading -> Math.abs(reading.offsetMillis()))
         .max()
         .orElse(0);
   }
@@ -78,19 +78,21 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
     Reading peak = line.readings().getFirst();
     Reading previous = null;
     for (Reading reading : line.readings()) {
-      boolean continuesLine = previous != null && reading.nanos() - previous.nanos() <= GAP_NANOS;
-      double y = y(reading.millis(), maxMillis);
+      boolean continuesLine =
+          previous != null && reading.timeNanos() - previous.timeNanos() <= GAP_NANOS;
+      double y = y(reading.offsetMillis(), maxMillis);
       path.append(continuesLine ? "L" : "M")
-          .append(String.format(Locale.ROOT, "%.1f %.1f", axis.x(reading.nanos()), y));
-      peak = Math.abs(reading.millis()) > Math.abs(peak.millis()) ? reading : peak;
+          .append(String.format(Locale.ROOT, "%.1f %.1f", axis.x(reading.timeNanos()), y));
+      peak = Math.abs(reading.offsetMillis()) > Math.abs(peak.offsetMillis()) ? reading : peak;
       previous = reading;
     }
     String cssClass = "clock c" + index % LINE_STYLE_COUNT;
     markup.open("g");
-    markup.textTag("title", line.node() + ": at most " + formatOffset(peak.millis(), maxMillis));
+    markup.textTag(
+        "title", line.node() + ": at most " + formatOffset(peak.offsetMillis(), maxMillis));
     markup.emptyTag("path", "class", cssClass, "d", path);
     for (Reading reading : line.readings()) {
-      double x = axis.x(reading.nanos());
+      double x = axis.x(reading.timeNanos());
       markup.emptyTag(
           "circle",
           "class",
@@ -98,13 +100,13 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
           "cx",
           x,
           "cy",
-          y(reading.millis(), maxMillis),
+          y(reading.offsetMillis(), maxMillis),
           "r",
           2);
     }
-    if (Math.abs(peak.millis()) > LABEL_THRESHOLD * maxMillis) {
-      double x = Math.min(axis.x(peak.nanos()) + 5, ChartFrame.RIGHT - NODE_NAME_WIDTH);
-      markup.textTag("text", line.node(), "x", x, "y", y(peak.millis(), maxMillis) + 4);
+    if (Math.abs(peak.offsetMillis()) > LABEL_THRESHOLD * maxMillis) {
+      double x = Math.min(axis.x(peak.timeNanos()) + 5, ChartFrame.RIGHT - NODE_NAME_WIDTH);
+      markup.textTag("text", line.node(), "x", x, "y", y(peak.offsetMillis(), maxMillis) + 4);
     }
     markup.close();
   }

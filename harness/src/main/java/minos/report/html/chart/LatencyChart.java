@@ -47,7 +47,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     for (OperationSpan span : completed) {
       paths
           .computeIfAbsent(span.outcome(), outcome -> new StringBuilder())
-          .append(mark(span.outcome(), axis.x(span.from()), scale.y(span.latency())));
+          .append(mark(span.outcome(), axis.x(span.startTime()), scale.y(span.latency())));
     }
     return paths;
   }
@@ -71,7 +71,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     double height = (bottom - top) / ROWS;
     int[][] totals = new int[COLUMNS][ROWS];
     for (OperationSpan span : completed) {
-      int column = (int) ((axis.x(span.from()) - ChartFrame.LEFT) / width);
+      int column = (int) ((axis.x(span.startTime()) - ChartFrame.LEFT) / width);
       int row = (int) ((scale.y(span.latency()) - top) / height);
       int[][] grid = grids.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS][ROWS]);
       grid[Math.clamp(column, 0, COLUMNS - 1)][Math.clamp(row, 0, ROWS - 1)]++;

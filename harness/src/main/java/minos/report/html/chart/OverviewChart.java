@@ -19,7 +19,7 @@ public final class OverviewChart {
   private OverviewChart() {}
 
   public static void draw(Timeline timeline, MarkupWriter markup) {
-    TimeAxis axis = TimeAxis.linear(0, timeline.end());
+    TimeAxis axis = TimeAxis.linear(0, timeline.endNanos());
     Svg.open(
         markup,
         BOTTOM + AXIS_LABELS_HEIGHT,

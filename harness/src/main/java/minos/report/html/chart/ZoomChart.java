@@ -104,7 +104,7 @@ public final class ZoomChart {
     drawnSpans =
         nearbySpans.stream()
             .filter(span -> clients.contains(client(span)))
-            .sorted(Comparator.comparing(this::layer).thenComparingLong(OperationSpan::from))
+            .sorted(Comparator.comparing(this::layer).thenComparingLong(OperationSpan::startTime))
             .toList();
     faultRows = ChartFrame.stripRows(timeline.faultPeriods());
     nodesTop =
@@ -125,8 +125,8 @@ public final class ZoomChart {
             .collect(Collectors.toSet());
     return spans.stream()
         .sorted(
-            Comparator.comparingLong(
-                span -> contradictionIndexes.contains(span.index()) ? -1 : window.distance(span)))
+            Comparator.comparingLong(span ->
+                contradictionIndexes.contains(span.index()) ? -1 : window.distanceNanos(span)))
         .limit(OPS_MAX)
         .toList();
   }
@@ -154,7 +154,7 @@ public final class ZoomChart {
             "data-bottom",
             bottom,
             "data-end",
-            timeline.end() / NANOS_PER_MICRO));
+            timeline.endNanos() / NANOS_PER_MICRO));
     attributes.addAll(
         List.of(
             "data-from", axis.from() / NANOS_PER_MICRO, "data-to", axis.to() / NANOS_PER_MICRO));
@@ -224,9 +224,9 @@ public final class ZoomChart {
     int lane = lane(span);
     double top = lanesTop + lane * LANE_HEIGHT + 2;
     String cssClass = cssClass(span);
-    openGroup(cssClass, span.from(), span.waitedUntil(), ContradictionChart.label(span));
+    openGroup(cssClass, span.startTime(), span.waitedUntil(), ContradictionChart.label(span));
     markup.textTag("title", ContradictionChart.tooltip(span));
-    drawBar(span.from(), span.waitedUntil(), top, LANE_HEIGHT - 5);
+    drawBar(span.startTime(), span.waitedUntil(), top, LANE_HEIGHT - 5);
     drawLabel(span, lane, top + LANE_HEIGHT - 9.5);
     markup.close();
   }
@@ -245,8 +245,8 @@ public final class ZoomChart {
   }
 
   private void reserveBarSpace(OperationSpan span) {
-    if (isVisible(span.from(), span.waitedUntil())) {
-      labelSpace.reserve(lane(span), axis.x(span.from()), axis.x(span.waitedUntil()));
+    if (isVisible(span.startTime(), span.waitedUntil())) {
+      labelSpace.reserve(lane(span), axis.x(span.startTime()), axis.x(span.waitedUntil()));
     }
   }
 
@@ -302,13 +302,14 @@ public final class ZoomChart {
    * contradiction's operations.
    */
   private void drawLabel(OperationSpan span, int lane, double y) {
-    if (!isVisible(span.from(), span.waitedUntil())) {
+    if (!isVisible(span.startTime(), span.waitedUntil())) {
       return;
     }
     String label = ContradictionChart.label(span);
     String innerLabel =
-        BarLabel.ofOperation(label, fittingCharacters(axis.x(span.from()), span.waitedUntil()));
-    double left = axis.x(span.from());
+        BarLabel.ofOperation(
+            label, fittingCharacters(axis.x(span.startTime()), span.waitedUntil()));
+    double left = axis.x(span.startTime());
     if (!innerLabel.isEmpty()) {
       markup.textTag("text", innerLabel, "x", left + LABEL_PADDING, "y", y);
     } else if (isInContradiction(span)) {

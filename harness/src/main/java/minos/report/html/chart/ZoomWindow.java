@@ -44,12 +44,14 @@ public record ZoomWindow(long from, long to) {
   public static ZoomWindow of(Timeline timeline) {
     if (timeline.contradiction().isPresent()) {
       Contradiction contradiction = timeline.contradiction().get();
-      return around(contradiction.startNanos(), contradiction.endNanos(), timeline.end());
+      return around(contradiction.startNanos(), contradiction.endNanos(), timeline.endNanos());
     }
     OptionalLong failureNanos = timeline.failingSince();
     if (failureNanos.isPresent()) {
       return around(
-          failureNanos.getAsLong(), failureNanos.getAsLong() + AFTER_FAILURE_NANOS, timeline.end());
+          failureNanos.getAsLong(),
+          failureNanos.getAsLong() + AFTER_FAILURE_NANOS,
+          timeline.endNanos());
     }
     return slowestRecovery(timeline).orElseGet(() -> firstOperations(timeline));
   }
@@ -57,14 +59,15 @@ public record ZoomWindow(long from, long to) {
   private static Optional<ZoomWindow> slowestRecovery(Timeline timeline) {
     Availability availability = new Availability(timeline.spans(), timeline.faultPeriods());
     ToLongFunction<FaultPeriod> recoveryNanos =
-        fault -> availability.impactOf(fault).nanosToFirstOk().orElse(timeline.end() - fault.to());
+        fault ->
+            availability.impactOf(fault).nanosToFirstOk().orElse(timeline.endNanos() - fault.to());
     return timeline.faultPeriods().stream()
         .max(Comparator.comparingLong(recoveryNanos))
         .map(fault ->
             around(
                 fault.to() - RECOVERY_MARGIN_NANOS,
                 fault.to() + recoveryNanos.applyAsLong(fault) + RECOVERY_MARGIN_NANOS,
-                timeline.end()));
+                timeline.endNanos()));
   }
 
   private static ZoomWindow firstOperations(Timeline timeline) {
@@ -72,8 +75,11 @@ public record ZoomWindow(long from, long to) {
     List<OperationSpan> firstSpans =
         timeline.spansOf(key).stream().limit(FALLBACK_OP_COUNT).toList();
     long lastNanos =
-        firstSpans.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(timeline.end());
-    long latestEnd = Math.max(WIDTH_MIN_NANOS, timeline.end());
+        firstSpans.stream()
+            .mapToLong(OperationSpan::lastKnownTime)
+            .max()
+            .orElse(timeline.endNanos());
+    long latestEnd = Math.max(WIDTH_MIN_NANOS, timeline.endNanos());
     return new ZoomWindow(0, Math.clamp(lastNanos, WIDTH_MIN_NANOS, latestEnd));
   }
 
@@ -95,10 +101,10 @@ public record ZoomWindow(long from, long to) {
     if (timeline.contradiction().isPresent()) {
       return timeline.contradiction().get().key();
     }
-    long minDistance = timeline.spans().stream().mapToLong(this::distance).min().orElse(0);
+    long minDistance = timeline.spans().stream().mapToLong(this::distanceNanos).min().orElse(0);
     Map<Optional<Object>, Integer> counts = new LinkedHashMap<>();
     timeline.spans().stream()
-        .filter(span -> distance(span) == minDistance)
+        .filter(span -> distanceNanos(span) == minDistance)
         .forEach(
             span -> counts.merge(Optional.ofNullable(span.invocation().key()), 1, Integer::sum));
     return counts.entrySet().stream()
@@ -108,8 +114,8 @@ public record ZoomWindow(long from, long to) {
   }
 
   /** The time between an operation and this window, in nanoseconds; 0 if they overlap. */
-  long distance(OperationSpan span) {
+  long distanceNanos(OperationSpan span) {
     long spanEnd = span.lastKnownTime();
-    return span.from() > to ? span.from() - to : Math.max(0, from - spanEnd);
+    return span.startTime() > to ? span.startTime() - to : Math.max(0, from - spanEnd);
   }
 }

@@ -70,14 +70,14 @@ final class SpaceTimeDiagram {
     this.messageTypes = messageTypes;
     this.markup = markup;
     lanes = TraceLanes.of(excerpt, LEFT);
-    faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.end())).toList();
+    faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.endNanos())).toList();
     states =
         NodeStates.of(
                 trace.nodes(),
                 trace.faults(),
                 trace.nodeEvents(),
                 OperationSpan.of(trace.fullHistory()),
-                trace.end())
+                trace.endNanos())
             .stream()
             .filter(it -> excerpt.nodes().contains(it.node()))
             .toList();
@@ -91,7 +91,8 @@ final class SpaceTimeDiagram {
     markup.open("div", "class", "space", "tabindex", 0);
     openSvg("heads", width, HEADINGS_HEIGHT);
     for (String name : lanes.names()) {
-      Svg.text(markup, lanes.heading(name), lanes.x(name), 17, "text-anchor", lanes.anchor(name));
+      Svg.text(
+          markup, lanes.heading(name), lanes.x(name), 17, "text-anchor", lanes.textAnchor(name));
     }
     markup.close();
     openSvg("diagram", width, height);
@@ -200,8 +201,8 @@ final class SpaceTimeDiagram {
     if (lanes.names().contains(span.node())) {
       String client = TraceExcerpt.CLIENT_PREFIX + span.process();
       markup.open("g", "class", "asked").textTag("title", ContradictionChart.tooltip(span));
-      if (excerpt.shows(span.from())) {
-        drawArrow(client, span.node(), timeAxis.y(span.from()));
+      if (excerpt.shows(span.startTime())) {
+        drawArrow(client, span.node(), timeAxis.y(span.startTime()));
       }
       if (excerpt.shows(span.waitedUntil())) {
         drawArrow(span.node(), client, timeAxis.y(span.waitedUntil()));
@@ -257,7 +258,7 @@ final class SpaceTimeDiagram {
 
   private void drawOperation(OperationSpan span) {
     String client = TraceExcerpt.CLIENT_PREFIX + span.process();
-    double top = timeAxis.y(span.from());
+    double top = timeAxis.y(span.startTime());
     double bottom = timeAxis.y(span.waitedUntil());
     markup.open("g", "class", cssClass(span));
     markup.textTag("title", ContradictionChart.tooltip(span));

@@ -48,8 +48,8 @@ final class TimelineTable {
   void write(MarkupWriter markup) {
     log.forEach(line -> addNodeRow(line.nanos(), line.node(), line.text(), /* cssClass= */ "says"));
     addOperationRows();
-    long firstNanos = rows.stream().mapToLong(Row::nanos).min().orElse(focus.from());
-    long lastNanos = rows.stream().mapToLong(Row::nanos).max().orElse(focus.to());
+    long firstNanos = rows.stream().mapToLong(Row::nanos).min().orElse(focus.fromNanos());
+    long lastNanos = rows.stream().mapToLong(Row::nanos).max().orElse(focus.toNanos());
     for (TracedNodeEvent event : trace.nodeEvents()) {
       boolean changesLeadership = event.beginsLeadership() || event.endsLeadership();
       if (changesLeadership && event.nanos() >= firstNanos && event.nanos() <= lastNanos) {
@@ -57,7 +57,7 @@ final class TimelineTable {
       }
     }
     trace.faults().stream()
-        .map(fault -> FaultPeriod.of(fault, trace.end()))
+        .map(fault -> FaultPeriod.of(fault, trace.endNanos()))
         .filter(fault -> fault.overlaps(firstNanos, lastNanos))
         .forEach(fault -> addFaultRows(fault, firstNanos, lastNanos));
     rows.sort(Comparator.comparingLong(Row::nanos)); // rows of equal time keep their order
@@ -76,7 +76,8 @@ final class TimelineTable {
     List<OperationSpan> spans =
         focus.contradiction().isEmpty()
             ? OperationSpan.of(trace.fullHistory()).stream()
-                .filter(span -> span.from() >= focus.from() && span.from() <= focus.to())
+                .filter(span ->
+                    span.startTime() >= focus.fromNanos() && span.startTime() <= focus.toNanos())
                 .filter(span -> span.outcome() != Op.Type.OK)
                 .limit(OPERATIONS_MAX)
                 .toList()
@@ -84,7 +85,7 @@ final class TimelineTable {
     for (OperationSpan span : spans) {
       String client = "process " + span.process() + ": ";
       String cssClass = focus.illegalIndices().contains(span.index()) ? "client refused" : "client";
-      rows.add(new Row(span.from(), CLIENT_COLUMN, client + span.callText() + " …", cssClass));
+      rows.add(new Row(span.startTime(), CLIENT_COLUMN, client + span.callText() + " …", cssClass));
       boolean hasCompletion = span.waitedUntil() != Long.MAX_VALUE;
       if (hasCompletion) {
         String completion = client + span.callText() + " → " + span.resultText();

@@ -95,7 +95,8 @@ record TraceExcerpt(
   static TraceExcerpt of(RunTrace trace, TraceFocus focus) {
     List<OperationSpan> spans =
         OperationSpan.of(trace.fullHistory()).stream()
-            .filter(span -> span.from() <= focus.to() && span.waitedUntil() >= focus.from())
+            .filter(span ->
+                span.startTime() <= focus.toNanos() && span.waitedUntil() >= focus.fromNanos())
             .toList();
     List<OperationSpan> contradictionSpans =
         spans.stream().filter(focus::isInContradiction).toList();
@@ -124,7 +125,7 @@ record TraceExcerpt(
     List<Cut> cuts = cuts(eventTimes, omitted);
     Period period =
         eventTimes.isEmpty()
-            ? new Period(cuts, focus.from(), focus.from())
+            ? new Period(cuts, focus.fromNanos(), focus.fromNanos())
             : new Period(cuts, eventTimes.first(), eventTimes.last());
     LongPredicate isDrawn = nanos -> !eventTimes.isEmpty() && period.shows(nanos);
     List<OperationSpan> drawnOperations =
@@ -132,7 +133,7 @@ record TraceExcerpt(
             .filter(span -> clients.contains(span.process()))
             .filter(span ->
                 focusOps.contains(span)
-                    || isDrawn.test(span.from())
+                    || isDrawn.test(span.startTime())
                     || isDrawn.test(span.waitedUntil()))
             .toList();
     List<TracedNodeEvent> drawnNodeEvents =
@@ -176,7 +177,8 @@ record TraceExcerpt(
         Comparator.comparing(span -> !focus.illegalIndices().contains(span.index()));
     return focusOps.stream()
         .sorted(
-            illegalFirst.thenComparing(Comparator.comparingLong(OperationSpan::from).reversed()))
+            illegalFirst.thenComparing(
+                Comparator.comparingLong(OperationSpan::startTime).reversed()))
         .map(OperationSpan::process)
         .distinct()
         .limit(CLIENTS_MAX)
@@ -191,14 +193,14 @@ record TraceExcerpt(
       RunTrace trace, List<OperationSpan> focusOps, TraceFocus focus) {
     List<Long> anchorTimes = new ArrayList<>();
     for (OperationSpan span : focusOps) {
-      anchorTimes.add(span.from());
+      anchorTimes.add(span.startTime());
       boolean hasKnownOutcome = span.latestEffectTime() != Long.MAX_VALUE;
       if (hasKnownOutcome) {
         anchorTimes.add(span.latestEffectTime());
       }
     }
-    long start = anchorTimes.stream().mapToLong(Long::longValue).min().orElse(focus.from());
-    long end = anchorTimes.stream().mapToLong(Long::longValue).max().orElse(focus.from());
+    long start = anchorTimes.stream().mapToLong(Long::longValue).min().orElse(focus.fromNanos());
+    long end = anchorTimes.stream().mapToLong(Long::longValue).max().orElse(focus.fromNanos());
     trace.nodeEvents().stream()
         .filter(nodeEvent ->
             nodeEvent.beginsLeadership() && nodeEvent.nanos() >= start && nodeEvent.nanos() <= end)

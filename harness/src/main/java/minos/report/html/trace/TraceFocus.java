@@ -10,15 +10,15 @@ import minos.report.picture.OperationSpan;
  * @param reasons why the run did not pass, in whole sentences
  * @param contradiction the operations that prove the violation, by start time; may be empty
  * @param illegalIndices the indices of the operations that cannot be linearized
- * @param from the earliest time to draw, in nanoseconds since the run began
- * @param to the latest time to draw
+ * @param fromNanos the earliest time to draw, in nanoseconds since the run began
+ * @param toNanos the latest time to draw
  */
 public record TraceFocus(
     List<String> reasons,
     List<OperationSpan> contradiction,
     Set<Long> illegalIndices,
-    long from,
-    long to) {
+    long fromNanos,
+    long toNanos) {
   public TraceFocus {
     reasons = List.copyOf(reasons);
     contradiction = List.copyOf(contradiction);
@@ -26,7 +26,7 @@ public record TraceFocus(
   }
 
   boolean contains(long nanos) {
-    return nanos >= from && nanos <= to;
+    return nanos >= fromNanos && nanos <= toNanos;
   }
 
   boolean isInContradiction(OperationSpan span) {
@@ -35,6 +35,6 @@ public record TraceFocus(
 
   /** When the contradiction's last operation ended; {@code from} if there is no contradiction. */
   public long contradictionEndNanos() {
-    return contradiction.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(from);
+    return contradiction.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(fromNanos);
   }
 }

@@ -41,7 +41,7 @@ record TraceLanes(List<String> names, double left, double width) {
   }
 
   /** The SVG {@code text-anchor} of the lane's heading. */
-  String anchor(String name) {
+  String textAnchor(String name) {
     return isClient(name) ? "end" : "middle";
   }
 

@@ -144,9 +144,10 @@ final class TraceLayout {
           .forEach(nanos -> marks.add(new Mark(nanos, column)));
     }
     for (OperationSpan span : excerpt.operations()) {
-      if (excerpt.shows(span.from())) {
+      if (excerpt.shows(span.startTime())) {
         marks.add(
-            new Mark(span.from(), lanes.columnLeftOf(TraceExcerpt.CLIENT_PREFIX + span.process())));
+            new Mark(
+                span.startTime(), lanes.columnLeftOf(TraceExcerpt.CLIENT_PREFIX + span.process())));
       }
       if (excerpt.shows(span.waitedUntil())) {
         marks.add(new Mark(span.waitedUntil(), NO_COLUMN));

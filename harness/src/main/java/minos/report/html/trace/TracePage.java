@@ -84,7 +84,7 @@ public final class TracePage {
     markup.textTag("h2", "Messages");
     List<String> activeFaults =
         trace.faults().stream()
-            .map(fault -> FaultPeriod.of(fault, trace.end()))
+            .map(fault -> FaultPeriod.of(fault, trace.endNanos()))
             .filter(fault -> fault.overlaps(excerpt.period().from(), excerpt.period().to()))
             .map(Timeline::labelWithTimes)
             .toList();

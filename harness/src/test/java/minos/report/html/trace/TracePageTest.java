@@ -131,7 +131,7 @@ public class TracePageTest {
 
   private static TraceFocus focus(RunTrace timeline, OperationSpan read) {
     return new TraceFocus(
-        List.of("process 4 read 7"), List.of(read), Set.of(read.index()), 0, timeline.end());
+        List.of("process 4 read 7"), List.of(read), Set.of(read.index()), 0, timeline.endNanos());
   }
 
   /** A trace with a message every millisecond, of which the second is lost. */

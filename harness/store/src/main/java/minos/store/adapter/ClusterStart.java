@@ -110,7 +110,7 @@ final class ClusterStart {
   private Duration headStart(String node) {
     RoleDescription role = store.roleOf(node);
     int commandCount = role.server().program().commands().size();
-    int numberInRole = role.index(node);
+    int numberInRole = role.numberInRole(node);
     boolean isLast = numberInRole >= role.nodes().size();
     boolean hasHeadStart = !isLast && (numberInRole == 1 || numberInRole < commandCount);
     return hasHeadStart ? role.server().headStart() : Duration.ZERO;
@@ -209,7 +209,7 @@ final class ClusterStart {
     RequestDescription call = step.request();
     if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> script)) {
       // Fill in only the cluster's placeholders; ServerShell fills in those of the server.
-      Map<String, String> clusterValues = probe.placeholders().ofServer(node).asStrings();
+      Map<String, String> clusterValues = probe.placeholders().valuesForServer(node).asStrings();
       clusterValues
           .keySet()
           .removeAll(Placeholders.values(probe.placeholders().internal(node)).keySet());

@@ -221,7 +221,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     if (driver.isEmpty() && store.clients().driver().isPresent()) {
       var builtIn = store.clients().driver().get();
       var targets = placeholders.clientFacingServers();
-      driver = Optional.of(builtIn.connect(placeholders, targets, keys.prefix(), time));
+      driver = Optional.of(builtIn.createDriver(placeholders, targets, keys.prefix(), time));
     }
     Client client =
         driver
@@ -274,7 +274,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   @Override
-  public boolean restarts(String node) {
+  public boolean restartsOnExit(String node) {
     return store.roleOf(node).autoRestarts(node);
   }
 
@@ -307,7 +307,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   public void watch(Consumer<StoreEvent> listener) {
     mainLeaderWatch()
         .ifPresent(watch ->
-            watch.onClaim(node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
+            watch.onLeadershipChange(
+                node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
     MaintenanceWatch maintenanceWatch = new MaintenanceWatch(time, listener);
     maintenance = Optional.of(maintenanceWatch);
     outputWatch.watch(

@@ -69,7 +69,7 @@ final class DescribedStoreMembers implements Members {
    */
   @Override
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
-    if (requests.isAutoJoin()) {
+    if (requests.serversJoinByThemselves()) {
       return new TreeSet<>(nodes.stream().filter(servers::isServing).toList());
     }
     return requests.listRequest().isEmpty()
@@ -91,7 +91,7 @@ final class DescribedStoreMembers implements Members {
 
   @Override
   public boolean mustJoinBeforeStart() {
-    return !requests.isAutoJoin();
+    return !requests.serversJoinByThemselves();
   }
 
   /**
@@ -102,7 +102,8 @@ final class DescribedStoreMembers implements Members {
   @Override
   public synchronized List<String> ask(List<Wish> changes) throws FaultNotInjected {
     List<String> outcomes = new ArrayList<>();
-    boolean anySucceeded = requests.isAutoJoin(); // such servers need no request to join
+    boolean anySucceeded =
+        requests.serversJoinByThemselves(); // such servers need no request to join
     for (Wish change : changes) {
       switch (change) {
         case Wish.Add(String node) -> anySucceeded |= add(node, outcomes);
@@ -154,7 +155,9 @@ final class DescribedStoreMembers implements Members {
     String prefix = change.label() + " " + node + ": ";
     try {
       String outcome =
-          requests.isAutoJoin() ? "servers join by themselves" : sendChange(node, change);
+          requests.serversJoinByThemselves()
+              ? "servers join by themselves"
+              : sendChange(node, change);
       switch (change) {
         case ADD, PROMOTE -> completeAddition(node);
         case REMOVE -> {
@@ -188,14 +191,15 @@ final class DescribedStoreMembers implements Members {
       servers.start(node);
       sender.addServer(node);
       // Wait for the node: the next fault assumes that all voters can vote.
-      boolean unused = Polling.untilWithBackoff(CHANGE_TIMEOUT, () -> servers.isServing(node));
+      boolean unused = Polling.untilWithLongPauses(CHANGE_TIMEOUT, () -> servers.isServing(node));
       requireVoterStatus(node, /* isVoter= */ true);
     }
   }
 
   private void requireVoterStatus(String node, boolean isVoter) throws FaultNotInjected {
     Predicate<Set<String>> isAsExpected = voters -> voters.contains(node) == isVoter;
-    var listedVoters = requests.listRequest().flatMap(list -> sender.awaitList(list, isAsExpected));
+    var listedVoters =
+        requests.listRequest().flatMap(list -> sender.awaitVotersMatching(list, isAsExpected));
     if (listedVoters.isPresent() && !isAsExpected.test(listedVoters.get())) {
       throw new FaultNotInjected(
           "accepted, but 'list' " + (isVoter ? "does not name it" : "names it as a voter"));
@@ -216,7 +220,7 @@ final class DescribedStoreMembers implements Members {
       boolean isVoter =
           requests
               .listRequest()
-              .flatMap(list -> sender.awaitList(list, any -> true))
+              .flatMap(list -> sender.awaitVotersMatching(list, any -> true))
               .orElseThrow(() -> refusal)
               .contains(node);
       boolean wasAdded = change == Change.ADD && isVoter && unstartedSpares.contains(node);

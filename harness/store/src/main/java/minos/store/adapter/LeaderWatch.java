@@ -83,7 +83,7 @@ final class LeaderWatch implements AutoCloseable {
   }
 
   /** Sets the listener that is called, on any thread, when a server starts or stops leading. */
-  void onClaim(Consumer<String> listener) {
+  void onLeadershipChange(Consumer<String> listener) {
     claimListener = listener;
   }
 

@@ -118,11 +118,11 @@ final class MembershipRequestSender {
    *
    * @return the last answer; empty if none arrived in time
    */
-  Optional<SortedSet<String>> awaitList(
+  Optional<SortedSet<String>> awaitVotersMatching(
       RequestDescription request, Predicate<Set<String>> condition) {
     AtomicReference<SortedSet<String>> listed = new AtomicReference<>();
     boolean unused =
-        Polling.untilWithBackoff(
+        Polling.untilWithLongPauses(
             TIMEOUT,
             () -> {
               try {

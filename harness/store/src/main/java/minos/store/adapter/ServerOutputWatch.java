@@ -54,7 +54,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
   /** A fast test for the lines that may report a server's role or term. */
   private static Predicate<String> stateLineFilter(ServerLogFormat format) {
     return KeywordFilter.prefilterFor(format.lines())
-        .or(line -> LogLineState.mayHaveField(format, line));
+        .or(line -> LogLineState.mayHaveJsonField(format, line));
   }
 
   /** Whether the servers' output shows who leads. */

@@ -43,12 +43,13 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   /** Whether a server has started; its first answer may be slow. */
   boolean hasStarted(String node) {
     return isFinishedHelper(node)
-        || (!role(node).startup().isJob() && isServing(node, ServerProbe::startTimeout));
+        || (!role(node).startup().isOneOffJob() && isServing(node, ServerProbe::startTimeout));
   }
 
   /** Whether a server meets the condition that {@code depends_on} in a compose file waits for. */
   boolean isHealthy(String node) {
-    return isFinishedHelper(node) || (!role(node).startup().isJob() && passesHealthCheck(node));
+    return isFinishedHelper(node)
+        || (!role(node).startup().isOneOffJob() && passesHealthCheck(node));
   }
 
   /**
@@ -83,7 +84,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     boolean isHelperWithoutOwnPorts = isHelper(node) && role(node).yaml().node("ports").isEmpty();
     return isHelperWithoutOwnPorts
         ? List.of()
-        : servers.silentPorts(placeholders.internal(node), placeholders.external(node));
+        : servers.closedPorts(placeholders.internal(node), placeholders.external(node));
   }
 
   private boolean passesHealthCheck(String node) {
@@ -100,7 +101,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   /** Explains why a server has not started, pointing to the line of the description to fix. */
   String whyNotStarted(String node) {
     RoleDescription role = role(node);
-    if (role.startup().isJob()) {
+    if (role.startup().isOneOffJob()) {
       return "%s: %s has not finished".formatted(role.serverSourceLine(node), node);
     }
     List<String> closed = closedPorts(node);
@@ -158,7 +159,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
    */
   OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
     Optional<Host> host = servers.host(node);
-    boolean isPartitioned = host.isPresent() && servers.keepsClientsFrom(node);
+    boolean isPartitioned = host.isPresent() && servers.isPartitionedFromClients(node);
     RequestResult result =
         isPartitioned && leaderQuery.request() instanceof RequestTemplate.Http request
             ? sendFrom(host.get(), request, placeholders.internal(node))
@@ -222,7 +223,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   private Map<String, String> values(RequestTemplate request, String node) {
-    return placeholders.ofClient(node, request.destination()).asStrings();
+    return placeholders.valuesForClient(node, request.destination()).asStrings();
   }
 
   private boolean isHelper(String node) {

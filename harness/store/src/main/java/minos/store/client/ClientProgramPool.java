@@ -89,7 +89,7 @@ public final class ClientProgramPool {
       session.attach(
           programs.start(name, description.command(server.node(), placeholders), session));
     } catch (IOException e) {
-      recordViolation("does not start: " + e.getMessage());
+      recordProtocolViolation("does not start: " + e.getMessage());
       requireUsable(); // throws
     }
     return session;
@@ -122,7 +122,7 @@ public final class ClientProgramPool {
               .filter(it -> !it.isEmpty())
               .findFirst()
               .orElse("");
-      recordViolation(
+      recordProtocolViolation(
           exitReason
               + " before its first answer"
               + (lastOutput.isEmpty() ? "" : ": " + lastOutput));
@@ -130,7 +130,7 @@ public final class ClientProgramPool {
   }
 
   /** Records the first protocol violation; {@link #requireUsable} then ends the run. */
-  void recordViolation(String problem) {
+  void recordProtocolViolation(String problem) {
     if (protocolViolation.isEmpty()) {
       protocolViolation = "client " + problem;
     }

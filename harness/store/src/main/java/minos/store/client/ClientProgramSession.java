@@ -119,7 +119,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
       }
       completeRequest(result);
     } catch (ClientProgramProtocol.Malformed e) {
-      pool.recordViolation(String.valueOf(e.getMessage()));
+      pool.recordProtocolViolation(String.valueOf(e.getMessage()));
       onExit("wrote an invalid result"); // ends the session as if the program had exited
     }
   }
@@ -143,7 +143,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
 
   @Override
   public void onLineTooLong(String reason) {
-    runOnEventLoop(() -> pool.recordViolation(reason));
+    runOnEventLoop(() -> pool.recordProtocolViolation(reason));
   }
 
   @Override

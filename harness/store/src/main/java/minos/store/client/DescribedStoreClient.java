@@ -85,7 +85,9 @@ public final class DescribedStoreClient implements Client {
     time.offload(
         () ->
             call.completion(
-                op, sender.sendAndVerify(call, placeholders, timeout, log), server.node()),
+                op,
+                sender.sendAndCheckCompleteness(call, placeholders, timeout, log),
+                server.node()),
         result ->
             completeOrRetry(
                 op, call.request(), attempt, log, result.orThrow(RuntimeException.class), done));

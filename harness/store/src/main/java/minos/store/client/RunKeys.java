@@ -49,7 +49,7 @@ public final class RunKeys {
    */
   private final Map<Long, Long> slotsByKey = new HashMap<>();
 
-  private volatile boolean hasUndeletables;
+  private volatile boolean hasUndeletableObjects;
 
   public RunKeys(StoreDescription store) {
     this.store = store;
@@ -97,8 +97,8 @@ public final class RunKeys {
   }
 
   /** Whether the run changed objects that cannot be deleted, such as queues. */
-  public boolean hasUndeletables() {
-    return hasUndeletables;
+  public boolean hasUndeletableObjects() {
+    return hasUndeletableObjects;
   }
 
   public Client wrap(Client client) {
@@ -198,7 +198,7 @@ public final class RunKeys {
         && storeOp.key() instanceof Long key) {
       deletesByKey.computeIfAbsent(key, RunKeys::deleteOp);
     } else {
-      hasUndeletables = true;
+      hasUndeletableObjects = true;
     }
   }
 

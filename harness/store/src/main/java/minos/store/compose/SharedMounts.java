@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the volumes and empty folders that containers would share. Minos gives each container a
- * private one, so that a disk fault hits one node.
+ * Finds the volumes and empty folders that containers share in a Compose file. Minos instead gives
+ * each container a private one, so that a disk fault hits one node.
  */
 final class SharedMounts {
   private SharedMounts() {}

@@ -62,13 +62,13 @@ public record BuiltInClientDescription(
    *
    * @param prefix the prefix of the run's keys, see {@link DriverSettings}
    */
-  public StoreDriver connect(
+  public StoreDriver createDriver(
       ClusterPlaceholders cluster, List<ServerLocation> servers, String prefix, Time time) {
     StoreDescription store = cluster.store();
     List<DriverSettings.Server> driverServers =
         servers.stream()
             .map(server -> {
-              var values = cluster.ofClient(server.node(), List.of(address)).asStrings();
+              var values = cluster.valuesForClient(server.node(), List.of(address)).asStrings();
               return new DriverSettings.Server(server.node(), address.fill(values));
             })
             .toList();

@@ -19,7 +19,7 @@ public record ClientProgramDescription(
 
   /** The command that starts a client of one server. */
   public LocalProgram command(String node, ClusterPlaceholders cluster) {
-    return StoreCommandFactory.of(
-        cluster.ofClient(node, argv).fillArgv(argv), folder, /* environment= */ Map.of());
+    return StoreCommandFactory.create(
+        cluster.valuesForClient(node, argv).fillArgv(argv), folder, /* environment= */ Map.of());
   }
 }

@@ -19,17 +19,19 @@ public record ClusterPlaceholders(
     StoreDescription store, List<ServerLocation> internal, List<ServerLocation> external) {
 
   /** Returns the values for a server's command and files. */
-  public PlaceholderValues ofServer(String node) {
+  public PlaceholderValues valuesForServer(String node) {
     ServerLocation server = internal(node);
     PlaceholderValues values = ofCluster(node);
     values.scalars().putAll(Placeholders.values(server));
     server
         .ports()
         .keySet()
-        .forEach(port ->
+        .forEach(portName ->
             values
                 .lists()
-                .put(port + Placeholders.ALL_SUFFIX, relayAddresses(initialMembers(node), port)));
+                .put(
+                    portName + Placeholders.ALL_SUFFIX,
+                    relayAddresses(initialMembers(node), portName)));
     return values;
   }
 
@@ -37,9 +39,9 @@ public record ClusterPlaceholders(
    * Returns the values for a request or a client program on this machine. Member lists and
    * references to other roles still use internal addresses.
    *
-   * @param templates see {@link Placeholders#clientValues}
+   * @param templates the templates to fill; the ports that they use determine {@code {address}}
    */
-  public PlaceholderValues ofClient(String node, Collection<TextTemplate> templates) {
+  public PlaceholderValues valuesForClient(String node, Collection<TextTemplate> templates) {
     ServerLocation server = external(node);
     PlaceholderValues values = ofCluster(node);
     values.scalars().putAll(Placeholders.clientValues(server, templates));
@@ -47,19 +49,19 @@ public record ClusterPlaceholders(
         store.roleOf(node).nodeRole().servesClients()
             ? store.nodeRoles().clientNodes()
             : store.roleOf(node).nodes();
-    for (String port : server.ports().keySet()) {
+    for (String portName : server.ports().keySet()) {
       List<String> addresses =
           nodes.stream()
               .map(this::external)
-              .filter(each -> each.ports().containsKey(port))
-              .map(each -> each.addressFor(List.of(port)) + ":" + each.ports().get(port))
+              .filter(each -> each.ports().containsKey(portName))
+              .map(each -> each.addressFor(List.of(portName)) + ":" + each.ports().get(portName))
               .toList();
-      values.lists().put(port + Placeholders.ALL_SUFFIX, addresses);
+      values.lists().put(portName + Placeholders.ALL_SUFFIX, addresses);
     }
     return values;
   }
 
-  /** Returns only the values that describe the cluster, not the server itself. */
+  /** Returns the values that describe the cluster as this node sees it, such as its peers. */
   public PlaceholderValues ofCluster(String node) {
     Map<String, String> scalars = new HashMap<>();
     Map<String, List<String>> lists = new HashMap<>();
@@ -76,7 +78,8 @@ public record ClusterPlaceholders(
     // References to a node, such as {n1.address}.
     for (ServerLocation each : internal) {
       scalars.put(each.node() + ".address", each.address());
-      each.ports().forEach((port, number) -> scalars.put(each.node() + "." + port, "" + number));
+      each.ports()
+          .forEach((portName, number) -> scalars.put(each.node() + "." + portName, "" + number));
     }
     // References to a role, such as {db.members}. A single value is that of the role's first node.
     List<RoleDescription> namedRoles = store.hasRoles() ? store.roles() : List.of();
@@ -98,7 +101,8 @@ public record ClusterPlaceholders(
             scalars.put(prefix + Placeholders.IP, first.ip());
             first
                 .relayPorts()
-                .forEach((port, number) -> scalars.put(prefix + port, String.valueOf(number)));
+                .forEach(
+                    (portName, number) -> scalars.put(prefix + portName, String.valueOf(number)));
           });
     }
     // The server's own ports take precedence over cluster values of the same name.
@@ -125,23 +129,23 @@ public record ClusterPlaceholders(
   }
 
   /**
-   * The members that a node knows at its start. Spares join in order, so each knows the earlier
-   * spares.
+   * The members that a node knows at its start. Spares (nodes that join later) join in order, so
+   * each knows the earlier spares.
    */
   private List<String> initialMembers(String node) {
     RoleDescription role = store.roleOf(node);
     return role.startup()
         .spareFor()
-        .map(targetRole -> store.nodesAndSpares(store.role(targetRole)))
+        .map(roleToJoin -> store.nodesAndSpares(store.role(roleToJoin)))
         .map(all -> all.subList(0, all.indexOf(node) + 1))
         .orElse(role.nodes());
   }
 
   /** The {@code host:port} at which peers reach each node, through Minos' relay if there is one. */
-  private List<String> relayAddresses(List<String> nodes, String port) {
+  private List<String> relayAddresses(List<String> nodes, String portName) {
     return nodes.stream()
         .map(this::internal)
-        .map(server -> server.address() + ":" + server.relayPorts().get(port))
+        .map(server -> server.address() + ":" + server.relayPorts().get(portName))
         .toList();
   }
 

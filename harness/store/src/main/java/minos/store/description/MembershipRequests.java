@@ -43,7 +43,7 @@ public record MembershipRequests(
     }
   }
 
-  public boolean isAutoJoin() {
+  public boolean serversJoinByThemselves() {
     return changes.isEmpty();
   }
 

@@ -35,13 +35,13 @@ public record RoleDescription(
    *
    * @param dependsOn the roles that must be ready first
    * @param spareFor the role for which these nodes are spares
-   * @param isJob whether the programs exit when they have done their work
+   * @param isOneOffJob whether the programs exit when they have done their work
    * @param attached where the servers are already running; empty if Minos starts them
    */
   public record Startup(
       List<String> dependsOn,
       Optional<String> spareFor,
-      boolean isJob,
+      boolean isOneOffJob,
       Optional<Attachment> attached) {}
 
   /**
@@ -73,21 +73,23 @@ public record RoleDescription(
 
   /** The server settings of the version that the role's first node starts with. */
   public ServerDescription server() {
-    return versions.initial(1).server();
+    return versions.initialVersionOf(1).server();
   }
 
   /** The number of a node within the role, from 1. */
-  public int index(String node) {
+  public int numberInRole(String node) {
     return Math.max(0, nodes().indexOf(node)) + 1;
   }
 
   public StoreVersion initialVersion(String node) {
-    return versions.initial(index(node));
+    return versions.initialVersionOf(numberInRole(node));
   }
 
   /** The service of the compose file that a node runs; empty if there is none. */
   public Optional<ComposeService> service(String node) {
-    return services.isEmpty() ? Optional.empty() : Optional.of(services.get(index(node) - 1));
+    return services.isEmpty()
+        ? Optional.empty()
+        : Optional.of(services.get(numberInRole(node) - 1));
   }
 
   /** The image of a node; empty if it runs only as a process. */
@@ -96,7 +98,7 @@ public record RoleDescription(
   }
 
   public boolean hasImage() {
-    return !services.isEmpty() || versions.initial(1).image().isPresent();
+    return !services.isEmpty() || versions.initialVersionOf(1).image().isPresent();
   }
 
   public boolean hasCommand() {
@@ -156,7 +158,7 @@ public record RoleDescription(
         .forEach(port ->
             numbers.put(
                 port.name(),
-                port.numberAt(nodeNumber(node), numbers).orElse(firstPort + numbers.size())));
+                port.numberOnNode(nodeNumber(node), numbers).orElse(firstPort + numbers.size())));
     return numbers;
   }
 

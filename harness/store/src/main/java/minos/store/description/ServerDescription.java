@@ -38,7 +38,7 @@ public record ServerDescription(
     Duration headStart,
     boolean autoRestarts,
     Optional<Pattern> expectedExit,
-    MachineSetup machine) {
+    MachineSetup machineSetup) {
 
   private static final String PREPARED_MARKER_FILE = ".minos-prepared";
 
@@ -117,7 +117,7 @@ public record ServerDescription(
             .orElse(program.folder);
     List<String> serverArgv = argv(values).stream().map(this::absoluteIfFile).toList();
     argv.addAll(withPrepareScript(serverArgv, values, /* needsSync= */ false));
-    return StoreCommandFactory.of(argv, program.folder, environment(values)).inFolder(folder);
+    return StoreCommandFactory.create(argv, program.folder, environment(values)).inFolder(folder);
   }
 
   /**

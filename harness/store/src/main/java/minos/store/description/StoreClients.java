@@ -30,7 +30,7 @@ public record StoreClients(
     ConnectionSettings connection,
     List<Workload> customWorkloads,
     Optional<RequestDescription> state) {
-  public StateRequest stateRequest() {
+  public StateRequest stateRequestKind() {
     return state
         .map(call -> call.request().sendsArgument("key") ? StateRequest.BY_KEY : StateRequest.WHOLE)
         .orElse(StateRequest.NONE);

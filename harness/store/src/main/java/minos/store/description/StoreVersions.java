@@ -40,7 +40,7 @@ public record StoreVersions(
    *
    * @param number the number of the server, from 1
    */
-  public StoreVersion initial(int number) {
+  public StoreVersion initialVersionOf(int number) {
     return named(initialVersions.get(Math.min(number, initialVersions.size()) - 1));
   }
 }

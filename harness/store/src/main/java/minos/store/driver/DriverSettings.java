@@ -6,7 +6,7 @@ import minos.check.anomaly.Isolation;
 import minos.store.http.ConnectionSettings;
 
 /**
- * The connection settings of a driver.
+ * The connection settings of a driver: one of Minos's built-in clients, such as that for Redis.
  *
  * @param servers in the order of the nodes
  * @param user empty if the store needs no login

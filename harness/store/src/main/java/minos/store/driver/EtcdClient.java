@@ -28,7 +28,7 @@ final class EtcdClient implements Client {
   private final EtcdRevisions revisions;
 
   /**
-   * Creates a client that uses a shared gateway.
+   * Creates a client that shares the connections to etcd's JSON gateway with other clients.
    *
    * @param defaultServer the index of the server for operations that name no node, modulo the
    *     number of servers
@@ -54,23 +54,23 @@ final class EtcdClient implements Client {
     if (StoreOperations.objectKind(invocation).equals(EtcdRevisions.OBJECT_KIND)) {
       time.offload(
           () -> revisions.perform(invocation, server),
-          result -> done.accept(completion(invocation, server.node(), result)));
+          result -> done.accept(completionOfResult(invocation, server.node(), result)));
       return;
     }
     if (invocation.f().equals("watch")) {
       long afterRevision = OperationArguments.requireLong(invocation, invocation.value());
       time.offload(
           () -> watch.receiveChanges(server, afterRevision),
-          changes -> done.accept(completion(invocation, server.node(), changes)));
+          changes -> done.accept(completionOfResult(invocation, server.node(), changes)));
       return;
     }
     EtcdOperationTranslator translator = EtcdOperationTranslator.of(invocation, gateway.prefix());
     time.offload(
         () -> gateway.send(server, translator.path(), translator.body()),
-        answer -> done.accept(completion(translator, server.node(), answer)));
+        answer -> done.accept(completionOfAnswer(translator, server.node(), answer)));
   }
 
-  private static Completion completion(
+  private static Completion completionOfAnswer(
       EtcdOperationTranslator translator, String node, Attempt<EtcdGateway.Answer> attempt) {
     return switch (attempt) {
       case Attempt.Succeeded<EtcdGateway.Answer>(EtcdGateway.Answer answer) ->
@@ -84,7 +84,7 @@ final class EtcdClient implements Client {
     };
   }
 
-  private static <T> Completion completion(Op op, String node, Attempt<T> attempt) {
+  private static <T> Completion completionOfResult(Op op, String node, Attempt<T> attempt) {
     return switch (attempt) {
       case Attempt.Succeeded<T>(T result) ->
           new Completion(Op.Type.OK, result, Map.of("node", node));

@@ -36,7 +36,7 @@ final class EtcdClientWatch implements AutoCloseable {
                 && !it.hasEnded());
     // A silent watch can mean no changes or a paused server, so ask the server in that case.
     boolean expectsChanges =
-        reusable.filter(EtcdWatch::hasResponses).isPresent()
+        reusable.filter(EtcdWatch::hasQueuedResponses).isPresent()
             || serverHasChanges(server, afterRevision);
     EtcdWatch watch = reusable.isPresent() ? reusable.get() : open(server, afterRevision);
     List<List<?>> changes = watch.drain(expectsChanges ? gateway.timeout() : SHORT_WAIT);

@@ -147,7 +147,7 @@ final class EtcdGateway implements AutoCloseable {
       throws IOException {
     HttpClientPool.Response response = http.send(request(server, path, body, token), timeout());
     JsonNode json = JsonTrees.tryParse(response.text()).orElse(JSON.missingNode());
-    if (json.isMissingNode() && !response.isFramed() && response.status() == OK) {
+    if (json.isMissingNode() && !response.hasExplicitEnd() && response.status() == OK) {
       throw new IOException("the response states no length, and may have been cut off");
     }
     return new Answer(response.status(), json);

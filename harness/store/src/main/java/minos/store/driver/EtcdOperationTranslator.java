@@ -102,7 +102,7 @@ record EtcdOperationTranslator(
   }
 
   private static EtcdOperationTranslator compareAndSet(Op op, String key) {
-    List<?> pair = OperationArguments.casPair(op);
+    List<?> pair = OperationArguments.requirePair(op);
     String expected = Long.toString(OperationArguments.requireLong(op, pair.getFirst()));
     String newValue = Long.toString(OperationArguments.requireLong(op, pair.getLast()));
     ObjectNode transaction = JSON.createObjectNode();

@@ -91,7 +91,7 @@ final class EtcdWatch implements AutoCloseable {
     return !reader.isAlive() && responses.isEmpty();
   }
 
-  boolean hasResponses() {
+  boolean hasQueuedResponses() {
     return !responses.isEmpty();
   }
 

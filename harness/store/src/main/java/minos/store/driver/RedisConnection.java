@@ -178,7 +178,7 @@ final class RedisConnection implements StoreConnection {
       case "monotonic read" -> MapValuedOps.requestedCounters(op, readHash(key));
       case "id generate" -> call(List.of("INCR", key));
       case "log send" -> {
-        List<?> logAndMessage = OperationArguments.casPair(op);
+        List<?> logAndMessage = OperationArguments.requirePair(op);
         String log = prefix + HASH_TAG + "log:" + logAndMessage.getFirst();
         Object length = call(List.of("RPUSH", log, String.valueOf(logAndMessage.getLast())));
         yield OperationArguments.requireLong(op, length) - 1; // The new message's offset.
@@ -260,7 +260,7 @@ final class RedisConnection implements StoreConnection {
    */
   private @Nullable Object compareAndSet(Op op, String key)
       throws IOException, DefiniteFailureException {
-    List<?> expectedAndNew = OperationArguments.casPair(op);
+    List<?> expectedAndNew = OperationArguments.requirePair(op);
     List<@Nullable Object> replies =
         pipeline(List.of(List.of("WATCH", key), List.of("GET", key), List.of("MULTI")));
     Object currentValue = parseValue(replies.get(1));

@@ -89,7 +89,7 @@ final class SqlStatements {
         yield readValue("minos_counter", ID_COUNTER_KEY);
       }
       case "log send" -> {
-        List<?> logAndMessage = OperationArguments.casPair(op);
+        List<?> logAndMessage = OperationArguments.requirePair(op);
         append(logAndMessage.getFirst(), logAndMessage.getLast());
         yield readList(logAndMessage.getFirst()).size() - 1L; // The new message's offset.
       }
@@ -192,7 +192,7 @@ final class SqlStatements {
   }
 
   private @Nullable Object compareAndSet(Op op) throws SQLException, DefiniteFailureException {
-    List<?> expectedAndNew = OperationArguments.casPair(op);
+    List<?> expectedAndNew = OperationArguments.requirePair(op);
     String sql = "UPDATE minos_register SET val = ? WHERE id = ? AND val = ?";
     if (update(sql, expectedAndNew.getLast(), op.key(), expectedAndNew.getFirst()) == 0) {
       throw DefiniteFailureException.dueToState("another value");

@@ -44,8 +44,8 @@ public record StoreDriver(
   }
 
   /**
-   * Removes the run's data on every server, since keys may be sharded. Replicas are expected to
-   * refuse.
+   * Removes the run's data on every server, since keys may be sharded. Read-only replicas refuse,
+   * so one success is enough.
    *
    * @return the last error if no server succeeded
    */

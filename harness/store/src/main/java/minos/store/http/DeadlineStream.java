@@ -42,7 +42,7 @@ final class DeadlineStream extends FilterInputStream {
   }
 
   /** Whether the connection is open and idle: a 1 ms read times out, with neither data nor EOF. */
-  boolean probeIdle() {
+  boolean isOpenAndIdle() {
     try {
       socket.setSoTimeout(1);
       int unused = in.read();

@@ -39,11 +39,12 @@ public final class HttpClientPool implements AutoCloseable {
   /**
    * An HTTP response.
    *
-   * @param isFramed whether the body was chunked or had a known length, which rules out silent
-   *     truncation
+   * @param hasExplicitEnd whether the body was chunked or had a known length, which rules out
+   *     silent truncation
    * @param location the {@code Location} header
    */
-  public record Response(int status, String text, boolean isFramed, Optional<String> location) {}
+  public record Response(
+      int status, String text, boolean hasExplicitEnd, Optional<String> location) {}
 
   /**
    * Sends a request and waits for the whole response.

@@ -169,7 +169,7 @@ final class HttpServerConnection implements AutoCloseable {
    * connection would end with an unknown outcome. Skips the check if data has only just arrived.
    */
   boolean isStillOpen() {
-    return in.hasJustRead() || in.probeIdle();
+    return in.hasJustRead() || in.isOpenAndIdle();
   }
 
   @Override

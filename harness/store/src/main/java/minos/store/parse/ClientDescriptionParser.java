@@ -58,7 +58,7 @@ record ClientDescriptionParser(
   StoreClients parse() {
     Optional<BuiltInClientDescription> builtInClient = builtInClient();
     Optional<ClientProgramDescription> program =
-        builtInClient.isPresent() ? Optional.empty() : program();
+        builtInClient.isPresent() ? Optional.empty() : clientProgram();
     ConnectionSettings connection = new ConnectionSettings(timeout(), tls());
     Optional<String> tlsProblem =
         builtInClient.flatMap(it ->
@@ -104,7 +104,7 @@ record ClientDescriptionParser(
   }
 
   /** Returns the client program; empty if the file has none. */
-  private Optional<ClientProgramDescription> program() {
+  private Optional<ClientProgramDescription> clientProgram() {
     Optional<String> command = root.string(CLIENT);
     Set<String> operations = listedOperationNames();
     if (command.isEmpty()) {
@@ -123,7 +123,7 @@ record ClientDescriptionParser(
             root.location(CLIENT),
             context.folder(),
             Placeholders.parseCommand(
-                root, CLIENT, command.get(), placeholders.namesForCommand(false)),
+                root, CLIENT, command.get(), placeholders.namesForCommand(/* hasMembers= */ false)),
             operations));
   }
 
@@ -149,7 +149,7 @@ record ClientDescriptionParser(
             section,
             protocol.label(),
             section.requiredString(protocol.label(), protocol.exampleAddress()),
-            placeholders.namesForCommand(false));
+            placeholders.namesForCommand(/* hasMembers= */ false));
     return Optional.of(
         new BuiltInClientDescription(
             root.location(CLIENT),
@@ -160,6 +160,7 @@ record ClientDescriptionParser(
             listedOperationNames()));
   }
 
+  /** The key {@code operations} holds either this list of names, or a mapping of requests. */
   private Set<String> listedOperationNames() {
     return root.hasMapping(OPERATIONS) ? Set.of() : new LinkedHashSet<>(root.strings(OPERATIONS));
   }
@@ -215,7 +216,8 @@ record ClientDescriptionParser(
         }
         YamlFields section = workloadsSection.section(name);
         section.requireKnownKeys(GENERATOR, MODEL, CHECKER);
-        if (section.has(MODEL) == section.has(CHECKER)) {
+        boolean hasBothOrNeither = section.has(MODEL) == section.has(CHECKER);
+        if (hasBothOrNeither) {
           throw workloadsSection.error(name, "needs either 'model' or 'checker'");
         }
         workloads.add(
@@ -242,6 +244,6 @@ record ClientDescriptionParser(
             .toList();
     return new UserProgram(
         section.location(key) + ": the " + key,
-        StoreCommandFactory.of(argv, context.folder(), /* environment= */ Map.of()));
+        StoreCommandFactory.create(argv, context.folder(), /* environment= */ Map.of()));
   }
 }

@@ -61,7 +61,7 @@ final class ServerLogFormatParser {
   }
 
   /** Parses the patterns of log lines that trigger faults, are forbidden, or are required. */
-  static LogLineRules parseLogLines(YamlFields root) {
+  static LogLineRules parseLogLineRules(YamlFields root) {
     return new LogLineRules(
         patterns(root, TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));
   }

@@ -158,9 +158,9 @@ public final class StoreDescriptionParser {
             setup(),
             new StoreProfile(
                 ServerLogFormatParser.parseFormat(root),
-                ServerLogFormatParser.parseLogLines(root),
+                ServerLogFormatParser.parseLogLineRules(root),
                 clients.connection().timeout(),
-                clients.stateRequest(),
+                clients.stateRequestKind(),
                 promises.staleReads(),
                 promises.survivesEmptyDisk()),
             ServerDescriptionParser.parseDuration(root, "takeover", Cluster.USUAL_TAKEOVER),
@@ -205,7 +205,8 @@ public final class StoreDescriptionParser {
     List<SetupStep> steps = new ArrayList<>();
     List<String> runningRoles =
         roles.stream()
-            .filter(role -> role.nodeRole().use() != NodeRole.Use.SPARE && !role.startup().isJob())
+            .filter(role ->
+                role.nodeRole().use() != NodeRole.Use.SPARE && !role.startup().isOneOffJob())
             .map(RoleDescription::name)
             .toList();
     for (YamlFields step : root.sections(SETUP)) {

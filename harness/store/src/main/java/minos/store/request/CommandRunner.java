@@ -32,7 +32,7 @@ record CommandRunner(Path folder) {
     try {
       process =
           ProcessGroups.start(
-              StoreCommandFactory.of(argv, folder, OrphanProcessKiller.markerVariables()));
+              StoreCommandFactory.create(argv, folder, OrphanProcessKiller.markerVariables()));
     } catch (IOException e) {
       return new RequestResult.NotSent(String.valueOf(e.getMessage()));
     }

@@ -51,7 +51,8 @@ public record RequestDescription(
      * key 1 (is 7)}.
      */
     JsonNode findInText(String answer, @Nullable Object key) throws JsonProcessingException {
-      if (!pointer.text().contains(VALUE)) {
+      boolean isJsonPointer = !pointer.text().contains(VALUE);
+      if (isJsonPointer) {
         return findInJson(JSON.readTree(answer), key);
       }
       String template = pointer.fillPartially(Map.of("key", String.valueOf(key))).text();
@@ -208,7 +209,7 @@ public record RequestDescription(
   private @Nullable Object parseScalar(@Nullable Object key, String text)
       throws JsonProcessingException {
     String body = unquoted(text.strip());
-    Object wholeAnswer = toHistoryValue(body);
+    Object wholeAnswer = toHistoryValue(body); // null for "" and "null", even with a locator
     if (valueLocator.isEmpty() || wholeAnswer == null) {
       return wholeAnswer;
     }
@@ -233,11 +234,11 @@ public record RequestDescription(
 
   /** Whether the outcome of an operation depends on more than the status of the answer. */
   boolean needsBody(RequestResult.Answer answer) {
-    return (returnsValue && isOk(answer) && !anyMatches(absent, answer))
-        || patterns().anyMatch(AnswerPattern::needsBody);
+    boolean carriesResult = returnsValue && isOk(answer) && !anyMatches(absent, answer);
+    return carriesResult || patterns().anyMatch(AnswerPattern::needsBody);
   }
 
-  /** Returns the number at {@code value} in the answer; 0 if there is none. */
+  /** Returns the number that the value locator finds in the answer; 0 if there is none. */
   private long parseTerm(RequestResult response) {
     if (!(response instanceof RequestResult.Answer answer) || valueLocator.isEmpty()) {
       return 0;

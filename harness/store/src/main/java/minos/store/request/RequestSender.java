@@ -99,7 +99,7 @@ public final class RequestSender implements AutoCloseable {
    * <p>For a read, the check is a second read. The result is still the first answer, since that
    * answer may show a consistency violation.
    */
-  public RequestResult sendAndVerify(
+  public RequestResult sendAndCheckCompleteness(
       RequestDescription description,
       Map<String, String> placeholders,
       Duration timeout,
@@ -168,7 +168,9 @@ public final class RequestSender implements AutoCloseable {
               response.status(),
               response.text(),
               /* errors= */ "",
-              /* maybeTruncatedUri= */ response.isFramed() ? Optional.empty() : Optional.of(uri));
+              /* maybeTruncatedUri= */ response.hasExplicitEnd()
+                  ? Optional.empty()
+                  : Optional.of(uri));
         }
         uri = redirectTarget.get();
         log.recordRedirect(response.status(), uri);

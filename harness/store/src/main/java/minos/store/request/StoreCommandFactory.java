@@ -26,7 +26,8 @@ public final class StoreCommandFactory {
    *
    * @param folder the folder of the description
    */
-  public static LocalProgram of(List<String> argv, Path folder, Map<String, String> environment) {
+  public static LocalProgram create(
+      List<String> argv, Path folder, Map<String, String> environment) {
     Path programs = folder.resolve(PROGRAMS_FOLDER).toAbsolutePath();
     if (!Files.isDirectory(programs)) {
       return new LocalProgram(argv, folder, environment);

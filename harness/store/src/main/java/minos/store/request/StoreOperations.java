@@ -36,7 +36,7 @@ public final class StoreOperations {
           "log",
           "watched");
 
-  private static final Set<String> VOID_OPS =
+  private static final Set<String> OPS_WITHOUT_RESULT =
       Set.of(
           "write",
           "cas",
@@ -48,7 +48,7 @@ public final class StoreOperations {
           "transfer",
           "insert",
           "send-abort");
-  private static final Set<String> NUMERIC_OPS = Set.of("read", "dequeue", "acquire", "send");
+  private static final Set<String> NUMBER_RESULT_OPS = Set.of("read", "dequeue", "acquire", "send");
 
   private StoreOperations() {}
 
@@ -95,13 +95,15 @@ public final class StoreOperations {
 
   /** Whether the operation may take effect once its request is sent. */
   public static boolean mayChangeState(String name) {
-    return name.equals("txn")
-        || name.equals("send-abort")
-        || (!name.equals(Client.STATE) && OperationEffect.of(name, /* value= */ null).mayWrite());
+    if (name.equals("txn") || name.equals("send-abort")) {
+      return true;
+    }
+    boolean isStateQuery = name.equals(Client.STATE);
+    return !isStateQuery && OperationEffect.of(name, /* value= */ null).mayWrite();
   }
 
   public static boolean mayHaveResult(String name) {
-    return !VOID_OPS.contains(name);
+    return !OPS_WITHOUT_RESULT.contains(name);
   }
 
   public static ResultKind resultKind(Op op) {
@@ -113,7 +115,7 @@ public final class StoreOperations {
     if (!BUILT_IN_OBJECTS.contains(object)) {
       return ResultKind.ANY_VALUE_OR_NONE;
     }
-    if (VOID_OPS.contains(name)) {
+    if (OPS_WITHOUT_RESULT.contains(name)) {
       return ResultKind.NONE;
     }
     return switch (name + " " + object) {
@@ -127,7 +129,8 @@ public final class StoreOperations {
           ResultKind.LIST;
       case "read bank", "read monotonic", "inc monotonic", "poll log", "generate id" ->
           ResultKind.ANY_VALUE;
-      default -> NUMERIC_OPS.contains(name) ? ResultKind.NUMBER : ResultKind.ANY_VALUE_OR_NONE;
+      default ->
+          NUMBER_RESULT_OPS.contains(name) ? ResultKind.NUMBER : ResultKind.ANY_VALUE_OR_NONE;
     };
   }
 

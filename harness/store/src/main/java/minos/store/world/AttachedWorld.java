@@ -62,7 +62,7 @@ public final class AttachedWorld implements StoreWorld {
       RoleDescription role = store.roleOf(node);
       Attachment.Addresses addresses =
           (Attachment.Addresses) role.startup().attached().orElseThrow();
-      Attachment.Address address = addresses.all().get(role.index(node) - 1);
+      Attachment.Address address = addresses.all().get(role.numberInRole(node) - 1);
       Map<String, Integer> ports = role.portNumbers(node, address.port());
       // The port of an attached address stands for the first port of the description.
       ports.put(role.server().ports().getFirst().name(), address.port());

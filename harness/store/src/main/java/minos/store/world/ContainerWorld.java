@@ -81,7 +81,7 @@ public final class ContainerWorld implements StoreWorld {
     missing.remove(Capability.SYSTEM_CALLS);
     EngineFaultLimits.markUnavailable(
         missing,
-        diskObstacle.or(() -> SupervisorProbe.local().whyCannotWatch()),
+        diskObstacle.or(() -> SupervisorProbe.local().whyCannotWatchFileCalls()),
         Capability.SYSTEM_CALLS);
     return missing;
   }

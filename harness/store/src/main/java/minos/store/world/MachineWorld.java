@@ -68,7 +68,7 @@ public final class MachineWorld implements StoreWorld {
       boolean canPowerOff =
           store.stream()
               .flatMap(it -> it.faultTargetRoles().stream())
-              .allMatch(role -> role.server().machine().powerOff().isPresent());
+              .allMatch(role -> role.server().machineSetup().powerOff().isPresent());
       if (canPowerOff) {
         missing.remove(Capability.POWER_LOSS);
       } else {
@@ -153,7 +153,7 @@ public final class MachineWorld implements StoreWorld {
 
   private static MachineInstallation installation(StoreDescription store, RoleDescription role)
       throws ClusterFailed {
-    MachineSetup machine = role.server().machine();
+    MachineSetup machine = role.server().machineSetup();
     Path folder = store.source().folder();
     String name =
         (store.name() + "-" + role.name()).replaceAll("[^A-Za-z0-9]+", "-").replaceAll("-$", "");
@@ -176,7 +176,7 @@ public final class MachineWorld implements StoreWorld {
   private static ServerLaunch serverLaunch(
       ServerDescription server, ClusterPlaceholders placeholders, String node)
       throws FaultNotInjected {
-    PlaceholderValues values = placeholders.ofServer(node);
+    PlaceholderValues values = placeholders.valuesForServer(node);
     ServerLocation location = placeholders.internal(node);
     List<ServerFile> files = new ArrayList<>();
     for (FileTemplate template : server.files().templates()) {
@@ -187,7 +187,7 @@ public final class MachineWorld implements StoreWorld {
       }
       files.add(file);
     }
-    boolean canLosePower = server.machine().powerOff().isPresent();
+    boolean canLosePower = server.machineSetup().powerOff().isPresent();
     return new ServerLaunch(
         /* prelude= */ "",
         server.withPrepareScript(server.argv(values), values, /* needsSync= */ canLosePower),
@@ -200,13 +200,13 @@ public final class MachineWorld implements StoreWorld {
 
   private static Optional<PowerSwitch> powerSwitch(
       ClusterPlaceholders placeholders, String node, String host) {
-    MachineSetup machine = placeholders.store().roleOf(node).server().machine();
+    MachineSetup machine = placeholders.store().roleOf(node).server().machineSetup();
     Map<String, String> values =
         Map.of(
             MachineSetup.HOST, host, "id", node, "address", placeholders.internal(node).address());
     Function<TextTemplate, LocalProgram> toProgram =
         script ->
-            StoreCommandFactory.of(
+            StoreCommandFactory.create(
                     List.of("sh", "-c", script.asScript().fill(values)),
                     placeholders.store().source().folder(),
                     /* environment= */ Map.of())

@@ -80,7 +80,7 @@ public final class ProcessWorld implements StoreWorld {
     // Faults on files work wherever Minos can intercept system calls.
     missing.keySet().removeAll(ServerSupervisors.FILE_FAULTS);
     SupervisorProbe.local()
-        .whyCannotWatch()
+        .whyCannotWatchFileCalls()
         .ifPresent(why -> ServerSupervisors.FILE_FAULTS.forEach(fault -> missing.put(fault, why)));
     missing.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
     missing.put(
@@ -100,7 +100,7 @@ public final class ProcessWorld implements StoreWorld {
     // The servers are not given the relays' addresses, so Minos must redirect their connections.
     Optional<String> reason =
         store.hasPeers()
-            ? SupervisorProbe.local().whyCannotRedirect()
+            ? SupervisorProbe.local().whyCannotRedirectConnections()
             : Optional.of("its servers do not know one another");
     return reason.map(why -> store.source().file() + " has no {PORT.link}, and " + why);
   }
@@ -129,7 +129,8 @@ public final class ProcessWorld implements StoreWorld {
                       prepareLaunch(
                           server,
                           location,
-                          new ClusterPlaceholders(store, locations, locations).ofServer(node)),
+                          new ClusterPlaceholders(store, locations, locations)
+                              .valuesForServer(node)),
                   server::logs,
                   server.files()::kindMatcher,
                   server.startTimeout(),

@@ -88,7 +88,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .map(each -> each.node().equals(node) ? location : each)
             .toList();
     PlaceholderValues values =
-        new ClusterPlaceholders(store, allServers, allServers).ofServer(node);
+        new ClusterPlaceholders(store, allServers, allServers).valuesForServer(node);
     Optional<ComposeContainer> composeContainer =
         service(node).map(service -> new ComposeContainer(service, image));
     Map<String, String> environment = new TreeMap<>();
@@ -188,7 +188,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     return store.faultTargetRoles().stream()
         .flatMap(role ->
             role
-                .image(firstNode, role.versions().initial(/* number= */ 1), store.name())
+                .image(firstNode, role.versions().initialVersionOf(/* number= */ 1), store.name())
                 .flatMap(image -> whyNoClockFaults(image.name(), role.server()))
                 .stream())
         .findFirst();

@@ -163,7 +163,7 @@ class GrpcRequestTest {
 
   private RequestResult send(RequestDescription call) {
     try (RequestSender sender = new RequestSender(folder, Optional.empty())) {
-      return sender.sendAndVerify(
+      return sender.sendAndCheckCompleteness(
           call,
           Map.of("key", "k", "value", "18446744073709551615"),
           Duration.ofSeconds(30),

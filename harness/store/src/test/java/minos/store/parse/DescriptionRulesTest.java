@@ -38,10 +38,10 @@ class DescriptionRulesTest {
         IntStream.rangeClosed(1, 3).mapToObj(DescriptionRulesTest::server).toList();
     ClusterPlaceholders cluster = new ClusterPlaceholders(store, all, all);
 
-    assertEquals(List.of("first"), store.mainRole().server().argv(cluster.ofServer("n1")));
+    assertEquals(List.of("first"), store.mainRole().server().argv(cluster.valuesForServer("n1")));
     assertEquals(
         List.of("kv", "2", "n1,101;n2,102;n3,103", "101"),
-        store.mainRole().server().argv(cluster.ofServer("n3")));
+        store.mainRole().server().argv(cluster.valuesForServer("n3")));
   }
 
   @Test
@@ -51,7 +51,10 @@ class DescriptionRulesTest {
     List<ServerLocation> all = List.of(server(1));
 
     LocalProgram program =
-        store.mainRole().server().command(new ClusterPlaceholders(store, all, all).ofServer("n1"));
+        store
+            .mainRole()
+            .server()
+            .command(new ClusterPlaceholders(store, all, all).valuesForServer("n1"));
 
     assertEquals(Path.of("/d1"), program.folder());
     assertEquals(

@@ -90,7 +90,7 @@ class RoleParserTest {
             .files()
             .templates()
             .getFirst()
-            .fill(cluster(store).ofServer("n5").asStrings()));
+            .fill(cluster(store).valuesForServer("n5").asStrings()));
   }
 
   @Test
@@ -119,7 +119,7 @@ class RoleParserTest {
             new StoreChoices(Map.of(), Map.of("", 3)));
 
     assertEquals("db n1 n2 n3 · init n4 (helper) · ui n5 (helper)", store.nodeRoles().describe());
-    assertTrue(store.role("init").startup().isJob());
+    assertTrue(store.role("init").startup().isOneOffJob());
     assertEquals(
         List.of(List.of(), List.of("n4"), List.of()),
         StartOrder.stagesOf(store).stream().map(StartOrder.Stage::awaitHealthy).toList());
@@ -190,6 +190,7 @@ class RoleParserTest {
   }
 
   private static String command(ClusterPlaceholders cluster, String node) {
-    return String.join(" ", cluster.store().roleOf(node).server().argv(cluster.ofServer(node)));
+    return String.join(
+        " ", cluster.store().roleOf(node).server().argv(cluster.valuesForServer(node)));
   }
 }

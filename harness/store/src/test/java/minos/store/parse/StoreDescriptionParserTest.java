@@ -194,6 +194,6 @@ class StoreDescriptionParserTest {
   private static PlaceholderValues values(
       StoreDescription store, int number, List<ServerLocation> all) {
     return new ClusterPlaceholders(store.withNodes(Deployment.nodeNames(all.size())), all, all)
-        .ofServer("n" + number);
+        .valuesForServer("n" + number);
   }
 }

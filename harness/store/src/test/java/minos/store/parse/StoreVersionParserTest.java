@@ -94,7 +94,7 @@ class StoreVersionParserTest {
 
   private List<String> atStart(String yaml) throws Exception {
     StoreVersions versions = store(yaml).mainRole().versions();
-    return IntStream.rangeClosed(1, 4).mapToObj(n -> versions.initial(n).name()).toList();
+    return IntStream.rangeClosed(1, 4).mapToObj(n -> versions.initialVersionOf(n).name()).toList();
   }
 
   private static LocalProgram command(StoreVersion version) {

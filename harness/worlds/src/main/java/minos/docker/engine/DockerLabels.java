@@ -28,7 +28,7 @@ public final class DockerLabels {
    * Marks nodes whose image lacks the tools for network faults. The value is the id of the sidecar
    * container that owns the network namespace.
    */
-  public static final String NETWORK = "minos.network";
+  public static final String NETWORK_SIDECAR = "minos.network";
 
   /** An image label; the value is a hash of the image's source files. */
   public static final String FINGERPRINT = "minos.fingerprint";

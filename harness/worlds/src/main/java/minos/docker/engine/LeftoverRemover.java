@@ -108,7 +108,7 @@ public final class LeftoverRemover {
           remaining.retainAll(find(engine));
           return remaining.isEmpty();
         };
-    if (!remaining.isEmpty() && !Polling.untilWithBackoff(REMOVAL_TIMEOUT, areGone)) {
+    if (!remaining.isEmpty() && !Polling.untilWithLongPauses(REMOVAL_TIMEOUT, areGone)) {
       throw new ClusterFailed("cannot remove leftovers of a killed run: " + remaining);
     }
   }

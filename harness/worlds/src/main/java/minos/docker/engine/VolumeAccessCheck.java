@@ -6,7 +6,7 @@ import java.util.Optional;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
 
-/** Checks whether files in the volumes of containers can be changed. */
+/** Checks whether Minos can change files in Docker volumes directly, from outside a container. */
 public final class VolumeAccessCheck {
   private VolumeAccessCheck() {}
 

@@ -191,8 +191,8 @@ public final class ContainerAddressingProbe {
   }
 
   /**
-   * The hosts where published ports may be reachable. Normally loopback; the network's gateways if
-   * Minos itself runs in one of the engine's containers.
+   * The hosts where published ports may be reachable. Normally loopback; if Minos itself runs in
+   * one of the engine's containers, the gateways of that container's networks.
    */
   private List<String> candidateHosts() {
     try {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * An IPv4 CIDR block.
  *
  * @param networkAddress the network address as an unsigned 32-bit number, host part zero
- * @param prefixLength the prefix length
+ * @param prefixLength the number of network bits, such as 24
  */
 public record Subnet(long networkAddress, int prefixLength) {
   private static final int GATEWAY_OCTET = 1;
@@ -73,7 +73,7 @@ public record Subnet(long networkAddress, int prefixLength) {
     return address(GATEWAY_OCTET);
   }
 
-  /** The gateway of the subnet that contains this address. */
+  /** The gateway of the /24 subnet that contains this address. */
   public static String gatewayOf(String nodeAddress) {
     return containing(nodeAddress).gateway();
   }

@@ -35,7 +35,7 @@ public final class AdoptedContainer implements ServerProcess {
   /**
    * Wraps a running container.
    *
-   * @param toolsId the id of the container from {@link #createTools}
+   * @param toolsId the id of the container from {@link #createToolsSidecar}
    */
   public AdoptedContainer(
       Engine engine, String name, String id, String toolsId, IpAddressPreserver addressPreserver) {
@@ -55,7 +55,7 @@ public final class AdoptedContainer implements ServerProcess {
   }
 
   /** Creates the tools container for a container, and returns the new id. */
-  public static String createTools(Engine engine, String id, Map<String, String> labels) {
+  public static String createToolsSidecar(Engine engine, String id, Map<String, String> labels) {
     HostConfig hostConfig =
         HostConfig.newHostConfig()
             .withNetworkMode("container:" + id)

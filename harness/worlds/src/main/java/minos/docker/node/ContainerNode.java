@@ -21,9 +21,9 @@ import minos.host.HostNode;
 import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 import minos.host.syscall.CallFaultInjector;
-import minos.host.syscall.CallStatistics;
 import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
+import minos.host.syscall.SyscallStatistics;
 
 /** A node in a container. Adds the faults that need Docker: resource limits and file damage. */
 public final class ContainerNode extends HostNode {
@@ -83,7 +83,7 @@ public final class ContainerNode extends HostNode {
   }
 
   /** Enables system call faults if the spec requests them. Call before the first start. */
-  public void watchSyscalls(CallStatistics statistics) {
+  public void watchSyscalls(SyscallStatistics statistics) {
     if (spec.settings().watchedCalls()) {
       List<PathMatcher> logFileMatchers =
           spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();

@@ -130,12 +130,14 @@ public final class DockerObjectManager {
       List<Bind> binds = new ArrayList<>(createToolsVolume(node, name, nodeLabels));
       hostConfig.withBinds(binds);
       CreateContainerCmd command = engine.client().createContainerCmd(image(node));
+      // Without tools for network faults in the image, a sidecar gets the address and the config
+      // built so far. The server then gets a new config that joins the sidecar's network.
       if (spec.hasTools()) {
         configureAddress(command, node, address, hostConfig);
       } else {
         String sidecarId = createSidecar(node, address, hostConfig, nodeLabels);
         sidecar = Optional.of(sidecarId);
-        nodeLabels.put(DockerLabels.NETWORK, sidecarId);
+        nodeLabels.put(DockerLabels.NETWORK_SIDECAR, sidecarId);
         hostConfig = HostConfig.newHostConfig().withNetworkMode("container:" + sidecarId);
       }
       for (int i = 0; i < node.dataPaths().size(); i++) {
@@ -160,8 +162,9 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates an empty volume for the tools that launch the server, if the node needs them. The
-   * node's sidecar container mounts the volume first, so Docker fills it from the sidecar's image.
+   * Creates an empty volume for the tools that launch the server, if its clocks can be set or its
+   * system calls are watched. The node's sidecar container mounts the volume first, so Docker fills
+   * it from the sidecar's image.
    */
   private List<Bind> createToolsVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {

@@ -83,7 +83,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
   private ContainerNode toNode(Container container) {
     String name = container.getLabels().getOrDefault(DockerLabels.NODE, "");
     Optional<String> sidecarId =
-        Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK));
+        Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK_SIDECAR));
     ContainerSpec.NodeSpec spec =
         new ContainerSpec.NodeSpec(
             name,

@@ -63,7 +63,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
       throw servers.notReady(
           servers.nodes().getFirst().name(), store.whyNotReady() + ", " + timeoutMessage.get());
     }
-    servers.ready(store::restarts);
+    servers.ready(store::restartsOnExit);
     try {
       store.proveReady();
     } catch (FaultNotInjected e) {
@@ -91,7 +91,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
     List<Attempt<Boolean>> results = new ArrayList<>(); // gets one element when the polling ends
     time.offload(
         () ->
-            Polling.untilWithBackoff(
+            Polling.untilWithLongPauses(
                 timeout,
                 () -> {
                   if (isWaitAbandoned.get() || isDone.holds()) {

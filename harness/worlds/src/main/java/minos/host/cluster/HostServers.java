@@ -72,7 +72,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   protected void useClocks(HostNode node, ClockProbe probe) {
     ServerClocks serverClocks = new ServerClocks(node, probe);
     clocks.put(node.name(), serverClocks);
-    node.use(serverClocks);
+    node.enableFaults(serverClocks);
   }
 
   @Override
@@ -99,7 +99,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public boolean keepsClientsFrom(String node) {
+  public boolean isPartitionedFromClients(String node) {
     return network.isCutFromClients(node);
   }
 
@@ -152,7 +152,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     }
     VdsoClock clock = new VdsoClock(node.name(), node::localPids);
     clock.selfTest();
-    node.use(clock);
+    node.enableFaults(clock);
     return clock;
   }
 

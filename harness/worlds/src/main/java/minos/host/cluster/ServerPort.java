@@ -36,7 +36,7 @@ public record ServerPort(
    *
    * @param earlierPorts the numbers of the node's ports declared before this one, by name
    */
-  public OptionalInt numberAt(int nodeNumber, Map<String, Integer> earlierPorts) {
+  public OptionalInt numberOnNode(int nodeNumber, Map<String, Integer> earlierPorts) {
     if (nodeNumber <= numbersByNode.size()) {
       return OptionalInt.of(numbersByNode.get(nodeNumber - 1));
     }

@@ -36,7 +36,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
   }
 
   /** Whether the active partition separates a node from clients, and thus from Minos. */
-  default boolean keepsClientsFrom(String node) {
+  default boolean isPartitionedFromClients(String node) {
     return false;
   }
 
@@ -46,7 +46,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
    * @param internal the server as other servers reach it
    * @param external the server as this machine reaches it
    */
-  default List<String> silentPorts(ServerLocation internal, ServerLocation external) {
+  default List<String> closedPorts(ServerLocation internal, ServerLocation external) {
     return external.closedPorts();
   }
 

@@ -20,13 +20,13 @@ import minos.cluster.capability.StoreFaults;
 public interface StoreAdapter
     extends ClientSource, LeaderSource, EventSource, StoreFaults, AutoCloseable {
   /** Whether a server that exits is restarted, as systemd would do. */
-  default boolean restarts() {
+  default boolean restartsOnExit() {
     return false;
   }
 
   /** Whether this node is restarted when it exits. */
-  default boolean restarts(String node) {
-    return restarts();
+  default boolean restartsOnExit(String node) {
+    return restartsOnExit();
   }
 
   /**

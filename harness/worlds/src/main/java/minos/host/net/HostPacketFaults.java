@@ -48,7 +48,7 @@ final class HostPacketFaults {
         node -> {
           Set<String> affectedPeers = strengthByPeer(node, liveHosts).keySet();
           return ClusterHosts.runOrFail(
-              node, PacketFaultScripts.probe(disturbance.trouble(), affectedPeers));
+              node, PacketFaultScripts.sendTestPackets(disturbance.trouble(), affectedPeers));
         });
     List<String> effects = new ArrayList<>();
     for (Host node : liveHosts) {

@@ -138,7 +138,7 @@ final class PacketFaultScripts {
    * Sends 100 datagrams to each peer. For a rate limit, each datagram is 1 kB of zero digits;
    * otherwise it is one letter.
    */
-  static String probe(Trouble faultType, Iterable<String> peers) {
+  static String sendTestPackets(Trouble faultType, Iterable<String> peers) {
     String printfArguments = faultType == Trouble.RATE ? "'%01000d' 0" : "m";
     return "for peer in %s; do for i in {1..100}; do printf %s >/dev/udp/$peer/%d; done; done 2>/dev/null || true\n"
         .formatted(String.join(" ", peers), printfArguments, PartitionScripts.PROBE_PORT);

@@ -160,7 +160,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
    * does not.
    */
   @Override
-  public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
+  public List<String> closedPorts(ServerLocation internal, ServerLocation external) {
     return internal.ports().entrySet().stream()
         .filter(port -> !internal.optionalPorts().contains(port.getKey()))
         .filter(

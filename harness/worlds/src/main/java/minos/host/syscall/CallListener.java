@@ -70,7 +70,7 @@ final class CallListener implements AutoCloseable {
 
   private volatile boolean closed;
   private OptionalLong latestId = OptionalLong.empty();
-  private volatile boolean hasLostCall;
+  private volatile boolean hasInterruptedCall;
 
   /** An intercepted system call, whose thread is blocked. */
   final class Call {
@@ -219,7 +219,7 @@ final class CallListener implements AutoCloseable {
         if (Libc.ioctl(descriptor, NOTIF_RECV, notification) == 0) {
           Call call = new Call(notification);
           if (latestId.isPresent() && call.id != latestId.getAsLong() + 1) {
-            hasLostCall = true;
+            hasInterruptedCall = true;
           }
           latestId = OptionalLong.of(call.id);
           handler.accept(call);
@@ -305,8 +305,8 @@ final class CallListener implements AutoCloseable {
    * Whether a signal interrupted a call before this listener received it, as shown by a gap in the
    * ids. Such a call fails with EINTR unless the program's signal handler uses {@code SA_RESTART}.
    */
-  boolean hasLostCall() {
-    return hasLostCall;
+  boolean hasInterruptedCall() {
+    return hasInterruptedCall;
   }
 
   /** Waits briefly for the last processes of a killed program, which may still be writing. */

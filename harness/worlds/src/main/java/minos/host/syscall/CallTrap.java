@@ -43,7 +43,7 @@ final class CallTrap {
   final Set<String> seenKinds = new ConcurrentSkipListSet<>();
 
   private final CallPoint target;
-  private final CallStatistics statistics;
+  private final SyscallStatistics statistics;
   private final RealTime sinceTrapSet = new RealTime();
   private final SplittableRandom random;
   private final Map<String, Integer> callsByKind = new HashMap<>();
@@ -59,7 +59,7 @@ final class CallTrap {
   private Runnable resumeCall = () -> {};
   private Runnable failCall = () -> {};
 
-  CallTrap(CallPoint target, CallStatistics statistics) {
+  CallTrap(CallPoint target, SyscallStatistics statistics) {
     this.target = target;
     this.statistics = statistics;
     this.random = new SplittableRandom(target.kind().hashCode());
@@ -145,7 +145,7 @@ final class CallTrap {
    * the hits, and the catch-up that follows only a few.
    */
   private boolean isOnFirstFile(String kind) {
-    String filePattern = CallStatistics.patternOf(kind);
+    String filePattern = SyscallStatistics.patternOf(kind);
     if (firstFilePattern.isEmpty()) {
       firstFilePattern = filePattern;
     }

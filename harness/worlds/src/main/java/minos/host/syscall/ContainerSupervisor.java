@@ -30,7 +30,7 @@ public final class ContainerSupervisor extends Supervisor {
    * @param dataFolder the data folder as the server sees it
    */
   public ContainerSupervisor(
-      Path dataFolder, Predicate<Path> isDiagnosticLog, CallStatistics statistics) {
+      Path dataFolder, Predicate<Path> isDiagnosticLog, SyscallStatistics statistics) {
     super(dataFolder, isDiagnosticLog, statistics);
   }
 

@@ -11,7 +11,7 @@ public final class CoreLimit {
 
   /** Raises the core size limit if it is 0; does nothing if Minos lacks permission. */
   public static void raise(long pid) {
-    boolean canCallLibc = SupervisorProbe.local().whyCannotWatch().isEmpty();
+    boolean canCallLibc = SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty();
     if (!canCallLibc) {
       return;
     }

@@ -220,7 +220,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   }
 
   /**
-   * The call's name as it appears in a {@linkplain CallStatistics call kind}, such as {@code
+   * The call's name as it appears in a {@linkplain SyscallStatistics call kind}, such as {@code
    * fsync}; empty if faults never target this call.
    */
   String kindName() {

@@ -37,7 +37,8 @@ public final class FileCallRecorder implements AutoCloseable {
 
   /** Whether this machine can record a shell command without changing its behavior. */
   public static boolean canWatch(String command) {
-    return SupervisorProbe.local().whyCannotWatch().isEmpty() && !SET_UID.matcher(command).find();
+    return SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty()
+        && !SET_UID.matcher(command).find();
   }
 
   public FileCallRecorder(Path socket) throws IOException {

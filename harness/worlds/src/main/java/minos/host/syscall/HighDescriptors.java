@@ -102,7 +102,7 @@ final class HighDescriptors {
    * Whether Minos assigned the call's descriptor. The kernel would not pick a high number while
    * lower numbers are free.
    */
-  static boolean isUsedBy(CallListener.Call call) {
+  static boolean wasAssignedByMinos(CallListener.Call call) {
     return (int) call.argument(0) >= FIRST && hasFewDescriptors(call);
   }
 

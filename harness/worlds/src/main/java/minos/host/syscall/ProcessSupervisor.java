@@ -67,7 +67,7 @@ public final class ProcessSupervisor extends Supervisor {
       boolean allowsAsynchronousIo,
       Optional<Function<InetSocketAddress, OptionalInt>> redirects,
       Predicate<Path> isDiagnosticLog,
-      CallStatistics statistics) {
+      SyscallStatistics statistics) {
     private boolean watches(SystemCall call) {
       return call == SystemCall.CONNECT ? redirects.isPresent() : calls != WatchedCalls.NONE;
     }

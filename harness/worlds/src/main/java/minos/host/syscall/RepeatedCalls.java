@@ -76,7 +76,7 @@ final class RepeatedCalls {
     if (isWriteWithoutSync && hasByteCountArgument) {
       handlersByCall.put(key(call), onRepeat);
     } else if (call.syscall.effect == Effect.FSYNC
-        && HighDescriptors.isUsedBy(call)
+        && HighDescriptors.wasAssignedByMinos(call)
         && !file.toString().endsWith(" (deleted)")) {
       // Cache syncs only on descriptors that Minos assigned. The server could reuse any other
       // descriptor for a folder, and Minos must not miss the sync of a folder.

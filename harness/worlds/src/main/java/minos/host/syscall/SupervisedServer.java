@@ -123,7 +123,7 @@ public final class SupervisedServer implements Saboteur {
    * Whether the server has exited because of an EINTR that the interception of its calls caused.
    */
   public boolean hasExitedOnEintr() {
-    return supervisor.listener().filter(CallListener::hasLostCall).isPresent()
+    return supervisor.listener().filter(CallListener::hasInterruptedCall).isPresent()
         && EINTR_MESSAGE.matcher(node.lastWords()).find();
   }
 

@@ -11,7 +11,7 @@ import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
 
 /**
- * Intercepts one server's system calls, across restarts. Counts them by {@link CallStatistics
+ * Intercepts one server's system calls, across restarts. Counts them by {@link SyscallStatistics
  * kind}, such as {@code fsync *.wal after write}, and blocks the call that a fault's {@link
  * CallTrap} waits for. Subclasses answer all other calls: they let them proceed, or supply a
  * result.
@@ -24,7 +24,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   static final int ENOSPC = 28;
 
   final Path dataFolder;
-  final CallStatistics statistics;
+  final SyscallStatistics statistics;
 
   /** Matches files that are not data, such as the server's diagnostic log. */
   private final Predicate<Path> isDiagnosticLog;
@@ -36,7 +36,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   private long writtenBytes;
   private volatile boolean hasSteadyLeader;
 
-  Supervisor(Path dataFolder, Predicate<Path> isDiagnosticLog, CallStatistics statistics) {
+  Supervisor(Path dataFolder, Predicate<Path> isDiagnosticLog, SyscallStatistics statistics) {
     this.dataFolder = dataFolder;
     this.isDiagnosticLog = isDiagnosticLog;
     this.statistics = statistics;

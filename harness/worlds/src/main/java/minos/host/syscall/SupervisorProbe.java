@@ -18,10 +18,11 @@ import minos.local.ProcFolder;
  * Whether Minos can intercept system calls on this machine (see {@link ProcessSupervisor}). Probed
  * once with a small program.
  *
- * @param whyCannotWatch why Minos cannot watch system calls on files; empty if it can
- * @param whyCannotRedirect why Minos cannot redirect connections; empty if it can
+ * @param whyCannotWatchFileCalls why Minos cannot watch system calls on files; empty if it can
+ * @param whyCannotRedirectConnections why Minos cannot redirect connections; empty if it can
  */
-public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> whyCannotRedirect) {
+public record SupervisorProbe(
+    Optional<String> whyCannotWatchFileCalls, Optional<String> whyCannotRedirectConnections) {
   /**
    * Creates a file, then connects to 127.0.0.1:0, which succeeds only if the connection is
    * redirected. 2 is AF_INET, and 1 is SOCK_STREAM.
@@ -62,7 +63,7 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
   }
 
   private static SupervisorProbe probe(Path folder) throws IOException {
-    CallStatistics statistics = new CallStatistics();
+    SyscallStatistics statistics = new SyscallStatistics();
     Path data = Files.createDirectory(folder.resolve("data"));
     try (ServerSocket relay =
             new ServerSocket(
@@ -98,7 +99,8 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
               : Optional.of(
                   "this kernel or container does not let Minos redirect connections; in Docker, add"
                       + " --cap-add SYS_PTRACE");
-      return new SupervisorProbe(/* whyCannotWatch= */ Optional.empty(), whyCannotRedirect);
+      return new SupervisorProbe(
+          /* whyCannotWatchFileCalls= */ Optional.empty(), whyCannotRedirect);
     }
   }
 

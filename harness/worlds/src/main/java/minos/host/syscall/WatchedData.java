@@ -29,7 +29,7 @@ final class WatchedData {
   private final Path folder;
   private final UnsyncedData unsynced;
   private final Predicate<Path> isDiagnosticLog;
-  private final CallStatistics statistics;
+  private final SyscallStatistics statistics;
 
   /** Why the running server may sync data without Minos seeing it. */
   private Optional<Spared> untrackableReason = Optional.empty();
@@ -57,7 +57,7 @@ final class WatchedData {
       Path folder,
       UnsyncedData unsynced,
       Predicate<Path> isDiagnosticLog,
-      CallStatistics statistics) {
+      SyscallStatistics statistics) {
     this.folder = folder;
     this.unsynced = unsynced;
     this.isDiagnosticLog = isDiagnosticLog;

@@ -66,7 +66,7 @@ final class DiskPages {
    * @param budget the maximum number of bytes to keep
    * @return the remaining budget; negative if it did not suffice
    */
-  long copy(Path file, long bytes, long budget) throws IOException {
+  long rememberPages(Path file, long bytes, long budget) throws IOException {
     if (knownPages.nextClearBit(0) >= pageCount(bytes)) {
       return budget;
     }
@@ -94,7 +94,7 @@ final class DiskPages {
   }
 
   /** Copies the unknown pages that overlap a range of bytes. */
-  void copyRange(Path file, long from, long to) throws IOException {
+  void rememberRange(Path file, long from, long to) throws IOException {
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
       for (int page = pageAt(from); page < pageCount(to) && content.size() < PAGES_MAX; page++) {
         if (!knownPages.get(page)) {

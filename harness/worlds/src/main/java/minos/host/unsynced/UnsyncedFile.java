@@ -86,16 +86,16 @@ final class UnsyncedFile {
       long unused = copyPages(file, COPY_BYTES_MAX);
     }
     if (from < syncedBytes) {
-      pages.copyRange(file, from, Math.min(from + bytes, syncedBytes));
+      pages.rememberRange(file, from, Math.min(from + bytes, syncedBytes));
       forgetPagesOfSynchronousWrites();
     }
     isBeforeFirstWrite = false;
     sizeBeforeTruncation = OptionalLong.empty();
   }
 
-  /** See {@link DiskPages#copy}. */
+  /** See {@link DiskPages#rememberPages}. */
   long copyPages(Path file, long budget) throws IOException {
-    long remaining = pages.copy(file, syncedBytes, budget);
+    long remaining = pages.rememberPages(file, syncedBytes, budget);
     forgetPagesOfSynchronousWrites();
     return remaining;
   }

@@ -186,7 +186,7 @@ public final class RelayedServers implements Servers {
       Map<String, Integer> portNumbers = new LinkedHashMap<>();
       boolean areDerivedPortsFree = true;
       for (ServerPort port : ports) {
-        OptionalInt fixedPort = port.numberAt(nodeNumber, portNumbers);
+        OptionalInt fixedPort = port.numberOnNode(nodeNumber, portNumbers);
         boolean isDerived = portNumbers.containsKey(port.base());
         if (isDerived) {
           areDerivedPortsFree &= FreePorts.reserve(fixedPort.orElseThrow());

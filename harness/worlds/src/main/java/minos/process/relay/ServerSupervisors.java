@@ -23,9 +23,9 @@ import minos.cluster.PowerLossRule;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
-import minos.host.syscall.CallStatistics;
 import minos.host.syscall.ProcessSupervisor;
 import minos.host.syscall.SupervisorProbe;
+import minos.host.syscall.SyscallStatistics;
 import minos.host.syscall.WatchedCalls;
 import minos.local.LocalProgram;
 import minos.local.ScriptInterpreter;
@@ -77,7 +77,7 @@ public final class ServerSupervisors implements AutoCloseable {
     this.watchesFiles =
         supervision != Supervision.NONE
             && !Collections.disjoint(setup.needs(), FILE_FAULTS)
-            && SupervisorProbe.local().whyCannotWatch().isEmpty();
+            && SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty();
     boolean usesRelayPorts =
         servers.stream().anyMatch(server -> plans.apply(server.node()).usesRelayPorts());
     boolean needsRelay =
@@ -90,12 +90,12 @@ public final class ServerSupervisors implements AutoCloseable {
     boolean shouldRedirect =
         supervision != Supervision.NONE
             && wantsConnectCalls
-            && SupervisorProbe.local().whyCannotRedirect().isEmpty();
+            && SupervisorProbe.local().whyCannotRedirectConnections().isEmpty();
     markUnavailableFaults(supervision, usesRelayPorts);
     if (!watchesFiles && !shouldRedirect) {
       return;
     }
-    CallStatistics callStatistics = new CallStatistics();
+    SyscallStatistics callStatistics = new SyscallStatistics();
     for (ServerLocation server : servers) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();

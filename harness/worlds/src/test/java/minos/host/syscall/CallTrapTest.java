@@ -25,7 +25,7 @@ class CallTrapTest {
     CallTrap trap =
         new CallTrap(
             new CallPoint("fsync wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW),
-            new CallStatistics());
+            new SyscallStatistics());
 
     for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
       assertFalse(trap.tryHold(1, Optional.of(kind), "wal", () -> {}, () -> {}));
@@ -36,7 +36,7 @@ class CallTrapTest {
 
   @Test
   void that_is_armed_prefers_calls_that_no_steady_leader_makes_if_the_store_has_many_files() {
-    CallStatistics kinds = new CallStatistics();
+    SyscallStatistics kinds = new SyscallStatistics();
     String routine = kinds.recordCall("write", Path.of("wal"), new HashMap<>(), true);
     String ofElection = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
     CallPoint fault =
@@ -61,7 +61,7 @@ class CallTrapTest {
   }
 
   private static boolean outlastsFirstFile(int seed) {
-    CallStatistics kinds = new CallStatistics();
+    SyscallStatistics kinds = new SyscallStatistics();
     for (String file : List.of("term", "wal", "snapshot", "index")) {
       kinds.recordCall("write", Path.of(file), new HashMap<>(), false);
     }
@@ -82,7 +82,7 @@ class CallTrapTest {
 
   @Test
   void avoids_a_call_that_another_type_of_fault_has_hit() {
-    CallStatistics kinds = new CallStatistics();
+    SyscallStatistics kinds = new SyscallStatistics();
     String hit = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
     String notHit = kinds.recordCall("truncate", Path.of("wal"), new HashMap<>(), false);
     kinds.recordHit(new CallPoint(hit, false, 0, CallPoint.Action.FAIL, CallPoint.Timing.NOW));
@@ -101,7 +101,7 @@ class CallTrapTest {
 
     assertEquals(
         "write snapshot-*/data",
-        new CallStatistics().recordCall("write", file, new HashMap<>(), false));
+        new SyscallStatistics().recordCall("write", file, new HashMap<>(), false));
   }
 
   @Test
@@ -110,7 +110,7 @@ class CallTrapTest {
         CallPoint.parse("before 'write *-bf*-*d*-a*dd-*/data'; hold 0 ms; kill").orElseThrow();
 
     assertTrue(
-        new CallTrap(recorded, new CallStatistics())
+        new CallTrap(recorded, new SyscallStatistics())
             .tryHold(1, Optional.of("write */data"), "data", () -> {}, () -> {}));
   }
 
@@ -127,7 +127,7 @@ class CallTrapTest {
 
   @Test
   void that_names_a_number_holds_that_call_on_a_file_and_counts_as_no_hit() {
-    CallStatistics statistics = new CallStatistics();
+    SyscallStatistics statistics = new SyscallStatistics();
     CallTrap trap =
         new CallTrap(
             CallPoint.parse("armed; before 'call number 2'; hold 9 ms; go on").orElseThrow(),
@@ -138,12 +138,12 @@ class CallTrapTest {
     assertTrue(trap.tryHold(1, Optional.of("fsync wal"), "wal", () -> {}, () -> {}));
 
     assertEquals("fsync wal", trap.triggered.join().point().kind());
-    assertEquals(new CallStatistics().summary(), statistics.summary());
+    assertEquals(new SyscallStatistics().summary(), statistics.summary());
   }
 
   private static CallTrap armedStall(int seed) {
     String label =
         "armed; before '%s%d'; hold 9 ms; go on".formatted(CallPoint.ANY_KIND_PREFIX, seed);
-    return new CallTrap(CallPoint.parse(label).orElseThrow(), new CallStatistics());
+    return new CallTrap(CallPoint.parse(label).orElseThrow(), new SyscallStatistics());
   }
 }

@@ -32,7 +32,7 @@ final class SupervisedScripts {
    * Skips a test where no supervisor works, unless CI has found that the kernel has what it needs.
    */
   static void requireSupervisor() {
-    Optional<String> obstacle = SupervisorProbe.local().whyCannotWatch();
+    Optional<String> obstacle = SupervisorProbe.local().whyCannotWatchFileCalls();
     if ("true".equals(System.getenv("MINOS_REQUIRE_SUPERVISOR"))) {
       assertEquals(Optional.empty(), obstacle);
     }
@@ -50,7 +50,7 @@ final class SupervisedScripts {
             allowsAsynchronousIo,
             Optional.empty(),
             any -> false,
-            new CallStatistics()));
+            new SyscallStatistics()));
   }
 
   /** A program in Perl that may use the functions of {@code file-calls.pl}. */

@@ -240,7 +240,7 @@ class SupervisorTest {
 
   @Test
   void takes_rare_kinds_of_calls_more_readily_and_those_that_were_hit_less() {
-    CallStatistics kinds = new CallStatistics();
+    SyscallStatistics kinds = new SyscallStatistics();
     Map<String, String> latest = new HashMap<>();
     CallPoint fault =
         new CallPoint(
@@ -266,8 +266,8 @@ class SupervisorTest {
   void avoids_the_calls_that_another_run_has_hit_only_if_they_share_their_hits() {
     CallPoint fault =
         new CallPoint("write wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW);
-    CallStatistics earlier = new CallStatistics();
-    CallStatistics later = new CallStatistics();
+    SyscallStatistics earlier = new SyscallStatistics();
+    SyscallStatistics later = new SyscallStatistics();
     Map<String, Integer> shared = new HashMap<>();
     earlier.shareHitCounts(shared);
     for (int call = 0; call < 1_000; call++) {

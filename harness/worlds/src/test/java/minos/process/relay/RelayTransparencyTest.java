@@ -20,9 +20,9 @@ import java.util.Set;
 import minos.cluster.Grudge;
 import minos.cluster.PowerLossRule;
 import minos.host.cluster.ServerLocation;
-import minos.host.syscall.CallStatistics;
 import minos.host.syscall.ProcessSupervisor;
 import minos.host.syscall.SupervisorProbe;
+import minos.host.syscall.SyscallStatistics;
 import minos.host.syscall.WatchedCalls;
 import minos.local.CommandResult;
 import minos.local.FreePorts;
@@ -132,7 +132,7 @@ class RelayTransparencyTest {
 
   @Test
   void looks_like_a_direct_one_if_it_is_redirected(@TempDir Path data) throws IOException {
-    assumeTrue(SupervisorProbe.local().whyCannotRedirect().isEmpty());
+    assumeTrue(SupervisorProbe.local().whyCannotRedirectConnections().isEmpty());
     ProcessSupervisor.WatchOptions watch =
         new ProcessSupervisor.WatchOptions(
             WatchedCalls.NONE,
@@ -140,7 +140,7 @@ class RelayTransparencyTest {
             false,
             Optional.of(target -> OptionalInt.of(relay.portForRedirect("n1", server, target))),
             file -> false,
-            new CallStatistics());
+            new SyscallStatistics());
     try (ProcessSupervisor supervisor =
         new ProcessSupervisor(data, folder.resolve("calls"), watch)) {
       assertEquals(output(calling(port)), output(supervisor.prepareLaunch(calling(port))));

@@ -25,22 +25,22 @@ final class SampleBank implements SampleObject<List<Long>> {
   @Override
   public Call randomCall(List<Long> state, SplittableRandom random) {
     long from = random.nextLong(ACCOUNTS);
-    long to = (from + random.nextLong(1, ACCOUNTS)) % ACCOUNTS;
+    long to = (from + random.nextLong(1, ACCOUNTS)) % ACCOUNTS; // any other account
     return random.nextBoolean() ? call("read") : call("transfer", from, to, random.nextLong(1, 51));
   }
 
   @Override
   public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
     if (f.equals("read")) {
-      return new Effect<>(state, state);
+      return new Effect<>(state, /* result= */ state);
     }
     int from = arguments.get(0).intValue();
     int to = arguments.get(1).intValue();
     long amount = arguments.get(2);
     if (state.get(from) < amount) {
-      return new Effect<>(state, false);
+      return new Effect<>(state, /* result= */ false);
     }
     List<Long> debited = withElement(state, from, state.get(from) - amount);
-    return new Effect<>(withElement(debited, to, state.get(to) + amount), true);
+    return new Effect<>(withElement(debited, to, state.get(to) + amount), /* result= */ true);
   }
 }

@@ -1,6 +1,6 @@
 package minos.app.init.project;
 
-import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
+import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 import static minos.app.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class DescriptionDraft {
     } else {
       draft.text.line(
           "command: ./store --port {client} --data {data}",
-          OPEN_PREFIX + "what starts one server?");
+          OPEN_QUESTION_PREFIX + "what starts one server?");
       draft.text.line("ports: [client]");
     }
     port.map(CLIENTS_BY_PORT::get)
@@ -130,35 +130,38 @@ public final class DescriptionDraft {
         indent + "ports: [{client: " + port.orElse("8080") + "}]",
         port.isPresent()
             ? "guessed: the usual port of this store"
-            : OPEN_PREFIX + "which port is for clients?");
+            : OPEN_QUESTION_PREFIX + "which port is for clients?");
   }
 
   private void writeContainer(DockerfileFacts dockerfile, Optional<String> port) {
     text.line("build: .", "each server is a container from " + DockerfileFacts.FILE_NAME);
     if (!dockerfile.startsServer()) {
       text.line(
-          "command: ./store", OPEN_PREFIX + "what starts one server? The image starts nothing");
+          "command: ./store",
+          OPEN_QUESTION_PREFIX + "what starts one server? The image starts nothing");
     }
     text.line(
         "ports: [{client: " + port.orElse("8080") + "}]",
         port.isPresent()
             ? "the first that it exposes"
-            : OPEN_PREFIX + "which port is for clients?");
+            : OPEN_QUESTION_PREFIX + "which port is for clients?");
     text.line("member: '{address}:{client}'");
     text.line(
-        "# environment: {PEERS: '{others}'}", OPEN_PREFIX + "how does a server learn its peers?");
+        "# environment: {PEERS: '{others}'}",
+        OPEN_QUESTION_PREFIX + "how does a server learn its peers?");
     if (!dockerfile.hasVolume()) {
       text.line(
-          "# data: [/var/lib/store]", OPEN_PREFIX + "where is the data? Faults of disks need that");
+          "# data: [/var/lib/store]",
+          OPEN_QUESTION_PREFIX + "where is the data? Faults of disks need that");
     }
   }
 
   /** Writes example read and write requests, marked as open questions. */
   public static void writeExampleRequests(DescriptionText text) {
-    text.line("read:", OPEN_PREFIX + "which request reads a key?");
+    text.line("read:", OPEN_QUESTION_PREFIX + "which request reads a key?");
     text.line("  http: GET http://{address}:{client}/{key}");
     text.line("  absent: 404");
-    text.line("write:", OPEN_PREFIX + "which request writes one?");
+    text.line("write:", OPEN_QUESTION_PREFIX + "which request writes one?");
     text.line("  http: PUT http://{address}:{client}/{key}");
     text.line("  body: '{value}'");
   }

@@ -8,7 +8,7 @@ import minos.store.description.StoreDescription;
 /** The lines of a store description that {@code minos init} writes. */
 public final class DescriptionText {
   /** The prefix of a comment with a question that only the user can answer. */
-  public static final String OPEN_PREFIX = StoreDescription.OPEN_QUESTION_PREFIX;
+  public static final String OPEN_QUESTION_PREFIX = StoreDescription.OPEN_QUESTION_PREFIX;
 
   private static final int COMMENT_COLUMN = 40;
 

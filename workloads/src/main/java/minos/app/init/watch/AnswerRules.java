@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
+import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 import static minos.app.init.project.DescriptionText.quoted;
 import static minos.app.init.watch.RequestProbe.PROBE_VALUE;
 
@@ -100,13 +100,15 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
           absenceRule(
               absentAnswer, valueAnswer, refusalLooksAbsent ? Optional.empty() : sameStatusRefusal);
       String question =
-          rule.matches(NOT_FOUND_REGEX) ? "" : OPEN_PREFIX + "does an error never look like this? ";
+          rule.matches(NOT_FOUND_REGEX)
+              ? ""
+              : OPEN_QUESTION_PREFIX + "does an error never look like this? ";
       text.line("  absent: " + rule, question + "For an absent key, the store " + absentAnswer);
     }
     if (refusalLooksAbsent) {
       text.line(
           "  # %sdo followers serve reads? For a key that exists, one %s; a run counts that as a stale read"
-              .formatted(OPEN_PREFIX, refusal.orElseThrow()));
+              .formatted(OPEN_QUESTION_PREFIX, refusal.orElseThrow()));
     } else {
       refusal
           .flatMap(it -> distinguishingRule(it, List.of(valueAnswer, absentAnswer)))
@@ -124,7 +126,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     if (request instanceof ClientCommand) {
       text.line(
           "  # "
-              + OPEN_PREFIX
+              + OPEN_QUESTION_PREFIX
               + "does this client retry? A write that it sends twice makes a correct store look"
               + " wrong, so turn its retries off");
     }
@@ -143,7 +145,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         .ifPresent(rule ->
             text.line(
                 (rule.matches(NOT_LEADER_REGEX) ? "  fail: " : "  # fail: ") + rule,
-                OPEN_PREFIX
+                OPEN_QUESTION_PREFIX
                     + "does such a write never take effect? It did not when a follower "
                     + refusal.orElseThrow()));
   }
@@ -210,7 +212,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     if (pointer.isEmpty() && isValueOnOwnLine) {
       text.line(
           "  # "
-              + OPEN_PREFIX
+              + OPEN_QUESTION_PREFIX
               + "can it print only the value? Turn off its log, which would count as a part of the"
               + " value");
     } else if (pointer.isEmpty() && valueContext.find()) {
@@ -220,7 +222,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     } else if (pointer.isEmpty()) {
       text.line(
           "  # value: /value",
-          OPEN_PREFIX + "where is " + PROBE_VALUE + " in what the store " + valueAnswer);
+          OPEN_QUESTION_PREFIX + "where is " + PROBE_VALUE + " in what the store " + valueAnswer);
     } else if (!pointer.get().isEmpty()) {
       text.line("  value: " + quoted(pointer.get().replace("" + key, "{key}")));
     }

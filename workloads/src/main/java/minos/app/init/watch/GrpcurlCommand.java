@@ -25,14 +25,14 @@ import minos.store.request.TextTemplate;
 /**
  * A local gRPC call, parsed from a grpcurl command.
  *
- * @param protos proto files and import folders, relative to the project; empty if the server
+ * @param protoFiles proto files and import folders, relative to the project; empty if the server
  *     supports reflection
  * @param definition the method as the proto files define it; empty without them
  */
 record GrpcurlCommand(
     int port,
     String method,
-    List<String> protos,
+    List<String> protoFiles,
     Optional<GrpcMethod> definition,
     List<String> headers,
     String body)
@@ -64,7 +64,8 @@ record GrpcurlCommand(
               + " yourself");
     }
     String method = call.group("service") + "/" + call.group("method");
-    List<String> protos = protos(valuesOf.apply("-proto"), valuesOf.apply("-import-path"), project);
+    List<String> protos =
+        protoFiles(valuesOf.apply("-proto"), valuesOf.apply("-import-path"), project);
     try {
       return new GrpcurlCommand(
           Integer.parseInt(call.group("port")),
@@ -113,7 +114,8 @@ record GrpcurlCommand(
    * Resolves the proto files and import paths. Omits import paths that contain one of the files,
    * since Minos searches parent folders anyway.
    */
-  private static List<String> protos(List<String> names, List<String> importPaths, Path project) {
+  private static List<String> protoFiles(
+      List<String> names, List<String> importPaths, Path project) {
     List<Path> folders = importPaths.stream().map(it -> project.resolve(it).normalize()).toList();
     List<Path> files =
         names.stream()
@@ -148,7 +150,7 @@ record GrpcurlCommand(
     return new GrpcurlCommand(
         port,
         method,
-        protos,
+        protoFiles,
         definition,
         /* headers= */ parts[0].lines().toList(),
         /* body= */ parts[1]);

@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
+import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ final class RequestProbe {
     List<Answer> appliedWrites = new ArrayList<>(List.of(send(write, leaderPort, writtenKey)));
     RealTime stopwatch = new RealTime();
     BadArguments.unless(
-        Polling.untilWithBackoff(
+        Polling.untilWithLongPauses(
             ELECTION_TIMEOUT, () -> containsProbeValue(send(read, leaderPort, writtenKey))),
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
@@ -121,14 +121,15 @@ final class RequestProbe {
       long freshKey = nextKey++;
       Answer answer = send(write, port, freshKey);
       boolean tookEffect =
-          Polling.untilWithBackoff(
+          Polling.untilWithLongPauses(
               maxLag,
               () ->
                   containsProbeValue(send(read, leaderPort, freshKey))
                       || containsProbeValue(send(read, port, freshKey)));
       (tookEffect ? appliedWrites : refusedWrites).add(answer);
       boolean unused =
-          Polling.untilWithBackoff(maxLag, () -> containsProbeValue(send(read, port, writtenKey)));
+          Polling.untilWithLongPauses(
+              maxLag, () -> containsProbeValue(send(read, port, writtenKey)));
       reads.add(send(read, port, writtenKey));
     }
     text.line("read:");
@@ -139,7 +140,7 @@ final class RequestProbe {
     if (idIsSequenceNumber) {
       text.line(
           "  # "
-              + OPEN_PREFIX
+              + OPEN_QUESTION_PREFIX
               + "may numbers arrive out of order? If the store drops lower ones, put {request-id}"
               + " in the place of the client's name");
     }
@@ -168,7 +169,7 @@ final class RequestProbe {
     Answer unused = send(requests.write(), working.leaderPort(), nextKey++);
     long secondKey = nextKey++;
     unused = send(requests.write(), working.leaderPort(), secondKey);
-    return !Polling.untilWithBackoff(
+    return !Polling.untilWithLongPauses(
         REQUEST_TIMEOUT,
         () ->
             containsProbeValue(
@@ -180,7 +181,7 @@ final class RequestProbe {
     List<WorkingRequests> matches = new ArrayList<>();
     long firstKey = nextKey;
     boolean unused =
-        Polling.untilWithBackoff(
+        Polling.untilWithLongPauses(
             ELECTION_TIMEOUT,
             () -> {
               nextKey = firstKey; // reuse keys, to catch delayed writes
@@ -305,7 +306,7 @@ final class RequestProbe {
             Placeholders.REQUEST_ID,
             "" + lastRequestId);
     RequestResult result =
-        sender.sendAndVerify(
+        sender.sendAndCheckCompleteness(
             call,
             placeholderValues,
             request instanceof ClientCommand ? CLIENT_COMMAND_TIMEOUT : REQUEST_TIMEOUT,

@@ -77,8 +77,8 @@ record WatchedClients(
     }
     List<String> protoFiles =
         examples.stream()
-            .flatMap(
-                it -> it instanceof GrpcurlCommand call ? call.protos().stream() : Stream.empty())
+            .flatMap(it ->
+                it instanceof GrpcurlCommand call ? call.protoFiles().stream() : Stream.empty())
             .distinct()
             .toList();
     if (!protoFiles.isEmpty()) {
@@ -87,7 +87,7 @@ record WatchedClients(
     if (needsFixedPorts) {
       text.line(
           "# "
-              + DescriptionText.OPEN_PREFIX
+              + DescriptionText.OPEN_QUESTION_PREFIX
               + "can the client be told its server? Without {address}:{client} in its command, some"
               + " nodes may never be asked");
     }

@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
+import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 import static minos.app.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class WatchedDescription {
         .forEach(it ->
             text.line(
                 "# %sdoes this need a role of its own? %s, ports %s"
-                    .formatted(OPEN_PREFIX, it.commandLine().getFirst(), it.ports())));
+                    .formatted(OPEN_QUESTION_PREFIX, it.commandLine().getFirst(), it.ports())));
     this.roles = new WatchedRoles(servers, servers.stream().filter(clients::sendsTo).toList());
     this.ports = WatchedPorts.of(servers, targetServer.ports().indexOf(clientPort));
     this.placeholders = new PlaceholderFinder(ports.byServer());
@@ -111,7 +111,7 @@ public final class WatchedDescription {
       nonListening.forEach(name ->
           description.text.line(
               "# %sis a server missing? A process of %s has never listened on a port"
-                  .formatted(OPEN_PREFIX, name)));
+                  .formatted(OPEN_QUESTION_PREFIX, name)));
       Instant firstWriteTime = requests.isEmpty() ? startTime : WallClock.now();
       String clientSection = clients.probeAndDescribe(project, cluster, description.clientPorts());
       WatchedFiles files =
@@ -203,7 +203,7 @@ public final class WatchedDescription {
   private static String withRelayPorts(String member, String allTemplates) {
     boolean needsRelayPorts =
         !allTemplates.contains("{members")
-            && SupervisorProbe.local().whyCannotRedirect().isPresent();
+            && SupervisorProbe.local().whyCannotRedirectConnections().isPresent();
     return needsRelayPorts ? member.replaceAll("\\{(client|peer|port-\\d+)}", "{$1.link}") : member;
   }
 
@@ -218,7 +218,7 @@ public final class WatchedDescription {
         clientNeedsFixedPorts || (!hasSetup && ports.omitsPeerPorts(lastServerConfig));
     roles.describe(text, commandVariants, placeholders.memberTemplate().isPresent());
     ServerCommand.openQuestions(String.join(" ", commandVariants), project, startTime)
-        .forEach(question -> text.line("# " + OPEN_PREFIX + question));
+        .forEach(question -> text.line("# " + OPEN_QUESTION_PREFIX + question));
     // Given no configuration, describe() keeps the observed port numbers.
     ports.describe(text, hasFixedPorts ? "" : lastServerConfig);
   }

@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
+import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,7 +88,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
       if (derivedPort.isEmpty()) {
         text.line(
             "# %show do the servers learn the ports %s? Pass {%s} to them"
-                .formatted(OPEN_PREFIX, portsNamed(name), name));
+                .formatted(OPEN_QUESTION_PREFIX, portsNamed(name), name));
       }
       entries.add(
           "{%s: %s}".formatted(name, derivedPort.map(DescriptionText::quoted).orElse("optional")));

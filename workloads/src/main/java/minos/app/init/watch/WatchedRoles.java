@@ -47,7 +47,8 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     }
     text.line(
         "clients: " + clientRoles,
-        DescriptionText.OPEN_PREFIX + "do the other roles serve clients, too? Then add them here");
+        DescriptionText.OPEN_QUESTION_PREFIX
+            + "do the other roles serve clients, too? Then add them here");
   }
 
   /**
@@ -71,7 +72,8 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     } else {
       text.line(
           indent + "command:",
-          DescriptionText.OPEN_PREFIX + "do these also restart a server that has joined before?");
+          DescriptionText.OPEN_QUESTION_PREFIX
+              + "do these also restart a server that has joined before?");
       variants.forEach(variant -> text.line(indent + "  - " + DescriptionText.quoted(variant)));
     }
   }

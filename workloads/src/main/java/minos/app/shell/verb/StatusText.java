@@ -27,7 +27,9 @@ final class StatusText {
     return TextTable.formatRows(rows);
   }
 
-  /** The last cell marks a server that {@code detach} has disconnected from its peers. */
+  /**
+   * The last cell marks a server that the command {@code detach} has disconnected from its peers.
+   */
   private static List<String> row(NodeId node, ServerStatus status, Set<NodeId> learners) {
     return List.of(
         node.name(),

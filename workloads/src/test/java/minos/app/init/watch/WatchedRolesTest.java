@@ -47,7 +47,13 @@ class WatchedRolesTest {
         StoreDescriptionParser.read("kv.yaml", text.toString(), Path.of(""), StoreChoices.NONE);
     assertEquals(
         OptionalInt.of(8080),
-        store.roleOf("n2").initialVersion("n2").server().ports().getFirst().numberAt(2, Map.of()));
+        store
+            .roleOf("n2")
+            .initialVersion("n2")
+            .server()
+            .ports()
+            .getFirst()
+            .numberOnNode(2, Map.of()));
   }
 
   @Test

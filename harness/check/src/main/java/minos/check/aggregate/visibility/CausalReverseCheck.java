@@ -32,7 +32,7 @@ public final class CausalReverseCheck {
       for (Object element : elementsRead) {
         Integer write = writeByElement.get(element);
         if (write == null || history.isFailed(write)) {
-          findings.addViolationIfStrict(
+          findings.addViolationOrNote(
               Reason.of("%s found %s, %s.")
                   .formatted(
                       history.describe(read),

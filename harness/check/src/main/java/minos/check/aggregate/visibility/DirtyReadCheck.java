@@ -60,7 +60,7 @@ public final class DirtyReadCheck {
         }
       }
       if (values.size() > 1) {
-        findings.addViolationIfStrict(
+        findings.addViolationOrNote(
             Reason.of("%s found the values of several writes: %s.")
                 .formatted(history.describe(read), values),
             read);

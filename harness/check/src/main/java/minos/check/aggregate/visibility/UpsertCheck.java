@@ -54,7 +54,7 @@ public final class UpsertCheck {
       if (ids.size() > 1) {
         findings.addViolation(Reason.of(readText, ", but only one may exist."), read);
       } else if (missesRecord || findsWrongRecord) {
-        findings.addViolationIfStrict(
+        findings.addViolationOrNote(
             Reason.of(
                 readText, ", but ", mayExist ? "the id is " + expectedId : "none was created", "."),
             read);

@@ -124,14 +124,14 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   }
 
   /** Maps a transaction's start state to its commit state; {@link #NONE} for other states. */
-  public int commitOfSnapshot(int state) {
+  public int commitStateOfStart(int state) {
     return hasSnapshots && !isCommitState(state) && graph.isTransaction(node(state))
         ? state + 1
         : NONE;
   }
 
   /** Maps a transaction's commit state to its start state; {@link #NONE} for other states. */
-  int snapshotOfCommit(int state) {
+  int startStateOfCommit(int state) {
     return hasSnapshots && isCommitState(state) && graph.isTransaction(node(state))
         ? state - 1
         : NONE;

@@ -73,7 +73,7 @@ public final class InitialTopologicalOrder {
         enter(view.sourceState(state, edge, sources[edge]));
       } else if (at == endOfEdges) {
         // A commit's own snapshot is its last predecessor, so that it is as recent as possible.
-        enter(view.snapshotOfCommit(state));
+        enter(view.startStateOfCommit(state));
       } else {
         depth--;
         sortedStates[placedCount++] = state;

@@ -291,7 +291,7 @@ public final class CommitOrderCheck {
   /** Makes a transaction's writes to a key visible to other transactions. */
   private void publish(int key) {
     if (transactions.hasListValues()) {
-      lists.publish(key);
+      lists.markCommitted(key);
     } else if (isolation.level().readsAnyVersion()) {
       committedValues.add(pack(key, registers[key]));
     }

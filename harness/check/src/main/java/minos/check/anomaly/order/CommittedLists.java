@@ -54,7 +54,7 @@ final class CommittedLists {
   }
 
   /** Marks the key's current list as committed, so that reads may return it. */
-  void publish(int key) {
+  void markCommitted(int key) {
     if (sizeByKey[key] > 0) {
       endsCommit[startByKey[key] + sizeByKey[key] - 1] = true;
     }

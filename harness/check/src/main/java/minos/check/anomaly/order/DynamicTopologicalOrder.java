@@ -175,7 +175,7 @@ final class DynamicTopologicalOrder {
       }
       stackSize =
           pushIfUnvisited(
-              view.commitOfSnapshot(state), state, /* addedEdge= */ null, maxPosition, stackSize);
+              view.commitStateOfStart(state), state, /* addedEdge= */ null, maxPosition, stackSize);
       for (Edge edge = newestEdge[state]; edge != null; edge = edge.older) {
         stackSize = pushIfUnvisited(edge.target, state, edge, maxPosition, stackSize);
       }

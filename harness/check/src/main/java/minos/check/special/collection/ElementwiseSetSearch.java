@@ -222,7 +222,7 @@ public final class ElementwiseSetSearch {
       // Encode the event as Calls does, with the call's new number.
       events[at] = 2 * indexInElement[Calls.callOf(event)] + (Calls.isReturn(event) ? 1 : 0);
     }
-    Calls elementCalls = Calls.ranked(calls.columns(), op, kinds, KIND_COUNT, events);
+    Calls elementCalls = Calls.fromEvents(calls.columns(), op, kinds, KIND_COUNT, events);
     return new CallsByObject.SearchInput(elementCalls, transitions(elementCalls));
   }
 

@@ -75,12 +75,12 @@ final class ReadsFromRelation {
     return Optional.of(new ReadsFromRelation(registerCalls, writerByValue));
   }
 
-  int returned(int call) {
+  int returnedAt(int call) {
     return calls.returned()[call] <= lastRank ? calls.returned()[call] : Calls.NEVER;
   }
 
   boolean tookEffect(int call) {
-    return returned(call) != Calls.NEVER
+    return returnedAt(call) != Calls.NEVER
         || (written[call] != RegisterTransitions.ANY && provingRead[written[call]] != NONE);
   }
 
@@ -107,7 +107,7 @@ final class ReadsFromRelation {
     Arrays.fill(lastReader, NONE);
     int invokedCount = invokedCount();
     for (int call = 0; call < invokedCount; call++) {
-      if (expected[call] != RegisterTransitions.ANY && returned(call) != Calls.NEVER) {
+      if (expected[call] != RegisterTransitions.ANY && returnedAt(call) != Calls.NEVER) {
         OptionalInt invalidRead = recordRead(call, invokedCount);
         if (invalidRead.isPresent()) {
           return Optional.of(withDependencies(invalidRead.getAsInt()));
@@ -128,7 +128,7 @@ final class ReadsFromRelation {
       int value = expected[call];
       if (written[call] == RegisterTransitions.ANY) {
         int first = firstReader[value];
-        if (first == NONE || returned(call) < returned(first)) {
+        if (first == NONE || returnedAt(call) < returnedAt(first)) {
           firstReader[value] = call;
         }
         lastReader[value] = call;
@@ -145,7 +145,7 @@ final class ReadsFromRelation {
       boolean provesCrashedCas =
           !wasProven
               && value != initial
-              && returned(source) == Calls.NEVER
+              && returnedAt(source) == Calls.NEVER
               && expected[source] != RegisterTransitions.ANY;
       if (!provesCrashedCas) {
         return OptionalInt.empty();

@@ -155,7 +155,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
         registerCalls.written()[call] == repeated
             || (needsRepeated && registerCalls.written()[call] == ANY);
     boolean isInChain = readsFrom.written[call] != ANY && readsFrom.tookEffect(call);
-    int deadline = readsFrom.returned(call);
+    int deadline = readsFrom.returnedAt(call);
     boolean isCrashedRead = needsRepeated && deadline == Calls.NEVER;
     if (endsWithRepeated && !isInChain && !isCrashedRead) {
       timeline.add(

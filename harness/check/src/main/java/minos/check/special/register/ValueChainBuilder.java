@@ -131,13 +131,13 @@ final class ValueChainBuilder {
     int value = head;
     int writer = headWriter;
     while (true) {
-      if (writer != NO_CALL && readsFrom.returned(writer) < invoked(lastToBegin)) {
+      if (writer != NO_CALL && readsFrom.returnedAt(writer) < invoked(lastToBegin)) {
         return Optional.of(readsFrom.withDependencies(lastToBegin, writer));
       }
       int reader = readsFrom.firstReader[value];
       if (reader != NO_CALL
           && lastToBegin != NO_CALL
-          && readsFrom.returned(reader) < invoked(lastToBegin)) {
+          && readsFrom.returnedAt(reader) < invoked(lastToBegin)) {
         return Optional.of(readsFrom.withDependencies(lastToBegin, reader));
       }
       if (headWriter != NO_CALL) { // The initial value's chain precedes all returns.
@@ -154,14 +154,16 @@ final class ValueChainBuilder {
       value = written[writer];
     }
     int firstReturn =
-        firstToReturn == NO_CALL ? ValueChain.BEFORE_ALL : readsFrom.returned(firstToReturn);
+        firstToReturn == NO_CALL ? ValueChain.BEFORE_ALL : readsFrom.returnedAt(firstToReturn);
     chains.add(
         new ValueChain(head, value, firstToReturn, lastToBegin, firstReturn, invoked(lastToBegin)));
     return Optional.empty();
   }
 
   private int firstReturned(int first, int call) {
-    return call != NO_CALL && readsFrom.returned(call) < readsFrom.returned(first) ? call : first;
+    return call != NO_CALL && readsFrom.returnedAt(call) < readsFrom.returnedAt(first)
+        ? call
+        : first;
   }
 
   private int lastInvoked(int last, int call) {

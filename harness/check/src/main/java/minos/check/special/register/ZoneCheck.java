@@ -192,7 +192,7 @@ public final class ZoneCheck {
   private boolean isOpenUnreadWrite(int call) {
     int value = readsFrom.written[call];
     // It returns after the last event considered, for which readsFrom reports NEVER.
-    boolean isOpen = readsFrom.returned(call) == Calls.NEVER && !readsFrom.calls.isCrashed(call);
+    boolean isOpen = readsFrom.returnedAt(call) == Calls.NEVER && !readsFrom.calls.isCrashed(call);
     return value != RegisterTransitions.ANY && isOpen && readsFrom.provingRead[value] == NONE;
   }
 }

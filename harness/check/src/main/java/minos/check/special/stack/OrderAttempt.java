@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * The result of trying to linearize the calls on a stack or priority queue, after {@link
- * UnknownTakeMatcher} has guessed which value each crashed pop or dequeue removed.
+ * CrashedTakeMatcher} has guessed which value each crashed pop or dequeue removed.
  *
  * @param order the linearization; empty if there is none with these guesses
  * @param blockingValues the values that prevent a linearization

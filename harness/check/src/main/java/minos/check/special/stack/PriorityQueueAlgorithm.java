@@ -27,7 +27,7 @@ import minos.history.Operation;
  * <p>A crashed call has an unknown outcome; an "unknown take" is a crashed dequeue. A crashed
  * enqueue counts only if its value was dequeued. A crashed dequeue may have taken a value that no
  * dequeue returned. That value must be gone before a greater value is dequeued. {@link
- * UnknownTakeMatcher} matches crashed dequeues with values, which reduces the problem to the case
+ * CrashedTakeMatcher} matches crashed dequeues with values, which reduces the problem to the case
  * above. The matching is a heuristic; inconclusive cases go to the general search.
  */
 public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
@@ -102,7 +102,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
             blockedDequeueContradiction(lifetimes, schedule, dequeue, calls().invoked()[dequeue]));
       }
     }
-    return unknownTakes.length == 0
+    return crashedTakes.length == 0
         ? Optional.empty()
         : matcher(lifetimes).tooFewTakesContradiction();
   }
@@ -114,7 +114,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
    *     taken
    */
   private PriorityQueueSchedule schedule(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
-    boolean includesAll = includeUnknownTakes || unknownTakes.length == 0;
+    boolean includesAll = includeUnknownTakes || crashedTakes.length == 0;
     int[] values =
         IntStream.of(valuesByPriority)
             .filter(value ->
@@ -161,7 +161,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
    * value or nothing.
    */
   @Override
-  UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
+  CrashedTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[priority.length];
     // When each dequeue returned, keyed by its earliest moment. Values are visited in descending
     // order, so this holds only the dequeues that found a greater value or nothing.
@@ -178,7 +178,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
         deadlines[value] = dequeueReturns.minimumFrom(lifetimes.putEnded(value));
       }
     }
-    return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
+    return new CrashedTakeMatcher(lifetimes, calls(), crashedTakes, deadlines);
   }
 
   /**

@@ -16,15 +16,15 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private static final int ATTEMPTS_MAX = 100;
 
   final DistinctValueCalls valueCalls;
-  final int[] unknownTakes;
+  final int[] crashedTakes;
 
   PutAndTakeAlgorithm(DistinctValueCalls valueCalls) {
     this.valueCalls = valueCalls;
-    unknownTakes = valueCalls.crashedTakes();
+    crashedTakes = valueCalls.crashedTakes();
   }
 
   /** Creates a matcher that knows the deadline by which each value must be taken. */
-  abstract UnknownTakeMatcher matcher(ValueLifetimes lifetimes);
+  abstract CrashedTakeMatcher matcher(ValueLifetimes lifetimes);
 
   /**
    * Tries to linearize the calls under the current matching.
@@ -40,7 +40,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
    */
   boolean isConclusive() {
     int lastRank = calls().events().length - 1;
-    return unknownTakes.length == 0
+    return crashedTakes.length == 0
         || contradiction(lastRank).isPresent()
         || findOrder(lastRank).isPresent();
   }
@@ -83,10 +83,10 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   /** A linearization; empty if none was found. */
   private Optional<int[]> findOrder(int lastRank) {
     ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, lastRank).addLaterTakes();
-    if (unknownTakes.length == 0) {
+    if (crashedTakes.length == 0) {
       return attemptOrder(lifetimes, /* includeUnknownTakes= */ true).order();
     }
-    UnknownTakeMatcher matcher = matcher(lifetimes);
+    CrashedTakeMatcher matcher = matcher(lifetimes);
     for (int attempts = 0; attempts < ATTEMPTS_MAX && matcher.tryAssign(); attempts++) {
       OrderAttempt attempt = attemptOrder(lifetimes, /* includeUnknownTakes= */ true);
       if (attempt.order().isPresent()) {

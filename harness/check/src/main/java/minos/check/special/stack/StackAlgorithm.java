@@ -37,7 +37,7 @@ import minos.history.Operation;
  *
  * <p>A push of unknown outcome happened if its value was popped; otherwise it is omitted. A pop of
  * unknown outcome (a crashed pop) may have taken a value that no other pop returned; such a value
- * must be gone before a value below it is popped. {@link UnknownTakeMatcher} matches these pops
+ * must be gone before a value below it is popped. {@link CrashedTakeMatcher} matches these pops
  * with values, which reduces the problem to the case above. The matching finds most orders, but not
  * all; inconclusive cases go to the general search. Shared code calls a push a put, and a pop a
  * take.
@@ -76,7 +76,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     if (!nesting.tryNest()) {
       return Optional.of(poppedFromBelow(lifetimes, nesting.unnestableValues()));
     }
-    return unknownTakes.length == 0
+    return crashedTakes.length == 0
         ? Optional.empty()
         : matcher(lifetimes).tooFewTakesContradiction();
   }
@@ -85,7 +85,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
    * @param includeUnknownTakes whether to include values that only a crashed pop could have taken
    */
   private StackNesting nesting(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
-    boolean includesAll = includeUnknownTakes || unknownTakes.length == 0;
+    boolean includesAll = includeUnknownTakes || crashedTakes.length == 0;
     IntPredicate needsNesting =
         value ->
             lifetimes.isCertainlyPresent(value)
@@ -99,7 +99,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
    * before a later pop returns a deeper value or finds the stack empty.
    */
   @Override
-  UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
+  CrashedTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[valueCalls.putByValue().length];
     SuffixMinimum emptyPopReturns = new SuffixMinimum(lifetimes.endMoment());
     for (int pop : lifetimes.emptyTakes()) {
@@ -119,7 +119,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       deadlines[value] =
           Math.min(emptyPopReturns.minimumFrom(pushEnded), deeperPopReturns.minimumFrom(pushEnded));
     }
-    return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
+    return new CrashedTakeMatcher(lifetimes, calls(), crashedTakes, deadlines);
   }
 
   private int firstEmptyMomentSinceInvocation(StackNesting nesting, int pop) {

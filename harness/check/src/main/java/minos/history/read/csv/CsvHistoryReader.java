@@ -151,8 +151,8 @@ public final class CsvHistoryReader {
     try {
       switch (fastParser.parse(row)) {
         case ADDED -> {}
-        case OUT_OF_PLACE -> problems.reportRejectedEvent(rows.line(), /* column= */ 1, assembler);
-        case NOT_PLAIN -> parseAndAdd(row);
+        case REJECTED -> problems.reportRejectedEvent(rows.line(), /* column= */ 1, assembler);
+        case NEEDS_SLOW_PARSER -> parseAndAdd(row);
       }
       if (mayBeTruncated() && !row.getLast().quoted()) {
         problems.warnPossiblyTruncated(rows.line());

@@ -53,7 +53,7 @@ final class FastCsvParser {
 
   Outcome parse(List<Cell> row) {
     if (!hasStandardColumns) {
-      return Outcome.NOT_PLAIN;
+      return Outcome.NEEDS_SLOW_PARSER;
     }
     long index =
         indexColumn == NONE
@@ -70,7 +70,7 @@ final class FastCsvParser {
         index >= 0 && time >= 0 && process >= 0 && process <= Integer.MAX_VALUE;
     boolean hasPlainValues = f >= 0 && key >= 0 && value >= 0;
     if (!hasPlainNumbers || !hasPlainValues || type == null || !isString(f)) {
-      return Outcome.NOT_PLAIN;
+      return Outcome.NEEDS_SLOW_PARSER;
     }
     return assembler.add(
         index,

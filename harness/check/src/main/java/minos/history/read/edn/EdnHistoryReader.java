@@ -101,11 +101,12 @@ public final class EdnHistoryReader {
   private void readOp() throws IOException, MalformedHistoryException {
     long line = in.line();
     long column = in.column();
-    Outcome outcome = names.customNames().isEmpty() ? fastParser.parse(in) : Outcome.NOT_PLAIN;
+    Outcome outcome =
+        names.customNames().isEmpty() ? fastParser.parse(in) : Outcome.NEEDS_SLOW_PARSER;
     switch (outcome) {
       case ADDED -> assembler.noteKeyField(fastParser.hasKey());
-      case OUT_OF_PLACE -> problems.reportRejectedEvent(line, column, assembler);
-      case NOT_PLAIN -> {
+      case REJECTED -> problems.reportRejectedEvent(line, column, assembler);
+      case NEEDS_SLOW_PARSER -> {
         Object form;
         try {
           form = edn.readForm();

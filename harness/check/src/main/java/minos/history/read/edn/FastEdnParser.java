@@ -12,7 +12,7 @@ import minos.history.read.text.TextInput;
 /**
  * The fast path for common EDN ops: no extra fields, and only numbers, strings and lists as values.
  * {@link EdnHistoryReader} handles all other ops: anything unusual clears {@link
- * FastScanner#isPlain}.
+ * FastScanner#canParseFast}.
  */
 final class FastEdnParser {
 
@@ -39,7 +39,7 @@ final class FastEdnParser {
   Outcome parse(TextInput in) throws IOException {
     in.exposeBufferTo(scanner);
     Outcome outcome = valueReader.finishOp(parseFields());
-    if (outcome != Outcome.NOT_PLAIN) {
+    if (outcome != Outcome.NEEDS_SLOW_PARSER) {
       in.advanceTo(scanner.position);
     }
 
@@ -57,10 +57,10 @@ final class FastEdnParser {
     seenFields = 0;
     scanner.expect('{');
     valueReader.skipBlanks();
-    while (scanner.isPlain && !scanner.nextIs('}')) {
+    while (scanner.canParseFast && !scanner.nextIs('}')) {
       int field = readFieldName();
       boolean isDuplicate = (seenFields & field) != 0;
-      scanner.isPlain &= !isDuplicate;
+      scanner.canParseFast &= !isDuplicate;
       seenFields |= field;
       switch (field) {
         case FastScanner.INDEX ->
@@ -71,14 +71,14 @@ final class FastEdnParser {
         case FastScanner.F -> f = valueReader.readName();
         case FastScanner.KEY -> key = valueReader.readValue();
         case FastScanner.VALUE -> value = valueReader.readValue();
-        default -> scanner.isPlain = false;
+        default -> scanner.canParseFast = false;
       }
       valueReader.skipBlanks();
     }
     scanner.expect('}');
     boolean hasRequiredFields = (seenFields & FastScanner.REQUIRED) == FastScanner.REQUIRED;
-    if (!scanner.isPlain || !hasRequiredFields || process > Integer.MAX_VALUE) {
-      return Outcome.NOT_PLAIN;
+    if (!scanner.canParseFast || !hasRequiredFields || process > Integer.MAX_VALUE) {
+      return Outcome.NEEDS_SLOW_PARSER;
     }
     return assembler.add(
         index,
@@ -97,7 +97,7 @@ final class FastEdnParser {
   private int readFieldName() {
     scanner.expect(':');
     int field = scanner.readFieldBit();
-    scanner.isPlain &=
+    scanner.canParseFast &=
         scanner.position < scanner.end
             && FastEdnValueReader.isBlank(scanner.bytes[scanner.position]);
     valueReader.skipBlanks();

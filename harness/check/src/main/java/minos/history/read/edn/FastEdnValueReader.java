@@ -7,7 +7,7 @@ import minos.history.read.text.FastScanner.Outcome;
 
 /**
  * Reads common EDN values: numbers, strings and lists. Reads keywords only inside lists or as
- * operation names. Anything else clears {@link FastScanner#isPlain}, so that the slow parser
+ * operation names. Anything else clears {@link FastScanner#canParseFast}, so that the slow parser
  * rereads the op.
  */
 public final class FastEdnValueReader {
@@ -45,12 +45,12 @@ public final class FastEdnValueReader {
 
   /** Requires a delimiter after a number or word. */
   public void requireDelimiter() {
-    in.isPlain &= in.position < in.end ? isDelimiter(in.bytes[in.position]) : isWholeLine;
+    in.canParseFast &= in.position < in.end ? isDelimiter(in.bytes[in.position]) : isWholeLine;
   }
 
   /** Adds the op's keyword count to the total, unless the slow parser will reread the op. */
   public Outcome finishOp(Outcome outcome) {
-    converter.keywordCount += outcome == Outcome.NOT_PLAIN ? 0 : keywordCount;
+    converter.keywordCount += outcome == Outcome.NEEDS_SLOW_PARSER ? 0 : keywordCount;
     keywordCount = 0;
     return outcome;
   }
@@ -69,7 +69,7 @@ public final class FastEdnValueReader {
     while (in.position < in.end && isKeywordChar(in.bytes[in.position])) {
       in.position++;
     }
-    in.isPlain &= in.position > start;
+    in.canParseFast &= in.position > start;
     requireDelimiter();
     return in.internString(start, in.position - start);
   }
@@ -79,7 +79,8 @@ public final class FastEdnValueReader {
   }
 
   /**
-   * Reads a value and returns its id; {@link FastScanner#NOT_PLAIN} if it needs the slow parser.
+   * Reads a value and returns its id; {@link FastScanner#NEEDS_SLOW_PARSER} if it needs the slow
+   * parser.
    */
   public int readValue() {
     return readValue(FastScanner.DEPTH_MAX);
@@ -88,8 +89,8 @@ public final class FastEdnValueReader {
   /** Reads a value in which lists may be nested {@code depthLeft} deep. */
   private int readValue(int depthLeft) {
     if (in.position >= in.end) {
-      in.isPlain = false;
-      return FastScanner.NOT_PLAIN;
+      in.canParseFast = false;
+      return FastScanner.NEEDS_SLOW_PARSER;
     }
     return switch (in.bytes[in.position]) {
       case '"' -> readString();
@@ -109,7 +110,7 @@ public final class FastEdnValueReader {
 
   private int readString() {
     int valueId = in.readString();
-    in.isPlain &=
+    in.canParseFast &=
         valueId >= 0 && converter.recordAndCheckUnambiguous(valueId, /* isKeyword= */ false);
     return valueId;
   }
@@ -120,20 +121,20 @@ public final class FastEdnValueReader {
    */
   private int readKeyword(int depthLeft) {
     boolean isInList = depthLeft < FastScanner.DEPTH_MAX;
-    in.isPlain &= isInList;
+    in.canParseFast &= isInList;
     int valueId = readName();
-    in.isPlain &=
+    in.canParseFast &=
         valueId >= 0 && converter.recordAndCheckUnambiguous(valueId, /* isKeyword= */ true);
     keywordCount++;
     return valueId;
   }
 
   private int readList(int depthLeft) {
-    in.isPlain &= depthLeft > 0;
+    in.canParseFast &= depthLeft > 0;
     in.expect('[');
     skipBlanks();
     int start = in.beginList();
-    while (in.isPlain && !in.nextIs(']')) {
+    while (in.canParseFast && !in.nextIs(']')) {
       in.addElement(readValue(depthLeft - 1));
       skipBlanks();
     }

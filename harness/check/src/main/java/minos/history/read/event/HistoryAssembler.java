@@ -120,7 +120,7 @@ public final class HistoryAssembler {
             values.get(value),
             extraFields);
     rejectReason = problem.get();
-    return Outcome.OUT_OF_PLACE;
+    return Outcome.REJECTED;
   }
 
   /** What is wrong with the last rejected event. */
@@ -208,7 +208,7 @@ public final class HistoryAssembler {
   }
 
   /** Adds the operations of a file that has only completions; returns whether there were any. */
-  public boolean addEarlyCompletions() {
+  public boolean addCompletionsWithoutInvocations() {
     List<Op> completions = List.copyOf(earlyCompletions);
     earlyCompletions.clear();
     EarlyCompletions.addTo(this, completions);

@@ -42,9 +42,9 @@ final class FastJepsenLogParser {
     valueReader.skipBlanks();
     // The reads above clear isPlain on input that they cannot handle.
     boolean needsSlowParser =
-        !scanner.isPlain || scanner.position != scanner.end || process > Integer.MAX_VALUE;
+        !scanner.canParseFast || scanner.position != scanner.end || process > Integer.MAX_VALUE;
     if (needsSlowParser) {
-      return valueReader.finishOp(Outcome.NOT_PLAIN);
+      return valueReader.finishOp(Outcome.NEEDS_SLOW_PARSER);
     }
     long index = assembler.numbering().nextIndex();
     return valueReader.finishOp(

@@ -12,9 +12,9 @@ import java.util.Arrays;
  * It always ends with the name of the logger, which is {@code jepsen.print} in Jepsen 0.3.13.
  *
  * @param length the length in bytes; 0 if the line has no logger name
- * @param nanos the date in the prefix, or {@link #UNDATED}
+ * @param dateNanos the date in the prefix, or {@link #UNDATED}
  */
-record JepsenLogPrefix(int length, long nanos) {
+record JepsenLogPrefix(int length, long dateNanos) {
   /** The placeholder time of a line without a date. */
   static final long UNDATED = -1;
 

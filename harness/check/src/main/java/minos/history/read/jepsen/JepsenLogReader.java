@@ -173,7 +173,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
     JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length, logger);
     boolean hasPrefix = prefix.length() > 0;
-    boolean isDated = prefix.nanos() != JepsenLogPrefix.UNDATED;
+    boolean isDated = prefix.dateNanos() != JepsenLogPrefix.UNDATED;
     boolean followsOtherText = firstNonEventLine > 0;
     isLog |= hasPrefix && (isDated || followsOtherText);
     if (inReport && !hasPrefix) {
@@ -201,8 +201,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     switch (fastParser.parse(
         bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
       case ADDED -> hadError = false;
-      case OUT_OF_PLACE -> problems.reportRejectedEvent(line, FIRST_COLUMN, assembler);
-      case NOT_PLAIN -> readSlowly(bytes, from, length, prefix);
+      case REJECTED -> problems.reportRejectedEvent(line, FIRST_COLUMN, assembler);
+      case NEEDS_SLOW_PARSER -> readSlowly(bytes, from, length, prefix);
     }
   }
 
@@ -356,11 +356,12 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   }
 
   private long time(JepsenLogPrefix prefix) {
-    if (prefix.nanos() == JepsenLogPrefix.UNDATED) {
+    if (prefix.dateNanos() == JepsenLogPrefix.UNDATED) {
       return assembler.numbering().nextTime();
     }
-    firstEventNanos = firstEventNanos == JepsenLogPrefix.UNDATED ? prefix.nanos() : firstEventNanos;
-    return assembler.numbering().clampTime(Math.max(0, prefix.nanos() - firstEventNanos));
+    firstEventNanos =
+        firstEventNanos == JepsenLogPrefix.UNDATED ? prefix.dateNanos() : firstEventNanos;
+    return assembler.numbering().clampTime(Math.max(0, prefix.dateNanos() - firstEventNanos));
   }
 
   private Op.Type type(@Nullable Object form) throws MalformedHistoryException {

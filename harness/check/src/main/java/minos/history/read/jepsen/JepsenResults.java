@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The verdict in a Jepsen run's {@code results.edn}.
  *
  * @param validity {@code valid}, {@code invalid} or {@code unknown}
- * @param checkers the checkers that caused an invalid or unknown verdict
+ * @param failedCheckers the checkers that caused an invalid or unknown verdict
  * @param workloadValidity the verdict of the consistency checkers alone, without plots or
  *     statistics
  * @param fields the field names in the results, which show what kind of checker ran
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record JepsenResults(
     String validity,
-    List<String> checkers,
+    List<String> failedCheckers,
     String workloadValidity,
     Set<String> fields,
     boolean hasStatelessModel) {

@@ -57,7 +57,7 @@ public final class JepsenRunFolder {
   }
 
   private static boolean ranNoChecker(JepsenResults results) {
-    return results.validity().equals("unknown") && results.checkers().isEmpty();
+    return results.validity().equals("unknown") && results.failedCheckers().isEmpty();
   }
 
   /** Whether a file is {@code test.jepsen}, or the {@code test.fressian} of older versions. */

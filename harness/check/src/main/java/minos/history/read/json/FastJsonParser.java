@@ -13,8 +13,8 @@ import minos.history.read.text.FastScanner.Outcome;
 
 /**
  * The fast path for common JSON lines: no escapes or fractions, and at most one extra field. Such a
- * line is called plain. Anything else clears {@link FastScanner#isPlain}, which leaves the line to
- * the slower {@link JsonOpParser}. Values are returned as their ids in {@link Values}.
+ * line is called plain. Anything else clears {@link FastScanner#canParseFast}, which leaves the
+ * line to the slower {@link JsonOpParser}. Values are returned as their ids in {@link Values}.
  */
 final class FastJsonParser {
   /** The bit for any non-standard field; it follows the field bits of {@link FastScanner}. */
@@ -66,7 +66,7 @@ final class FastJsonParser {
     do {
       int field = readFieldName();
       boolean isDuplicate = (presentFields & field) != 0;
-      scanner.isPlain &= !isDuplicate;
+      scanner.canParseFast &= !isDuplicate;
       presentFields |= field;
       switch (field) {
         case FastScanner.INDEX -> index = scanner.readUnsigned();
@@ -78,14 +78,14 @@ final class FastJsonParser {
         case FastScanner.KEY -> key = readValue(FastScanner.DEPTH_MAX);
         case FastScanner.VALUE -> value = readValue(FastScanner.DEPTH_MAX);
         case EXTRA_FIELD -> extra = readExtraField();
-        default -> scanner.isPlain = false;
+        default -> scanner.canParseFast = false;
       }
-    } while (scanner.isPlain && readCommaOrClose());
+    } while (scanner.canParseFast && readCommaOrClose());
     boolean isComplete =
         scanner.position == scanner.end
             && (presentFields & FastScanner.REQUIRED) == FastScanner.REQUIRED;
-    if (!scanner.isPlain || !isComplete || process > Integer.MAX_VALUE) {
-      return Outcome.NOT_PLAIN;
+    if (!scanner.canParseFast || !isComplete || process > Integer.MAX_VALUE) {
+      return Outcome.NEEDS_SLOW_PARSER;
     }
     seenFields |= presentFields;
     return assembler.add(index, time, (int) process, type, f, key, value, extra);
@@ -120,7 +120,7 @@ final class FastJsonParser {
    * and returns {@link #EXTRA_FIELD}.
    */
   private int readFieldName() {
-    if (!scanner.isPlain) {
+    if (!scanner.canParseFast) {
       return NO_FIELD;
     }
     int start = scanner.position;
@@ -128,12 +128,12 @@ final class FastJsonParser {
     int field = scanner.readFieldBit();
     scanner.expect('"');
     expectColon();
-    if (scanner.isPlain && field != NO_FIELD) {
+    if (scanner.canParseFast && field != NO_FIELD) {
       return field;
     }
     // Undo the failed attempt; readExtraField reads the name again.
     scanner.position = start;
-    scanner.isPlain = true;
+    scanner.canParseFast = true;
     return EXTRA_FIELD;
   }
 
@@ -141,15 +141,15 @@ final class FastJsonParser {
   private int readExtraField() {
     int name = scanner.readString();
     expectColon();
-    int value = scanner.isPlain ? readValue(/* depthLeft= */ 0) : Values.NIL;
-    if (!scanner.isPlain || value == Values.NIL) {
-      scanner.isPlain = false;
-      return FastScanner.NOT_PLAIN;
+    int value = scanner.canParseFast ? readValue(/* depthLeft= */ 0) : Values.NIL;
+    if (!scanner.canParseFast || value == Values.NIL) {
+      scanner.canParseFast = false;
+      return FastScanner.NEEDS_SLOW_PARSER;
     }
     int extra =
         extraFieldMaps.computeIfAbsent(
             ((long) name << 32) | value, unused -> internExtraField(name, value));
-    scanner.isPlain &= extra != FastScanner.NOT_PLAIN;
+    scanner.canParseFast &= extra != FastScanner.NEEDS_SLOW_PARSER;
     return extra;
   }
 
@@ -157,7 +157,7 @@ final class FastJsonParser {
     String text = String.valueOf(assembler.values().get(name));
     boolean isStandardField = FieldNames.isEventField(text) || FieldNames.isAlias(text);
     if (isStandardField || text.equals(FieldNames.RESULT)) {
-      return FastScanner.NOT_PLAIN;
+      return FastScanner.NEEDS_SLOW_PARSER;
     }
     return assembler
         .values()
@@ -178,8 +178,8 @@ final class FastJsonParser {
    */
   private int readValue(int depthLeft) {
     if (scanner.position >= scanner.end) {
-      scanner.isPlain = false;
-      return FastScanner.NOT_PLAIN;
+      scanner.canParseFast = false;
+      return FastScanner.NEEDS_SLOW_PARSER;
     }
     return switch (scanner.bytes[scanner.position]) {
       case '"' -> scanner.readString();
@@ -192,13 +192,13 @@ final class FastJsonParser {
   }
 
   private int readList(int depthLeft) {
-    scanner.isPlain &= depthLeft > 0;
+    scanner.canParseFast &= depthLeft > 0;
     scanner.expect('[');
     int start = scanner.beginList();
-    boolean more = scanner.isPlain && !scanner.nextIs(']');
+    boolean more = scanner.canParseFast && !scanner.nextIs(']');
     while (more) {
       scanner.addElement(readValue(depthLeft - 1));
-      more = scanner.isPlain && tryComma();
+      more = scanner.canParseFast && tryComma();
     }
     scanner.expect(']');
     return scanner.endList(start);
@@ -209,7 +209,7 @@ final class FastJsonParser {
     int start = scanner.position;
     int valueId = scanner.readString();
     boolean isEmpty = scanner.position <= start + 2; // only the two quotes
-    scanner.isPlain &= !isEmpty && scanner.bytes[start + 1] != ':';
+    scanner.canParseFast &= !isEmpty && scanner.bytes[start + 1] != ':';
     return valueId;
   }
 }

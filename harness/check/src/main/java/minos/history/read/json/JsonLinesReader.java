@@ -78,11 +78,13 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
       return;
     }
     FastScanner.Outcome outcome =
-        usesDefaultNames ? fastParser.parse(bytes, from, length) : FastScanner.Outcome.NOT_PLAIN;
+        usesDefaultNames
+            ? fastParser.parse(bytes, from, length)
+            : FastScanner.Outcome.NEEDS_SLOW_PARSER;
     switch (outcome) {
       case ADDED -> {}
-      case OUT_OF_PLACE -> problems.reportRejectedEvent(line, /* column= */ 1, assembler);
-      case NOT_PLAIN -> parseSlowly(bytes, from, length, /* isUnterminated= */ false);
+      case REJECTED -> problems.reportRejectedEvent(line, /* column= */ 1, assembler);
+      case NEEDS_SLOW_PARSER -> parseSlowly(bytes, from, length, /* isUnterminated= */ false);
     }
   }
 

@@ -209,7 +209,7 @@ public final class OperationHistoryBuilder {
   /**
    * The number of same-client operation pairs that lose their order because of equal timestamps.
    */
-  int unorderedTies() {
+  int unorderedTieCount() {
     return TimestampTies.of(operations).unorderedPairs();
   }
 

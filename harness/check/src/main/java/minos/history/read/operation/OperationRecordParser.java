@@ -74,7 +74,7 @@ public final class OperationRecordParser {
                       ? "their outcome counts as unknown"
                       : "they count as successful"));
     });
-    int unordered = historyBuilder.unorderedTies();
+    int unordered = historyBuilder.unorderedTieCount();
     if (unordered > 0) {
       problems.warn(
           "%,d operations start exactly when their client's previous operation ends; they count as concurrent with it because other clients have the same tie; record finer timestamps"

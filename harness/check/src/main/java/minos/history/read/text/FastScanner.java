@@ -7,12 +7,12 @@ import minos.history.Values;
 
 /**
  * Reads "plain" values directly from bytes: ASCII strings without escapes, and integers of up to 18
- * digits. For anything else {@link #isPlain} becomes false, and a slower parser has to read the op
- * again. A value id is the number that stands for a value in {@link Values}.
+ * digits. For anything else {@link #canParseFast} becomes false, and a slower parser has to read
+ * the op again. A value id is the number that stands for a value in {@link Values}.
  */
 public final class FastScanner {
-  /** Returned for a value that needs the slow parser; {@link #isPlain} is then false. */
-  public static final int NOT_PLAIN = -1;
+  /** Returned for a value that needs the slow parser; {@link #canParseFast} is then false. */
+  public static final int NEEDS_SLOW_PARSER = -1;
 
   /** The maximum list nesting: a transaction lists steps, and a step may contain a list. */
   public static final int DEPTH_MAX = 4;
@@ -35,9 +35,9 @@ public final class FastScanner {
   public enum Outcome {
     ADDED,
     /** The op needs the slow parser and was not read. */
-    NOT_PLAIN,
+    NEEDS_SLOW_PARSER,
     /** The op was read, but rejected, because it contradicts earlier ones. */
-    OUT_OF_PLACE
+    REJECTED
   }
 
   final Values values;
@@ -45,7 +45,7 @@ public final class FastScanner {
   public byte[] bytes = {};
   public int position;
   public int end;
-  public boolean isPlain;
+  public boolean canParseFast;
 
   /** A stack of the elements of the lists being read; the innermost list is on top. */
   private int[] elements = new int[INITIAL_CAPACITY];
@@ -61,7 +61,7 @@ public final class FastScanner {
     bytes = buffer;
     position = start;
     end = limit;
-    isPlain = true;
+    canParseFast = true;
     elementCount = 0;
   }
 
@@ -70,9 +70,9 @@ public final class FastScanner {
     return position < end && bytes[position] == expected;
   }
 
-  /** Consumes a byte; clears {@link #isPlain} unless it is the expected one. */
+  /** Consumes a byte; clears {@link #canParseFast} unless it is the expected one. */
   public void expect(char expected) {
-    isPlain &= nextIs(expected);
+    canParseFast &= nextIs(expected);
     position++;
   }
 
@@ -129,13 +129,13 @@ public final class FastScanner {
     } else if (tryConsume("info")) {
       return Op.Type.INFO;
     }
-    isPlain &= tryConsume("fail");
+    canParseFast &= tryConsume("fail");
     return Op.Type.FAIL;
   }
 
   /** Expects a word such as {@code true}, and returns the given id of its value. */
   public int readLiteral(String word, int valueId) {
-    isPlain &= tryConsume(word);
+    canParseFast &= tryConsume(word);
     return valueId;
   }
 
@@ -149,7 +149,7 @@ public final class FastScanner {
     position = next;
     int digits = next - start;
     boolean hasLeadingZero = digits > 1 && bytes[start] == '0';
-    isPlain &= digits > 0 && digits <= DIGITS_MAX && !hasLeadingZero;
+    canParseFast &= digits > 0 && digits <= DIGITS_MAX && !hasLeadingZero;
     return number;
   }
 
@@ -160,7 +160,7 @@ public final class FastScanner {
     }
     position++;
     long number = readUnsigned();
-    isPlain &= number > 0; // -0 is left to the slow parser
+    canParseFast &= number > 0; // -0 is left to the slow parser
     return values.ofNumber(-number);
   }
 
@@ -177,9 +177,9 @@ public final class FastScanner {
     elements[elementCount++] = element;
   }
 
-  /** Ends the innermost list and returns its value id, or {@link #NOT_PLAIN}. */
+  /** Ends the innermost list and returns its value id, or {@link #NEEDS_SLOW_PARSER}. */
   public int endList(int start) {
-    int list = isPlain ? values.ofList(elements, start, elementCount) : NOT_PLAIN;
+    int list = canParseFast ? values.ofList(elements, start, elementCount) : NEEDS_SLOW_PARSER;
     elementCount = start;
     return list;
   }
@@ -189,7 +189,7 @@ public final class FastScanner {
     expect('"');
     int start = position;
     while (position < end && bytes[position] != '"') {
-      isPlain &= bytes[position] >= ' ' && bytes[position] != '\\';
+      canParseFast &= bytes[position] >= ' ' && bytes[position] != '\\';
       position++;
     }
     int length = position - start;
@@ -199,7 +199,7 @@ public final class FastScanner {
 
   /** Returns the value id of the string in a range of bytes. */
   public int internString(int start, int length) {
-    return isPlain ? stringCache.of(bytes, start, length) : NOT_PLAIN;
+    return canParseFast ? stringCache.of(bytes, start, length) : NEEDS_SLOW_PARSER;
   }
 
   /** A cache from the bytes of strings to their value ids. */

@@ -19,7 +19,7 @@ import minos.time.RealTime;
  * <p>A fault either waits a few seconds for a call, or is <em>armed</em>: it stays set while later
  * faults proceed, which may provoke rare calls.
  */
-public final class CallStatistics {
+public final class SyscallStatistics {
   /** The parts of a file name that vary: a UUID, a random suffix, or a number. */
   private static final Pattern VARIABLE_PART =
       Pattern.compile(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Indexes add operations by element, and reports reads that return an element that was not added
  * yet.
  */
-final class AddOperationFinder {
+final class AddsByElement {
   private final ObjectHistory history;
   private final Map<Object, Integer> firstAttempt = new LinkedHashMap<>();
   private final Map<Object, Integer> firstAcknowledged = new HashMap<>();
@@ -22,7 +22,7 @@ final class AddOperationFinder {
   /** The first successful or indeterminate add of each element. */
   private final Map<Object, Integer> firstPossibleAdd = new HashMap<>();
 
-  AddOperationFinder(ObjectHistory history) {
+  AddsByElement(ObjectHistory history) {
     this.history = history;
   }
 
@@ -63,7 +63,7 @@ final class AddOperationFinder {
               ? Optional.of(Reason.of(" twice"))
               : whyImpossible(element, read).map(why -> Reason.of(", ", why));
       if (problem.isPresent()) {
-        findings.addViolationIfStrict(
+        findings.addViolationOrNote(
             Reason.of("%s found %s%s.").formatted(history.describe(read), element, problem.get()),
             read);
         return;

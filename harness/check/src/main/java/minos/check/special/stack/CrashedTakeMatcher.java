@@ -17,7 +17,7 @@ import minos.history.Indices;
  * under this matching. On failure, the caller tightens the deadline of a blocking value (one that
  * was still in the way) and retries.
  */
-final class UnknownTakeMatcher {
+final class CrashedTakeMatcher {
   private final ValueLifetimes lifetimes;
   private final Calls calls;
 
@@ -40,7 +40,7 @@ final class UnknownTakeMatcher {
    * @param deadlines for each value, the return of the first call that needed it to be gone; {@link
    *     Calls#NEVER} if there is none
    */
-  UnknownTakeMatcher(ValueLifetimes lifetimes, Calls calls, int[] takes, int[] deadlines) {
+  CrashedTakeMatcher(ValueLifetimes lifetimes, Calls calls, int[] takes, int[] deadlines) {
     this.lifetimes = lifetimes;
     this.calls = calls;
     this.takes = takes;
