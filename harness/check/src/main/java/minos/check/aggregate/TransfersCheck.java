@@ -57,7 +57,8 @@ final class TransfersCheck {
               + " transfer.");
     } else {
       for (Map.Entry<Long, List<Integer>> entry : depositsByAccount.entrySet()) {
-        boolean isValid = check.checkFinalBalance(entry.getKey(), entry.getValue(), finalReads);
+        boolean isValid =
+            check.checkFinalBalance(entry.getKey(), entry.getValue(), finalReads, inRealTime);
         if (!isValid) {
           break;
         }
@@ -126,7 +127,7 @@ final class TransfersCheck {
    * balance among the final reads, since some servers may lag.
    */
   private boolean checkFinalBalance(
-      long account, List<Integer> deposits, List<Integer> finalReads) {
+      long account, List<Integer> deposits, List<Integer> finalReads, boolean inRealTime) {
     int read =
         Collections.max(
             finalReads,
@@ -136,6 +137,8 @@ final class TransfersCheck {
         deposits.stream()
             .filter(it ->
                 history.isOk(it) && history.completedAt(it) < history.invokedAt(lastFinalRead))
+            .filter(it ->
+                inRealTime || invocationNanos(lastFinalRead) - completionNanos(it) >= LAG_NANOS)
             .toList();
     long lowerBound = sum(acknowledged);
     long upperBound = sum(deposits.stream().filter(it -> !history.isFailed(it)).toList());
@@ -166,6 +169,10 @@ final class TransfersCheck {
 
   private long invocationNanos(int operation) {
     return history.columns().time(history.invokedAt(operation));
+  }
+
+  private long completionNanos(int operation) {
+    return history.columns().time(history.completedAt(operation));
   }
 
   private long sum(List<Integer> transfers) {
