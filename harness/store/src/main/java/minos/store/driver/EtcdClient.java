@@ -90,10 +90,14 @@ final class EtcdClient implements Client {
           new Completion(Op.Type.OK, result, Map.of("node", node));
       case Attempt.Failed<T>(Exception e) -> {
         boolean mayHaveWritten = op.f().equals("txn") && !(e instanceof ConnectException);
-        yield new Completion(
-            mayHaveWritten ? Op.Type.INFO : Op.Type.FAIL,
-            /* value= */ null,
-            new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
+        Completion failure =
+            new Completion(
+                mayHaveWritten ? Op.Type.INFO : Op.Type.FAIL,
+                /* value= */ null,
+                new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
+        yield e instanceof UnreadableAnswerException
+            ? UnreadableAnswerException.mark(failure)
+            : failure;
       }
     };
   }
