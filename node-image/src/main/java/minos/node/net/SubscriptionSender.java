@@ -38,7 +38,7 @@ final class SubscriptionSender {
 
   private State state = State.NOT_SUBSCRIBED;
   private long nextIndex;
-  private long lastBatchQueuedNanos;
+  private long lastResultQueuedNanos;
   private boolean endFrameWritten;
 
   /**
@@ -79,11 +79,11 @@ final class SubscriptionSender {
     if (state == State.ENDED) {
       return;
     }
+    lastResultQueuedNanos = clock.getAsLong();
     switch (result) {
       case WatchUpdate.Compacted(long first) -> end(new SubscriptionEnd.Compacted(first));
       case WatchUpdate.Entries(List<Entry> entries) -> {
         nextIndex = entries.getLast().index() + 1;
-        lastBatchQueuedNanos = clock.getAsLong();
         state = State.WRITING;
         send.accept(new Frame.Committed(entries));
       }
@@ -114,7 +114,7 @@ final class SubscriptionSender {
     if (state == State.NOT_SUBSCRIBED) {
       return true;
     }
-    long waitedNanos = clock.getAsLong() - lastBatchQueuedNanos;
+    long waitedNanos = clock.getAsLong() - lastResultQueuedNanos;
     if (state == State.MUST_REQUEST_AGAIN) {
       requestEntries();
     } else if (state == State.WRITING && waitedNanos > WRITE_TIMEOUT_NANOS) {
