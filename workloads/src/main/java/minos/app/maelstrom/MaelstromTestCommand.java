@@ -266,8 +266,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
 
   /** Formats a duration for {@code minos run}: {@code 1500ms} for 1500, {@code 2s} for 2000. */
   private static String formatMillis(String option, double millis) throws BadArguments {
-    BadArguments.unless(
-        millis >= 1 && Double.isFinite(millis), option + ": must be greater than 0");
+    BadArguments.unless(millis >= 1 && Double.isFinite(millis), option + ": must be at least 1 ms");
     return String.format(Locale.ROOT, "%dms", Math.round(millis)).replaceFirst("000ms$", "s");
   }
 }
