@@ -79,8 +79,8 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     Set<String> paused = new HashSet<>();
     FaultOutcome.Change<Node> prepare =
         node -> {
-          boolean hasPausedNode = node.state() == State.RUNNING && node.preparePowerLoss();
-          if (hasPausedNode) {
+          boolean needsResume = node.state() == State.RUNNING && node.preparePowerLoss();
+          if (needsResume) {
             paused.add(node.name());
           }
           return List.of();

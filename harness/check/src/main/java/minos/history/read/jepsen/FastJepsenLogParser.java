@@ -40,7 +40,7 @@ final class FastJepsenLogParser {
     valueReader.skipBlanks();
     int valueId = valueReader.readValue();
     valueReader.skipBlanks();
-    // The reads above clear isPlain on input that they cannot handle.
+    // The reads above clear canParseFast on input that they cannot handle.
     boolean needsSlowParser =
         !scanner.canParseFast || scanner.position != scanner.end || process > Integer.MAX_VALUE;
     if (needsSlowParser) {
