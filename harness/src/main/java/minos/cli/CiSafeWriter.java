@@ -90,7 +90,7 @@ final class CiSafeWriter extends PrintWriter {
       return false;
     }
     if (lineTail.length() == 2 * TAIL_LENGTH) {
-      lineTail.delete(0, TAIL_LENGTH);
+      lineTail.delete(0, TAIL_LENGTH); // Trims in bulk, not for each character.
     }
     lineTail.append(Character.toLowerCase(next));
     boolean canEndMarker = next == ':' || next == '[';

@@ -85,8 +85,8 @@ final class CommandOverview {
   }
 
   /**
-   * Returns a command's annotation. Unwraps a picocli {@code CommandLine}, in which a user's
-   * command with subcommands may arrive.
+   * Returns a command's annotation. A user's command with subcommands may be wrapped in a picocli
+   * {@code CommandLine}; then this returns the wrapped command's annotation.
    */
   private static @Nullable Command annotation(Object command) {
     Command annotation = command.getClass().getAnnotation(Command.class);

@@ -132,7 +132,9 @@ public interface InstalledExtensions {
     return ArgumentChecks.parseOrReject(/* prefix= */ "", () -> system.bringing(program));
   }
 
-  /** Rejects flaws that the system does not have; the message lists the known flaws. */
+  /**
+   * Rejects flaws (bugs to plant) that the system does not have; the message lists the known flaws.
+   */
   static void requireFlaws(List<String> flaws, SystemUnderTest system) throws BadArguments {
     for (String flaw : flaws) {
       BadArguments.unless(

@@ -94,7 +94,7 @@ public final class Main {
     return runReportingErrors(console, List.of(args), () -> dispatch(console, extensions, args));
   }
 
-  /** Runs a command that the caller has created, with these options. */
+  /** Runs the caller's picocli command object with these options. */
   public static int execute(Console console, Object command, List<String> options) {
     CommandLine cli = new CommandLine(new Minos()).addSubcommand(command);
     // The first argument is the name of the only subcommand.
@@ -120,7 +120,8 @@ public final class Main {
   }
 
   private static int dispatch(Console console, InstalledExtensions extensions, String... args) {
-    // --version, --help and a simple check bypass picocli, which loads slower than they run.
+    // --version, --help and a simple check bypass picocli, which takes longer to load than they
+    // take to run.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
       List.of(new VersionText().getVersion()).forEach(console::say);
       return ExitCode.VALID;

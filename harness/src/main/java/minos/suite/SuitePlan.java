@@ -48,10 +48,11 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
     List<PositionedCase> positionedCases = new ArrayList<>();
     suite
         .scenarios()
-        .forEach(named -> positionedCases.add(new PositionedCase(/* position= */ 0, named)));
+        .forEach(scenario -> positionedCases.add(new PositionedCase(/* position= */ 0, scenario)));
     for (CaseMatrix matrix : suite.matrices()) {
       List<Map<String, String>> combinations = matrix.combinations();
       for (int i = 0; i < combinations.size(); i++) {
+        // Divide [0, 1] into equal slots, and put each case in the middle of its slot.
         double position = (i + 0.5) / combinations.size();
         positionedCases.add(
             new PositionedCase(position, asCase(suite.name(), matrix, combinations.get(i))));

@@ -60,9 +60,9 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
     return new TraceWindow(periods);
   }
 
-  private static int firstLineAtOrAfter(List<Op> history, long nanos) {
+  private static int firstLineAtOrAfter(List<Op> history, long timeNanos) {
     return IntStream.range(0, history.size())
-        .filter(line -> history.get(line).time() >= nanos)
+        .filter(line -> history.get(line).time() >= timeNanos)
         .findFirst()
         .orElse(history.size());
   }
@@ -76,9 +76,9 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
     return periods.lastEntry().getValue();
   }
 
-  private boolean contains(long nanos) {
-    Map.Entry<Long, Long> period = periods.floorEntry(nanos);
-    return period != null && nanos <= period.getValue();
+  private boolean contains(long timeNanos) {
+    Map.Entry<Long, Long> period = periods.floorEntry(timeNanos);
+    return period != null && timeNanos <= period.getValue();
   }
 
   /**

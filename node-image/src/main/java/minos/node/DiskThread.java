@@ -34,7 +34,7 @@ final class DiskThread {
   private final BlockingQueue<Step> queue = new LinkedBlockingQueue<>();
 
   private volatile DiskSpace space = DiskSpace.ENOUGH;
-  private long lastDurableWrite;
+  private long lastDurableWriteNumber;
   private boolean stopped;
   private final List<Effect.Write> batch = new ArrayList<>();
 
@@ -96,7 +96,7 @@ final class DiskThread {
     DiskSpace currentSpace = log.space();
     if (currentSpace != space) {
       space = currentSpace;
-      onPersisted.accept(lastDurableWrite); // wakes the event loop, which reads space()
+      onPersisted.accept(lastDurableWriteNumber); // wakes the event loop, which reads space()
     }
   }
 
@@ -140,8 +140,8 @@ final class DiskThread {
     if (log.needsSpareSegment()) {
       preallocator.wake();
     }
-    lastDurableWrite = batch.getLast().number();
-    onPersisted.accept(lastDurableWrite);
+    lastDurableWriteNumber = batch.getLast().number();
+    onPersisted.accept(lastDurableWriteNumber);
     batch.forEach(write -> backlogBytes.addAndGet(-estimateBytes(write)));
     batch.clear();
   }

@@ -108,8 +108,8 @@ final class FollowerProgress {
   /**
    * Records that the follower's log matches up to {@code ackedIndex}; acks may arrive in any order.
    *
-   * @param newMatchIndex the greater of matchIndex and {@code ackedIndex}, unless a planted flaw
-   *     changes that rule
+   * @param newMatchIndex the greater of matchIndex and {@code ackedIndex}, unless a deliberately
+   *     planted bug changes that rule
    * @param newestRound the leader's current heartbeat round
    */
   void onAcknowledged(long ackedIndex, long newMatchIndex, long newestRound) {
@@ -150,7 +150,7 @@ final class FollowerProgress {
     probing = false;
   }
 
-  /** Whether this round began after matchIndex last increased. */
+  /** Whether the given round began after matchIndex last increased. */
   boolean isRoundAfterLastAck(long heartbeatRound) {
     return heartbeatRound > roundAtLastAck;
   }

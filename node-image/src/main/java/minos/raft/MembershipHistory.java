@@ -55,7 +55,10 @@ final class MembershipHistory {
     }
   }
 
-  /** Removes the memberships that a snapshot up to this index has replaced. */
+  /**
+   * Removes the memberships that a snapshot up to this index has replaced; keeps the one in effect
+   * at that index.
+   */
   void compactTo(long index) {
     while (memberships.size() > 1 && memberships.get(1).index() <= index) {
       memberships.removeFirst();

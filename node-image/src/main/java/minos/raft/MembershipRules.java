@@ -6,7 +6,7 @@ import java.util.SortedSet;
 /**
  * Raft's rules on membership changes and leadership transfer (Raft paper §6; dissertation §3.10,
  * chapter 4), one per method; a part of {@link RaftRules}. Each default is the correct rule, which
- * a planted flaw may override.
+ * a flaw (a deliberately planted bug) may override.
  */
 public interface MembershipRules {
 

@@ -33,8 +33,8 @@ public record RunRequest(
     FAIL_FAST,
 
     /**
-     * Skips the determinism check, which runs the seed a second time, because another run of the
-     * series does it.
+     * Skips the determinism check, which runs the seed a second time, because another run in the
+     * same series of runs performs that check.
      */
     SKIP_DETERMINISM_CHECK
   }
@@ -57,7 +57,7 @@ public record RunRequest(
     return new RunRequest(run, resultsFolder, other, modes, knossos);
   }
 
-  /** A copy with this mode added, if the flag is true. */
+  /** A copy with this mode added, if {@code isEnabled}; never removes the mode. */
   public RunRequest with(Mode mode, boolean isEnabled) {
     Set<Mode> newModes = new HashSet<>(modes);
     if (isEnabled) {

@@ -118,7 +118,7 @@ public record FaultSupport(
         fault.target() == AutomaticTargetNodes.ALL
             && fault.family() == Fault.Family.KILL
             && variants.roles().faultTargets().size() > 1;
-    // A kill of all nodes also stays as it is, so that it can hit all roles at once.
+    // For a kill of all nodes, also keep the unexpanded fault, which hits all roles at once.
     return killsAllRoles ? Stream.concat(Stream.of(fault), perRole) : perRole;
   }
 
@@ -203,9 +203,9 @@ public record FaultSupport(
   private Stream<String> referencedRoles(Fault fault) {
     return switch (fault.target()) {
       case RolePair(String one, String other) -> Stream.of(one, other);
-      case ExplicitTargetNodes(List<String> named) ->
+      case ExplicitTargetNodes(List<String> nodeNames) ->
           variants.roles().all().stream()
-              .filter(role -> !Collections.disjoint(role.nodes(), named))
+              .filter(role -> !Collections.disjoint(role.nodes(), nodeNames))
               .map(NodeRole::name);
       case FaultTarget any -> fault.role().stream();
     };

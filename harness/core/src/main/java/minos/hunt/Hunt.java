@@ -164,11 +164,13 @@ public final class Hunt {
   }
 
   private boolean isVisibleToClients(String flaw) {
-    return system.sights().getOrDefault(flaw, Set.of()).contains(SystemUnderTest.CLIENTS);
+    Set<String> whereVisible = system.sights().getOrDefault(flaw, Set.of());
+    return whereVisible.contains(SystemUnderTest.CLIENTS);
   }
 
   /**
-   * Runs trials with the next conditions and seeds, and counts them as if they ran sequentially.
+   * Runs trials with the next conditions and seeds, and counts them as if they ran sequentially:
+   * results after an unfinished trial, or after the last one needed, are ignored.
    */
   private void runNextTrials(FlawResultBuilder hunt, int threads) throws ClusterFailed {
     long batchSize = threads == 1 ? 1 : (long) threads * BATCH_PER_THREAD;
@@ -222,7 +224,10 @@ public final class Hunt {
     return workload;
   }
 
-  /** Draws a test: two thirds target bugs that clients can see, the rest have arbitrary faults. */
+  /**
+   * Draws a random test. Two thirds of such tests target bugs that clients can see, the rest have
+   * arbitrary faults.
+   */
   private static Test drawTest(
       Test test, Workload workload, Map<Capability, String> missingCapabilities) {
     boolean canReadFromAll = workload.settings().containsKey(WorkloadSettings.READ_FROM);

@@ -50,7 +50,7 @@ public final class Folders {
     try {
       delete(folder);
     } catch (IOException e) {
-      // What is left falls to the system's own cleanup of temporary files.
+      // The operating system's cleanup of temporary files removes the rest.
     }
   }
 

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A check that can yield a finding (a problem) or a doubt (an unknown verdict). Stored verdicts
- * have two parts, HISTORY and RUN; RUN lists the other checks in this order.
+ * A check that can yield a finding (a problem) or a doubt (an unknown verdict). A stored verdict
+ * has two parts, HISTORY and RUN; the other checks are nested in RUN, in declaration order.
  */
 public enum RunCheck {
   HISTORY(Finding.Kind.CONTRADICTION),

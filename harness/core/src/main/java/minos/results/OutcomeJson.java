@@ -25,10 +25,11 @@ final class OutcomeJson {
   private OutcomeJson() {}
 
   static void write(Outcome outcome, ObjectNode root) {
-    ArrayNode all = root.putArray(FINDINGS);
+    ArrayNode findingsJson = root.putArray(FINDINGS);
     for (Finding finding : outcome.distinctFindings()) {
       ObjectNode node =
-          all.addObject()
+          findingsJson
+              .addObject()
               .put("fingerprint", finding.fingerprint())
               .put("kind", finding.kind().displayName())
               .put("check", finding.check().label())
@@ -55,12 +56,13 @@ final class OutcomeJson {
 
   private static Outcome readRun(Verdict runVerdict, JsonNode root) {
     Outcome outcome = Outcome.EMPTY;
-    List<String> runOnlyReasons = new ArrayList<>(runVerdict.reasons());
+    List<String> reasonsWithoutPart = new ArrayList<>(runVerdict.reasons());
     for (Verdict part : runVerdict.parts()) {
       RunCheck check = RunCheck.fromLabel(part.checker());
-      runOnlyReasons.removeAll(part.reasons());
+      reasonsWithoutPart.removeAll(part.reasons());
       if (isFinding(check, part)) {
-        Finding finding = Finding.of(check, part.validity() == Validity.INVALID, part.reasons());
+        boolean isViolation = part.validity() == Validity.INVALID;
+        Finding finding = Finding.of(check, isViolation, part.reasons());
         outcome = outcome.withFindings(List.of(withStoredSignature(finding, root)));
       } else if (part.validity() == Validity.UNKNOWN) {
         // Skip reasons that the run's verdict omitted as side effects of another problem.
@@ -69,7 +71,7 @@ final class OutcomeJson {
         Doubt.Rank rank = check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT;
         outcome = outcome.withDoubts(Doubt.of(check, rank, reportedReasons));
       } else {
-        outcome = outcome.withChecks(check);
+        outcome = outcome.withChecks(check); // The check ran and passed.
       }
     }
     boolean partsExplainVerdict = outcome.validity() == runVerdict.validity();
@@ -85,7 +87,7 @@ final class OutcomeJson {
     // Reasons that no part gives are about the run as a whole.
     return runVerdict.validity() == Validity.VALID
         ? outcome
-        : outcome.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, runOnlyReasons));
+        : outcome.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, reasonsWithoutPart));
   }
 
   private static boolean isFinding(RunCheck check, Verdict part) {

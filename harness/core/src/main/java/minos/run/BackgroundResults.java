@@ -27,7 +27,7 @@ public record BackgroundResults(
       new BackgroundResults(
           Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, Map.of(), Replicas.NONE, List.of());
 
-  /** The names of the verdicts. */
+  /** This and {@link #REPLICAS} are the checker names in {@link #verdicts}. */
   public static final String BALLAST = "ballast";
 
   public static final String REPLICAS = "replicas";
@@ -39,8 +39,8 @@ public record BackgroundResults(
    * @param largestBytes size of the largest acknowledged value; 0 if all were integers
    * @param readBack how many keys were read from any node after healing
    * @param readBackAt the nodes that returned all keys
-   * @param contradiction the write or delete that a read should have seen, then the first wrong
-   *     read
+   * @param contradiction in this order: the write or delete that a read should have seen, and the
+   *     first wrong read
    */
   public record Ballast(
       long changes,

@@ -43,11 +43,12 @@ public final class RecordedSchedules {
   }
 
   private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {
-    List<Op> invoked = invocations(history, test.clients().concurrency());
+    List<Op> allInvocations = invocations(history, test.clients().concurrency());
     long loadEndNanos = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;
-    List<Op> load = invoked.stream().filter(op -> op.time() < loadEndNanos).toList();
+    List<Op> load = allInvocations.stream().filter(op -> op.time() < loadEndNanos).toList();
+    // With time and client erased, the retries of a final read collapse into one.
     List<Op> finalReads =
-        invoked.stream()
+        allInvocations.stream()
             .filter(op -> op.time() >= loadEndNanos)
             .map(op -> RunSchedule.reschedule(op, /* time= */ 0, /* client= */ 0))
             .distinct()
@@ -79,8 +80,8 @@ public final class RecordedSchedules {
   }
 
   /**
-   * Ends a fault when its healing began, because healing takes time. The history records each
-   * healing as a request and a result.
+   * Moves a fault's end back to when its healing was requested, because healing takes time. The
+   * history records each healing as two operations: the request, then the result.
    */
   private static FaultScript.Entry endingAtHealRequest(FaultScript.Entry fault, History history) {
     String healName = fault.fault().family().healOperation();
@@ -96,8 +97,9 @@ public final class RecordedSchedules {
   }
 
   /**
-   * A fault has no recorded end if its node failed to restart. The failed healing then counts as
-   * its end: that restart may be the bug, so a scenario must repeat it.
+   * Whether this healing can have ended the fault. A fault has no recorded end if its node failed
+   * to restart. The failed healing then counts as its end: that restart may be the bug, so a
+   * scenario must repeat it.
    */
   private static boolean isEndOf(FaultScript.Entry fault, Op healResult) {
     return fault.endNanos().isPresent()

@@ -142,7 +142,7 @@ public final class ReplayCommand implements Callable<Integer> {
       warnIfOtherVersion(RunInfo.read(recordedFolder.get()).versions().minos());
     }
     results.prepareFolder(console);
-    // If the recorded run found a violation at a node, the replay must check the nodes, too.
+    // If the recorded violation counts only with --check-nodes, the replay needs that option, too.
     boolean checksNodes =
         recordedFolder.isPresent()
             && VerdictJson.readRunOutcome(recordedFolder.get())
@@ -150,8 +150,8 @@ public final class ReplayCommand implements Callable<Integer> {
                 .isPresent();
     Limits limits =
         recordedFolder.isPresent() ? RunInfo.read(recordedFolder.get()).limits() : Limits.DEFAULT;
-    Validity worst = Validity.VALID;
-    int failed = 0;
+    Validity worstValidity = Validity.VALID;
+    int failedRuns = 0;
     boolean historiesMatch = true;
     for (int run = 0; run < times; run++) {
       FinishedRun finished =
@@ -161,16 +161,16 @@ public final class ReplayCommand implements Callable<Integer> {
                   /* isVerbose= */ false)
               .execute(request(test.withNodeChecks(checksNodes)).with(limits));
       Validity validity = finished.outcome().validity();
-      worst = worst.and(validity);
-      failed += validity == Validity.INVALID ? 1 : 0;
+      worstValidity = worstValidity.and(validity);
+      failedRuns += validity == Validity.INVALID ? 1 : 0;
       if (recordedFolder.isPresent()) {
         historiesMatch &= compareHistories(recordedFolder.get(), finished.folder(), test);
       }
     }
     if (times > 1) {
-      printFailureRate(failed, times);
+      printFailureRate(failedRuns, times);
     }
-    return historiesMatch ? ExitCode.of(worst) : ExitCode.FAILED;
+    return historiesMatch ? ExitCode.of(worstValidity) : ExitCode.FAILED;
   }
 
   private static long parseSeed(String digits) throws BadArguments {
@@ -224,11 +224,11 @@ public final class ReplayCommand implements Callable<Integer> {
         test, extensions.workload(test), extensions.system(test.deployment()), results.folder());
   }
 
-  private void printFailureRate(int failed, int times) {
-    ConfidenceInterval rate = ConfidenceInterval.of(failed, times);
+  private void printFailureRate(int failedRuns, int times) {
+    ConfidenceInterval rate = ConfidenceInterval.of(failedRuns, times);
     console.say(
         "a violation in %d of %d runs: a failure rate of %.0f to %.0f %% (95 %% confidence)"
-            .formatted(failed, times, 100 * rate.low(), 100 * rate.high()));
+            .formatted(failedRuns, times, 100 * rate.low(), 100 * rate.high()));
   }
 
   /** The default test with that seed. */
@@ -264,9 +264,10 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /**
-   * Creates a test with the recorded faults. Clients that follow the leader generate new
-   * operations, since the leader may differ. Other clients replay the recorded operations, since
-   * generation depends on timing.
+   * Creates a test with the recorded faults. If the faults track the leader and Minos chooses the
+   * node of each operation, clients generate new operations, since the leader may differ.
+   * Otherwise, a world that relays messages replays the recorded operations, too, since generation
+   * depends on timing; any other world repeats the original test.
    */
   private Test withRecordedFaults(RecordedRun run) throws BadArguments {
     Test test = run.testWithoutUnusedBallast();
@@ -327,8 +328,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /**
-   * Compares the histories of two simulated runs. Returns false if they differ under the same Minos
-   * version.
+   * If both runs are simulated, prints whether their histories match. Returns false only if they
+   * differ under the same Minos version.
    */
   private boolean compareHistories(RunFolder recorded, RunFolder replayed, Test test)
       throws FileAccessException {

@@ -117,7 +117,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
     }
   }
 
-  /** If the scenario names no finding, every finding matches. */
+  /** Whether this is the finding that the scenario reproduces; true if the scenario names none. */
   private boolean isRecordedFinding(Finding finding) {
     return scenario
         .finding()

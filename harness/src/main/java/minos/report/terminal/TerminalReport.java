@@ -96,7 +96,7 @@ public final class TerminalReport {
             labelled("faults", StatisticsText.faultCounts(run).stream().toList(), columns));
     // Maelstrom's challenges set targets for the replication statistics.
     if (run.test().deployment().system().equals("maelstrom")) {
-      lines.addAll(replication(run, columns));
+      lines.addAll(replicationLines(run, columns));
     }
     if (run.outcome().validity() == Validity.VALID) {
       lines.addAll(
@@ -126,7 +126,7 @@ public final class TerminalReport {
         : Optional.empty();
   }
 
-  private static List<String> replication(RunReport run, int columns) {
+  private static List<String> replicationLines(RunReport run, int columns) {
     List<String> lines = new ArrayList<>();
     run.replication()
         .lines()
@@ -138,7 +138,7 @@ public final class TerminalReport {
     List<String> lines =
         new ArrayList<>(
             labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
-    lines.addAll(replication(run, columns));
+    lines.addAll(replicationLines(run, columns));
     if (run.test().roles().areNamed()) {
       lines.addAll(labelled("roles", List.of(run.test().roles().describe()), columns));
     }
@@ -197,7 +197,7 @@ public final class TerminalReport {
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
-  /** Formats what was not tested as a list below a heading; empty if the list is empty. */
+  /** Formats what was not tested as a list below a heading; returns no lines without entries. */
   public static List<String> notTested(String heading, List<String> entries, int columns) {
     List<String> lines = new ArrayList<>(entries.isEmpty() ? List.of() : List.of(INDENT + heading));
     entries.forEach(entry ->
@@ -229,9 +229,9 @@ public final class TerminalReport {
   /** Lists the files that a power loss changed. They often show where an fsync is missing. */
   private static List<String> powerLossDamage(RunReport run) {
     List<String> notes = Story.of(run, EVENTS_MAX).powerLossNotes();
-    Stream<String> more =
+    Stream<String> overflowNote =
         notes.size() > POWER_LOSSES_MAX ? Stream.of("more in faults.json") : Stream.of();
-    return Stream.concat(notes.stream().limit(POWER_LOSSES_MAX).map(Paint::harmless), more)
+    return Stream.concat(notes.stream().limit(POWER_LOSSES_MAX).map(Paint::harmless), overflowNote)
         .toList();
   }
 

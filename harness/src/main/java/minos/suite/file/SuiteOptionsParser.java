@@ -16,7 +16,8 @@ import minos.suite.SuiteCase;
 import minos.yaml.YamlFields;
 
 /**
- * Parses the options of a suite's cases: the {@code minos run} options without dashes.
+ * Parses the options of a suite's cases: the {@code minos run} options without their leading {@code
+ * --}.
  *
  * @param names all option names, in display order
  * @param defaultValues each option's values for the cases that do not set it
@@ -77,7 +78,9 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     return parser;
   }
 
-  /** Parses a scenario into one case for each of its seeds. */
+  /**
+   * Parses a scenario (a named case, as opposed to a matrix) into one case for each of its seeds.
+   */
   List<SuiteCase> parseScenario(YamlFields section, String suite) {
     section.requireKnownKeys(optionNamesPlus("name", EXPECT, ATTEMPTS, IF_AVAILABLE));
     String name =
@@ -90,7 +93,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
       }
     }
     List<SuiteCase> cases = new ArrayList<>();
-    for (Map<String, String> options : baseMatrix(section, values).combinations()) {
+    for (Map<String, String> options : unfilteredMatrix(section, values).combinations()) {
       cases.add(
           new SuiteCase(
                   suite,
@@ -107,7 +110,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   CaseMatrix parseMatrix(YamlFields section) {
     section.requireKnownKeys(optionNamesPlus(EXPECT, IF_AVAILABLE, EXCLUDE, INCLUDE));
     Map<String, List<String>> values = withDefaults(explicitOptions(section));
-    CaseMatrix base = baseMatrix(section, values);
+    CaseMatrix base = unfilteredMatrix(section, values);
     List<Map<String, List<String>>> excludes = new ArrayList<>();
     for (YamlFields exclude : section.sections(EXCLUDE)) {
       exclude.requireKnownKeys(names);
@@ -145,7 +148,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     return explicitOptions;
   }
 
-  private CaseMatrix baseMatrix(YamlFields section, Map<String, List<String>> values) {
+  private CaseMatrix unfilteredMatrix(YamlFields section, Map<String, List<String>> values) {
     return new CaseMatrix(
         values,
         /* excludes= */ List.of(),

@@ -66,7 +66,7 @@ public final class ParallelTasks {
         rethrownType,
         item -> {
           action.apply(item);
-          return item;
+          return item; // map() needs a result
         });
   }
 }

@@ -27,7 +27,7 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
   }
 
   /**
-   * Overrides these defaults with the user's options.
+   * Returns a copy in which the user's arguments override this record's values.
    *
    * @param modeFlag the flag that follows the options, such as {@code --maelstrom}, for error
    *     messages

@@ -77,7 +77,10 @@ public final class OutboundPeerLink {
     thread.start();
   }
 
-  /** Sends without blocking. Drops the message while an admin has cut this server off. */
+  /**
+   * Sends without blocking. Drops the message while an operator has detached this server from its
+   * peers.
+   */
   public void send(Message message) {
     Connection current = connection;
     if (!network.detachedFromPeers().get() && current != null) {

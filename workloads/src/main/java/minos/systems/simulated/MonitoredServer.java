@@ -154,7 +154,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     openRequests = 0;
     diskSpace = DiskSpace.ENOUGH;
     membership = startedReplica.status().membership();
-    startedWithDamage = filesChangedWhileDown || recovered.damagedInTerm() != 0;
+    boolean isMarkedDamaged = recovered.damagedInTerm() != 0;
+    startedWithDamage = filesChangedWhileDown || isMarkedDamaged;
     filesChangedWhileDown = false;
     monitor.check(() -> {
       safety().membershipChecker().assertAllDurable();
@@ -165,7 +166,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       }
       disk.onRecovered(recovered, startedWithDamage);
       PropertyViolationError.throwUnless(
-          filesEverChanged || recovered.damagedInTerm() == 0,
+          filesEverChanged || !isMarkedDamaged,
           "Only files that a fault changed are damaged",
           id,
           incarnationNumber);

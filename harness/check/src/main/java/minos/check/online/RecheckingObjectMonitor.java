@@ -34,8 +34,9 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   private static final long BYTES_PER_ELEMENT = 24;
 
   /**
-   * Discarding calls whose effects {@link #discardedEffects} cannot hold rules out a handover. So
-   * they are kept until there are this many times {@link MonitorLimits#batchEventsMin} events.
+   * {@link #discardedEffects} cannot hold the effects of some calls, and no handover is possible
+   * once those are discarded. So such calls stay until this many batches of {@link
+   * MonitorLimits#batchEventsMin} events have accumulated.
    */
   private static final int RETAINED_BATCHES = 4;
 
@@ -77,9 +78,10 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       recheck();
     }
     if (keptBytes > limits.memoryBytes()) {
+      int keptOperations = keptEvents.size() / 2; // Each has an invocation and a completion.
       String why =
           "the check would have to keep more than %,d operations in memory"
-              .formatted(keptEvents.size() / 2);
+              .formatted(keptOperations);
       uncheckedReason = Optional.of(notCheckedMessage(op.index(), why));
       keptEvents = List.of();
     }
@@ -223,20 +225,21 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
    * operations from the reads that remain.
    */
   private void retainOnly(Columns columns, BitSet retained, DiscardedOperationEffects newEffects) {
-    List<Op> rest = new ArrayList<>();
+    List<Op> remainingEvents = new ArrayList<>();
     for (int at = 0; at < keptEvents.size(); at++) {
       int operation = Events.operationOf(columns.event(at));
       Op op = keptEvents.get(at);
       boolean isOpenAndNeeded =
           columns.outcome(operation) == Columns.OPEN && !newEffects.isRedundantAdd(op);
       if (retained.get(operation) || isOpenAndNeeded) {
-        rest.add(newEffects.stripElements(discardedEffects.restoreElements(op)).orElseThrow());
+        Op original = discardedEffects.restoreElements(op);
+        remainingEvents.add(newEffects.stripElements(original).orElseThrow());
       }
     }
     openInvocations.values().removeIf(newEffects::isRedundantAdd);
-    checkedEvents += keptEvents.size() - rest.size();
-    keptBytes = rest.stream().mapToLong(RecheckingObjectMonitor::estimateBytes).sum();
-    keptEvents = rest;
+    checkedEvents += keptEvents.size() - remainingEvents.size();
+    keptBytes = remainingEvents.stream().mapToLong(RecheckingObjectMonitor::estimateBytes).sum();
+    keptEvents = remainingEvents;
     discardedEffects = newEffects;
   }
 

@@ -29,7 +29,7 @@ final class ElementContradictionFinder {
     isSet = refutation.model() instanceof Elements;
   }
 
-  /** Returns a certificate; empty if no common pattern matches. */
+  /** Returns a proof of the violation; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
     return unwrittenValue().or(this::removedTooOften).or(this::lostElement);
   }
@@ -117,9 +117,10 @@ final class ElementContradictionFinder {
    * Whether the set contained the refused call's element; empty if the result does not show that.
    */
   private Optional<Boolean> wasPresent() {
+    Optional<Boolean> returnedFlag =
+        Elements.truth(refused.f(), argumentOrEmpty(refusedCall), refused.result());
     // An add returns true if the element was absent; remove and contains, if it was present.
-    return Elements.truth(refused.f(), argumentOrEmpty(refusedCall), refused.result())
-        .map(result -> refused.f().equals("add") ? !result : result);
+    return returnedFlag.map(flag -> refused.f().equals("add") ? !flag : flag);
   }
 
   private IntStream addsOf(Object element) {

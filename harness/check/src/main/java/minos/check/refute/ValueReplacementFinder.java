@@ -12,14 +12,17 @@ import minos.check.calls.RegisterTransitions;
  */
 final class ValueReplacementFinder {
   /**
-   * Recorded for a write in place of a read value. It differs from every value, since any write
-   * proves an overwrite.
+   * The entry in {@link #firstReadValue} for a call that writes. It differs from every real value,
+   * since any write proves an overwrite.
    */
   private static final int ANY_WRITE = -2;
 
+  /** Marks a call that writes nothing, or reads no particular value. */
+  private static final int NO_VALUE = RegisterTransitions.ANY;
+
   private final Calls calls;
 
-  /** The value that each call writes; {@link RegisterTransitions#ANY} if it writes none. */
+  /** The value that each call writes; {@link #NO_VALUE} if it writes none. */
   private final int[] written;
 
   /** For each rank, the earliest return among the calls invoked from that rank on. */
@@ -44,7 +47,7 @@ final class ValueReplacementFinder {
     firstReadValue = new int[rankCount + 1];
     otherValueReturn = new int[rankCount + 1];
     Arrays.fill(firstReturn, Calls.NEVER);
-    Arrays.fill(firstReadValue, RegisterTransitions.ANY);
+    Arrays.fill(firstReadValue, NO_VALUE);
     Arrays.fill(otherValueReturn, Calls.NEVER);
     int[] callInvokedAt = new int[rankCount];
     Arrays.fill(callInvokedAt, -1);
@@ -56,9 +59,9 @@ final class ValueReplacementFinder {
       int invokedCall = callInvokedAt[rank];
       if (invokedCall >= 0 && !calls.isCrashed(invokedCall)) {
         int readValue = register.expected(calls.kind()[invokedCall]);
-        if (written[invokedCall] != RegisterTransitions.ANY) {
+        if (written[invokedCall] != NO_VALUE) {
           recordReturn(rank, calls.returned()[invokedCall], ANY_WRITE);
-        } else if (readValue != RegisterTransitions.ANY) {
+        } else if (readValue != NO_VALUE) {
           recordReturn(rank, calls.returned()[invokedCall], readValue);
         }
       }

@@ -13,15 +13,19 @@ import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 
 /**
- * Tries all orders of a few calls (the window), from each possible start state. Uses none of the
- * main search's optimizations, so it confirms the result independently.
+ * Tries all orders of a few calls (the window), from each possible start state. The
+ * <em>refused</em> call is the one that the main search could not linearize. This class uses none
+ * of that search's optimizations, so it confirms the result independently.
  */
 final class WindowOrderSearch {
   private static final int CONFIGURATIONS_MAX = 50_000;
 
   private final Calls calls;
   private final StateTransitions transitions;
+
+  /** The calls in the window. */
   private final int[] members;
+
   private final int refusedCall;
   private final SearchBudget budget;
   private final Set<Configuration> tried = new HashSet<>();
@@ -96,21 +100,22 @@ final class WindowOrderSearch {
     if (!tried.add(new Configuration(placed, state))) {
       return false;
     }
-    int nextReturn = earliestUnplacedReturn(placed);
-    boolean isComplete = nextReturn > calls.returned()[refusedCall];
+    int nextReturnPosition = earliestUnplacedReturn(placed);
+    boolean isComplete = nextReturnPosition > calls.returned()[refusedCall];
     if (isComplete || tried.size() > CONFIGURATIONS_MAX || budget.timeIsUp()) {
       return true;
     }
     visitedStates.set(state);
-    boolean isRefusedCallDue = nextReturn == calls.returned()[refusedCall];
+    boolean isRefusedCallDue = nextReturnPosition == calls.returned()[refusedCall];
     if (isRefusedCallDue) {
-      if (statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(orderBeforeRefusal)) {
+      if (statesAtRefusal.isEmpty()
+          || countUnknownOutcomes(order) < countUnknownOutcomes(orderBeforeRefusal)) {
         orderBeforeRefusal = List.copyOf(order);
       }
       statesAtRefusal.add(state);
     }
     for (int i = placed.nextClearBit(0);
-        i < members.length && calls.invoked()[members[i]] < nextReturn;
+        i < members.length && calls.invoked()[members[i]] < nextReturnPosition;
         i = placed.nextClearBit(i + 1)) {
       int call = members[i];
       BitSet nextPlaced = (BitSet) placed.clone();
@@ -118,7 +123,7 @@ final class WindowOrderSearch {
       // A settled call may have taken effect before the window, such as a write that was then
       // overwritten. So when it returns, also try placing it without changing the state.
       if (start.settled().get(call)
-          && calls.returned()[call] == nextReturn
+          && calls.returned()[call] == nextReturnPosition
           && mayComplete(start, nextPlaced, state)) {
         return true;
       }
@@ -136,7 +141,7 @@ final class WindowOrderSearch {
     return false;
   }
 
-  private long countCrashed(List<OrderedCall> orderedCalls) {
+  private long countUnknownOutcomes(List<OrderedCall> orderedCalls) {
     return orderedCalls.stream().filter(it -> calls.isCrashed(it.call())).count();
   }
 

@@ -49,8 +49,12 @@ final class BestFirstSearch {
   /** The states that were possible before the return at {@link #furthestReturn}. */
   private final BitSet statesAtFurthest = new BitSet();
 
+  /** The index of the current event in {@code calls.events()}. */
   private int position;
+
+  /** The position of the furthest return at which the search has been stuck. */
   private int furthestReturn = -1;
+
   private int nextSerial;
 
   /** The groups of calls to try, in order. */
@@ -202,14 +206,16 @@ final class BestFirstSearch {
     seen.copyTo(task.entry(), current);
     current[0] = seen.state(task.entry()); // Drops the position that addAt packed into this word.
     CallGroup callGroup = task.callGroup();
-    int count =
+    int candidateCount =
         callGroup == CallGroup.OPEN
             ? moves.openCalls().size()
             : moves.crashedCalls().candidateCount();
-    for (int i = task.from(); i < count; i++) {
+    for (int i = task.from(); i < candidateCount; i++) {
       // Crashed calls are tried from the last candidate to the first.
       boolean isLinearized =
-          callGroup == CallGroup.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, callGroup);
+          callGroup == CallGroup.OPEN
+              ? tryOpenCall(i)
+              : tryCrashedCall(candidateCount - 1 - i, callGroup);
       if (isLinearized) {
         int reorderCost = task.reorderCost() + (callGroup == CallGroup.OPEN ? REORDER_PENALTY : 0);
         tasks.add(
@@ -251,11 +257,11 @@ final class BestFirstSearch {
 
   private boolean tryCrashedCall(int candidateIndex, CallGroup callGroup) {
     int kind = moves.crashedCalls().candidateKind(candidateIndex);
-    int age =
+    int ageInEvents =
         moves.openCalls().returned(OpenCalls.RETURNING)
             - calls.invoked()[moves.crashedCalls().lastInvoked(kind)];
     CallGroup groupByAge =
-        age <= RECENT_EVENTS ? CallGroup.RECENTLY_CRASHED : CallGroup.LONG_CRASHED;
+        ageInEvents <= RECENT_EVENTS ? CallGroup.RECENTLY_CRASHED : CallGroup.LONG_CRASHED;
     if (groupByAge != callGroup || !moves.canLinearizeCrashed(current, kind)) {
       return false;
     }

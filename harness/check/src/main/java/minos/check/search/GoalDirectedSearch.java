@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches depth-first for one linearization, trying choices in {@link ChoiceOrder}. A
  * configuration is the model's state plus which open calls have taken effect; see {@link
- * SearchMoves}. The search skips known dead ends, and the configurations that they dominate (that
- * leave no further options).
+ * SearchMoves}. The search skips known dead ends, and any configuration that allows no more moves
+ * than one of them.
  *
  * <p>A wrong choice may surface hundreds of events later, and backtracking through every choice in
  * between is too slow. When the search stalls (makes no progress for many steps), it therefore goes
@@ -180,10 +180,10 @@ final class GoalDirectedSearch {
         stalledSteps++; // Not a stall yet. The threshold doubles with each failed escape.
       } else {
         stalledSteps = 0;
-        Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << failedEscapes);
+        Optional<SearchResult> violation = escapeStall(WINDOW_CONFIGURATIONS << failedEscapes);
         failedEscapes++;
-        if (refuted.isPresent()) {
-          return refuted;
+        if (violation.isPresent()) {
+          return violation;
         }
         advance();
         continue;
@@ -238,13 +238,14 @@ final class GoalDirectedSearch {
   }
 
   /**
-   * Whether the calls from {@code since} to {@link #furthestReturn} are provably non-linearizable.
+   * Whether the calls from {@code startPosition} to {@link #furthestReturn} are provably
+   * non-linearizable.
    */
-  private boolean isRefutedSince(int since) {
+  private boolean isRefutedSince(int startPosition) {
     return isWholeHistory
         && transitions instanceof RegisterTransitions register
         && SingleValueRefutation.refutes(
-            calls, register, Math.max(0, since), calls.callAt(furthestReturn), budget);
+            calls, register, Math.max(0, startPosition), calls.callAt(furthestReturn), budget);
   }
 
   /** The position of a return shortly after the stall, or the end of the history. */
@@ -272,8 +273,8 @@ final class GoalDirectedSearch {
 
   /**
    * Advances to the next return that offers a choice. If a write may return without being
-   * linearized and no later call needs its value, the search assumes that it was overwritten. Its
-   * value is then missing from the possible states.
+   * linearized and no later call needs its value, the search assumes that it was overwritten. The
+   * write's value is then missing from the possible states.
    */
   private void advance() {
     for (; position < calls.events().length; position++) {

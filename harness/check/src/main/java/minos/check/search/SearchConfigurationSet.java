@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>both have the same state and the same linearized read-modify-write calls;
  *   <li>every call that may return in B may return in A;
- *   <li>every write or crashed call used (linearized) in A is used in B.
+ *   <li>every write or call of unknown outcome that A has used (linearized) is also used in B.
  * </ul>
  *
  * <p>Each configuration takes {@code stride} longs. The first is the state, or {@link #REMOVED}.
@@ -43,8 +43,8 @@ final class SearchConfigurationSet {
   /**
    * Creates an empty set.
    *
-   * @param exactMask the open-call bits that must be equal for dominance; elsewhere a superset
-   *     dominates. The caller may modify it later
+   * @param exactMask selects the "may return" bits that must be equal for dominance; in the other
+   *     such bits, a superset dominates. The caller may modify the array later
    * @param usedWords the number of longs with "used" bits, where a subset dominates
    * @param extraWords the number of longs that are stored but not compared
    */
@@ -118,15 +118,15 @@ final class SearchConfigurationSet {
     for (int entry = bucketHeads[hash & (bucketHeads.length - 1)] - 1;
         entry >= 0;
         entry = nextInBucket[entry] - 1) {
-      int base = entry * stride;
+      int entryStart = entry * stride;
       if (hashes[entry] == hash
-          && cells[base] == configuration[0]
-          && matchesExactBits(base, configuration)) {
-        if (dominates(cells, base, configuration, 0)) {
+          && cells[entryStart] == configuration[0]
+          && matchesExactBits(entryStart, configuration)) {
+        if (dominates(cells, entryStart, configuration, 0)) {
           return DOMINATED;
         }
-        if (dominates(configuration, 0, cells, base)) {
-          cells[base] = REMOVED;
+        if (dominates(configuration, 0, cells, entryStart)) {
+          cells[entryStart] = REMOVED;
           size--;
         }
       }
@@ -159,9 +159,9 @@ final class SearchConfigurationSet {
     bucketHeads[bucket] = entry + 1;
   }
 
-  private boolean matchesExactBits(int base, long[] configuration) {
+  private boolean matchesExactBits(int entryStart, long[] configuration) {
     for (int word = 0; word < exactMask.length; word++) {
-      if (((cells[base + 1 + word] ^ configuration[1 + word]) & exactMask[word]) != 0) {
+      if (((cells[entryStart + 1 + word] ^ configuration[1 + word]) & exactMask[word]) != 0) {
         return false;
       }
     }

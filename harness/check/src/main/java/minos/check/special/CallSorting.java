@@ -13,19 +13,20 @@ public final class CallSorting {
    *
    * @param order an order that agrees with real time
    * @param inserted the calls to insert
-   * @param predecessors for each inserted call, an ordered call that must precede it, or {@link
-   *     SpecializedAlgorithm#NO_CALL}
+   * @param predecessors for each inserted call, a call in {@code order} that must precede it, or
+   *     {@link SpecializedAlgorithm#NO_CALL}
    */
   public static int[] insertByRealTime(
       Calls calls, int[] order, int[] inserted, int[] predecessors) {
     int[] effectMoment = new int[calls.size()];
-    // Each key is moment << 32 | index; the index counts through order, and then inserted.
+    // Each key is moment << 32 | index. A moment is the position of an event; the index refers to
+    // the concatenation of the arrays order and inserted.
     long[] sortKeys = new long[order.length + inserted.length];
-    int latest = 0;
+    int latestInvocation = 0;
     for (int i = 0; i < order.length; i++) {
-      latest = Math.max(latest, calls.invoked()[order[i]]);
-      effectMoment[order[i]] = latest;
-      sortKeys[i] = (long) latest << 32 | i;
+      latestInvocation = Math.max(latestInvocation, calls.invoked()[order[i]]);
+      effectMoment[order[i]] = latestInvocation;
+      sortKeys[i] = (long) latestInvocation << 32 | i;
     }
     for (int i = 0; i < inserted.length; i++) {
       int earliest =
@@ -36,7 +37,7 @@ public final class CallSorting {
     Arrays.sort(sortKeys);
     return Arrays.stream(sortKeys)
         .mapToInt(key -> (int) key)
-        .map(at -> at < order.length ? order[at] : inserted[at - order.length])
+        .map(index -> index < order.length ? order[index] : inserted[index - order.length])
         .toArray();
   }
 

@@ -26,10 +26,10 @@ final class SessionOrder {
   /** For each register value, the interval that spans all writes that may have produced it. */
   private final Map<KeyAndValue, Span> writeSpans = new HashMap<>();
 
-  /** The counters and sets that can shrink; their values say nothing about their age. */
+  /** The counters and sets that can shrink; a smaller value of theirs need not be an older one. */
   private final Set<Integer> shrinkingKeys = new HashSet<>();
 
-  private final Set<Integer> counterKeys = new HashSet<>();
+  private final Set<Integer> keysWithAdds = new HashSet<>();
   private final Set<Integer> registerKeys = new HashSet<>();
 
   private record KeyAndValue(int key, @Nullable Object value) {}
@@ -46,7 +46,11 @@ final class SessionOrder {
     }
   }
 
-  /** A process's stay on one node; has for each key its last read and all operations since. */
+  /**
+   * A process's consecutive operations on one node.
+   *
+   * @param earlierOps for each key, the session's last read and all operations since
+   */
   private record Session(String node, Map<Integer, List<Integer>> earlierOps) {}
 
   SessionOrder(Columns history, IntPredicate isRead, @Nullable Object initialValue) {
@@ -55,12 +59,12 @@ final class SessionOrder {
     for (int op = 0; op < history.size(); op++) {
       int key = history.key(op);
       writeSpans.putIfAbsent(new KeyAndValue(key, initialValue), Span.INITIAL);
-      if (f(op).equals("add")) {
-        counterKeys.add(key);
+      if (operationName(op).equals("add")) {
+        keysWithAdds.add(key);
         if (argument(op) instanceof Long amount && amount < 0) {
           shrinkingKeys.add(key);
         }
-      } else if (f(op).equals("remove")) {
+      } else if (operationName(op).equals("remove")) {
         shrinkingKeys.add(key);
       } else if (!history.isFailed(op) && setsRegister(op)) {
         registerKeys.add(key);
@@ -107,7 +111,7 @@ final class SessionOrder {
     if (readValue instanceof List<?> elements && !registerKeys.contains(key)) {
       return !shrinkingKeys.contains(key) && lacksEarlierElement(elements, earlierOp);
     }
-    if (counterKeys.contains(key)) {
+    if (keysWithAdds.contains(key)) {
       return !shrinkingKeys.contains(key)
           && isRead.test(earlierOp)
           && readOrWrittenValue(earlierOp) instanceof Long earlierValue
@@ -131,12 +135,14 @@ final class SessionOrder {
       return readOrWrittenValue(earlierOp) instanceof List<?> earlierValue
           && !new HashSet<>(elements).containsAll(earlierValue);
     }
-    return Set.of("add", "append").contains(f(earlierOp))
+    return Set.of("add", "append").contains(operationName(earlierOp))
         && !elements.contains(argument(earlierOp));
   }
 
   private boolean setsRegister(int op) {
-    return WRITES.contains(f(op)) || f(op).equals("cas") || f(op).equals("delete");
+    return WRITES.contains(operationName(op))
+        || operationName(op).equals("cas")
+        || operationName(op).equals("delete");
   }
 
   /** The value that an operation read or wrote. */
@@ -144,17 +150,17 @@ final class SessionOrder {
     if (isRead.test(op)) {
       return history.values().get(history.result(op));
     }
-    if (f(op).equals("cas") && argument(op) instanceof List<?> pair) {
+    if (operationName(op).equals("cas") && argument(op) instanceof List<?> pair) {
       return pair.getLast();
     }
-    return WRITES.contains(f(op)) ? argument(op) : null;
+    return WRITES.contains(operationName(op)) ? argument(op) : null;
   }
 
   private @Nullable Object argument(int op) {
     return history.values().get(history.argument(op));
   }
 
-  private String f(int op) {
+  private String operationName(int op) {
     return history.fAt(history.f(op));
   }
 
@@ -173,6 +179,6 @@ final class SessionOrder {
   }
 
   private Reason describe(int op) {
-    return Reason.ofOperation(history.operation(op), f(op), /* remark= */ "");
+    return Reason.ofOperation(history.operation(op), operationName(op), /* remark= */ "");
   }
 }

@@ -181,8 +181,8 @@ public record ContradictionChart(
   }
 
   /**
-   * Whether an operation is in the visible time range. An indeterminate operation ends when its
-   * client gave up.
+   * Whether an operation is in the visible time range. For this purpose, an operation of unknown
+   * outcome ends when its client gave up.
    */
   private static boolean isVisible(TimeAxis axis, OperationSpan span) {
     return axis.shows(span.startTime(), span.lastKnownTime());

@@ -46,7 +46,10 @@ final class OutageRound {
     return type == BuiltInFaultType.CRASH_AT_CALL || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
   }
 
-  /** An armed crash may never fire, so other rounds have to test crashes first. */
+  /**
+   * Whether this round can be drawn. An armed crash may never fire, so another kind of round must
+   * have tested each type of crash at a system call first.
+   */
   boolean isPossible() {
     return targets.followers().size() > 1
         && faults.has(isPartition)
@@ -73,7 +76,10 @@ final class OutageRound {
     return targets.minoritySize() > 1;
   }
 
-  /** A partitioned leader goes on logging writes, and has to discard them when it returns. */
+  /**
+   * Crashes a partitioned leader as it returns, when it has to discard the writes that it logged in
+   * isolation.
+   */
   private void crashReturningLeader() {
     RoundStep heal = isolate(targets.leader(), isPartition);
     steps.awaitElection();
@@ -104,16 +110,17 @@ final class OutageRound {
    */
   private void killInStalledElection() {
     RoundStep heal = isolate(targets.leader(), isolatesNodes);
-    RoundStep release =
+    RoundStep endStall =
         steps.stallAtSyscall(targets.followers().getFirst(), stallNanos(), CallPoint.Timing.ARMED);
     steps.add(new RoundStep.AwaitArmedFault());
     RoundStep restart = isolate(targets.followers().get(1), isKill);
-    steps.add(release);
+    steps.add(endStall);
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(restart);
     steps.add(heal);
   }
 
+  /** Half again as long as a failover, so that the stall outlasts an election. */
   private long stallNanos() {
     return Math.min(targets.view().failoverNanos() * 3 / 2, STALL_NANOS_MAX);
   }
@@ -130,16 +137,17 @@ final class OutageRound {
   private void stallLeaderOfAbsentFollower() {
     long catchUpNanos = stallNanos() / 3;
     RoundStep heal = isolate(targets.followers().getFirst(), isPartition);
-    RoundStep release = steps.stallAtSyscall(targets.leader(), stallNanos(), CallPoint.Timing.NOW);
+    RoundStep endStall = steps.stallAtSyscall(targets.leader(), stallNanos(), CallPoint.Timing.NOW);
     steps.add(new RoundStep.Sleep(stallNanos() - catchUpNanos));
     steps.add(heal);
     steps.add(new RoundStep.Sleep(catchUpNanos));
-    steps.add(release);
+    steps.add(endStall);
   }
 
   /**
-   * Restarts or resumes nodes, arms a system call fault, and then heals partitions; arming needs a
-   * running node. Returns the step that heals the armed fault.
+   * Adds the given heal steps, and arms a system call fault in between: after restarts and resumes,
+   * since arming needs a running node, but before partitions heal. Returns the step that heals the
+   * armed fault.
    */
   RoundStep rejoinWithSyscallFault(List<RoundStep> heals, String node, FaultType type) {
     heals.stream()

@@ -17,7 +17,7 @@ import minos.fault.FaultTrigger;
  *
  * @param stepsStarted how many steps have begun, across all rounds
  * @param shiftNanos how much later than scripted the next step is due
- * @param mapping renames the script's nodes if another node leads than in the script
+ * @param mapping renames the script's nodes if the actual leader differs from the scripted one
  */
 record ScriptSchedule(
     FaultScript script,
@@ -59,7 +59,10 @@ record ScriptSchedule(
     return script.repeats() ? new RecoveryWait(first, OptionalLong.empty()) : first;
   }
 
-  /** Heals the whole family, unless another fault in it must stay active. */
+  /**
+   * Heals the fault's whole family, such as all partitions; or only this fault, if another in the
+   * family must stay active.
+   */
   private static FaultAction healAction(List<FaultScript.Entry> entries, int index) {
     Fault.Family family = entries.get(index).fault().family();
     long end = entries.get(index).endNanos().orElseThrow();
@@ -109,22 +112,23 @@ record ScriptSchedule(
       return new Next.WaitForTime(waitStart, this);
     }
     boolean occurred = view.hasSeen(event, waitStart);
+    // Wait twice as long as the recorded run did, plus the grace period.
     long deadline = due + recordedWaitNanos + EVENT_GRACE_NANOS;
     if (!occurred && nanos < deadline) {
       return new Next.WaitForEvent(event, deadline, this);
     }
     Optional<FaultTrigger> actualTrigger =
         occurred ? Optional.of(new FaultTrigger(event, nanos - waitStart)) : Optional.empty();
-    return beginStep(step, actualTrigger, /* shift= */ nanos - step.nanos());
+    return beginStep(step, actualTrigger, /* newShiftNanos= */ nanos - step.nanos());
   }
 
-  private Next beginStep(Step step, Optional<FaultTrigger> trigger, long shift) {
+  private Next beginStep(Step step, Optional<FaultTrigger> trigger, long newShiftNanos) {
     if (step.action() instanceof FaultAction.Heal(Fault.Family family, OptionalLong faultNumber)) {
       long faultsInEarlierRounds = (long) (stepsStarted / steps.size()) * script.entries().size();
       return beginAction(
           new FaultAction.Heal(
               family, faultNumber.stream().map(it -> it + faultsInEarlierRounds).findFirst()),
-          shift,
+          newShiftNanos,
           mapping);
     }
     Optional<String> scriptedLeader = step.entry().leader();
@@ -138,12 +142,12 @@ record ScriptSchedule(
             .orElse(step.entry());
     Fault fault =
         newMapping.equals(NodeMapping.IDENTITY) ? step.entry().fault() : remappedEntry.fault();
-    return beginAction(new FaultAction.Inject(fault, trigger), shift, newMapping);
+    return beginAction(new FaultAction.Inject(fault, trigger), newShiftNanos, newMapping);
   }
 
-  private Next beginAction(FaultAction action, long shift, NodeMapping newMapping) {
+  private Next beginAction(FaultAction action, long newShiftNanos, NodeMapping newMapping) {
     ScriptSchedule rest =
-        new ScriptSchedule(script, steps, stepsStarted + 1, shift, newMapping, view);
+        new ScriptSchedule(script, steps, stepsStarted + 1, newShiftNanos, newMapping, view);
     boolean endsRound = script.repeats() && rest.stepsStarted % steps.size() == 0;
     FaultSchedule remaining = endsRound ? new RecoveryWait(rest, OptionalLong.empty()) : rest;
     return new Next.Begin(
@@ -153,7 +157,7 @@ record ScriptSchedule(
   /**
    * Waits for a newly acknowledged write, so that every round starts with a serving store.
    *
-   * @param since when the wait began; empty before the first call
+   * @param since when the wait began; empty before the first call of {@link #next}
    */
   private record RecoveryWait(ScriptSchedule round, OptionalLong since) implements FaultSchedule {
     @Override

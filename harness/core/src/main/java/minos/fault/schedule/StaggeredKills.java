@@ -33,11 +33,14 @@ final class StaggeredKills {
 
   private static List<Step> overlappingKills(
       List<String> victims, long firstFaultNumber, Pace pace, Seed seed) {
-    long gap = pace.durationMin() / (2L * victims.size());
+    // The kills fall in the first half of the shortest fault duration, the restarts in the second.
+    long killGapNanos = pace.durationMin() / (2L * victims.size());
     List<Step> steps = new ArrayList<>();
     Seed stepSeed = seed.child("steps");
     for (int i = 0; i < victims.size(); i++) {
-      steps.add(Step.inject(i * gap + stepSeed.between(0, gap / 2), kill(victims.get(i))));
+      steps.add(
+          Step.inject(
+              i * killGapNanos + stepSeed.between(0, killGapNanos / 2), kill(victims.get(i))));
       long restartAt =
           pace.durationMin() / 2 + stepSeed.child("restart").between(0, pace.durationMin() / 2);
       steps.add(restart(restartAt, firstFaultNumber + i));
@@ -49,11 +52,12 @@ final class StaggeredKills {
 
   private static List<Step> sequentialKills(
       List<String> victims, long firstFaultNumber, Pace pace, Seed seed) {
-    long duration = seed.child("lasts").between(pace.durationMin() / 4, pace.durationMin() / 2);
+    long downtimeNanos =
+        seed.child("lasts").between(pace.durationMin() / 4, pace.durationMin() / 2);
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < victims.size(); i++) {
-      steps.add(Step.inject(i * duration, kill(victims.get(i))));
-      steps.add(restart((i + 1) * duration, firstFaultNumber + i));
+      steps.add(Step.inject(i * downtimeNanos, kill(victims.get(i))));
+      steps.add(restart((i + 1) * downtimeNanos, firstFaultNumber + i));
     }
     return steps;
   }
@@ -62,9 +66,9 @@ final class StaggeredKills {
     return Fault.onNodes(BuiltInFaultType.KILL, List.of(node));
   }
 
-  private static Step restart(long nanos, long faultNumber) {
+  private static Step restart(long offsetNanos, long faultNumber) {
     return new Step(
-        nanos,
+        offsetNanos,
         new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(faultNumber)),
         /* waitsForCompletion= */ true);
   }

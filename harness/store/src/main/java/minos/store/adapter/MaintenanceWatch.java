@@ -30,11 +30,11 @@ import minos.time.Time;
  */
 final class MaintenanceWatch implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Predicate<String> PREFILTER =
+  private static final Predicate<String> MENTIONS_MAINTENANCE =
       new KeywordFilter(
           "snapshot", "compact", "segment", "saved on disk", "resync", "rewrite", "checkpoint");
   private static final Pattern DID_NOT_HAPPEN =
-      pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
+      ignoringCase("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
 
   /**
    * Matches phrases such as "installing snapshot", "saved snapshot", "rolled new log segment" and
@@ -44,28 +44,28 @@ final class MaintenanceWatch implements AutoCloseable {
       List.of(
           Map.entry(
               Kind.SNAPSHOT_INSTALL,
-              pattern(
+              ignoringCase(
                   "\\b(install|receiv|appl|gett|download)(s|ed|ing|ying|ied)? (\\S+"
                       + " ){0,3}snapshot|snapshot (\\S+ ){0,2}(installed|received)|full resync"
                       + " from")),
           Map.entry(
               Kind.SNAPSHOT,
-              pattern(
+              ignoringCase(
                   "\\b(saved|created|wrote|took) (\\S+ ){0,2}snapshot|snapshot (\\S+"
                       + " ){0,3}(saved|created|written|taken|complete)|snapshotting:|db saved on"
                       + " disk|checkpoint complete")),
           Map.entry(
               Kind.LOG_ROLL,
-              pattern("(created|rolled) (\\S+ ){0,3}segment|segmented wal file .* created")),
+              ignoringCase("(created|rolled) (\\S+ ){0,3}segment|segmented wal file .* created")),
           Map.entry(
               Kind.COMPACTION,
-              pattern(
+              ignoringCase(
                   "\\bcompacted\\b|finished (\\S+ )?compaction|compaction"
                       + " (done|finished|complete)|aof rewrite finished")));
 
   /**
    * Reports within this time count as one event: stores write several lines per event, and a
-   * transfer takes a while. Other kinds use {@link #POLL_INTERVAL}.
+   * transfer takes a while. Kinds that are not listed use {@link #POLL_INTERVAL}.
    */
   private static final Map<Kind, Duration> DEBOUNCE_TIMES =
       Map.of(
@@ -84,13 +84,13 @@ final class MaintenanceWatch implements AutoCloseable {
     this.listener = listener;
   }
 
-  private static Pattern pattern(String text) {
+  private static Pattern ignoringCase(String text) {
     return Pattern.compile(text, Pattern.CASE_INSENSITIVE);
   }
 
   /** Returns the event that a line of server output reports, if any. */
   static Optional<Kind> kindOf(String line) {
-    return PREFILTER.test(line) && !DID_NOT_HAPPEN.matcher(line).find()
+    return MENTIONS_MAINTENANCE.test(line) && !DID_NOT_HAPPEN.matcher(line).find()
         ? EVENT_PATTERNS.stream()
             .filter(it -> it.getValue().matcher(line).find())
             .map(Map.Entry::getKey)
@@ -133,7 +133,10 @@ final class MaintenanceWatch implements AutoCloseable {
         });
   }
 
-  /** A server's files with their inodes, to detect a file replaced by a rename. */
+  /**
+   * A server's write-ahead log files and snapshots, each with its inode, to detect a file replaced
+   * by a rename.
+   */
   record Listing(Map<Path, String> logs, Map<Path, String> snapshots) {
     /** Lists the files in a folder; empty if a file vanishes during the listing. */
     static Optional<Listing> of(Path folder, BiPredicate<StoredFiles.Kind, String> fileMatcher) {

@@ -63,7 +63,7 @@ public final class MachineWorld implements StoreWorld {
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
     boolean isAttached = store.flatMap(StoreDescription::attachment).isPresent();
     Map<Capability, String> missing = RemoteServers.alwaysUnavailableFaults(isAttached, "machines");
-    missing.remove(Capability.CLOCK_WALL);
+    missing.remove(Capability.CLOCK_WALL); // A machine has a wall clock of its own.
     if (!isAttached) {
       boolean canPowerOff =
           store.stream()
@@ -136,7 +136,7 @@ public final class MachineWorld implements StoreWorld {
     ClusterPlaceholders placeholders =
         new ClusterPlaceholders(
             store, internalLocations, machines.toClientLocations(internalLocations));
-    Upgrade versionSelector =
+    Upgrade configureVersion =
         (node, version) ->
             machines.configure(
                 node,
@@ -144,16 +144,16 @@ public final class MachineWorld implements StoreWorld {
                 version.server().program().refusesRoot());
     for (String node : setup.nodes()) {
       machines.requireFreePorts(node, placeholders.internal(node).ports().values());
-      versionSelector.prepare(node, store.roleOf(node).initialVersion(node));
+      configureVersion.prepare(node, store.roleOf(node).initialVersion(node));
       powerSwitch(placeholders, node, machines.destination(node))
           .ifPresent(power -> machines.configure(node, power));
     }
-    return new PreparedServers(machines, placeholders, versionSelector);
+    return new PreparedServers(machines, placeholders, configureVersion);
   }
 
   private static MachineInstallation installation(StoreDescription store, RoleDescription role)
       throws ClusterFailed {
-    MachineSetup machine = role.server().machineSetup();
+    MachineSetup machineSetup = role.server().machineSetup();
     Path folder = store.source().folder();
     String name =
         (store.name() + "-" + role.name()).replaceAll("[^A-Za-z0-9]+", "-").replaceAll("-$", "");
@@ -161,10 +161,10 @@ public final class MachineWorld implements StoreWorld {
       return MachineInstallation.of(
           name,
           folder,
-          machine.filesToCopy().isPresent()
-              ? machine.filesToCopy().get()
+          machineSetup.filesToCopy().isPresent()
+              ? machineSetup.filesToCopy().get()
               : FileArchives.projectFiles(folder),
-          machine.install());
+          machineSetup.install());
     } catch (IOException | UncheckedIOException e) {
       throw new ClusterFailed(
           "%s: cannot copy the files of the store: %s; name what the servers need in 'copy'"
@@ -199,11 +199,16 @@ public final class MachineWorld implements StoreWorld {
   }
 
   private static Optional<PowerSwitch> powerSwitch(
-      ClusterPlaceholders placeholders, String node, String host) {
-    MachineSetup machine = placeholders.store().roleOf(node).server().machineSetup();
+      ClusterPlaceholders placeholders, String node, String sshDestination) {
+    MachineSetup machineSetup = placeholders.store().roleOf(node).server().machineSetup();
     Map<String, String> values =
         Map.of(
-            MachineSetup.HOST, host, "id", node, "address", placeholders.internal(node).address());
+            MachineSetup.HOST,
+            sshDestination,
+            "id",
+            node,
+            "address",
+            placeholders.internal(node).address());
     Function<TextTemplate, LocalProgram> toProgram =
         script ->
             StoreCommandFactory.create(
@@ -211,8 +216,10 @@ public final class MachineWorld implements StoreWorld {
                     placeholders.store().source().folder(),
                     /* environment= */ Map.of())
                 .detached();
-    return machine
+    return machineSetup
         .powerOff()
-        .map(off -> new PowerSwitch(toProgram.apply(off), machine.powerOn().map(toProgram)));
+        .map(powerOffScript ->
+            new PowerSwitch(
+                toProgram.apply(powerOffScript), machineSetup.powerOn().map(toProgram)));
   }
 }

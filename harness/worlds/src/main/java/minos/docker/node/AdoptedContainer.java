@@ -68,7 +68,8 @@ public final class AdoptedContainer implements ServerProcess {
   }
 
   /**
-   * Starts the container and then its tools. On the first call the container is running already.
+   * Restarts the container, and then starts its tools. The first call starts only the tools, since
+   * the container is running already.
    */
   @Override
   public void start() throws FaultNotInjected {

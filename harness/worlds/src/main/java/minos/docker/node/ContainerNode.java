@@ -31,7 +31,7 @@ public final class ContainerNode extends HostNode {
   private final ContainerProcesses serverContainer;
 
   /** The container with Minos's tools: a sidecar, if the server's image lacks them. */
-  private final ContainerProcesses tools;
+  private final ContainerProcesses toolsContainer;
 
   private volatile ContainerSpec.NodeSpec spec;
 
@@ -47,7 +47,7 @@ public final class ContainerNode extends HostNode {
     super(host, host.server());
     this.engine = engine;
     this.serverContainer = host.server();
-    this.tools = host.tools();
+    this.toolsContainer = host.tools();
     this.spec = spec;
   }
 
@@ -89,25 +89,26 @@ public final class ContainerNode extends HostNode {
           spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();
       Predicate<Path> isLogFile =
           file -> logFileMatchers.stream().anyMatch(log -> log.matches(file));
-      Supervisor callSupervisor =
+      Supervisor syscallSupervisor =
           new ContainerSupervisor(Path.of(spec.dataPath()), isLogFile, statistics);
-      supervisor = Optional.of(callSupervisor);
-      syscalls = Optional.of(new CallFaultInjector(this, callSupervisor, this::losePower));
+      supervisor = Optional.of(syscallSupervisor);
+      syscalls = Optional.of(new CallFaultInjector(this, syscallSupervisor, this::losePower));
     }
   }
 
   /**
-   * Opens the supervisor's socket in the tools folder. Uses the sidecar's mount of that folder,
-   * whose path is short enough for a Unix socket.
+   * Opens the supervisor's socket in the folder with Minos's tools. Goes through the sidecar's
+   * mount of that folder, since that path is short enough for a Unix socket.
    */
-  private void openSupervisorSocket(Supervisor callSupervisor) throws FaultNotInjected {
-    if (tools.hasEnded()) {
-      tools.start();
+  private void openSupervisorSocket(Supervisor syscallSupervisor) throws FaultNotInjected {
+    if (toolsContainer.hasEnded()) {
+      toolsContainer.start();
     }
     Path socket =
-        Path.of("/proc/" + tools.pid() + "/root" + ServerStartConfigurer.SUPERVISOR_SOCKET);
+        Path.of(
+            "/proc/" + toolsContainer.pid() + "/root" + ServerStartConfigurer.SUPERVISOR_SOCKET);
     try {
-      callSupervisor.listenAt(socket);
+      syscallSupervisor.listenAt(socket);
       Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
     } catch (IOException e) {
       throw new FaultNotInjected(name() + ": cannot watch its system calls: " + e.getMessage(), e);
@@ -119,7 +120,7 @@ public final class ContainerNode extends HostNode {
     return syscalls;
   }
 
-  /** Stops supervising the server's system calls, which fail from then on. */
+  /** Stops supervising the server's system calls, so the intercepted calls fail from then on. */
   public void stopWatchingSyscalls() {
     supervisor.ifPresent(Supervisor::close);
   }

@@ -39,6 +39,10 @@ final class CallListener implements AutoCloseable {
   private static final int SOCKET_PATH_BYTES = 108;
   private static final short POLLIN = 1;
   private static final int POLL_MILLIS = 200;
+  private static final int EINTR = 4;
+  private static final int NO_DESCRIPTOR = -1;
+
+  // The ioctl requests and flags of linux/seccomp.h.
   private static final long NOTIF_RECV = 0xC0502100L;
   private static final long NOTIF_SEND = 0xC0182101L;
   private static final long NOTIF_ID_VALID = 0x40082102L;
@@ -46,8 +50,6 @@ final class CallListener implements AutoCloseable {
   private static final int ADDFD_FLAG_SETFD = 1;
   private static final long NOTIF_SET_FLAGS = 0x40082104L;
   private static final int FLAG_CONTINUE = 1;
-  private static final int EINTR = 4;
-  private static final int NO_DESCRIPTOR = -1;
 
   // The sizes of C structs.
   private static final int POLLFD_BYTES = 8;
@@ -69,7 +71,7 @@ final class CallListener implements AutoCloseable {
   private int descriptor;
 
   private volatile boolean closed;
-  private OptionalLong latestId = OptionalLong.empty();
+  private OptionalLong latestCallId = OptionalLong.empty();
   private volatile boolean hasInterruptedCall;
 
   /** An intercepted system call, whose thread is blocked. */
@@ -138,7 +140,7 @@ final class CallListener implements AutoCloseable {
       answer(id, /* result= */ 0, /* error= */ 0, FLAG_CONTINUE);
     }
 
-    /** Completes the call without executing it, with 0 or an errno. */
+    /** Completes the call without executing it; {@code error} is an errno, or 0 for success. */
     void completeWith(int error) {
       answer(id, /* result= */ 0, -error, /* flags= */ 0);
     }
@@ -218,10 +220,10 @@ final class CallListener implements AutoCloseable {
         // The ioctl fails if a signal has interrupted the caller.
         if (Libc.ioctl(descriptor, NOTIF_RECV, notification) == 0) {
           Call call = new Call(notification);
-          if (latestId.isPresent() && call.id != latestId.getAsLong() + 1) {
+          if (latestCallId.isPresent() && call.id != latestCallId.getAsLong() + 1) {
             hasInterruptedCall = true;
           }
-          latestId = OptionalLong.of(call.id);
+          latestCallId = OptionalLong.of(call.id);
           handler.accept(call);
         }
       }
@@ -258,7 +260,8 @@ final class CallListener implements AutoCloseable {
     int cmsgBytes = 24;
     int controlOffset = 32;
     int controlLengthOffset = 40;
-    int receivedFdOffset = msghdrBytes + 16;
+    int cmsghdrBytes = 16;
+    int receivedFdOffset = msghdrBytes + cmsghdrBytes;
     Memory message = new Memory(msghdrBytes + cmsgBytes);
     message.clear();
     message.setPointer(controlOffset, message.share(msghdrBytes));
@@ -282,7 +285,7 @@ final class CallListener implements AutoCloseable {
     ioctlArgument.setLong(8, result);
     ioctlArgument.setInt(16, error);
     ioctlArgument.setInt(20, flags);
-    int ignored = send(NOTIF_SEND); // An error means that the thread was killed.
+    int ignored = ioctlWithRetry(NOTIF_SEND); // An error means that the thread was killed.
   }
 
   private synchronized int addDescriptor(
@@ -290,10 +293,10 @@ final class CallListener implements AutoCloseable {
     // The offsets are those of struct seccomp_notif_addfd.
     ioctlArgument.setLong(0, id);
     ioctlArgument.write(8, new int[] {addFlags, sourceDescriptor, targetFd, flags}, 0, 4);
-    return send(NOTIF_ADDFD);
+    return ioctlWithRetry(NOTIF_ADDFD);
   }
 
-  private int send(long request) {
+  private int ioctlWithRetry(long request) {
     int result;
     do {
       result = descriptor < 0 ? -1 : Libc.ioctl(descriptor, request, ioctlArgument);
@@ -311,7 +314,7 @@ final class CallListener implements AutoCloseable {
 
   /** Waits briefly for the last processes of a killed program, which may still be writing. */
   void awaitEnd() {
-    boolean unused = Polling.until(Duration.ofSeconds(1), () -> ended.getCount() == 0);
+    boolean unusedHasEnded = Polling.until(Duration.ofSeconds(1), () -> ended.getCount() == 0);
   }
 
   @Override

@@ -17,7 +17,8 @@ import minos.time.WallClock;
 /**
  * Feeds a server's system calls into its {@link UnsyncedData}. If Minos may have missed the sync of
  * some data, a power loss must keep that data, which is called <em>sparing</em> it. This class
- * tracks such cases. Guarded by the lock of the {@link Supervisor}.
+ * tracks such cases, for example an <em>undecodable</em> system call, whose effect on the files
+ * Minos could not determine. Guarded by the lock of the {@link Supervisor}.
  */
 final class WatchedData {
   private static final MinosLog LOG = MinosLog.of(WatchedData.class);
@@ -64,13 +65,13 @@ final class WatchedData {
     this.statistics = statistics;
   }
 
-  /** Called just before a call takes place. */
+  /** Records a system call, just before the kernel executes it. */
   void record(CallListener.Call call, FileCall fileCall) throws IOException {
     unsynced.endPreviousCall(call.threadId);
     if (isDiagnosticLog.test(fileCall.file())) {
       return;
     }
-    Path name = fileCall.file();
+    Path file = fileCall.file();
     // The new name in a rename or link; for a call on a descriptor, its path in /proc.
     Path secondPath = fileCall.secondPath();
     switch (fileCall.effect()) {
@@ -82,16 +83,16 @@ final class WatchedData {
           unsynced.beforeSynchronousWrite(
               secondPath, OpenDescriptor.of(call).writeRange(call, fileCall.sizeOrFlags()));
       case MAP -> recordMmap(call, secondPath);
-      case TRUNCATE -> unsynced.beforeTruncate(name, secondPath, fileCall.sizeOrFlags());
+      case TRUNCATE -> unsynced.beforeTruncate(file, secondPath, fileCall.sizeOrFlags());
       case ALLOCATE -> recordFallocate(call, fileCall);
       case FSYNC ->
-          unsynced.sync(name, secondPath, /* isDataOnly= */ call.syscall == SystemCall.FDATASYNC);
+          unsynced.sync(file, secondPath, /* isDataOnly= */ call.syscall == SystemCall.FDATASYNC);
       case SYNC_RANGE -> recordMsync(call);
       case SYNC_ALL -> unsynced.syncAll();
-      case RENAME -> recordRename(name, secondPath);
-      case LINK, SYMLINK -> unsynced.beforeLink(name, secondPath);
-      case MKDIR -> unsynced.beforeCreateFolder(name);
-      case UNLINK -> unsynced.beforeRemove(name);
+      case RENAME -> recordRename(file, secondPath);
+      case LINK, SYMLINK -> unsynced.beforeLink(file, secondPath);
+      case MKDIR -> unsynced.beforeCreateFolder(file);
+      case UNLINK -> unsynced.beforeRemove(file);
       case ASYNCHRONOUS -> markUntrackable(Spared.ASYNCHRONOUS_IO);
       case DUPLICATE, CONNECT -> {}
     }
@@ -151,7 +152,7 @@ final class WatchedData {
     unsynced.syncExternalFile(call.procFile("fd/" + call.descriptor()));
   }
 
-  /** Records a sync that hit the {@link RepeatedCalls} cache. */
+  /** Records a sync that was not decoded again, since {@link RepeatedCalls} had cached its file. */
   void recordCachedSync(Path file) {
     try {
       unsynced.sync(file, file, /* isDataOnly= */ true);

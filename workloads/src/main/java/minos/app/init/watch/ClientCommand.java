@@ -11,7 +11,10 @@ import minos.local.ShellText;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 
-/** A command line for the store's CLI client, run once per operation. */
+/**
+ * A command line for the store's CLI client, run once per operation. In its text, the placeholder
+ * <code>{client}</code> stands for a server's client port.
+ */
 record ClientCommand(String text) implements ExampleRequest {
   /** Matches {@code ./client} or {@code client.py}. */
   private static final String FILE_NAME_REGEX = "\\.\\S*|\\S+\\.[a-z]+";
@@ -43,9 +46,10 @@ record ClientCommand(String text) implements ExampleRequest {
   public ClientCommand withPortPlaceholder(List<Integer> ports) {
     String port = PlaceholderFinder.anyPortRegex(ports);
     String server = LOCAL_HOST_REGEX + ":" + port;
+    String serverList = server + "([,; ](\\w+://)?" + server + ")*";
+    String portList = port + "(," + port + ")*";
     return new ClientCommand(
-        text.replaceAll(server + "([,; ](\\w+://)?" + server + ")*", PROBE_ADDRESS)
-            .replaceAll(port + "(," + port + ")*", "{client}"));
+        text.replaceAll(serverList, PROBE_ADDRESS).replaceAll(portList, "{client}"));
   }
 
   @Override
@@ -56,9 +60,11 @@ record ClientCommand(String text) implements ExampleRequest {
   /** The words that may be key or value: all but program, files, option names and address. */
   @Override
   public List<String> candidateTokens() {
+    String optionName = "^-[\\w.-]+";
+    String addressOrEscapedNewline = "\\S*\\{client}|\\\\[rn]";
     return CommandSplitter.split(text).stream()
         .skip(1)
-        .map(word -> word.replaceFirst("^-[\\w.-]+", "").replaceAll("\\S*\\{client}|\\\\[rn]", " "))
+        .map(word -> word.replaceFirst(optionName, "").replaceAll(addressOrEscapedNewline, " "))
         .filter(word -> !word.matches(FILE_NAME_REGEX))
         // An argument with spaces is either a value or a whole command, such as "SET foo bar".
         // So offer both its words and the whole; tokenize splits at commas.

@@ -34,7 +34,10 @@ final class WatchedCluster implements AutoCloseable {
   private static final String GUARD_SCRIPT =
       "(bash -c \"$0\" </dev/null; echo $? >\"$1\") & read _; kill -9 -$$";
 
-  /** A curl wrapper that logs its arguments, since curl exits too quickly to be seen in /proc. */
+  /**
+   * A curl wrapper that logs its arguments, since curl exits too quickly to be seen in /proc. Byte
+   * 0 ends each argument, and byte 1 each call.
+   */
   private static final String CURL_WRAPPER =
       """
       #!/bin/sh
@@ -49,6 +52,9 @@ final class WatchedCluster implements AutoCloseable {
 
   /** Shells and their tools. The empty alternative matches a process that has just exited. */
   private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
+
+  /** Matches what Minos puts in front of each command of a Procfile. */
+  private static final String PROCFILE_PORT_PREFIX = "^export PORT=\\d+; ";
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration LATE_SERVER_TIMEOUT = Duration.ofSeconds(30);
@@ -80,12 +86,12 @@ final class WatchedCluster implements AutoCloseable {
     BadArguments.unless(
         Files.exists(Path.of("/proc/net/tcp")),
         "--start needs Linux; write the description by hand");
-    boolean unused =
+    boolean unusedIsExecutable =
         Files.writeString(tempFolder.resolve("curl"), CURL_WRAPPER).toFile().setExecutable(true);
     String marker = tempFolder.resolve(String.valueOf(commands.size())).toString();
     Path exitFile = Path.of(marker + ".exit");
     File log = new File(marker + ".log");
-    String path = System.getenv().getOrDefault("PATH", "");
+    String searchPath = System.getenv().getOrDefault("PATH", "");
     List<String> commandLine = List.of("sh", "-c", GUARD_SCRIPT, command, exitFile.toString());
     if (FileCallRecorder.canWatch(command)) {
       recorders.add(new FileCallRecorder(Path.of(marker + ".calls")));
@@ -96,7 +102,12 @@ final class WatchedCluster implements AutoCloseable {
             .detached()
             .withEnvironment(
                 Map.of(
-                    "MINOS_WATCHED", marker, "MINOS_PATH", path, "PATH", tempFolder + ":" + path))
+                    "MINOS_WATCHED",
+                    marker,
+                    "MINOS_PATH",
+                    searchPath,
+                    "PATH",
+                    tempFolder + ":" + searchPath))
             .withEnvironment(OrphanProcessKiller.markerVariables())
             .builder()
             .redirectErrorStream(true)
@@ -104,10 +115,11 @@ final class WatchedCluster implements AutoCloseable {
             .start();
     StartedCommand started = new StartedCommand(command, guard, marker);
     commands.add(started);
-    unused =
+    boolean unusedHasStarted =
         Polling.until(
             START_TIMEOUT, () -> !servers(started).isEmpty() || hasEnded(started, exitFile));
-    unused = Polling.until(START_TIMEOUT, () -> isSettledAfterPause(started));
+    boolean unusedIsSettled = Polling.until(START_TIMEOUT, () -> isSettledAfterPause(started));
+    // A command that is still running has no exit file, and counts as successful.
     String exitCode = Files.exists(exitFile) ? Files.readString(exitFile).strip() : "0";
     BadArguments.unless(
         exitCode.equals("0"),
@@ -119,7 +131,10 @@ final class WatchedCluster implements AutoCloseable {
     return Files.exists(exitFile) && processes(started).isEmpty();
   }
 
-  /** Pauses, and returns whether the servers are unchanged and no script of the command sleeps. */
+  /**
+   * Pauses, and returns whether the servers are unchanged and none of the command's processes is a
+   * {@code sleep}, after which a script may start more servers.
+   */
   private boolean isSettledAfterPause(StartedCommand started) throws IOException {
     List<WatchedServer> before = servers(started);
     boolean expectsNoMorePorts = processes(started).isEmpty() || hasOpenedAllPorts(started);
@@ -129,9 +144,9 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * Whether a later command has opened as many ports as the first command. If so, the quiet period
-   * is skipped, because some stores elect a leader only if their servers start close together, as
-   * they do when Minos starts them.
+   * Whether this command is not the first, and has opened as many ports as the first. If so, the
+   * quiet period is skipped, because some stores elect a leader only if their servers start close
+   * together, as they do when Minos starts them.
    */
   private boolean hasOpenedAllPorts(StartedCommand started) throws IOException {
     StartedCommand first = commands.getFirst();
@@ -158,7 +173,7 @@ final class WatchedCluster implements AutoCloseable {
         List<String> commandLine = ServerCommand.stripProgramPath(server.commandLine());
         if (isRetitled) {
           commandLine =
-              CommandSplitter.split(started.command().replaceFirst("^export PORT=\\d+; ", ""));
+              CommandSplitter.split(started.command().replaceFirst(PROCFILE_PORT_PREFIX, ""));
         } else if (commandServers.size() == 1) {
           commandLine = ServerCommand.preferUserCommand(started.command(), commandLine);
         }
@@ -317,7 +332,7 @@ final class WatchedCluster implements AutoCloseable {
   public void close() {
     for (StartedCommand started : commands) {
       // Repeat, since a script may restart a server.
-      boolean unused = Polling.until(QUIET_PERIOD, () -> killProcesses(started) == 0);
+      boolean unusedAreAllGone = Polling.until(QUIET_PERIOD, () -> killProcesses(started) == 0);
       started.guard().destroyForcibly();
     }
     recorders.forEach(FileCallRecorder::close);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one key at one revision, as an operation observed it.
  *
- * @param observer the observing operation
+ * @param observer the index of the observing operation in the {@link ObjectHistory}
  * @param key empty if the store does not report the key
  * @param value null for a deletion
  */

@@ -39,7 +39,7 @@ public final class StepColumns {
   /** Adds a step to the current transaction. */
   void add(boolean isRead, int key, int value) {
     if (size == keyAndIsRead.length) {
-      int capacity = size + size / 2;
+      int capacity = size + size / 2; // Grows by 50 %.
       keyAndIsRead = Arrays.copyOf(keyAndIsRead, capacity);
       valueIds = Arrays.copyOf(valueIds, capacity);
       transactionByStep = Arrays.copyOf(transactionByStep, capacity);

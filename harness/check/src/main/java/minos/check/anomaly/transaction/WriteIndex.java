@@ -38,7 +38,8 @@ final class WriteIndex {
         int step = byKey.member(at);
         if (!steps.isRead(step)) {
           int value = steps.value(step);
-          if (value == initial || lastKeyPlusOne[value] == key + 1) {
+          boolean wasWrittenToKey = lastKeyPlusOne[value] == key + 1;
+          if (value == initial || wasWrittenToKey) {
             repeated.add(pair(key, value));
           }
           lastKeyPlusOne[value] = key + 1;

@@ -9,7 +9,7 @@ import minos.check.calls.Calls;
  * The order contradicts real time if a call returned before a call at an earlier position began.
  */
 final class RealTimeOrderCheck {
-  private static final int NONE = -1;
+  private static final int NO_CALL = -1;
 
   private final Calls calls;
   private final int lastRank;
@@ -30,13 +30,13 @@ final class RealTimeOrderCheck {
     this.lastRank = lastRank;
     invokedLast = new int[positionCount];
     returnedFirst = new int[positionCount];
-    Arrays.fill(invokedLast, NONE);
-    Arrays.fill(returnedFirst, NONE);
+    Arrays.fill(invokedLast, NO_CALL);
+    Arrays.fill(returnedFirst, NO_CALL);
   }
 
   /** Adds the constraint that no call at a later position returned before this call began. */
   void recordInvocation(int call, int position) {
-    if (invokedLast[position] == NONE
+    if (invokedLast[position] == NO_CALL
         || calls.invoked()[call] > calls.invoked()[invokedLast[position]]) {
       invokedLast[position] = call;
     }
@@ -46,7 +46,7 @@ final class RealTimeOrderCheck {
   void recordReturn(int call, int position) {
     boolean hasReturned = calls.returned()[call] <= lastRank;
     if (hasReturned
-        && (returnedFirst[position] == NONE
+        && (returnedFirst[position] == NO_CALL
             || calls.returned()[call] < calls.returned()[returnedFirst[position]])) {
       returnedFirst[position] = call;
     }
@@ -62,17 +62,17 @@ final class RealTimeOrderCheck {
 
   Optional<Inversion> findInversion() {
     // Of the calls at all earlier positions, the one invoked last.
-    int callAtEarlierPosition = NONE;
+    int callAtEarlierPosition = NO_CALL;
     for (int position = 0; position < invokedLast.length; position++) {
       int callAtLaterPosition = returnedFirst[position];
-      if (callAtLaterPosition != NONE
-          && callAtEarlierPosition != NONE
+      if (callAtLaterPosition != NO_CALL
+          && callAtEarlierPosition != NO_CALL
           && calls.precedes(callAtLaterPosition, callAtEarlierPosition)) {
         return Optional.of(new Inversion(callAtEarlierPosition, callAtLaterPosition));
       }
       int invokedLastHere = invokedLast[position];
-      if (invokedLastHere != NONE
-          && (callAtEarlierPosition == NONE
+      if (invokedLastHere != NO_CALL
+          && (callAtEarlierPosition == NO_CALL
               || calls.invoked()[invokedLastHere] > calls.invoked()[callAtEarlierPosition])) {
         callAtEarlierPosition = invokedLastHere;
       }

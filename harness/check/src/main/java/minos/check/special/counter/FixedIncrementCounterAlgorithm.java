@@ -33,7 +33,9 @@ import minos.model.Counter;
 public record FixedIncrementCounterAlgorithm(
     Calls calls, long[] observedAdds, long initial, long increment)
     implements SpecializedAlgorithm {
+  /** The certificate (proof) of a too high read lists no additions if there are more than this. */
   private static final int CERTIFICATE_ADDS_MAX = 32;
+
   private static final long ADDITION = -1;
   private static final long NO_RESULT = -2;
 
@@ -80,7 +82,8 @@ public record FixedIncrementCounterAlgorithm(
 
   private static Optional<Long> addedAmount(Columns columns, int op) {
     try {
-      return Counter.added(columns.fAt(columns.f(op)), columns.values().get(columns.argument(op)));
+      String operationName = columns.fAt(columns.f(op));
+      return Counter.added(operationName, columns.values().get(columns.argument(op)));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Optional.of(0L); // A malformed amount: 0 makes of() decline this history.
     }
@@ -112,7 +115,8 @@ public record FixedIncrementCounterAlgorithm(
 
   /**
    * Discards the additions applied before the event at {@code rank}, and the reads of counts up to
-   * their sum. No later call can precede them. Discards nothing if the sum overflows.
+   * their sum. No later call can precede the discarded calls. Discards nothing if the sum
+   * overflows.
    */
   @Override
   public Discardable discardable(int rank) {
@@ -228,10 +232,10 @@ public record FixedIncrementCounterAlgorithm(
     private Contradiction readTooHigh(int read) {
       // Every addition begun so far has been applied for this read, and they were too few.
       int begunCount = appliedAdds.cardinality();
-      BitSet listed =
+      BitSet listedAdds =
           begunCount <= CERTIFICATE_ADDS_MAX ? (BitSet) appliedAdds.clone() : new BitSet();
       long bound = observedAdds[read] == IMPOSSIBLE ? NO_BOUND : begunCount;
-      return miscounted(read, bound, /* isTooHigh= */ true, listed);
+      return miscounted(read, bound, /* isTooHigh= */ true, listedAdds);
     }
 
     private Contradiction readTooLow(int read) {
@@ -245,13 +249,17 @@ public record FixedIncrementCounterAlgorithm(
     }
 
     private Contradiction miscounted(int read, long bound, boolean isTooHigh, BitSet additions) {
-      BitSet core = (BitSet) additions.clone();
-      core.set(read);
-      List<Operation> listed = calls.operations(additions);
+      BitSet contradictingCalls = (BitSet) additions.clone();
+      contradictingCalls.set(read);
+      List<Operation> listedAdds = calls.operations(additions);
       return new Contradiction(
-          core,
+          contradictingCalls,
           new Certificate.Miscounted(
-              calls.operation(read), /* baseline= */ Optional.empty(), bound, isTooHigh, listed));
+              calls.operation(read),
+              /* baseline= */ Optional.empty(),
+              bound,
+              isTooHigh,
+              listedAdds));
     }
 
     private Optional<Contradiction> earlierHigherRead(int read) {

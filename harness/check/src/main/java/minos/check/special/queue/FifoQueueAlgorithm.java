@@ -31,8 +31,11 @@ import minos.check.special.SpecializedAlgorithm;
  *       first.
  *   <li>A value taken earlier blocks for less time, so the earliest dequeues should be used.
  *   <li>Matching in order never keeps the queue non-empty for longer. It also meets deadlines best:
- *       a value must leave before it is overtaken, and older values are overtaken first.
+ *       a value must leave before a later value is dequeued, and that deadline comes first for
+ *       older values.
  * </ul>
+ *
+ * <p>An event's rank is its position among all invocations and returns.
  *
  * @param fullMatch the matching of enqueues with dequeues over the whole history
  */

@@ -11,10 +11,11 @@ import minos.history.Indices;
 /**
  * Assigns push and pop moments so that the lifetimes of a stack's values nest like parentheses.
  * {@link StackAlgorithm} explains why this takes near-linear time. Moment n lies between events n
- * and n + 1; a put is a push, and a take is a pop.
+ * and n + 1; {@link ValueLifetimes} calls a push a "put", and a pop a "take". A value is
+ * <em>nested</em> once its two moments are assigned.
  */
 final class StackNesting {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NOT_FOUND = SpecializedAlgorithm.NO_CALL;
 
   /**
    * {@link #unnestableValues} tries only subchains shorter than this; trying all would be too slow.
@@ -88,7 +89,7 @@ final class StackNesting {
     int[] byInvocation = Indices.sorted(values, lifetimes::putBegan);
     int next = 0;
     for (int earliestValue : values) {
-      // Peel bottom values off the interval that begins at this value, until it is nested itself.
+      // Peel bottom values off the interval that begins at this value, until this value is nested.
       while (!nested.get(earliestValue)) {
         int from = lifetimes.putEnded(earliestValue);
         int to = presentCounts.firstUncovered(from);
@@ -96,7 +97,7 @@ final class StackNesting {
           candidates[candidateCount++] = byInvocation[next++];
         }
         int bottom = removeBottom(to);
-        if (bottom == NONE) {
+        if (bottom == NOT_FOUND) {
           failedInterval = Optional.of(new Interval(from, to));
           return false;
         }
@@ -115,18 +116,18 @@ final class StackNesting {
    * whose pop returns last.
    */
   private int removeBottom(int to) {
-    int bestIndex = NONE;
+    int bestIndex = NOT_FOUND;
     for (int i = 0; i < candidateCount; i++) {
       int value = candidates[i];
       boolean canBeBottom = lifetimes.putEnded(value) < to && lifetimes.takeEnded(value) > to;
       if (canBeBottom
-          && (bestIndex == NONE
+          && (bestIndex == NOT_FOUND
               || lifetimes.takeEnded(value) > lifetimes.takeEnded(candidates[bestIndex]))) {
         bestIndex = i;
       }
     }
-    if (bestIndex == NONE) {
-      return NONE;
+    if (bestIndex == NOT_FOUND) {
+      return NOT_FOUND;
     }
     int value = candidates[bestIndex];
     candidates[bestIndex] = candidates[--candidateCount];
