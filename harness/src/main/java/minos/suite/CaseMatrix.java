@@ -13,6 +13,7 @@ import java.util.Set;
  * @param options the values of each option, including the seeds
  * @param excludes patterns that remove a combination if all their options match
  * @param includes extra matrices whose combinations are added
+ * @param isOptional whether to skip the cases that cannot run here
  * @param location the file and line that define the matrix
  */
 public record CaseMatrix(
@@ -38,8 +39,8 @@ public record CaseMatrix(
   }
 
   /**
-   * A copy with the seeds that are reserved for one night of a nightly suite. A matrix with a
-   * planted flaw keeps its seeds, since not every seed reveals the flaw.
+   * A copy with the seeds that are reserved for one night of a nightly suite. A matrix that expects
+   * a violation keeps its seeds, since not every seed reveals the bug.
    */
   CaseMatrix forNight(long night) {
     boolean expectsViolation = expectation == SuiteCase.Expectation.INVALID;

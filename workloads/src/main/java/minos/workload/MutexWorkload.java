@@ -14,7 +14,7 @@ public final class MutexWorkload implements Workload {
   /** Added to a key to get an unused lock. It is larger than any run's lock count. */
   private static final long UNUSED_LOCK_OFFSET = 1_000_000;
 
-  /** The fraction of acquires that go to the fresh lock, whose key changes every second. */
+  /** The fraction of acquires that go to a fresh lock: one with a new key every second. */
   private static final double FRESH_LOCK_FRACTION = 0.25;
 
   @Override
@@ -30,8 +30,8 @@ public final class MutexWorkload implements Workload {
   @Override
   public Generator generator(Options options) {
     // No fresh locks with one key: the store may have only one lock, whatever key a request names.
-    double freshFraction = options.keys() == 1 ? 0 : FRESH_LOCK_FRACTION;
-    return LockOperationGenerator.of(options, /* readFraction= */ 0, freshFraction);
+    double freshLockFraction = options.keys() == 1 ? 0 : FRESH_LOCK_FRACTION;
+    return LockOperationGenerator.of(options, /* readFraction= */ 0, freshLockFraction);
   }
 
   /** Acquires unused locks in place of final reads, since a mutex cannot be read. */

@@ -14,8 +14,8 @@ import java.util.OptionalLong;
  * @param torn unsynced bytes that survived at the ends of files
  * @param unsynced files that lost bytes, if known
  * @param undone files whose creation, rename or removal was rolled back
- * @param blindness describes the data whose syncs Minos could not track, and which the power loss
- *     therefore spared
+ * @param blindness describes the data that the power loss spared because Minos could not track its
+ *     syncs; empty if there is none
  * @param isOnlyPosix whether POSIX allows the resulting state, but ext4 and XFS do not
  */
 public record DiskUse(
@@ -61,10 +61,10 @@ public record DiskUse(
 
   /** Describes the writes and losses in one line, as evidence. */
   public String describe(String node) {
-    String keptDataNote = blindness.map(what -> "; Minos had to spare " + what).orElse("");
+    String sparedDataNote = blindness.map(what -> "; Minos had to spare " + what).orElse("");
     boolean noFileLostChanges = unsynced.isEmpty() && undone.isEmpty();
     if (blindness.isPresent() && noFileLostChanges) {
-      return node + " lost nothing" + keptDataNote;
+      return node + " lost nothing" + sparedDataNote;
     }
     if (written == 0 && undone.isEmpty()) {
       return "%s had written nothing to %s; name its data folders in 'data'"
@@ -74,15 +74,17 @@ public record DiskUse(
         lost.isPresent()
             ? String.format(Locale.ROOT, ", and lost at least %,d", lost.getAsLong())
             : "";
+    String tornNote =
+        lost.isPresent() && torn > 0
+            ? String.format(Locale.ROOT, "; it kept %,d of a torn write", torn)
+            : "";
     return String.format(
             Locale.ROOT, "%s had written %,d bytes to %s%s", node, written, folders, loss)
-        + (lost.isPresent() && torn > 0
-            ? String.format(Locale.ROOT, "; it kept %,d of a torn write", torn)
-            : "")
+        + tornNote
         + formatFiles(UNSYNCED_PREFIX, unsynced)
         + formatFiles(UNDONE_PREFIX, undone)
         + (isOnlyPosix ? "; POSIX allows this loss, but ext4 and XFS do not" : "")
-        + keptDataNote;
+        + sparedDataNote;
   }
 
   /** Whether a stored evidence line lists files that lost changes. */

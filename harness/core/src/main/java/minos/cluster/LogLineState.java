@@ -13,9 +13,9 @@ public final class LogLineState {
   private LogLineState() {}
 
   /**
-   * Extracts the server state from a line, keyed by the names in {@link ServerLogFormat}. Uses the
-   * first pattern that captures anything, and the JSON fields of the line. Empty if the line
-   * reports no state.
+   * Extracts the server state from a line, keyed by the names in {@link ServerLogFormat}. The
+   * values come from the first pattern that captures anything; the line's JSON fields add to them
+   * or override them. Empty if the line reports no state.
    */
   public static Map<String, String> parse(ServerLogFormat format, String line) {
     Map<String, String> state = new HashMap<>();

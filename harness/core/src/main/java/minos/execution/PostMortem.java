@@ -88,7 +88,7 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
     }
   }
 
-  /** Copies the smallest files first; lists the files that exceed the budget. */
+  /** Copies the servers' files, smallest first; lists those over the budget in too-large.txt. */
   void saveData(Cluster cluster) throws IOException, FileAccessException {
     List<FileCopy> copies = new ArrayList<>();
     Map<Path, Long> sizes = new HashMap<>();

@@ -52,6 +52,7 @@ final class SwarmTestGenerator {
   private static final long RAPID_INTERVAL_MIN_MILLIS = 300;
 
   private static final long RAPID_INTERVAL_MAX_MILLIS = 1_500;
+  private static final int RAPID_ONE_IN = 4;
 
   /** Half of the tests include a basic fault, since most other faults do little alone. */
   private static final List<FaultType> BASIC_FAULTS =
@@ -101,7 +102,7 @@ final class SwarmTestGenerator {
   private SwarmTestGenerator() {}
 
   /**
-   * Draws a test.
+   * Draws a test. A choice that is listed several times is that much more likely.
    *
    * @param template the settings that are not random, the seed, and the maximum duration
    */
@@ -119,14 +120,14 @@ final class SwarmTestGenerator {
     if (schedule == IN_ORDER) { // each fault begins while the earlier ones are active
       faults =
           seed.child("known").flip()
-              ? pickKnownSequence(seed.child("order"), support)
+              ? pickBugSequence(seed.child("order"), support)
               : drawSequence(seed.child("in order"), support);
     } else if (schedule == TURNS) { // one fault at a time
       faults = drawDeposingFaults(seed.child("reigns"), support);
     } else {
       faults = drawKinds(seed, schedule, support);
     }
-    boolean isRapid = schedule == TURNS || seed.child("hurry").below(4) == 0;
+    boolean isRapid = schedule == TURNS || seed.child("hurry").below(RAPID_ONE_IN) == 0;
     long intervalMillis =
         isRapid
             ? seed.child("interval").between(RAPID_INTERVAL_MIN_MILLIS, RAPID_INTERVAL_MAX_MILLIS)
@@ -170,7 +171,7 @@ final class SwarmTestGenerator {
                 candidate -> !candidate.revertsFile() && isSupported(candidate.label(), support))
             .map(FaultType.class::cast)
             .toList();
-    int size = 1 + seed.child("size").below(FAULT_KINDS_MAX);
+    int kindCount = 1 + seed.child("size").below(FAULT_KINDS_MAX);
     Stream<FaultType> basicFault =
         seed.child("usual").flip()
             ? Stream.of(seed.child("one").pick(BASIC_FAULTS))
@@ -180,7 +181,7 @@ final class SwarmTestGenerator {
         Stream.concat(basicFault, spreadByFamily(seed.child("kinds"), supported))
             .distinct()
             .filter(type -> schedule != ROTATION || usedFamilies.add(type.family()))
-            .limit(size)
+            .limit(kindCount)
             .toList();
     // Data loss together with a membership change could leave no intact majority.
     boolean losesData = chosen.stream().anyMatch(FaultType::losesData);
@@ -243,7 +244,7 @@ final class SwarmTestGenerator {
         .toList();
   }
 
-  private static List<String> pickKnownSequence(Seed seed, FaultSupport support) {
+  private static List<String> pickBugSequence(Seed seed, FaultSupport support) {
     return seed.pick(BUG_SEQUENCES).stream().filter(fault -> isSupported(fault, support)).toList();
   }
 

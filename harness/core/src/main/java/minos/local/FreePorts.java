@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public final class FreePorts {
   private static final int FIRST_PORT = 10_000;
-  private static final int LAST_PORT = 30_000;
+  private static final int END_PORT_EXCLUSIVE = 30_000;
   private static final int VALID_PORT_MAX = 65_535;
 
   /** The distance between the first ports of processes with consecutive pids. */
@@ -23,7 +23,9 @@ public final class FreePorts {
    * different ports.
    */
   private static int nextPort =
-      FIRST_PORT + (int) (ProcessHandle.current().pid() * PORTS_PER_PID % (LAST_PORT - FIRST_PORT));
+      FIRST_PORT
+          + (int)
+              (ProcessHandle.current().pid() * PORTS_PER_PID % (END_PORT_EXCLUSIVE - FIRST_PORT));
 
   /** Ports that the counter skips once. */
   private static final Set<Integer> RESERVED = new HashSet<>();
@@ -38,19 +40,20 @@ public final class FreePorts {
 
   /** Returns a free port; a port is reused only after all others have been tried. */
   public static synchronized int allocate() throws IOException {
-    for (int tried = FIRST_PORT; tried < LAST_PORT; tried++) {
+    for (int tried = FIRST_PORT; tried < END_PORT_EXCLUSIVE; tried++) {
       int port = nextPort;
-      nextPort = port + 1 < LAST_PORT ? port + 1 : FIRST_PORT;
+      nextPort = port + 1 < END_PORT_EXCLUSIVE ? port + 1 : FIRST_PORT;
       if (!RESERVED.remove(port) && isFree(port)) {
         return port;
       }
     }
-    throw new IOException("no port from " + FIRST_PORT + " to " + LAST_PORT + " is free");
+    throw new IOException("no port from " + FIRST_PORT + " to " + END_PORT_EXCLUSIVE + " is free");
   }
 
   /**
-   * Binds without listening. A process that another thread starts at this moment inherits the
-   * socket for some milliseconds, and a listening one would block the port for that long.
+   * Tests the port by binding it without listening. A process that another thread starts at this
+   * moment inherits the socket for some milliseconds, and a listening socket would block the port
+   * for that long.
    */
   private static boolean isFree(int port) {
     try (Socket probe = new Socket()) {

@@ -66,8 +66,8 @@ final class NearestFaults {
   }
 
   /**
-   * The time between a fault and the failure, or the end of a contradicting operation if that is
-   * nearer; 0 if the fault was active then.
+   * The time between a fault and the nearest of these moments: the failure, and the ends of the
+   * operations that prove it (the contradiction). It is 0 if the fault was active at one of them.
    */
   private static long distanceNanos(FaultScript.Entry fault, FailedRun<?> run, long failedAtNanos) {
     long faultEnd = fault.endNanos().orElse(Long.MAX_VALUE);

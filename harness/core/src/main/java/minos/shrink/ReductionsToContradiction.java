@@ -189,7 +189,7 @@ final class ReductionsToContradiction {
     return !Collections.disjoint(contradictionKeys, keysOf(invocation(operation)));
   }
 
-  /** An operation's key or a transaction's keys; the operation's name stands in for no key. */
+  /** An operation's key or a transaction's keys. Without a key, its name serves as one. */
   private static Set<Object> keysOf(Op op) {
     Object key = op.key();
     if (key != null || !(op.value() instanceof List<?> steps)) {
@@ -223,8 +223,8 @@ final class ReductionsToContradiction {
         }
       }
     }
-    long end = readers.stream().mapToLong(Op::time).max().orElse(endNanos);
-    return contradictionPlus(operation -> readers.contains(invocation(operation)), end);
+    long lastReadStart = readers.stream().mapToLong(Op::time).max().orElse(endNanos);
+    return contradictionPlus(operation -> readers.contains(invocation(operation)), lastReadStart);
   }
 
   private static Set<Object> keysReadBy(Op transaction) {
@@ -260,7 +260,8 @@ final class ReductionsToContradiction {
 
   /** Shifts the schedule earlier, to begin shortly after the recorded run's first success. */
   private RunSchedule trimIdleStart(RunSchedule reduced) {
-    long storeReadyNanos = firstSuccessNanos + firstSuccessNanos / 2 + STARTUP_SLACK_NANOS;
+    long slowerStartMarginNanos = firstSuccessNanos / 2 + STARTUP_SLACK_NANOS;
+    long storeReadyNanos = firstSuccessNanos + slowerStartMarginNanos;
     long newStartNanos = Math.min(startNanos, storeReadyNanos);
     long beforeAllEvents = -1;
     return reduced.movedEarlier(beforeAllEvents, startNanos - newStartNanos);

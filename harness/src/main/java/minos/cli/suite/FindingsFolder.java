@@ -155,6 +155,9 @@ record FindingsFolder(Path path, boolean isNamedByUser) {
   private static String stripFolders(String text) {
     return ABSOLUTE_FOLDER
         .matcher(text)
-        .replaceAll(match -> Files.isDirectory(Path.of(match.group(1))) ? "" : match.group());
+        .replaceAll(match -> {
+          Path topFolder = Path.of(match.group(1));
+          return Files.isDirectory(topFolder) ? "" : match.group();
+        });
   }
 }

@@ -35,7 +35,7 @@ final class SuiteShrinker {
   private final CaseParser parser;
   private final Path results;
   private final SuitePrinter printer;
-  private volatile @Nullable ShrinkDeadline deadline;
+  private volatile @Nullable ShrinkDeadline currentDeadline;
   private volatile boolean isStopped;
 
   /** A finding in one attempt of a case, waiting to be shrunk. */
@@ -88,7 +88,7 @@ final class SuiteShrinker {
   /** Starts no further run, and keeps the results so far. Thread-safe. */
   void stop() {
     isStopped = true;
-    Optional.ofNullable(deadline).ifPresent(ShrinkDeadline::expireNow);
+    Optional.ofNullable(currentDeadline).ifPresent(ShrinkDeadline::expireNow);
   }
 
   /**
@@ -124,14 +124,14 @@ final class SuiteShrinker {
     SuiteCase testCase = candidate.report().testCase();
     ResolvedRun run = parser.parse(testCase);
     ShrinkDeadline runDeadline = new ShrinkDeadline(new RealTime(), time);
-    deadline = runDeadline;
+    currentDeadline = runDeadline;
     RecordedRun recorded =
         RecordedRun.read(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
     Occurrence shrunk =
         new OccurrenceShrinker(recorded, run.workload(), run.system(), runDeadline)
             .shrink(candidate.occurrence());
-    // Drop alternative fault groups that trigger a known finding: the runs that failed with them
-    // probably hit that known bug.
+    // Shrinking may find other fault groups that cause the same symptom. Drop those that trigger a
+    // known finding: the runs that failed with them probably hit that known bug.
     return shrunk
         .withoutAlternativeFaultGroups(
             group -> config.matcher().isKnownTrigger(shrunk.symptom(), group))

@@ -29,9 +29,10 @@ public final class HtmlReport {
     FindingSection.write(markup, run);
     StorySection.write(markup, run);
     boolean hasCounterexampleFile = run.context().files().contains(RunReport.COUNTEREXAMPLE_FILE);
-    Optional<String> file =
+    Optional<String> counterexampleFile =
         hasCounterexampleFile ? Optional.of(RunReport.COUNTEREXAMPLE_FILE) : Optional.empty();
-    run.contradiction().ifPresent(it -> ContradictionSection.write(markup, timeline, it, file));
+    run.contradiction()
+        .ifPresent(it -> ContradictionSection.write(markup, timeline, it, counterexampleFile));
     if (ZoomWindow.isAtFailure(timeline)) {
       ChartSections.writeZoom(markup, timeline);
       ChartSections.writeOverview(markup, timeline);

@@ -10,8 +10,8 @@ import minos.outcome.stack.Signature;
  * The identity of a finding: its symptom, and the faults that trigger it.
  *
  * @param trigger the weakest {@linkplain minos.fault.FaultGroups fault groups} that reproduce the
- *     finding, sorted. Absent before shrinking, or if the symptom alone identifies the bug. An
- *     empty list means that no fault is needed
+ *     finding, sorted. The Optional is empty before shrinking, or if the symptom alone identifies
+ *     the bug. A present but empty list means that no fault is needed
  */
 public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
 

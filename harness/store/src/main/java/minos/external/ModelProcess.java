@@ -106,7 +106,7 @@ final class ModelProcess<T> {
   }
 
   private void scheduleIdleCheck(RunningUserProgram watched) {
-    // Use another thread: the timer thread must stay free to time out a hung model step.
+    // finishIfIdle may block, and the timer thread must stay free to time out a hung query.
     Future<?> unused =
         RunningUserProgram.TIMERS.schedule(
             () -> Thread.startVirtualThread(() -> finishIfIdle(watched)),
@@ -122,7 +122,7 @@ final class ModelProcess<T> {
       wasUsedRecently = false;
       scheduleIdleCheck(watched);
     } else {
-      Optional<String> unused = finish(); // an error stays in the field failure
+      Optional<String> unused = finish(); // the next query reports any failure
     }
   }
 

@@ -18,7 +18,7 @@ record ConfiguredFaults(StoreDescription store) {
 
   /**
    * Adjusts a world's missing capabilities to this store: a fault is available if at least one role
-   * supports it.
+   * supports it. Changes and returns the given map, whose values say why a capability is missing.
    */
   Map<Capability, String> adjustForStore(Map<Capability, String> missing) {
     // These capabilities depend on the description, not on the world.

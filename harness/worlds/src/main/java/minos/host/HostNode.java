@@ -39,10 +39,10 @@ public class HostNode implements ServerNode {
   private volatile boolean isDownForGood;
   private volatile boolean mayExitCleanly;
 
-  /** The kind of disk that the server reports; it decides what survives a kill. Empty at first. */
+  /** Empty until the server reports it. Unless it is "real", a kill loses unsynced writes. */
   private volatile String diskKind = "";
 
-  /** Applies the fault changes that a host missed while its server was down. */
+  /** Injects or heals the faults that a host missed while its server was down. */
   public interface StartListener {
     void beforeRestart(Host host) throws FaultNotInjected;
 
@@ -312,7 +312,7 @@ public class HostNode implements ServerNode {
     mayExit = isAllowed;
   }
 
-  /** Pauses the server if it has a loop disk. Returns false, so that it is not resumed. */
+  /** Pauses the server if it has a loop disk. Returns false: the caller must not resume it. */
   @Override
   public boolean preparePowerLoss() throws FaultNotInjected {
     if (loopDisk.isPresent()) {

@@ -11,6 +11,7 @@ import minos.text.BundledText;
 
 /** Sets environment variables that make runtimes print stacks and assertions. Keeps user values. */
 final class DiagnosticEnvironment {
+  /** Python imports this file at startup; it prints the stacks on SIGQUIT and fatal signals. */
   private static final String PYTHON_HOOK = "sitecustomize.py";
 
   private DiagnosticEnvironment() {}
@@ -19,22 +20,22 @@ final class DiagnosticEnvironment {
       throws IOException {
     Map<String, String> userVariables = new HashMap<>(System.getenv());
     userVariables.putAll(server.environment());
-    Map<String, String> added =
+    Map<String, String> addedVariables =
         new HashMap<>(Map.of("RUST_BACKTRACE", "1", "UBSAN_OPTIONS", "print_stacktrace=1"));
-    added.keySet().removeAll(userVariables.keySet());
+    addedVariables.keySet().removeAll(userVariables.keySet());
     // The Antithesis SDK logs assertions to a file that it truncates at startup, so each server
     // needs its own. Replace a value inherited from Minos, but keep one set for this server.
-    added.put("ANTITHESIS_SDK_LOCAL_OUTPUT", output.newAssertionFile(node).toString());
-    added.keySet().removeAll(server.environment().keySet());
-    added.put(
+    addedVariables.put("ANTITHESIS_SDK_LOCAL_OUTPUT", output.newAssertionFile(node).toString());
+    addedVariables.keySet().removeAll(server.environment().keySet());
+    addedVariables.put(
         "NODE_OPTIONS",
         (userVariables.getOrDefault("NODE_OPTIONS", "") + " --trace-sigint").strip());
     String pythonPath = userVariables.getOrDefault("PYTHONPATH", "");
-    added.put(
+    addedVariables.put(
         "PYTHONPATH",
         pythonHookFolder(output.folder())
             + (pythonPath.isEmpty() ? "" : File.pathSeparator + pythonPath));
-    return server.withEnvironment(added);
+    return server.withEnvironment(addedVariables);
   }
 
   private static synchronized Path pythonHookFolder(Path parent) throws IOException {

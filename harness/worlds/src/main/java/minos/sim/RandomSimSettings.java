@@ -8,7 +8,7 @@ import minos.link.DelayDistribution;
 public final class RandomSimSettings {
   private static final long MILLISECOND = 1_000_000;
 
-  /** With longer delays an election may exceed the election timeout. */
+  /** A network with delays this long is slow: an election may exceed the election timeout. */
   private static final long SLOW_NETWORK_NANOS = 60 * MILLISECOND;
 
   private RandomSimSettings() {}
@@ -20,7 +20,7 @@ public final class RandomSimSettings {
     double retransmitRate = pickOne(random, 0.0, 0.001, 0.01, 0.05);
     double lossRate = pickOne(random, 0.0, 0.002, 0.02, 0.1);
     double resetRate = pickOne(random, 0.0, 0.002, 0.02);
-    double duplication = pickOne(random, 0.0, 0.0, 0.05, 0.3);
+    double duplicationRate = pickOne(random, 0.0, 0.0, 0.05, 0.3);
     DelayDistribution fsyncDelay =
         fsyncDelay(random, /* mayBeSlow= */ networkDelay.maxNanos() < SLOW_NETWORK_NANOS);
     double powerLossRate = pickOne(random, 0.0, 0.5, 1.0);
@@ -32,13 +32,20 @@ public final class RandomSimSettings {
             ExtraDelayRule.NEWEST_LAST,
             ExtraDelayRule.PRIORITIES);
     double partitionRetryRate = pickOne(random, 0.0, 0.1, 1.0);
-    Retransmission tcp =
+    Retransmission retransmission =
         new Retransmission(
             retransmitRate,
             SimSettings.RELIABLE.retransmission().retransmitDelay(),
             partitionRetryRate);
     return new SimSettings(
-        networkDelay, tcp, lossRate, resetRate, duplication, fsyncDelay, powerLossRate, extraDelay);
+        networkDelay,
+        retransmission,
+        lossRate,
+        resetRate,
+        duplicationRate,
+        fsyncDelay,
+        powerLossRate,
+        extraDelay);
   }
 
   /** Draws the delay of messages. */

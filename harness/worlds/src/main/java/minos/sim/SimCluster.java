@@ -100,7 +100,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     SimProcess.Identity identity =
         new SimProcess.Identity(
             "client-" + process,
-            PartitionPacketFilter.CLIENTS, // in place of a node index
+            /* nodeIndex= */ PartitionPacketFilter.CLIENTS,
             /* incarnation= */ 1,
             new SimLogFiles(),
             new SimMachine(shared.time(), new SimulatedDisk(FileRole::byName, crashPoint -> {})));
@@ -173,6 +173,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     return nodes.stream().flatMap(node -> node.crashes().stream()).toList();
   }
 
+  /** Called once all faults are healed. */
   @Override
   public void clearUp() {
     shared.network().setSettings(healedSettings);
@@ -183,6 +184,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     return nodes.stream().flatMapToLong(node -> node.firstCrashNanos().stream()).min();
   }
 
+  /** The first violation of the system's own invariants. */
   @Override
   public Optional<Sighting> sighting() {
     return Optional.ofNullable(shared.firstViolation().get()).or(system::sighting);
@@ -193,11 +195,13 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     return Optional.ofNullable(shared.offThreadCall().get());
   }
 
+  /** How long a failover may take. */
   @Override
   public Duration takeover() {
     return system.takeover();
   }
 
+  /** How often a planted bug has changed a node's behavior. */
   @Override
   public OptionalLong flawDeviations() {
     return system.flawDeviations();

@@ -40,8 +40,8 @@ final class SimProcess implements SimProgramEnvironment {
   private final Consumer<Throwable> onFailure;
   private final Runnable afterStep;
 
-  /** For each blocking fsync in progress, the sends and checks that wait for it. */
-  private final ArrayDeque<List<Runnable>> deferredEffects = new ArrayDeque<>();
+  /** For each blocking fsync in progress, the sends and {@code afterStep} calls that await it. */
+  private final ArrayDeque<List<Runnable>> effectsAwaitingFsync = new ArrayDeque<>();
 
   private long blockedUntilNanos;
   private @Nullable Disk disk;
@@ -111,7 +111,7 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   private boolean isBlockedInFsync() {
-    return !deferredEffects.isEmpty();
+    return !effectsAwaitingFsync.isEmpty();
   }
 
   void end() {
@@ -217,7 +217,7 @@ final class SimProcess implements SimProgramEnvironment {
    */
   void runAfterFsyncs(Runnable effect) {
     if (isBlockedInFsync()) {
-      deferredEffects.getLast().add(effect);
+      effectsAwaitingFsync.getLast().add(effect);
     } else {
       effect.run();
     }
@@ -263,7 +263,7 @@ final class SimProcess implements SimProgramEnvironment {
   private void beginFsync() {
     long now = shared.time().nanos();
     blockedUntilNanos = Math.max(now, blockedUntilNanos) + drawFsyncNanos();
-    deferredEffects.add(new ArrayList<>());
+    effectsAwaitingFsync.add(new ArrayList<>());
     shared.time().after(blockedUntilNanos - now, this::endFsync);
   }
 
@@ -277,7 +277,7 @@ final class SimProcess implements SimProgramEnvironment {
       onFailure.accept(e);
       return;
     }
-    deferredEffects.remove().forEach(Runnable::run);
+    effectsAwaitingFsync.remove().forEach(Runnable::run);
     runDeferredTasks();
   }
 
@@ -371,11 +371,12 @@ final class SimProcess implements SimProgramEnvironment {
 
     @Override
     public void run() {
+      if (cancelled) {
+        return;
+      }
       if (hasExpired) {
-        if (!cancelled) {
-          task.run();
-        }
-      } else if (!cancelled) {
+        task.run();
+      } else {
         hasExpired = true;
         runOrDefer(this);
       }

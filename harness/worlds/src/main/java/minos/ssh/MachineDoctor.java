@@ -62,8 +62,8 @@ public final class MachineDoctor {
     }
   }
 
-  private static Report examine(String host, Path socket, boolean shouldMark) {
-    try (Machine machine = new Machine(host, socket)) {
+  private static Report examine(String host, Path sshControlSocket, boolean shouldMark) {
+    try (Machine machine = new Machine(host, sshControlSocket)) {
       MachineSurvey survey = machine.logIn();
       RemoteHost.Addresses unused = machine.addresses(); // throws if there is no usable address
       boolean isMarked = survey.isMarked();
@@ -83,7 +83,7 @@ public final class MachineDoctor {
           survey.unusableReason(),
           isMarked,
           survey.unusableReason().isEmpty() ? unavailableReasons : Map.of());
-    } catch (FaultNotInjected e) {
+    } catch (FaultNotInjected e) { // thrown for any failure to log in or to query the machine
       return new Report(host, Optional.ofNullable(e.getMessage()), /* isMarked= */ false, Map.of());
     }
   }

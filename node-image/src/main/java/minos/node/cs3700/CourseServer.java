@@ -16,7 +16,10 @@ import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
 
-/** Runs a {@link CourseReplica} (course CS3700) as a process with one thread and one socket. */
+/**
+ * Runs a {@link CourseReplica} (course CS3700) as a process with one thread and one UDP socket. All
+ * messages pass through the course's network simulator.
+ */
 public final class CourseServer {
   private static final int MAX_DATAGRAM_BYTES = 65_507;
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.ToLongFunction;
 
 /**
  * All connected clients, which share a connection limit and a memory limit. Above the connection
@@ -28,7 +27,9 @@ public final class ConnectedClients {
   void add(ClientConnection client) {
     connected.add(client);
     if (connected.size() > maxClients) {
-      minBy(ClientConnection::lastRequestNanos).ifPresent(this::evict);
+      connected.stream()
+          .min(Comparator.comparingLong(ClientConnection::lastRequestNanos))
+          .ifPresent(this::evict);
     }
   }
 
@@ -49,7 +50,8 @@ public final class ConnectedClients {
     boolean staysConnected = true;
     long total = totalReservedBytes.addAndGet(bytes);
     while (total > MAX_BYTES) {
-      Optional<ClientConnection> largestConsumer = minBy(each -> -each.reservedBytes());
+      Optional<ClientConnection> largestConsumer =
+          connected.stream().max(Comparator.comparingLong(ClientConnection::reservedBytes));
       if (largestConsumer.isEmpty()) {
         return staysConnected;
       }
@@ -89,9 +91,5 @@ public final class ConnectedClients {
   private void evict(ClientConnection client) {
     remove(client);
     client.close();
-  }
-
-  private Optional<ClientConnection> minBy(ToLongFunction<ClientConnection> key) {
-    return connected.stream().min(Comparator.comparingLong(key));
   }
 }

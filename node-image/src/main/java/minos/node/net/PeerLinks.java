@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The outbound links to other members. A non-member that needs a reply also gets a link, until the
  * next membership change.
  *
- * <p>Each connection attempt looks up the peer's address again. It tries the local configuration
- * first, since operators update it, then the membership, and last the address that the peer
- * announced in its hello frame when it connected.
+ * <p>Each connection attempt looks up the peer's address again. It uses the first of these sources
+ * that has one: the local configuration (which operators update), the membership, or the hello
+ * frame that the peer sent when it connected.
  *
  * <p>Thread-safe, except for {@link #send} and {@link #membershipChanged}.
  */

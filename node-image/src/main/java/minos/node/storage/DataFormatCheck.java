@@ -37,7 +37,7 @@ public final class DataFormatCheck {
     }
   }
 
-  /** Reads the file's header only for the exception that an unknown version causes. */
+  /** Reads the file's header, which throws if its version is unknown, and discards the result. */
   private static void requireSupported(String name, Disk.File file) throws IOException {
     switch (name) {
       case TermAndVoteFile.FILE -> {

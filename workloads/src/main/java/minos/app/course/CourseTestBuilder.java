@@ -52,14 +52,14 @@ final class CourseTestBuilder {
    */
   static Test test(CourseTestConfiguration config, long seed, List<String> program) {
     Optional<FaultScript> script = faults(config);
-    int keys = Math.clamp(config.load().requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
+    int keyCount = Math.clamp(config.load().requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
     return new Test(
         new Deployment(
                 "cs3700", World.PROCESS, config.replicas(), /* flaws= */ List.of(), /* image= */ "")
             .running(program)
             .numberedFrom(Cs3700.FIRST_NODE),
-        new ClientPlan("read-write", CLIENTS, /* rate= */ 0, keys)
-            .withOps(requests(config.load(), keys, new Seed(seed).child("requests"))),
+        new ClientPlan("read-write", CLIENTS, /* rate= */ 0, keyCount)
+            .withOps(requests(config.load(), keyCount, new Seed(seed).child("requests"))),
         new FaultSelection(
             script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
         Duration.ofNanos(endNanos(config.load()) + toNanos(/* seconds= */ 1)),
@@ -70,25 +70,26 @@ final class CourseTestBuilder {
    * Creates the requests. As in the course, each key is written before it is read, since some
    * replicas redirect reads of unknown keys.
    */
-  private static OpScript requests(Load load, int keys, Seed seed) {
+  private static OpScript requests(Load load, int keyCount, Seed seed) {
     double secondsPerRequest = load.lifetime() / load.requests();
     List<Op> requests = new ArrayList<>();
     Set<Long> writtenKeys = new HashSet<>();
     Seed requestSeed = seed;
     for (int request = 0; request < load.requests(); request++) {
-      long key = requestSeed.child("key").below(keys);
+      long key = requestSeed.child("key").below(keyCount);
       boolean isNewKey = writtenKeys.add(key);
       boolean isRead = !isNewKey && requestSeed.child("mix").uniform() < load.readFraction();
+      long uniqueValue = request + 1L;
       Invocation invocation =
-          isRead ? new Invocation("read", key, null) : new Invocation("write", key, request + 1L);
+          isRead ? new Invocation("read", key, null) : new Invocation("write", key, uniqueValue);
       long startNanos = toNanos(load.startWait() + request * secondsPerRequest);
       requests.add(invocation.op(request, startNanos, /* process= */ request % CLIENTS));
       requestSeed = requestSeed.next();
     }
     // This extra read keeps the test running until its end; the grading ignores it.
-    requests.add(read(load.requests(), endNanos(load), /* key= */ 0));
+    requests.add(read(/* index= */ load.requests(), endNanos(load), /* key= */ 0));
     List<Op> finalReads =
-        LongStream.range(0, keys)
+        LongStream.range(0, keyCount)
             .mapToObj(key -> read(/* index= */ 0, /* nanos= */ 0, key))
             .toList();
     return new OpScript(requests, finalReads);

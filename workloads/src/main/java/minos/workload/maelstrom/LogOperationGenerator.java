@@ -63,7 +63,8 @@ record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boole
     if (step.getFirst().equals(APPEND)) {
       return new Invocation("send", /* key= */ null, keyAndValue(step));
     }
-    if (seed.child("assign").below(ASSIGNS_ONE_IN) > 0) {
+    boolean assigns = seed.child("assign").below(ASSIGNS_ONE_IN) == 0;
+    if (!assigns) {
       return new Invocation("poll", /* key= */ null, /* value= */ null);
     }
     // Assigns the step's log, and a random half of the others.

@@ -18,7 +18,7 @@ import minos.history.Events;
  */
 final class TransfersCheck {
   /** Without a real-time guarantee, reads may be stale for this long after the last transfer. */
-  private static final long LAG_NANOS = 2_000_000_000L;
+  private static final long STALENESS_MAX_NANOS = 2_000_000_000L;
 
   private final ObjectHistory history;
   private final BankCheck bank;
@@ -77,7 +77,8 @@ final class TransfersCheck {
     int lastTransfer = transfers.getLast();
     boolean beganAfterLastTransfer = read > lastTransfer; // ids are in invocation order
     return beganAfterLastTransfer
-        && (inRealTime || invocationNanos(read) - invocationNanos(lastTransfer) >= LAG_NANOS);
+        && (inRealTime
+            || invocationNanos(read) - invocationNanos(lastTransfer) >= STALENESS_MAX_NANOS);
   }
 
   /** Checks that each read includes the deposits that were acknowledged before it began. */
@@ -138,7 +139,8 @@ final class TransfersCheck {
             .filter(it ->
                 history.isOk(it) && history.completedAt(it) < history.invokedAt(lastFinalRead))
             .filter(it ->
-                inRealTime || invocationNanos(lastFinalRead) - completionNanos(it) >= LAG_NANOS)
+                inRealTime
+                    || invocationNanos(lastFinalRead) - completionNanos(it) >= STALENESS_MAX_NANOS)
             .toList();
     long lowerBound = sum(acknowledged);
     long upperBound = sum(deposits.stream().filter(it -> !history.isFailed(it)).toList());

@@ -9,7 +9,7 @@ import minos.model.Model;
 import minos.model.OneValue;
 
 /**
- * The strings observed by the calls on an appendable string.
+ * The values that calls have observed in a string register that supports appends.
  *
  * <p>Each order of concurrent appends produces a different string, so the state space explodes. But
  * only a prefix of an observed string can ever lead to a matching read. All other strings allow the

@@ -29,9 +29,9 @@ import minos.model.OneValue;
 
 /**
  * A part of the history of one object that is checked separately while later operations arrive. It
- * may start and end in several possible states. In each, <em>linearized</em> lists the open or
- * indeterminate operations that have taken effect, and <em>settled</em> the open ones that need not
- * take effect later.
+ * may start and end in several possible states. Each such boundary state has two sets of
+ * operations: <em>linearized</em>, the open (not yet completed) or indeterminate ones that have
+ * taken effect, and <em>settled</em>, the open ones that need not take effect later.
  */
 final class HistorySegment<S> {
   /** With more start states, one search is as fast as one {@link ZoneCheck} per state. */
@@ -47,8 +47,8 @@ final class HistorySegment<S> {
   private final List<Long> invocationIndices = new ArrayList<>();
 
   /**
-   * The number of the segment's events, with those carried over. The columns may also hold later
-   * completions.
+   * The number of the segment's events, including those carried over. The columns may also hold
+   * later completions.
    */
   private final int eventCount;
 
@@ -93,7 +93,7 @@ final class HistorySegment<S> {
    * @throws IllegalArgumentException if the model does not know an operation
    */
   SegmentResult<S> check(List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
-    return byZones(startStates).orElseGet(() -> bySearch(startStates, budget));
+    return tryZoneCheck(startStates).orElseGet(() -> checkBySearch(startStates, budget));
   }
 
   /**
@@ -101,7 +101,7 @@ final class HistorySegment<S> {
    * written values, and no open operations at either end. Returns empty otherwise, and also on a
    * violation, which a search must then locate.
    */
-  private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> startStates) {
+  private Optional<SegmentResult<S>> tryZoneCheck(List<SegmentBoundaryState<S>> startStates) {
     if (!allowsZoneCheck(startStates) || !(model instanceof OneValue registerModel)) {
       return Optional.empty();
     }
@@ -149,7 +149,7 @@ final class HistorySegment<S> {
    * finds a contradiction. The result has no end states, since the order of unread appends is
    * unknown.
    */
-  private Optional<SegmentResult<S>> byAppends(List<SegmentBoundaryState<S>> startStates) {
+  private Optional<SegmentResult<S>> tryAppendCheck(List<SegmentBoundaryState<S>> startStates) {
     if (!allowsZoneCheck(startStates) || !(model instanceof OneValue registerModel)) {
       return Optional.empty();
     }
@@ -180,8 +180,8 @@ final class HistorySegment<S> {
    * than all end states.
    */
   SegmentResult<S> checkAsLast(List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
-    return byZones(startStates)
-        .or(() -> byAppends(startStates))
+    return tryZoneCheck(startStates)
+        .or(() -> tryAppendCheck(startStates))
         .orElseGet(() -> {
           SegmentCalls segmentCalls = new SegmentCalls(startStates);
           SearchResult result =
@@ -195,7 +195,7 @@ final class HistorySegment<S> {
         });
   }
 
-  private SegmentResult<S> bySearch(
+  private SegmentResult<S> checkBySearch(
       List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
     SegmentCalls segmentCalls = new SegmentCalls(startStates);
     return segmentCalls.toSegmentResult(

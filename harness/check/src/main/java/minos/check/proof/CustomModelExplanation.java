@@ -87,12 +87,12 @@ public record CustomModelExplanation(
   }
 
   private String quoteRejection(ModelRejection modelRejection) {
-    String opening =
+    String sentenceStart =
         possibleStates.size() == 1
             ? " The"
             : " In " + OperationFormatter.truncate(modelRejection.state()) + ", the";
     return "%s model says: \"%s\"."
-        .formatted(opening, OperationFormatter.truncate(modelRejection.reason()));
+        .formatted(sentenceStart, OperationFormatter.truncate(modelRejection.reason()));
   }
 
   private String describeOmitted() {

@@ -84,7 +84,9 @@ public record IgnoredResults(Columns columns) {
   }
 
   private static boolean returnsOldValue(OldValueStore store, Call call) {
-    return new KeyValue().deed(call.f()).orElse(null) == store.returning();
+    OneValue.Deed operationKind = new KeyValue().deed(call.f()).orElse(null);
+    OneValue.Deed kindThatReturnsOldValue = store.returning();
+    return operationKind == kindThatReturnsOldValue;
   }
 
   private Optional<String> findSuccessfulCall(Predicate<Call> isIgnored) {
@@ -95,7 +97,7 @@ public record IgnoredResults(Columns columns) {
                 columns.isOk(operation) && isIgnored.test(Call.of(columns.operation(operation)))));
   }
 
-  /** For models that check no result of an update. */
+  /** Finds any update with an informative result, for models that verify no such result. */
   private Optional<String> findAnyUpdateResult() {
     return findUnusedUpdateResult(/* isUsed= */ call -> false);
   }
@@ -127,7 +129,7 @@ public record IgnoredResults(Columns columns) {
       if (!columns.isOk(operation)) {
         continue;
       }
-      boolean isRead = columns.fAt(columns.f(operation)).equals("read");
+      boolean isRead = nameOf(operation).equals("read");
       boolean isNilRead = isRead && columns.result(operation) == Values.NIL;
       if (isNilRead) {
         if (event == columns.invoked(operation) && nonEmptyKeys.get(columns.key(operation))) {
@@ -141,6 +143,10 @@ public record IgnoredResults(Columns columns) {
       }
     }
     return Optional.empty();
+  }
+
+  private String nameOf(int operation) {
+    return columns.fAt(columns.f(operation));
   }
 
   private boolean isEmptyRead(int read) {
@@ -160,8 +166,7 @@ public record IgnoredResults(Columns columns) {
     return describeFirst(
         IntStream.range(0, columns.size())
             .boxed()
-            .filter(operation ->
-                columns.isOk(operation) && columns.fAt(columns.f(operation)).endsWith("read"))
+            .filter(operation -> columns.isOk(operation) && nameOf(operation).endsWith("read"))
             .filter(read ->
                 flatten(columns.values().get(columns.result(read)))
                     .anyMatch(value -> !wasWritten(value, writtenValues))));

@@ -74,10 +74,10 @@ public final class Knossos implements AutoCloseable {
           Arrays.copyOfRange(
               byKey.events(), byKey.starts()[keyIndex], byKey.starts()[keyIndex + 1]);
       Object key = columns.keyAt(keyIndex);
-      String name = key == null ? NAME : NAME + " key " + key;
+      String verdictName = key == null ? NAME : NAME + " key " + key;
       long spentMillis = (budget.nanoClock().getAsLong() - startNanos) / 1_000_000;
       long remainingMillis = budget.time().toMillis() - spentMillis;
-      keyVerdicts.add(checkObject(name, columns, events, model, remainingMillis));
+      keyVerdicts.add(checkObject(verdictName, columns, events, model, remainingMillis));
     }
     return Verdict.of(NAME, keyVerdicts);
   }
@@ -104,6 +104,7 @@ public final class Knossos implements AutoCloseable {
     }
   }
 
+  /** Parses an answer line: a status word, then optionally a space and details. */
   private static Verdict parseVerdict(String name, String answer) {
     String status = answer.split(" ", 2)[0];
     String detail = answer.substring(Math.min(answer.length(), status.length() + 1));

@@ -23,6 +23,8 @@ import minos.generate.Seed;
  * <p>Example: isolate leader A. Once new leader B has acknowledged a write, isolate B, restart C,
  * and reconnect A. Now only the restarted C can supply the write, and A has entries that it must
  * discard.
+ *
+ * <p>Waits are measured in election times: how long the store takes to elect a leader.
  */
 final class DenseRound {
   private static final int MOVES_MIN = 2;
@@ -46,7 +48,7 @@ final class DenseRound {
     NOBODY
   }
 
-  /** The targets to draw from if the plain leader was not drawn; repetitions are weights. */
+  /** The targets to draw from if {@code LEADER} was not drawn; repetitions are weights. */
   private static final List<MoveTarget> WEIGHTED_OTHER_TARGETS =
       List.of(
           MoveTarget.DEAF_LEADER,
@@ -70,7 +72,7 @@ final class DenseRound {
   private final DenseTargets targets;
   private final StoreView view;
 
-  /** Its {@code inject} adds a fault, and returns the healing step without adding it. */
+  /** {@code steps.inject} adds a fault, and returns the healing step without adding it. */
   private final RoundBuilder steps;
 
   /** The steps that heal the latest move. */
@@ -91,7 +93,9 @@ final class DenseRound {
     return faults.has(hasDenseUse(DenseUse.CUTS_OFF_NODES));
   }
 
-  /** Isolates the leader beyond the failover time, so that leases and sessions expire. */
+  /**
+   * Isolates the leader for at least 110% of the failover time, so that leases and sessions expire.
+   */
   List<RoundStep> longIsolation() {
     FaultType type =
         faults
@@ -270,7 +274,10 @@ final class DenseRound {
   private void restart(BiFunction<DenseTargets, FaultType, Fault> target) {
     Optional<FaultType> type =
         faults.draw(hasDenseUse(DenseUse.CUTS_OFF_NODES).and(it -> it.family() == Family.KILL));
-    type.ifPresent(it -> steps.add(steps.inject(it, target))); // adds the kill, then its heal
+    if (type.isPresent()) {
+      RoundStep startAgain = steps.inject(type.get(), target);
+      steps.add(startAgain);
+    }
   }
 
   private void awaitNextMove(boolean losesLeader) {

@@ -24,7 +24,7 @@ public record FaultFootprint(Set<String> resources) {
   private static final String CUSTOM_FAULTS = "actions";
   private static final String SYSTEM_CALLS = "calls";
 
-  /** The footprint of a change that must run alone. */
+  /** The footprint of an action that must run alone. */
   private static final FaultFootprint EVERYTHING = new FaultFootprint(Set.of());
 
   /**
@@ -41,7 +41,8 @@ public record FaultFootprint(Set<String> resources) {
       return new FaultFootprint(Set.of(MEMBERS));
     }
     if (fault.type().denseUse() == DenseUse.AT_CALL) {
-      // An armed fault awaits its system call while other faults go on, so it must not block links.
+      // This type strikes at a system call. If the fault is "armed", it waits for that call while
+      // other faults go on, so it must not block the links.
       return of(knownTargetNodes(fault), /* includesLinks= */ !fault.isArmed())
           .withResource(SYSTEM_CALLS);
     }
@@ -56,7 +57,7 @@ public record FaultFootprint(Set<String> resources) {
 
   /**
    * The footprint of healing faults. Restarts exclude the links, so a slow start does not block
-   * other changes.
+   * other actions.
    *
    * @param faults the faults to heal, all from that family
    */

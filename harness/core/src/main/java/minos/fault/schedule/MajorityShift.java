@@ -28,27 +28,28 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     List<String> sharedNodes = order.subList(minoritySize, majoritySize);
     List<String> firstMinority = order.subList(majoritySize, nodes.size());
     List<String> secondMinority = order.subList(0, minoritySize);
-    Fault sharedFault = retarget(sharedNodes, switchFault);
+    Fault targetedSwitchFault = retarget(sharedNodes, switchFault);
     long startAt =
         background.isEmpty()
             ? 0
             : seed.child("begin").between(pace.durationMin() / 8, pace.durationMin() / 2);
     long switchAt = startAt + seed.child("first").between(pace.durationMin(), pace.durationMax());
     long endAt = switchAt + seed.child("second").between(pace.durationMin(), pace.durationMax());
-    long sharedFaultAt =
+    long switchFaultAt =
         switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
     List<Step> steps = new ArrayList<>();
     background.ifPresent(fault -> steps.add(Step.inject(0, retarget(sharedNodes, fault))));
     steps.add(Step.inject(startAt, partitionIsolating(firstMinority)));
     steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
     steps.add(Step.inject(switchAt, partitionIsolating(secondMinority)));
-    steps.add(Step.inject(sharedFaultAt, sharedFault));
+    steps.add(Step.inject(switchFaultAt, targetedSwitchFault));
     steps.add(Step.heal(endAt, Fault.Family.PARTITION));
     // Readmitting a node needs a majority, so such a fault is healed only after the partition.
     boolean removesNodes =
-        sharedFault.family() == Fault.Family.WIPE || sharedFault.family() == Fault.Family.MEMBERS;
-    long earlyHealAt = sharedFaultAt + seed.child("lasts").between(0, (endAt - switchAt) / 4);
-    steps.add(Step.heal(removesNodes ? endAt : earlyHealAt, sharedFault.family()));
+        targetedSwitchFault.family() == Fault.Family.WIPE
+            || targetedSwitchFault.family() == Fault.Family.MEMBERS;
+    long earlyHealAt = switchFaultAt + seed.child("lasts").between(0, (endAt - switchAt) / 4);
+    steps.add(Step.heal(removesNodes ? endAt : earlyHealAt, targetedSwitchFault.family()));
     background.ifPresent(fault -> steps.add(Step.heal(endAt, fault.family())));
     // The sort is stable, so the first partition heals before the second one begins.
     steps.sort(Comparator.comparingLong(Step::nanos));

@@ -80,7 +80,7 @@ public final class RunIndex {
     try {
       for (Path testFolder : RunFolder.foldersIn(results)) {
         if (Files.exists(testFolder.resolve("run.json"))) {
-          addCandidate(/* parent= */ "", testFolder, candidates);
+          addCandidate(/* pathPrefix= */ "", testFolder, candidates);
         } else {
           addRunsOfTest(testFolder, candidates);
         }
@@ -92,24 +92,24 @@ public final class RunIndex {
   }
 
   private void addRunsOfTest(Path testFolder, List<CandidateFolder> candidates) throws IOException {
-    String parent = testFolder.getFileName() + "/";
+    String pathPrefix = testFolder.getFileName() + "/";
     try (DirectoryStream<Path> runs = Files.newDirectoryStream(testFolder)) {
       for (Path run : runs) {
         if (RunFolder.hasTimestampName(run)) {
-          addCandidate(parent, run, candidates);
+          addCandidate(pathPrefix, run, candidates);
         }
       }
     }
   }
 
-  private static void addCandidate(String parent, Path run, List<CandidateFolder> candidates)
+  private static void addCandidate(String pathPrefix, Path run, List<CandidateFolder> candidates)
       throws IOException {
     BasicFileAttributes attributes =
         Files.readAttributes(run, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     if (attributes.isDirectory()) {
       candidates.add(
           new CandidateFolder(
-              parent + run.getFileName(), attributes.lastModifiedTime().toMillis()));
+              pathPrefix + run.getFileName(), attributes.lastModifiedTime().toMillis()));
     }
   }
 

@@ -3,7 +3,10 @@ package minos.run.loop;
 import minos.generate.Generator;
 import minos.generate.Generators;
 
-/** Starts client operations during the load phase. */
+/**
+ * Starts client operations during the load phase: generated ones, or those of a script, which have
+ * fixed times.
+ */
 interface OperationStarter {
   void start();
 

@@ -25,7 +25,8 @@ import minos.store.request.TextTemplate;
  *
  * @param memberTemplate the template for a server's entry in member lists
  * @param startTimeout how long a server may take to start
- * @param headStart the delay after starting the first server, or a server with its own command
+ * @param headStart how long to wait after starting the first server, and after each server that has
+ *     its own command
  * @param autoRestarts whether to restart a server that exits by itself
  * @param expectedExit matches the exits that are not failures
  */
@@ -74,11 +75,12 @@ public record ServerDescription(
 
   /** Whether servers connect to their peers, or to other roles, through Minos's relays. */
   public boolean usesRelays() {
-    // Matches the placeholders for ports of other servers, such as {db.client} or {peer.all}.
-    // Excludes {n1.client}, {db.members}, {db.address} and {db.ip}.
+    String notOfNumberedNode = "(?!n\\d+\\.)"; // excludes {n1.client}
+    String portSuffix = "\\.(?!members|address|ip$)\\w.*"; // as in {db.client} or {peer.all}
+    String portOfOtherServers = notOfNumberedNode + ".*" + portSuffix;
     return Stream.concat(memberTemplate.stream(), templates())
         .flatMap(it -> it.placeholders().stream())
-        .anyMatch(name -> name.matches("(?!n\\d+\\.).*\\.(?!members|address|ip$)\\w.*"));
+        .anyMatch(name -> name.matches(portOfOtherServers));
   }
 
   /** Whether the command line or the files of a server name the other servers. */

@@ -52,28 +52,28 @@ final class RedisConnection implements StoreConnection {
   private final RespConnection resp;
 
   private final String prefix;
-  private final boolean asksRole;
+  private final boolean sendsRoleCommand;
   private volatile boolean lacksRoleCommand;
 
-  private RedisConnection(RespConnection resp, String prefix, boolean asksRole) {
-    this.asksRole = asksRole;
+  private RedisConnection(RespConnection resp, String prefix, boolean sendsRoleCommand) {
+    this.sendsRoleCommand = sendsRoleCommand;
     this.prefix = prefix;
     this.resp = resp;
   }
 
   static RedisConnection open(DriverSettings.Server server, DriverSettings settings)
       throws IOException, DefiniteFailureException {
-    return open(server, settings, /* asksRole= */ true);
+    return open(server, settings, /* sendsRoleCommand= */ true);
   }
 
   private static RedisConnection open(
-      DriverSettings.Server server, DriverSettings settings, boolean asksRole)
+      DriverSettings.Server server, DriverSettings settings, boolean sendsRoleCommand)
       throws IOException, DefiniteFailureException {
     String user = settings.user();
     String password = settings.password();
     RespConnection resp =
         new RespConnection(parseAddress(server.address()), CONNECT_TIMEOUT, settings);
-    RedisConnection connection = new RedisConnection(resp, settings.prefix(), asksRole);
+    RedisConnection connection = new RedisConnection(resp, settings.prefix(), sendsRoleCommand);
     try {
       if (!password.isEmpty() || !user.isEmpty()) {
         connection.call(
@@ -84,8 +84,8 @@ final class RedisConnection implements StoreConnection {
     } catch (IOException | DefiniteFailureException e) {
       resp.close();
       boolean serverHungUp = e instanceof EOFException || e instanceof SocketException;
-      if (connection.lacksRoleCommand && serverHungUp) {
-        return open(server, settings, /* asksRole= */ false); // Some servers hang up on ROLE.
+      if (connection.lacksRoleCommand && serverHungUp) { // Some servers hang up on ROLE.
+        return open(server, settings, /* sendsRoleCommand= */ false);
       }
       throw e;
     }
@@ -96,7 +96,7 @@ final class RedisConnection implements StoreConnection {
    * if ROLE fails. A store with neither command is assumed to have no replicas.
    */
   private void requireMaster() throws IOException, DefiniteFailureException {
-    if (!asksRole) {
+    if (!sendsRoleCommand) {
       return;
     }
     Object roleReply = resp.send(List.of(List.of("ROLE"))).getFirst();

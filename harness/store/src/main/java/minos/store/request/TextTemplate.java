@@ -30,16 +30,22 @@ public record TextTemplate(String text, boolean isScript) {
 
   private static final String ENVIRONMENT_PREFIX = "env.";
 
-  /**
-   * Matches a placeholder: a name such as {@code env.HOME}, {@code db.client} or {@code
-   * members...}, and an optional modifier. Skips dotted names after a dollar sign, such as {@code
-   * ${user.home}}, which the receiving program expands.
-   */
+  private static final String ENVIRONMENT_NAME = "env\\.[A-Za-z_]\\w*";
+
+  /** Matches {@code db.client} or {@code db.members...}. */
+  private static final String DOTTED_NAME = "[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?";
+
+  /** Matches {@code id}, {@code peer.link} or {@code members...}. */
+  private static final String SIMPLE_NAME = "[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?";
+
+  /** Skips a name such as {@code ${user.home}}, which the receiving program expands. */
+  private static final String NOT_AFTER_DOLLAR = "(?<!\\$\\{)";
+
+  private static final String NAME =
+      NOT_AFTER_DOLLAR + "(?:" + ENVIRONMENT_NAME + "|" + DOTTED_NAME + ")|" + SIMPLE_NAME;
+  private static final String MODIFIER = "\\|base64|\\|[+-]\\d{1,5}|\\|[" + SEPARATORS + "]";
   private static final Pattern PLACEHOLDER =
-      Pattern.compile(
-          "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64|\\|[+-]\\d{1,5}|\\|["
-              + SEPARATORS
-              + "])?\\}");
+      Pattern.compile("\\{(" + NAME + ")(" + MODIFIER + ")?\\}");
 
   private static final int NAME_GROUP = 1;
   private static final int MODIFIER_GROUP = 2;

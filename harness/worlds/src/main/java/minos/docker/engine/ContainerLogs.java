@@ -80,8 +80,8 @@ public final class ContainerLogs {
   /**
    * The last {@code TAIL_LINES} lines of output.
    *
-   * @param after output up to this time is left out. This method filters it, because the engine
-   *     filters only by whole seconds
+   * @param after output up to this time is left out. The engine's own filter is too coarse for
+   *     that: it knows only whole seconds
    */
   public static String tail(Engine engine, String container, Instant after) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();

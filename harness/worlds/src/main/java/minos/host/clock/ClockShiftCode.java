@@ -12,7 +12,7 @@ import java.util.Map;
  * in memory, as proof that it was called.
  */
 final class ClockShiftCode {
-  /** The space reserved for the offset, the marker and the code, in this order. */
+  /** The space reserved for the clock offset, the marker and the code, in this order. */
   static final int BYTES = 256;
 
   /**

@@ -13,7 +13,7 @@ import minos.local.CommandResult;
 
 /** Sends HTTP requests to a server from the server's own host, so that no partition blocks them. */
 public record HostHttp(Host host, int port) {
-  /** Matches a whole HTTP response. Group 1 is the status, and group 2 the body. */
+  /** Matches the status line (group 1 is the code), headers, a blank line, and body (group 2). */
   private static final Pattern RESPONSE =
       Pattern.compile("HTTP/1\\.[01] (\\d{3})[^\\n]*\\n.*?\\r?\\n\\r?\\n(.*)", Pattern.DOTALL);
 

@@ -76,7 +76,7 @@ final class RelayInsertionScripts {
     }
   }
 
-  /** The fault's strength in each direction of a link. */
+  /** The fault's strength in each direction of a link: a delay in ms, or else a permille. */
   record LinkStrength(long outbound, long inbound) {}
 
   /**
@@ -136,6 +136,7 @@ final class RelayInsertionScripts {
       filter.append(passFromRelay).append(passToRelay);
       filter.append(rulePrefix).append(" -j REJECT --reject-with tcp-reset\n");
     }
+    // %1$s is the chain, %2$s its nat rules, and %3$s its filter rules.
     return """
     set -e
     iptables-restore -w --noflush <<'RULES'
@@ -185,6 +186,7 @@ final class RelayInsertionScripts {
 
   /** Ends the relay and removes its rules, then prints all remaining rules. */
   static String remove() {
+    // %1$s is the chain, %2$s tells the relay to end, and %3$d is its port, polled until it closes.
     return """
     for table in nat filter; do
       while iptables -w -t $table -D OUTPUT -j %1$s 2>/dev/null; do :; done

@@ -13,7 +13,7 @@ import minos.host.syscall.SystemCall.Effect;
  * container's own disk.
  */
 public final class ContainerSupervisor extends Supervisor {
-  private static final Set<Effect> CRASH_POINTS =
+  private static final Set<Effect> CRASH_POINT_EFFECTS =
       Set.of(
           Effect.WRITE,
           Effect.ALLOCATE,
@@ -35,13 +35,13 @@ public final class ContainerSupervisor extends Supervisor {
   }
 
   /**
-   * The Perl arguments that run a command in a container under the supervisor listening on {@code
-   * socket}.
+   * The arguments for {@code perl}, whose launcher script installs a seccomp filter and then runs
+   * the command. The supervisor listening on {@code socket} receives the intercepted system calls.
    */
   public static List<String> perlArguments(Path socket, List<String> command) {
     byte[] filter =
         new CallFilter(
-                call -> CRASH_POINTS.contains(call.effect),
+                call -> CRASH_POINT_EFFECTS.contains(call.effect),
                 /* watchesAllWrites= */ true,
                 /* watchesAllOpens= */ false)
             .program();
@@ -54,7 +54,7 @@ public final class ContainerSupervisor extends Supervisor {
       answerUnlessTrapped(
           call, FileCall.decode(call, dataFolder, /* isInContainer= */ true), call::proceed);
     } catch (IOException | RuntimeException e) {
-      call.proceed(); // only a crash point is missed
+      call.proceed(); // harmless: a fault merely cannot crash the server at this call
     }
   }
 }

@@ -31,7 +31,7 @@ final class HighDescriptors {
       System.getProperty("os.version").matches("(5\\.19|[6-9]|\\d\\d)\\b.*");
 
   private static final int O_CLOEXEC = 0x80000;
-  private static final Path SELF = Path.of("/proc/self");
+  private static final Path MINOS_PROCESS = Path.of("/proc/self");
 
   private HighDescriptors() {}
 
@@ -40,19 +40,19 @@ final class HighDescriptors {
    */
   static boolean canOpenFor(CallListener.Call call) throws IOException {
     List<String> callerStatus = status(call.procFile(""));
-    List<String> minosStatus = status(SELF);
+    List<String> minosStatus = status(MINOS_PROCESS);
     return call.syscall != SystemCall.OPENAT2
         && credentials(callerStatus).equals(credentials(minosStatus))
         && !isStricter(umask(minosStatus), umask(callerStatus))
-        && Files.isSameFile(call.procFile("ns/mnt"), SELF.resolve("ns/mnt"))
-        && Files.isSameFile(call.procFile("root"), SELF.resolve("root"));
+        && Files.isSameFile(call.procFile("ns/mnt"), MINOS_PROCESS.resolve("ns/mnt"))
+        && Files.isSameFile(call.procFile("root"), MINOS_PROCESS.resolve("root"));
   }
 
   /**
    * Answers an intercepted system call that opens a file for writing.
    *
-   * @return false if the caller gets a low descriptor; true if it gets a high one, or if the file
-   *     cannot be opened
+   * @return whether the caller was kept from getting a low descriptor: either it gets a high one,
+   *     or the file cannot be opened
    */
   static boolean openFor(CallListener.Call call, FileCall openCall) throws IOException {
     OptionalInt fd = findFreeFd(call);

@@ -34,7 +34,7 @@ public final class UnsyncedData {
 
   private final Path folder;
   private final PowerLossRule rule;
-  private final Predicate<Path> isLog;
+  private final Predicate<Path> isDiagnosticLog;
   private final TrackedFiles files = new TrackedFiles();
   private final UnsyncedMetadata metadata;
   private final NameChanges names;
@@ -64,13 +64,14 @@ public final class UnsyncedData {
    * Starts tracking a folder whose content is durable.
    *
    * @param backupFolder a separate folder that preserves removed files
-   * @param isLog matches files that hold no data, such as the server's text logs, which a power
-   *     loss leaves intact
+   * @param isDiagnosticLog matches files that hold no data, such as the server's text logs, which a
+   *     power loss leaves intact
    */
-  public UnsyncedData(Path folder, Path backupFolder, PowerLossRule rule, Predicate<Path> isLog) {
+  public UnsyncedData(
+      Path folder, Path backupFolder, PowerLossRule rule, Predicate<Path> isDiagnosticLog) {
     this.folder = folder;
     this.rule = rule;
-    this.isLog = isLog;
+    this.isDiagnosticLog = isDiagnosticLog;
     this.metadata = UnsyncedMetadata.of(rule);
     this.names = new NameChanges(backupFolder, files::remove);
   }
@@ -382,7 +383,7 @@ public final class UnsyncedData {
 
   private SortedMap<Path, FileStatus> dataFiles() throws IOException {
     SortedMap<Path, FileStatus> statuses = FileStatus.filesUnder(folder);
-    statuses.keySet().removeIf(isLog);
+    statuses.keySet().removeIf(isDiagnosticLog);
     return statuses;
   }
 }

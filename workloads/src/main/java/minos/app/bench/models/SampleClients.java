@@ -16,6 +16,8 @@ import minos.model.Call;
  */
 public record SampleClients(
     int operations, int clients, double timeoutRate, boolean hasWrongRead, long seed) {
+  private static final long IMPOSSIBLE_VALUE = -1;
+
   public <S> History history(SampleObject<S> object) {
     SplittableRandom random = new SplittableRandom(seed);
     List<TimedCall> calls = new ArrayList<>();
@@ -46,7 +48,7 @@ public record SampleClients(
                 client,
                 call.f(),
                 call.argument(),
-                returnsWrongValue ? -1L : effect.result(),
+                returnsWrongValue ? IMPOSSIBLE_VALUE : effect.result(),
                 start,
                 end));
         if (returnsWrongValue) {

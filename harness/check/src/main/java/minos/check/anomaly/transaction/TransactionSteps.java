@@ -15,15 +15,15 @@ import minos.history.Values;
 public final class TransactionSteps {
   private final Columns columns;
   private final Values values;
-  private final int[] readNames;
-  private final int[] writeNames;
+  private final int[] readNameIds;
+  private final int[] writeNameIds;
   private final boolean mayHaveSteps;
 
   public TransactionSteps(Columns columns) {
     this.columns = columns;
     values = columns.values();
-    readNames = new int[] {values.find("r"), values.find("read")};
-    writeNames = new int[] {values.find("w"), values.find("write"), values.find("append")};
+    readNameIds = new int[] {values.find("r"), values.find("read")};
+    writeNameIds = new int[] {values.find("w"), values.find("write"), values.find("append")};
     mayHaveSteps = values.hasNestedLists();
   }
 
@@ -32,6 +32,7 @@ public final class TransactionSteps {
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
       for (int step : parseSteps(columns.argument(operation))) {
+        // The key of a whole transaction, if it has one, names an independent database.
         long databaseAndKey = (long) columns.key(operation) << 32 | keyOf(step);
         keys.intern(databaseAndKey);
       }
@@ -97,6 +98,7 @@ public final class TransactionSteps {
     return withoutValue != Values.NONE && isPair(withoutValue) ? withoutValue : Values.NONE;
   }
 
+  /** {@link Values#first} is defined only for lists of two elements. */
   private boolean isPair(int value) {
     return values.first(value) != Values.NONE;
   }
@@ -106,11 +108,11 @@ public final class TransactionSteps {
   }
 
   private boolean isWrite(int step) {
-    return isAmong(values.first(nameAndKey(step)), writeNames);
+    return isAmong(values.first(nameAndKey(step)), writeNameIds);
   }
 
   private boolean isRead(int step) {
-    return isAmong(values.first(nameAndKey(step)), readNames);
+    return isAmong(values.first(nameAndKey(step)), readNameIds);
   }
 
   /** An unrolled {@code contains}, for an array of two or three names. */

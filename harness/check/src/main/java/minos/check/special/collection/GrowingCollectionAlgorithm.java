@@ -23,10 +23,11 @@ import minos.report.picture.Contradiction;
  * must follow the reads that lack it. An add of unknown outcome is ignored unless a read needs it.
  *
  * <p>A <em>position</em> is a call's place in that order; a <em>rank</em> is an event's place in
- * real time.
+ * real time. Methods with a {@code lastRank} consider the history only up to that event.
  */
 public record GrowingCollectionAlgorithm(
     Calls calls, CollectionCalls collectionCalls, boolean isList) implements SpecializedAlgorithm {
+  private static final int NO_POSITION = -1;
 
   /**
    * Creates the algorithm; empty if a call is not an add or read, or a read result is not a set.
@@ -71,7 +72,7 @@ public record GrowingCollectionAlgorithm(
     int positionCount = unreadPosition(reads) + 1;
     RealTimeOrderCheck realTimeCheck = new RealTimeOrderCheck(calls, positionCount, lastRank);
     for (int call = 0; call < position.length; call++) {
-      if (position[call] != NO_CALL) {
+      if (position[call] != NO_POSITION) {
         realTimeCheck.recordReturn(call, position[call]);
         // A repeated add changes nothing, so it may begin after later reads.
         if (!isRepeatedAdd(call)) {
@@ -97,7 +98,7 @@ public record GrowingCollectionAlgorithm(
       boolean isUnread = position[call] == unreadPosition(reads);
       // An add that no read found belongs in the order only if it has returned.
       boolean isPlaced =
-          isUnread ? hasReturned : (position[call] != NO_CALL && !isRepeatedAdd(call));
+          isUnread ? hasReturned : (position[call] != NO_POSITION && !isRepeatedAdd(call));
       if (isPlaced) {
         placed.add(call);
       } else if (hasReturned && isRepeatedAdd(call)) {
@@ -126,8 +127,8 @@ public record GrowingCollectionAlgorithm(
   }
 
   /**
-   * The position of each call in the known order; {@link #NO_CALL} for a read that is not among the
-   * given reads. A read of n elements has position 2n, and the n-th append to a list 2n - 1. An
+   * The position of each call in the known order; {@link #NO_POSITION} for a read that is not among
+   * the given reads. A read of n elements has position 2n, and the n-th append to a list 2n - 1. An
    * addition to a set comes right before the first read that found its element.
    */
   private int[] positions(int[] reads) {
@@ -136,7 +137,7 @@ public record GrowingCollectionAlgorithm(
         position,
         call ->
             collectionCalls.elementByCall()[call] == CollectionCalls.NONE
-                ? NO_CALL
+                ? NO_POSITION
                 : unreadPosition(reads));
     BitSet placedElements = new BitSet();
     for (int read : reads) {

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /**
  * Counts of the events that a history lacks because malformed lines were skipped.
  *
- * @param counts the count of each kind that occurs
+ * @param counts the count of each kind that occurs; {@code NOTHING} counts the skipped lines that
+ *     lost no event
  */
 public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
   public static final MissingEventCounts NONE = new MissingEventCounts(Map.of());
@@ -48,9 +49,7 @@ public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
     return all;
   }
 
-  /**
-   * Formats the counts, except {@code NOTHING}: {@code 2 completions, 1 invocation}. May be empty.
-   */
+  /** Formats the counts of lost events: {@code 2 completions, 1 invocation}. May be empty. */
   public String describe() {
     return Arrays.stream(MissingEventKind.values())
         .filter(kind -> kind != MissingEventKind.NOTHING && counts.containsKey(kind))

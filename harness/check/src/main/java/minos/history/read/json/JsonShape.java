@@ -48,15 +48,16 @@ public record JsonShape(Kind kind, String containerField) {
    * @param firstBytes the first bytes of the file
    */
   public static JsonShape of(byte[] firstBytes, FieldNames names) {
-    List<String> containers = startsWithEvent(firstBytes, names) ? List.of() : CONTAINER_FIELDS;
+    List<String> possibleContainers =
+        startsWithEvent(firstBytes, names) ? List.of() : CONTAINER_FIELDS;
     Set<String> fields = new HashSet<>();
     long firstObjectLine = 1;
-    boolean isArray = false;
-    boolean isSingleLine;
+    boolean startsWithArray = false;
+    boolean isFirstObjectOnOneLine;
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
       JsonToken first = json.nextToken();
-      isArray = first == JsonToken.START_ARRAY;
-      if (isArray) {
+      startsWithArray = first == JsonToken.START_ARRAY;
+      if (startsWithArray) {
         return ofArray(json, NO_CONTAINER, names);
       }
       if (first != JsonToken.START_OBJECT) {
@@ -67,7 +68,7 @@ public record JsonShape(Kind kind, String containerField) {
         fields.add(name);
         int depth = json.getParsingContext().getNestingDepth();
         boolean hasArray = json.nextToken() == JsonToken.START_ARRAY;
-        if (hasArray && containers.contains(name)) {
+        if (hasArray && possibleContainers.contains(name)) {
           JsonShape arrayShape = ofArray(json, name, names);
           if (arrayShape.kind != Kind.NONE) {
             return arrayShape;
@@ -80,10 +81,11 @@ public record JsonShape(Kind kind, String containerField) {
           json.skipChildren();
         }
       }
-      isSingleLine = json.currentTokenLocation().getLineNr() == firstObjectLine;
+      isFirstObjectOnOneLine = json.currentTokenLocation().getLineNr() == firstObjectLine;
     } catch (JsonEOFException e) {
       // The first object is longer than the given bytes, or the file ends within it.
-      isSingleLine = e.getLocation() == null || e.getLocation().getLineNr() <= firstObjectLine;
+      isFirstObjectOnOneLine =
+          e.getLocation() == null || e.getLocation().getLineNr() <= firstObjectLine;
     } catch (JsonProcessingException e) {
       // Only guess the shape here; the chosen reader reports the syntax error later.
       JsonLocation errorLocation = e.getLocation();
@@ -92,13 +94,15 @@ public record JsonShape(Kind kind, String containerField) {
           errorLocation != null
               && errorLocation.getLineNr() == firstObjectLine + 1
               && errorLocation.getColumnNr() <= 2;
-      isSingleLine =
+      isFirstObjectOnOneLine =
           errorLocation == null || errorLocation.getLineNr() <= firstObjectLine || failsAtNextLine;
-      return isSingleLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, NO_CONTAINER);
+      return isFirstObjectOnOneLine && !startsWithArray
+          ? LINES
+          : new JsonShape(Kind.EVENTS, NO_CONTAINER);
     } catch (IOException e) {
       return LINES;
     }
-    Kind kind = isSingleLine ? Kind.LINES : Kind.EVENTS;
+    Kind kind = isFirstObjectOnOneLine ? Kind.LINES : Kind.EVENTS;
     return new JsonShape(names.hasCallTimes(fields) ? Kind.OPERATIONS : kind, NO_CONTAINER);
   }
 
@@ -108,10 +112,10 @@ public record JsonShape(Kind kind, String containerField) {
   private static boolean startsWithEvent(byte[] firstBytes, FieldNames names) {
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
       Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? readNames(json) : Set.of();
-      Map<String, String> fieldByName = names.resolveFields(fields);
+      Map<String, String> standardFieldByName = names.resolveFields(fields);
       long eventFieldCount =
           fields.stream()
-              .map(fieldByName::get)
+              .map(standardFieldByName::get)
               .filter(field -> "process".equals(field) || "f".equals(field) || "type".equals(field))
               .count();
       return eventFieldCount >= 2;
