@@ -19,7 +19,7 @@ final class FilesPage {
   private static final int LISTED_FILES_MAX = 2_000;
 
   /** Pages written by Minos; no other file is sent as HTML. */
-  private static final List<String> PAGES = List.of("report.html", "trace.html");
+  private static final List<String> HTML_PAGES = List.of("report.html", "trace.html");
 
   /**
    * A content security policy that lets a report run its script, but isolates the report from all
@@ -67,14 +67,14 @@ final class FilesPage {
       return WebResponse.plainText(404, "not a regular file");
     }
     String name = file.getFileName().toString();
-    boolean isPage = PAGES.contains(name);
+    boolean isPage = HTML_PAGES.contains(name);
     int dot = name.lastIndexOf('.');
     String extension = dot < 0 ? "" : name.substring(dot);
-    String type = DOWNLOAD_TYPES_BY_EXTENSION.getOrDefault(extension, PLAIN_TEXT);
-    String downloadName = type.equals(PLAIN_TEXT) ? "" : name;
+    String contentType = DOWNLOAD_TYPES_BY_EXTENSION.getOrDefault(extension, PLAIN_TEXT);
+    String downloadName = contentType.equals(PLAIN_TEXT) ? "" : name; // "" shows it inline
     return new WebResponse(
         200,
-        isPage ? "text/html; charset=utf-8" : type,
+        isPage ? "text/html; charset=utf-8" : contentType,
         isPage ? REPORT_SECURITY_POLICY : FILE_SECURITY_POLICY,
         downloadName,
         Files.size(file),

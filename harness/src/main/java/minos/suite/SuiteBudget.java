@@ -29,6 +29,7 @@ public record SuiteBudget(Optional<Duration> total) {
   /**
    * Whether there is time for another case, after reserving time for shrinking.
    *
+   * @param end when the case would end, measured from the start of the suite
    * @param pendingShrinks the number of findings that still have to be shrunk
    */
   public boolean allowsCase(Duration end, int pendingShrinks) {
@@ -58,9 +59,9 @@ public record SuiteBudget(Optional<Duration> total) {
   }
 
   private Duration defaultShrinkTime() {
-    long sixthOfBudget = total.orElse(Duration.ZERO).dividedBy(6).toSeconds();
+    long sixthOfBudgetSeconds = total.orElse(Duration.ZERO).dividedBy(6).toSeconds();
     return Duration.ofSeconds(
-        Math.clamp(sixthOfBudget, COMPLETE_SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
+        Math.clamp(sixthOfBudgetSeconds, COMPLETE_SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
   }
 
   private static Duration min(Duration one, Duration other) {

@@ -36,14 +36,14 @@ public final class SimulationTracer {
     this.progress = progress;
   }
 
-  /** Reruns the test and returns the window's events; empty if the history diverges. */
+  /** Reruns the test and returns the window's events; empty if it yields a different history. */
   public Optional<List<Traced>> recordEvents(Test test, Workload workload, SystemUnderTest system)
       throws ClusterFailed {
     List<Traced> events = new ArrayList<>();
     try {
       SimulatedRun.executeWithoutHistory(
           new RunnableTest(test, workload, system),
-          this::checkNextOp,
+          this::compareWithRecordedOp,
           event -> {
             if (window.keeps(event)) {
               events.add(event);
@@ -51,12 +51,12 @@ public final class SimulationTracer {
           });
       hasDiverged = comparedOpCount != recordedOps.size();
     } catch (RunAbortedException e) {
-      // Thrown by checkNextOp: the history has diverged, or the window has ended.
+      // Thrown by compareWithRecordedOp: the history has diverged, or the window has ended.
     }
     return hasDiverged ? Optional.empty() : Optional.of(events);
   }
 
-  private void checkNextOp(Op op) {
+  private void compareWithRecordedOp(Op op) {
     hasDiverged =
         comparedOpCount == recordedOps.size() || !op.equals(recordedOps.get(comparedOpCount));
     comparedOpCount++;

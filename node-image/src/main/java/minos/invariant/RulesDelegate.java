@@ -30,7 +30,7 @@ final class RulesDelegate {
   private static final String CLASS_NAME = "minos/invariant/DelegatedRules";
   private static final String OBJECT = Type.getInternalName(Object.class);
   private static final String RULES = Type.getInternalName(RaftRules.class);
-  private static final String RULES_DESC = Type.getDescriptor(RaftRules.class);
+  private static final String RULES_DESCRIPTOR = Type.getDescriptor(RaftRules.class);
   private static final String MATCHING_FIELD = "some";
   private static final String FALLBACK_FIELD = "rest";
 
@@ -54,8 +54,8 @@ final class RulesDelegate {
   private static byte[] classFile(Predicate<Method> matching) {
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     writer.visit(V21, ACC_PUBLIC | ACC_FINAL, CLASS_NAME, null, OBJECT, new String[] {RULES});
-    writer.visitField(ACC_FINAL, MATCHING_FIELD, RULES_DESC, null, null);
-    writer.visitField(ACC_FINAL, FALLBACK_FIELD, RULES_DESC, null, null);
+    writer.visitField(ACC_FINAL, MATCHING_FIELD, RULES_DESCRIPTOR, null, null);
+    writer.visitField(ACC_FINAL, FALLBACK_FIELD, RULES_DESCRIPTOR, null, null);
     writeConstructor(writer);
     for (Method rule : RaftRules.class.getMethods()) {
       writeRule(writer, rule, matching.test(rule) ? MATCHING_FIELD : FALLBACK_FIELD);
@@ -64,20 +64,20 @@ final class RulesDelegate {
   }
 
   private static void writeConstructor(ClassWriter writer) {
-    String descriptor = "(" + RULES_DESC + RULES_DESC + ")V";
+    String descriptor = "(" + RULES_DESCRIPTOR + RULES_DESCRIPTOR + ")V";
     MethodVisitor code = writer.visitMethod(ACC_PUBLIC, "<init>", descriptor, null, null);
     code.visitVarInsn(ALOAD, 0);
     code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", /* isInterface= */ false);
     writeFieldAssignment(code, MATCHING_FIELD, /* argument= */ 1);
     writeFieldAssignment(code, FALLBACK_FIELD, /* argument= */ 2);
     code.visitInsn(RETURN);
-    code.visitMaxs(0, 0);
+    code.visitMaxs(0, 0); // COMPUTE_MAXS replaces the zeros
   }
 
   private static void writeFieldAssignment(MethodVisitor code, String field, int argument) {
     code.visitVarInsn(ALOAD, 0);
     code.visitVarInsn(ALOAD, argument);
-    code.visitFieldInsn(PUTFIELD, CLASS_NAME, field, RULES_DESC);
+    code.visitFieldInsn(PUTFIELD, CLASS_NAME, field, RULES_DESCRIPTOR);
   }
 
   /** Writes a method that forwards the rule to the delegate in the given field. */
@@ -85,7 +85,7 @@ final class RulesDelegate {
     String descriptor = Type.getMethodDescriptor(rule);
     MethodVisitor code = writer.visitMethod(ACC_PUBLIC, rule.getName(), descriptor, null, null);
     code.visitVarInsn(ALOAD, 0);
-    code.visitFieldInsn(GETFIELD, CLASS_NAME, field, RULES_DESC);
+    code.visitFieldInsn(GETFIELD, CLASS_NAME, field, RULES_DESCRIPTOR);
     int slot = 1; // slot 0 holds "this"
     for (Type argument : Type.getArgumentTypes(rule)) {
       code.visitVarInsn(argument.getOpcode(ILOAD), slot);

@@ -8,7 +8,8 @@ import minos.kv.Command.Change;
 /**
  * The formats of commands, queries and replies, for the log, snapshots and messages. A tag never
  * changes its meaning, so that the data of older versions can be read. Each {@code add} gives the
- * tag, the record, and its components in the order of encoding.
+ * tag, the record class, and the names of its components, separated by spaces, in the order of
+ * encoding.
  */
 public final class StoreCodecs {
   private static final Codec<ListTransaction.Step> STEP =
@@ -54,16 +55,16 @@ public final class StoreCodecs {
           .build();
 
   private static final Codec<ObjectKind> KIND =
-      new Codec<>(ObjectKind.class, (to, kind) -> to.octet(kind.code()), ObjectKind::decode);
+      new Codec<>(ObjectKind.class, (out, kind) -> out.octet(kind.code()), ObjectKind::decode);
 
   private static final Codec<OptionalLong> OPTIONAL_LONG =
       new Codec<>(
           OptionalLong.class,
-          (to, value) -> {
-            to.flag(value.isPresent());
-            value.ifPresent(to::varint);
+          (out, value) -> {
+            out.flag(value.isPresent());
+            value.ifPresent(out::varint);
           },
-          from -> from.flag() ? OptionalLong.of(from.varint()) : OptionalLong.empty());
+          in -> in.flag() ? OptionalLong.of(in.varint()) : OptionalLong.empty());
 
   public static final Codec<Reply> REPLY =
       new CodecTable<>(Reply.class, "reply", KIND, OPTIONAL_LONG)

@@ -2,9 +2,9 @@ package minos.raft;
 
 /**
  * Raft's rules on log replication and commitment (§5.3, §5.4.2), one per method; a part of {@link
- * RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that
- * the correct rule ignores is there for a flaw. Sections and figures are those of the Raft paper,
- * unless the dissertation is named.
+ * RaftRules}. Each default is the correct rule, which a flaw (a bug planted on purpose) may
+ * override. A parameter that the correct rule ignores exists only for such an override. Sections
+ * and figures are those of the Raft paper, unless the dissertation is named.
  */
 public interface ReplicationRules {
 

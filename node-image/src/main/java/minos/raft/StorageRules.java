@@ -3,8 +3,8 @@ package minos.raft;
 /**
  * Rules on what a server may do with its disk, one per method; a part of {@link RaftRules}. All
  * follow from "Persistent state on all servers (Updated on stable storage before responding to
- * RPCs)" (figure 2 of the Raft paper). Each default is the correct rule, which a planted flaw may
- * override.
+ * RPCs)" (figure 2 of the Raft paper). Each default is the correct rule, which a flaw (a bug
+ * planted on purpose) may override.
  */
 public interface StorageRules {
   /**
@@ -111,6 +111,9 @@ public interface StorageRules {
   /**
    * Whether a snapshot replaces the one on disk: only if it is newer. A leader's snapshot may
    * arrive after this server has taken a later one itself.
+   *
+   * @param newestIndex the last included index of the snapshot on disk
+   * @param index the last included index of the new snapshot
    */
   default boolean replacesSnapshot(long newestIndex, long index) {
     return index > newestIndex;

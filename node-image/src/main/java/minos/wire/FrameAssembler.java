@@ -21,7 +21,7 @@ public final class FrameAssembler {
     void accept(Frame frame) throws IOException;
   }
 
-  /** A longer frame that arrives in parts counts towards the shared memory budget. */
+  /** Above this size, a frame that arrives in parts counts towards the shared memory budget. */
   private static final int UNBUDGETED_BYTES_MAX = 8 << 10;
 
   private static final byte[] EMPTY = {};

@@ -53,7 +53,7 @@ record RaftKvWorlds(Setup setup, Time time) {
           "-Xss512k",
           "-XX:+ExitOnOutOfMemoryError");
 
-  /** Falls back to the machine's own Java if the copied runtime does not run there. */
+  /** Falls back to the machine's own Java if the one that Minos uploaded does not run there. */
   private static final String INSTALL_SCRIPT =
       """
       if runtime/opt/java/bin/java -version; then mkdir -p .minos/bin && ln -s "$PWD/runtime/opt/java/bin/java" .minos/bin
@@ -76,9 +76,8 @@ record RaftKvWorlds(Setup setup, Time time) {
 
   /** The address at which other servers reach a node. */
   static String peerAddress(HostServers<?> servers, String node) {
-    return (servers instanceof Machines ? servers.node(node).host().address() : node)
-        + ":"
-        + RaftKvAdapter.PORT;
+    String host = servers instanceof Machines ? servers.node(node).host().address() : node;
+    return host + ":" + RaftKvAdapter.PORT;
   }
 
   /** Builds the image if needed. */
@@ -284,8 +283,8 @@ record RaftKvWorlds(Setup setup, Time time) {
       arguments.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
     if (RaftKvAdapter.hasClockFaults(setup)) {
-      long driftPercent = Math.round(RaftKvSimulation.LEASE_DRIFT * 100);
-      arguments.addAll(List.of("--lease-reads", String.valueOf(driftPercent)));
+      long toleratedDriftPercent = Math.round(RaftKvSimulation.LEASE_DRIFT * 100);
+      arguments.addAll(List.of("--lease-reads", String.valueOf(toleratedDriftPercent)));
     }
     if (setup.needsAny(
         Capability.CRASH_POINT,

@@ -16,7 +16,7 @@ public record PriorityQueue() implements Model<List<Object>> {
     return "priority-queue";
   }
 
-  /** The numbers are sorted, the smallest first. */
+  /** A state is the list of the queued numbers, the smallest first. */
   @Override
   public List<Object> initial() {
     return List.of();

@@ -15,7 +15,7 @@ import minos.recorded.infer.IgnoredResults;
  * Checks a history with every model that fits its operations, so that a wrong guess never hides a
  * violation. With an inferred model, the verdict is unknown if the fitting models disagree. A pass
  * also becomes unknown if the model ignored what operations returned, or had too little to check.
- * The reason then names the option that selects a model.
+ * The verdict's reason then names the option that selects a model.
  */
 public final class AmbiguousModelCheck {
   private AmbiguousModelCheck() {}
@@ -88,7 +88,7 @@ public final class AmbiguousModelCheck {
   private static Optional<String> doubtAboutPass(
       AssumedModel model, IgnoredResults ignored, List<ChosenChecker> choices) {
     return switch (model.source()) {
-      case ASKED, JEPSEN, RUN -> Optional.empty();
+      case ASKED, JEPSEN, RUN -> Optional.empty(); // the model was given, not inferred
       case WORKLOAD ->
           ignored
               .findForCheck(model.name())
@@ -105,7 +105,7 @@ public final class AmbiguousModelCheck {
     };
   }
 
-  /** Doubts a violation if the inferred model ignores results, and a cas returned 0 (refused). */
+  /** Doubts a violation if the inferred model ignores that a cas returned 0 (refused). */
   private static Optional<String> doubtAboutViolation(Result result, IgnoredResults ignored) {
     AssumedModel model = result.choice().model();
     boolean isInferred = model.source() == AssumedModel.Source.OPERATIONS;

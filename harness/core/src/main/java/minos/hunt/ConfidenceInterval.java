@@ -4,8 +4,8 @@ package minos.hunt;
  * The 95% Wilson score interval for k successes in n trials; valid even for small n or k = 0. See
  * E. B. Wilson: Probable inference, the law of succession, and statistical inference, 1927.
  *
- * @param low 0 to 1
- * @param high 0 to 1
+ * @param low the lower bound of the success rate, from 0 to 1
+ * @param high the upper bound, from 0 to 1
  */
 public record ConfidenceInterval(double low, double high) {
   private static final double Z_95 = 1.959964;
@@ -19,11 +19,13 @@ public record ConfidenceInterval(double low, double high) {
       return new ConfidenceInterval(0, 1);
     }
     double proportion = (double) successes / trials;
-    double z2 = Z_95 * Z_95;
-    double centre = proportion + z2 / (2 * trials);
+    double zSquared = Z_95 * Z_95;
+    double centre = proportion + zSquared / (2 * trials);
     double halfWidth =
-        Z_95 * Math.sqrt(proportion * (1 - proportion) / trials + z2 / (4.0 * trials * trials));
-    double scale = 1 + z2 / trials;
+        Z_95
+            * Math.sqrt(
+                proportion * (1 - proportion) / trials + zSquared / (4.0 * trials * trials));
+    double scale = 1 + zSquared / trials;
     return new ConfidenceInterval(
         successes == 0 ? 0 : (centre - halfWidth) / scale,
         successes == trials ? 1 : (centre + halfWidth) / scale);

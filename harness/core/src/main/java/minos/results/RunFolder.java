@@ -56,6 +56,7 @@ public record RunFolder(Path path) {
    */
   public static RunFolder create(Path resultsFolder, String testName, Instant started)
       throws FileAccessException {
+    // Replaces unusual characters, and leading dots as in "..".
     String safeName = testName.replaceAll("[^A-Za-z0-9._-]|^\\.+", "-");
     Path testFolder = resultsFolder.resolve(safeName);
     try {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Starts the operations of generators on idle clients, one generator after the other. */
 public final class GeneratorQueue {
   /**
-   * The maximum number of operations to start in one task of the event loop, so that other tasks
-   * get their turn.
+   * How often one task of the event loop may ask a generator for an operation; limited so that
+   * other tasks get their turn.
    */
   private static final int POLLS_PER_TASK_MAX = 64;
 
@@ -33,7 +33,7 @@ public final class GeneratorQueue {
   private final LongSupplier clock;
   private final Consumer<Invocation> startOperation;
   private final ArrayDeque<Generator> generators = new ArrayDeque<>();
-  private LongUnaryOperator delayFunction = now -> 0;
+  private LongUnaryOperator delayFunction = nowNanos -> 0;
   private LongConsumer onPause = nanos -> {};
   private Time.@Nullable Timer wakeUpTimer;
   private boolean isDispatching;
@@ -131,7 +131,7 @@ public final class GeneratorQueue {
     }
     isDispatching = true;
     try {
-      for (int left = POLLS_PER_TASK_MAX; left > 0 && canPollGenerator(); left--) {
+      for (int pollsLeft = POLLS_PER_TASK_MAX; pollsLeft > 0 && canPollGenerator(); pollsLeft--) {
         pollGenerator();
       }
     } finally {
@@ -151,31 +151,31 @@ public final class GeneratorQueue {
     if (process == null) {
       return;
     }
-    long now = clock.getAsLong();
-    long delayNanos = delayFunction.applyAsLong(now);
+    long nowNanos = clock.getAsLong();
+    long delayNanos = delayFunction.applyAsLong(nowNanos);
     if (delayNanos > 0) {
       wakeIn(delayNanos);
       return;
     }
-    switch (generators.remove().next(new Context(now, process))) {
+    switch (generators.remove().next(new Context(nowNanos, process))) {
       case Next.Invoke(Invocation generated, Generator rest) -> {
         generators.addFirst(rest);
         startOperation.accept(generated);
       }
-      case Next.Wait(long until, Generator rest) -> {
+      case Next.Wait(long untilNanos, Generator rest) -> {
         generators.addFirst(rest);
-        onPause.accept(until - now);
+        onPause.accept(untilNanos - nowNanos);
         long sleepNanosMin = time instanceof RealTime ? TICK_NANOS : 1;
-        wakeIn(Math.max(sleepNanosMin, until - now));
+        wakeIn(Math.max(sleepNanosMin, untilNanos - nowNanos));
       }
       case Next.Done done -> {}
     }
   }
 
-  private void wakeIn(long nanos) {
+  private void wakeIn(long delayNanos) {
     wakeUpTimer =
         time.after(
-            nanos,
+            delayNanos,
             () -> {
               wakeUpTimer = null;
               dispatch();

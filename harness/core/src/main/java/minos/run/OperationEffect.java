@@ -52,16 +52,18 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
   }
 
   private static OperationEffect ofTransaction(List<List<?>> steps) {
-    long reads = steps.stream().filter(OperationEffect::isRead).count();
-    if (reads == steps.size()) {
+    long readCount = steps.stream().filter(OperationEffect::isRead).count();
+    if (readCount == steps.size()) {
       return READ;
     }
-    return reads == 0 ? WRITE : BOTH;
+    return readCount == 0 ? WRITE : BOTH;
   }
 
   /**
-   * The keys that a transaction's steps read or, if {@code read} is false, write. For any other
-   * operation, its key, or {@link #NO_KEY} if it has none.
+   * The keys that an operation accesses. Unless it is a transaction made of steps, that is just its
+   * own key, or {@link #NO_KEY}.
+   *
+   * @param read for a transaction: true selects the keys that it reads, false those that it writes
    */
   public static List<Object> accessedKeys(Op op, boolean read) {
     if (!op.f().equals("txn") || isConditionalTxn(op.value())) {
@@ -93,8 +95,8 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
   }
 
   /**
-   * Whether a healthy store accepts this change in any state; others, such as a cas, may keep
-   * failing.
+   * Whether a healthy store accepts this write whatever the state of the object. A cas, in
+   * contrast, may keep failing.
    */
   public static boolean isUnconditionalWrite(String f) {
     return switch (f) {

@@ -27,8 +27,8 @@ public interface Workload {
   Generator generator(Options options);
 
   /**
-   * Returns the generator of the final reads, which begin after all faults are healed. Ends by
-   * itself; the runner repeats each read until it succeeds.
+   * Returns the generator of the final reads, which begin after all faults are healed. Unlike
+   * {@link #generator}, it is finite; the runner repeats each read until it succeeds.
    */
   Generator finalGenerator(Options options);
 

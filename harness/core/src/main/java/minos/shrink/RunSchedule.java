@@ -34,9 +34,10 @@ import minos.run.Test;
  *
  * @param ops invocations, ordered by time; {@code process} holds the client number
  * @param finalReads reads after all faults are healed
- * @param faults ordered by start time; with a generated load, the likeliest cause first
+ * @param faults ordered by start time; but with a {@code generatedLoad}, the likeliest cause of the
+ *     failure comes first
  * @param firstNode the first node's number, such as 1 for n1
- * @param seed random seed for everything else
+ * @param seed random seed for all choices that this schedule leaves open
  * @param messageFaults the messages that the simulated network loses, duplicates or delays. All
  *     other messages arrive once and in order. Absent if the network is random
  * @param generatedLoad if present, the workload generates operations for this long, replacing
@@ -86,6 +87,7 @@ public record RunSchedule(
             .withIsolation(baseClients.isolation())
             .with(baseClients.settings());
     Optional<Latency> baseLatency = baseTest.deployment().latency();
+    // A "quiet" latency is constant except for the listed messages; apart() sets the latency.
     Optional<Latency> latency =
         messageFaults.map(mishaps -> Latency.quiet(baseLatency, mishaps)).or(() -> baseLatency);
     return baseTest
@@ -189,8 +191,8 @@ public record RunSchedule(
   }
 
   /**
-   * Whether a run of this schedule can tell the finding from others. Without a final read of the
-   * key, a stale read looks like a lost write.
+   * Whether a run of this schedule can tell this finding from other kinds of finding. Without a
+   * final read of the key, a stale read looks like a lost write.
    */
   public boolean canDistinguish(Finding finding) {
     return generatedLoad.isPresent()
@@ -318,7 +320,8 @@ public record RunSchedule(
             .mapToLong(Op::time)
             .max()
             .orElse(0);
-    return finalReads.isEmpty() && generatedLoad.isEmpty() ? truncatedAt(lastStartNanos) : this;
+    boolean canTruncate = finalReads.isEmpty() && generatedLoad.isEmpty();
+    return canTruncate ? truncatedAt(lastStartNanos) : this;
   }
 
   /** A copy with all events after the given time shifted earlier. */
@@ -329,11 +332,11 @@ public record RunSchedule(
   /** Caps the gaps between events. The time before the first event is unchanged. */
   RunSchedule withGapsUpTo(long gapMaxNanos) {
     NavigableMap<Long, Long> shiftByTime = new TreeMap<>();
-    long removed = 0;
+    long removedNanos = 0;
     long previous = sortedEventTimes().stream().findFirst().orElse(0L);
     for (long moment : sortedEventTimes()) {
-      removed += Math.max(0, moment - previous - gapMaxNanos);
-      shiftByTime.put(moment, removed);
+      removedNanos += Math.max(0, moment - previous - gapMaxNanos);
+      shiftByTime.put(moment, removedNanos);
       previous = moment;
     }
     return mapTimes(time -> time - Objects.requireNonNull(shiftByTime.get(time)));
@@ -380,6 +383,7 @@ public record RunSchedule(
 
   /** The same invocation at another time, by another client. */
   static Op reschedule(Op op, long time, int client) {
-    return new Op(0, time, client, Op.Type.INVOKE, op.f(), op.key(), op.value(), op.extra());
+    return new Op(
+        /* index= */ 0, time, client, Op.Type.INVOKE, op.f(), op.key(), op.value(), op.extra());
   }
 }

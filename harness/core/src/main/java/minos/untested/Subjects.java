@@ -25,7 +25,7 @@ public final class Subjects {
   public static final String LONG_OUTAGES = "long outages (show timeouts and retries)";
   public static final String LOCK_OWNER = "whether only the owner can release a lock";
 
-  private static final String DATA_AT = "the data at ";
+  private static final String DATA_AT_PREFIX = "the data at ";
 
   private static final Map<String, Set<String>> PARTS_BY_WHOLE =
       Map.of(
@@ -48,17 +48,17 @@ public final class Subjects {
   }
 
   public static String dataAt(String node) {
-    return DATA_AT + node;
+    return DATA_AT_PREFIX + node;
   }
 
   static boolean isPartOf(String part, String whole) {
-    if (part.startsWith(DATA_AT)) {
+    if (part.startsWith(DATA_AT_PREFIX)) {
       return whole.equals(REPLICATION);
     }
     return PARTS_BY_WHOLE.getOrDefault(whole, Set.of()).contains(part);
   }
 
-  /** Whether no run can test the subject. Only runs to which it is relevant list it. */
+  /** Whether no run can test the subject. A run lists such a subject only where relevant. */
   static boolean isNeverTested(String subject) {
     return NEVER_TESTED.contains(subject);
   }

@@ -55,8 +55,8 @@ public final class KnossosOptions {
   }
 
   /**
-   * Returns the class path, preferring the user's, then the build's, then {@link
-   * KnossosInstaller}'s.
+   * Returns the first class path that is set: the option, the environment variable, the system
+   * property, or that of the jars which {@link KnossosInstaller} has fetched.
    */
   String classPath(Map<String, String> environment) throws BadArguments {
     String chosen =

@@ -24,8 +24,9 @@ public final class ResultsOption {
   }
 
   /**
-   * Unless the user chose a folder, prepares the default one for new runs, and from then on treats
-   * it as chosen. If the default folder is not writable, warns and uses a temporary folder.
+   * Prepares the default folder for new runs, and makes {@link #folder} return it. Does nothing if
+   * the user chose a folder. If the default folder is not writable, warns and uses a temporary
+   * folder.
    */
   public void prepareFolder(Console console) throws FileAccessException {
     if (explicitFolder().isPresent()) {

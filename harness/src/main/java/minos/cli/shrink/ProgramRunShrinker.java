@@ -54,18 +54,18 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
           "the smallest run that has failed is kept",
           deadline::expireNow,
           /* abort= */ () -> {});
-      RecordedFailure.ShrinkOutcome shrunk =
+      RecordedFailure.ShrinkOutcome outcome =
           failure.shrink(/* isForSuite= */ false, tempFolder, deadline, progress);
-      RealTrials.Result<Optional<FinishedRun>> result = shrunk.result();
+      RealTrials.Result<Optional<FinishedRun>> result = outcome.result();
       progress.printSummary(
-          result.smallest().schedule(), shrunk.runCount(), shrunk.triedAllCandidates());
+          result.smallest().schedule(), outcome.runCount(), outcome.triedAllCandidates());
       if (result.repeats() > 0) {
         progress.printLine(
             "repeated, it failed in %d of %d runs"
                 .formatted(result.failedRepeats(), result.repeats()));
       }
       progress.printLine("");
-      reportOtherFindings(shrunk.otherFindingRuns(), tempFolder, recorded.folder().path());
+      reportOtherFindings(outcome.otherFindingRuns(), tempFolder, recorded.folder().path());
       Optional<FinishedRun> smallerFailedRun = result.smallest().recording();
       if (smallerFailedRun.isEmpty()) {
         console.complain(
@@ -77,12 +77,12 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
       FinishedRun savedRun =
           tempFolder.moveToResults(smallerFailedRun.get(), shrinkNote, results.folder());
       new ConsoleTestRun(console).report(savedRun);
-      saveScenario(savedRun, targetFinding, shrunk);
+      saveScenario(savedRun, targetFinding, outcome);
       return ExitCode.INVALID;
     }
   }
 
-  /** Saves and reports a run for each other finding that appeared during shrinking. */
+  /** Saves and reports a run for each finding that appeared besides the one being shrunk. */
   private void reportOtherFindings(
       Map<String, FinishedRun> runsByFindingTitle, TemporaryResultsFolder tempFolder, Path original)
       throws FileAccessException {
@@ -100,14 +100,14 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
   }
 
   private void saveScenario(
-      FinishedRun savedRun, Finding targetFinding, RecordedFailure.ShrinkOutcome shrunk)
+      FinishedRun savedRun, Finding targetFinding, RecordedFailure.ShrinkOutcome outcome)
       throws FileAccessException {
-    RealTrials.Result<?> result = shrunk.result();
+    RealTrials.Result<?> result = outcome.result();
     Optional<String> fingerprint =
         targetFinding.hasSpecificSignature()
             ? Optional.of(targetFinding.fingerprint())
             : Optional.empty();
-    Scenario scenario = shrunk.scenario(fingerprint).orElseThrow();
+    Scenario scenario = outcome.scenario(fingerprint).orElseThrow();
     savedRun.folder().write(Scenario.FILE, scenario.toJson());
     console.say("");
     console.say(

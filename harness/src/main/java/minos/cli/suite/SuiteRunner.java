@@ -31,13 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the cases of a suite in order, several at a time. Simulations never overlap real-time runs,
- * since they would disturb the timing.
+ * whose timing they would disturb. An index is a position in {@link Config#cases}; an attempt is
+ * one run of a case.
  */
 final class SuiteRunner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final String FAIL_FAST_REASON = "an earlier case failed (--fail-fast)";
 
-  /** How long after the budget expires to stop the clients, stop the checks, and abort the runs. */
+  /** For each stage of {@link #enforceBudget}, how long after the end of the budget it begins. */
   private static final List<Duration> GRACE_PERIODS =
       List.of(Duration.ZERO, Duration.ofSeconds(45), Duration.ofSeconds(75));
 
@@ -48,7 +49,7 @@ final class SuiteRunner {
   private final RealTime clock = new RealTime();
   private final DurationForecast forecast = new DurationForecast();
 
-  private final List<Integer> pending = new ArrayList<>();
+  private final List<Integer> pendingCases = new ArrayList<>();
   private final Set<Symptom> symptomsToShrink = new HashSet<>();
   private final CaseAttempts caseAttempts;
   private final LongerRuns longerRuns;
@@ -102,7 +103,7 @@ final class SuiteRunner {
             Comparator.comparing((Integer index) -> !isReplay(index))
                 .thenComparing(
                     index -> !config.suite().requiredCases().matches(config.cases().get(index))))
-        .forEach(pending::add);
+        .forEach(pendingCases::add);
   }
 
   /** Adds the attempts from before an interruption. */
@@ -113,7 +114,7 @@ final class SuiteRunner {
     }
     for (int index : caseAttempts.attemptedCases()) {
       if (!caseAttempts.shouldRetry(index)) {
-        pending.remove(Integer.valueOf(index));
+        pendingCases.remove(Integer.valueOf(index));
         finish(index, caseAttempts.report(index));
       }
     }
@@ -143,7 +144,7 @@ final class SuiteRunner {
       printer.printProgress(List.copyOf(reports.values()), config.cases().size(), elapsed());
       enforceBudget();
     }
-    for (int index : pending) {
+    for (int index : pendingCases) {
       reports.put(index, reportUnfinished(index));
     }
     return List.copyOf(reports.values());
@@ -176,7 +177,7 @@ final class SuiteRunner {
   }
 
   private void startCases() throws FileAccessException, BadArguments {
-    Iterator<Integer> iterator = pending.iterator();
+    Iterator<Integer> iterator = pendingCases.iterator();
     while (iterator.hasNext() && stopReason == null && !shouldFailFast()) {
       int index = iterator.next();
       SuiteCase testCase = config.cases().get(index);
@@ -208,10 +209,10 @@ final class SuiteRunner {
 
   private boolean hasCapacity(SuiteCase testCase) throws BadArguments {
     boolean simulated = testCase.isSimulated();
-    boolean isSameTimeMode =
+    boolean activeRunsHaveSameTimeMode =
         pool.activeJobs().stream()
             .allMatch(other -> config.cases().get(other.index()).isSimulated() == simulated);
-    if (!isSameTimeMode) {
+    if (!activeRunsHaveSameTimeMode) {
       return false;
     }
     if (simulated) {
@@ -252,7 +253,7 @@ final class SuiteRunner {
 
   private void start(int index) throws FileAccessException, BadArguments {
     List<Integer> replaced = casesToReplace(index);
-    SuiteCase testCase = LongerRuns.extended(withoutKnownTriggers(index), replaced.size());
+    SuiteCase testCase = LongerRuns.extended(nextAttemptAvoidingKnownBugs(index), replaced.size());
     CaseRun run = runFactory.create(index, testCase, caseAttempts.attempts(index));
     pool.start(new ActiveRun(index, testCase, run, replaced), run::execute);
   }
@@ -263,7 +264,7 @@ final class SuiteRunner {
     while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count))) {
       count--;
     }
-    return pending.stream()
+    return pendingCases.stream()
         .filter(other -> caseAttempts.attempts(other).isEmpty() && !isBeingReplaced(other))
         .filter(other -> longerRuns.canReplace(testCase, config.cases().get(other)))
         .limit(count)
@@ -275,13 +276,13 @@ final class SuiteRunner {
   }
 
   private void skipReplacedCases(ActiveRun passedRun) {
-    pending.removeAll(passedRun.replacedCases());
+    pendingCases.removeAll(passedRun.replacedCases());
     for (int index : passedRun.replacedCases()) {
       finish(index, CaseReport.unavailable(config.cases().get(index), LongerRuns.REPLACED_REASON));
     }
   }
 
-  private SuiteCase withoutKnownTriggers(int index) {
+  private SuiteCase nextAttemptAvoidingKnownBugs(int index) {
     SuiteCase next = caseAttempts.nextAttempt(index);
     return runFactory.withoutTriggers(config.matcher().quarantinedTriggers(next.store()), next);
   }
@@ -292,7 +293,7 @@ final class SuiteRunner {
    */
   private boolean canNowAvoidBug(ActiveRun ended) {
     return caseAttempts.report(ended.index()).status() == CaseStatus.QUARANTINED
-        && !withoutKnownTriggers(ended.index())
+        && !nextAttemptAvoidingKnownBugs(ended.index())
             .option(SuiteCase.FAULTS)
             .equals(ended.effectiveCase().option(SuiteCase.FAULTS));
   }
@@ -333,16 +334,16 @@ final class SuiteRunner {
     reserveTimeToShrink(testCase, attempt);
     folder.append(new AttemptJson.Line(index, elapsed(), attempt));
     if (canNowAvoidBug(ended)) {
-      pending.addFirst(index);
+      pendingCases.addFirst(index);
     } else if (!caseAttempts.shouldRetry(index)) {
       finish(index, caseAttempts.report(index));
     } else if (isReplay(index)) {
       // Replay round-robin, since time may run out before all scenarios finish.
-      int afterLastReplay = (int) pending.stream().takeWhile(this::isReplay).count();
-      pending.add(afterLastReplay, index);
+      int afterLastReplay = (int) pendingCases.stream().takeWhile(this::isReplay).count();
+      pendingCases.add(afterLastReplay, index);
     } else {
       printer.printRetry(ended.effectiveCase(), attempt);
-      pending.addFirst(index);
+      pendingCases.addFirst(index);
     }
     if (stopReason == null && shouldFailFast() && !testCase.isSimulated()) {
       stopReason = FAIL_FAST_REASON;

@@ -29,8 +29,8 @@ import minos.suite.SuiteShard;
  * describes the fields.
  */
 public final class SuiteJson {
-  private static final String MUST_RUN = "mustRun";
-  private static final String ATTEMPTS_MAX = "attemptsMax";
+  private static final String REQUIRED_CASES_KEY = "mustRun";
+  private static final String ATTEMPTS_MAX_KEY = "attemptsMax";
 
   private SuiteJson() {}
 
@@ -43,7 +43,7 @@ public final class SuiteJson {
         .put("started", report.started().toString());
     request.shard().ifPresent(shard -> root.put("shard", shard.label()));
     request.budget().ifPresent(budget -> root.put("budgetMillis", budget.toMillis()));
-    request.requiredCases().ifPresent(mustRun -> writeFields(root.putObject(MUST_RUN), mustRun));
+    request.requiredCases().ifPresent(it -> writeFields(root.putObject(REQUIRED_CASES_KEY), it));
     root.put("wallMillis", report.wallTime().toMillis()).put("complete", report.complete());
     if (report.complete()) {
       root.put("verdict", report.verdict().label()).put("exitCode", report.verdict().exitCode());
@@ -74,7 +74,7 @@ public final class SuiteJson {
     List<CaseReport> cases = new ArrayList<>();
     root.path("cases").forEach(each -> cases.add(readCaseReport(suite, each)));
     JsonNode budgetMillis = root.path("budgetMillis");
-    JsonNode required = root.path(MUST_RUN);
+    JsonNode required = root.path(REQUIRED_CASES_KEY);
     return new SuiteReport(
         new SuiteReport.Request(
             suite,
@@ -85,7 +85,7 @@ public final class SuiteJson {
             budgetMillis.isNumber()
                 ? Optional.of(Duration.ofMillis(budgetMillis.asLong()))
                 : Optional.empty(),
-            required.isObject() ? Optional.of(readMustRun(required)) : Optional.empty()),
+            required.isObject() ? Optional.of(readRequiredCases(required)) : Optional.empty()),
         Instant.parse(JsonTrees.requiredString(root, "started")),
         Duration.ofMillis(root.path("wallMillis").asLong()),
         root.path("complete").asBoolean(),
@@ -95,12 +95,12 @@ public final class SuiteJson {
         FindingJson.readSummary(root));
   }
 
-  private static void writeFields(ObjectNode node, RequiredCases mustRun) {
-    node.put("share", mustRun.minFraction());
-    mustRun.patterns().forEach(node.putArray("cases")::add);
+  private static void writeFields(ObjectNode node, RequiredCases requiredCases) {
+    node.put("share", requiredCases.minFraction());
+    requiredCases.patterns().forEach(node.putArray("cases")::add);
   }
 
-  private static RequiredCases readMustRun(JsonNode node) {
+  private static RequiredCases readRequiredCases(JsonNode node) {
     return new RequiredCases(node.path("share").asDouble(), JsonTrees.strings(node.path("cases")));
   }
 
@@ -131,7 +131,7 @@ public final class SuiteJson {
         .ifPresent(
             it -> node.put("replays", it.fingerprint()).put("weakened", it.usesWeakerFaults()));
     if (testCase.validRunLimit() > 1) {
-      node.put(ATTEMPTS_MAX, testCase.validRunLimit());
+      node.put(ATTEMPTS_MAX_KEY, testCase.validRunLimit());
     }
     if (!report.reason().isEmpty()) {
       node.put("reason", report.reason());
@@ -150,7 +150,7 @@ public final class SuiteJson {
                     JsonTrees.requiredString(node, "expects").toUpperCase(Locale.ROOT)),
                 node.path("ifAvailable").asBoolean(),
                 JsonTrees.requiredString(node, "where"))
-            .withValidRunLimit(node.path(ATTEMPTS_MAX).asInt(1))
+            .withValidRunLimit(node.path(ATTEMPTS_MAX_KEY).asInt(1))
             .withReplay(
                 optionalString(node, "replays")
                     .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean())));

@@ -102,10 +102,11 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
     if (involvedOps.isEmpty()) {
       return Verdict.invalid(name, reason);
     }
+    Operation blamedOp = involvedOps.getLast();
     return Verdict.invalid(
         name,
         new Counterexample(
-            involvedOps.getLast(),
+            blamedOp,
             /* possible= */ List.of(),
             new Certificate.InProse(/* rule= */ "violation", involvedOps, reason)));
   }

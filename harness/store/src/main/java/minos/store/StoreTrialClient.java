@@ -87,16 +87,16 @@ interface StoreTrialClient extends AutoCloseable {
 
     @Override
     public Exchange perform(Op op) {
-      RequestDescription call = store.clients().requestFor(op);
+      RequestDescription description = store.clients().requestFor(op);
       Map<String, String> values =
-          DescribedStoreClient.placeholderValues(server, call.request(), op);
+          DescribedStoreClient.placeholderValues(server, description.request(), op);
       ExchangeLog log = new ExchangeLog(SHOWN_CHARS_MAX);
       RequestResult result =
           sender.sendAndCheckCompleteness(
-              call, values, store.clients().connection().timeout().orElse(TIMEOUT), log);
+              description, values, store.clients().connection().timeout().orElse(TIMEOUT), log);
       String request = log.entries().getFirst();
       String answer = log.entries().stream().skip(1).collect(Collectors.joining("\n"));
-      return new Exchange(request, answer, call.completion(op, result, server.node()));
+      return new Exchange(request, answer, description.completion(op, result, server.node()));
     }
 
     @Override
@@ -151,14 +151,14 @@ interface StoreTrialClient extends AutoCloseable {
 
   /** Sends the request like {@link ExternalProgramClient}. */
   final class ProgramClient implements StoreTrialClient, ClientProgram.Listener {
-    private static final String NAME = "client";
+    private static final String PROGRAM_NAME = "client";
     private static final long TIMEOUT_SECONDS = 20;
 
     private final ServerLocation server;
     private final ClientPrograms programs = new ClientPrograms();
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private final ClientProgram program;
-    private final String location;
+    private final String yamlLocation;
     private volatile String exitReason = "";
     private long lastRequestId;
 
@@ -166,9 +166,9 @@ interface StoreTrialClient extends AutoCloseable {
         ClientProgramDescription command, ClusterPlaceholders cluster, ServerLocation server)
         throws ClusterFailed {
       this.server = server;
-      this.location = command.location();
+      this.yamlLocation = command.location();
       try {
-        program = programs.start(NAME, command.command(server.node(), cluster), this);
+        program = programs.start(PROGRAM_NAME, command.command(server.node(), cluster), this);
       } catch (IOException e) {
         programs.close();
         throw new ClusterFailed(
@@ -197,11 +197,14 @@ interface StoreTrialClient extends AutoCloseable {
       String line = awaitLine();
       boolean exitedWithoutAnswer = line.isEmpty() && !exitReason.isEmpty();
       if (exitedWithoutAnswer) {
-        String lastOutput = programs.lastOutput(NAME);
+        String lastOutput = programs.lastOutput(PROGRAM_NAME);
         throw new ClusterFailed(
             "%s: client %s before it answered %s%s"
                 .formatted(
-                    location, exitReason, op.f(), lastOutput.isEmpty() ? "" : ": " + lastOutput));
+                    yamlLocation,
+                    exitReason,
+                    op.f(),
+                    lastOutput.isEmpty() ? "" : ": " + lastOutput));
       }
       try {
         ClientProgramProtocol.Result result = ClientProgramProtocol.parseResult(line);

@@ -16,7 +16,11 @@ import minos.store.description.ClusterPlaceholders;
 import minos.store.request.ClientProgramProtocol;
 import minos.time.Polling;
 
-/** Performs the steps of a {@link StoreTrial} at the nodes of a running cluster. */
+/**
+ * Performs the operations of {@code minos try} ({@link StoreTrial}) at the nodes of a running
+ * cluster. A {@link StoreTrialStep} is an operation with its expected result; a {@link Step}
+ * reports how it went.
+ */
 record StoreTrialSender(
     ClusterPlaceholders placeholders, RunKeys keys, Listener listener, AtomicInteger requestIds) {
   /** A new cluster may need several rounds to elect its first leader. */
@@ -24,11 +28,13 @@ record StoreTrialSender(
 
   /**
    * Retries the probe, a test write, until a node accepts it; in many stores only the leader does.
+   *
+   * @return the node that accepted it; empty if none did in time
    */
   Optional<String> findServingNode(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
     listener.at("waiting for the first successful " + probe.op().f(), /* progress= */ "");
     List<String> serving = new ArrayList<>();
-    boolean unused =
+    boolean isAccepted =
         Polling.untilWithLongPauses(
             placeholders.store().failoverTime().multipliedBy(ELECTION_ROUNDS_MAX),
             () -> {
@@ -40,7 +46,7 @@ record StoreTrialSender(
               }
               return false;
             });
-    return serving.stream().findFirst();
+    return isAccepted ? Optional.of(serving.getFirst()) : Optional.empty();
   }
 
   /** Performs the steps at one node, and returns whether all had the expected result. */
@@ -67,14 +73,14 @@ record StoreTrialSender(
   private Optional<Step> retryRead(StoreTrialClient client, StoreTrialStep read)
       throws ClusterFailed {
     List<Step> retries = new ArrayList<>();
-    boolean isRight =
+    boolean becameCorrect =
         Polling.untilWithLongPauses(
             placeholders.store().failoverTime(),
             () -> {
               retries.add(attempt(client, read));
               return retries.getLast().problem().isEmpty();
             });
-    if (!isRight) {
+    if (!becameCorrect) {
       return Optional.empty();
     }
     listener.notice(

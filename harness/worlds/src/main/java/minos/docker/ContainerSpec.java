@@ -12,7 +12,7 @@ import minos.host.clock.ServerClocks;
  *
  * @param run the name of the run; part of all names and labels
  * @param image the image of every node
- * @param keep whether to keep everything when the cluster is closed
+ * @param keep whether to keep the containers, volumes and network when the cluster is closed
  * @param hasTools whether the image has bash and the tools for network faults; if not, faults are
  *     injected from a sidecar container of each node
  */

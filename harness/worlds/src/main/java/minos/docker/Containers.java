@@ -67,8 +67,8 @@ public final class Containers extends HostServers<ContainerNode> {
     nodes.stream()
         .filter(node -> node.spec().settings().settableClocks())
         .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
-    SyscallStatistics callStatistics = new SyscallStatistics();
-    nodes.forEach(node -> node.watchSyscalls(callStatistics));
+    SyscallStatistics syscallStatistics = new SyscallStatistics();
+    nodes.forEach(node -> node.watchSyscalls(syscallStatistics));
   }
 
   /** Prepares the images of a cluster, and describes the containers to create from them. */
@@ -221,7 +221,7 @@ public final class Containers extends HostServers<ContainerNode> {
   /**
    * Enables the fault injection that is built into the nodes.
    *
-   * @param control creates the control for a node name
+   * @param control given a node's name, creates the object that sends it fault commands
    * @param hasFaketime whether the nodes' commands were wrapped by {@link ContainerSpec#withClocks}
    */
   public void control(Function<String, NodeControl> control, boolean hasFaketime) {
@@ -247,7 +247,7 @@ public final class Containers extends HostServers<ContainerNode> {
 
   /**
    * Replaces the container of a node that is down, for example to run another version of its image.
-   * The node keeps its address and data.
+   * The node keeps its address and data. Any failure is reported as {@link FaultNotInjected}.
    */
   public void replace(ContainerSpec.NodeSpec next) throws FaultNotInjected {
     replace(new ContainerLayout.Container(next, /* files= */ List.of()));
@@ -263,6 +263,7 @@ public final class Containers extends HostServers<ContainerNode> {
     }
   }
 
+  /** The capabilities that this cluster lacks, each with the reason. */
   @Override
   public Map<Capability, String> lacks() {
     return spec.keep()
@@ -307,10 +308,10 @@ public final class Containers extends HostServers<ContainerNode> {
   /** Describes how to inspect and how to remove a kept cluster. */
   @Override
   public List<String> howToReach() {
-    String first = spec.containerName(spec.nodes().getFirst());
+    String firstContainer = spec.containerName(spec.nodes().getFirst());
     return List.of(
         "kept    " + String.join(", ", spec.nodes().stream().map(spec::containerName).toList()),
-        "inspect docker exec -it " + first + " bash",
+        "inspect docker exec -it " + firstContainer + " bash",
         "remove  " + ContainerSpec.removal(spec.run()));
   }
 

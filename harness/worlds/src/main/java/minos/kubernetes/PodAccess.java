@@ -56,7 +56,8 @@ final class PodAccess implements RemoteAccess {
 
   /**
    * A shell expression for the path at which the tools container sees a file of the server's
-   * container: below /proc/PID/root, with the PID from the file {@code supervisor}.
+   * container: below /proc/PID/root, where PID is that of the server's supervisor script, as stored
+   * in the file {@code supervisor}.
    */
   @Override
   public String scriptPath(Path file) {

@@ -38,11 +38,11 @@ public record MachineInstallation(
    * A file in the installation folder. It lists the private files, so that the host's watchdog
    * (which cleans up even if Minos dies) can remove them.
    */
-  private static final String PRIVATE_LIST = ".private-files";
+  private static final String PRIVATE_LIST_FILE = ".private-files";
 
-  /** Finds the files that neither group nor others may read. */
-  private static final String FIND_PRIVATE =
-      "find \"$PWD\" -type f ! -perm /044 ! -name '" + PRIVATE_LIST + "*'";
+  /** A command that finds the files that neither group nor others may read. */
+  private static final String FIND_PRIVATE_FILES =
+      "find \"$PWD\" -type f ! -perm /044 ! -name '" + PRIVATE_LIST_FILE + "*'";
 
   /** Writes the files into a tar archive; called only if a machine lacks them. */
   public interface Packer {
@@ -108,6 +108,7 @@ public record MachineInstallation(
    * Installs on each machine that lacks an identical installation.
    *
    * @param archive the path for a temporary local archive
+   * @throws FaultNotInjected if packing or a command on a machine fails
    */
   void ensureInstalled(List<Target> targets, Path archive, StartProgress progress)
       throws FaultNotInjected {
@@ -143,18 +144,21 @@ public record MachineInstallation(
   /** A script that enters the installation folder and registers its private files for removal. */
   private String enterFolderScript(RemoteHost host) {
     return "cd %s && ln -sf \"$PWD/%s\" %s/private"
-        .formatted(remoteFolder(host), PRIVATE_LIST, host.folder());
+        .formatted(remoteFolder(host), PRIVATE_LIST_FILE, host.folder());
   }
 
+  /** Unpacks the private files that an earlier run removed, and gives them to the server's user. */
   private void restorePrivateFiles(Target target, Path archive) throws FaultNotInjected {
     target.host.upload(
         archive,
         "%s && tar -xf - --no-same-owner --skip-old-files && xargs -0r chown %s <%s && sync -f ."
-            .formatted(enterFolderScript(target.host), target.user, PRIVATE_LIST));
+            .formatted(enterFolderScript(target.host), target.user, PRIVATE_LIST_FILE));
   }
 
   private void install(Target target, Path archive) throws FaultNotInjected {
     RemoteHost host = target.host;
+    // Unpacks into a fresh folder. Lists the private files even if that fails, so that the
+    // watchdog removes those that did arrive.
     host.upload(
         archive,
         """
@@ -167,15 +171,16 @@ public record MachineInstallation(
                 remoteFolder(host),
                 enterFolderScript(host),
                 target.user,
-                FIND_PRIVATE,
-                PRIVATE_LIST));
+                FIND_PRIVATE_FILES,
+                PRIVATE_LIST_FILE));
     if (!script.isEmpty()) {
       // Invalidate all other installations, since this script may overwrite what they installed.
       host.runOrFail("rm -f " + storesFolder(host) + "/*/.minos-*");
     }
-    // Line 1 runs the script with fd 9 closed, so that its daemons do not inherit the lock of the
-    // HostLease. Line 2 takes private files off the removal list if the script changed them, since
-    // a later run could not restore them. It then marks the installation as complete.
+    // Line 1 runs the install script with fd 9 closed, so that its daemons do not inherit the lock
+    // for which the watchdog waits (see HostLease). Line 2 takes private files off the removal list
+    // if the script changed them, since a later run could not restore them, and then creates the
+    // stamp file.
     CommandResult result =
         host.run(
             INSTALL_TIMEOUT,
@@ -186,8 +191,8 @@ public record MachineInstallation(
                 .formatted(
                     remoteFolder(host),
                     ShellText.quote(script),
-                    FIND_PRIVATE,
-                    PRIVATE_LIST,
+                    FIND_PRIVATE_FILES,
+                    PRIVATE_LIST_FILE,
                     stampFile(target)));
     if (!result.succeeded()) {
       throw new FaultNotInjected(

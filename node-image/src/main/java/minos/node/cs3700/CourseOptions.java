@@ -6,8 +6,8 @@ import minos.node.memory.InMemoryServerOptions;
 import minos.raft.RaftTimeouts;
 
 /**
- * The command line in CS3700 course mode: Minos options, then {@code --cs3700}, then the course
- * simulator's arguments.
+ * The command line for running under the simulator of the university course CS3700: Minos options,
+ * then {@code --cs3700}, then the course simulator's arguments.
  *
  * @param port the simulated network's loopback port
  * @param peerIds the ids of the other replicas

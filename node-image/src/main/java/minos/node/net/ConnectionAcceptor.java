@@ -27,6 +27,7 @@ public final class ConnectionAcceptor {
   private static final int BUFFER_BYTES = 8 << 10;
 
   private static final int HELLO_TIMEOUT_MILLIS = 2000;
+  private static final int ACCEPT_RETRY_MILLIS = 100;
 
   /**
    * The maximum number of peer connections. Servers outside the known membership may connect too,
@@ -114,7 +115,7 @@ public final class ConnectionAcceptor {
   /** Avoids a busy loop when accept fails, as it does without free file descriptors. */
   private static void backOff() {
     try {
-      Thread.sleep(100);
+      Thread.sleep(ACCEPT_RETRY_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

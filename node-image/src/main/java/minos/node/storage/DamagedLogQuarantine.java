@@ -6,10 +6,11 @@ import minos.disk.Disk;
 
 /**
  * Moves the damaged part of a log aside, so that the server can continue with the rest. The lost
- * entries may have been acknowledged, so this class first writes a damage marker with the term to
- * the {@link TermAndVoteFile}; see {@link minos.raft.StorageRules#mayVoteWith}. It also increments
- * the term. That deposes the current leader, which might still count on this server's copy of those
- * entries.
+ * entries may have been acknowledged, so this class first writes a damage marker, which holds the
+ * current term, to the {@link TermAndVoteFile}. The marker keeps the server from voting until it
+ * has these entries again; see {@link minos.raft.StorageRules#mayVoteWith}. This class also
+ * increments the term. That deposes the current leader, which might still count on this server's
+ * copy of those entries.
  *
  * <p>If power fails midway, the next start finds the damage again or treats it as a torn write. The
  * marker survives either way.
@@ -24,17 +25,18 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
    */
   String quarantine(LogReader.ScanResult scanResult, SortedMap<Long, String> segmentNames)
       throws IOException {
-    long lastSegment = scanResult.lastReadableSegment();
+    long lastReadableSegment = scanResult.lastReadableSegment();
     long firstSegment = voteFile.latestSlot().extent().firstSegment();
     var intactLog =
-        new TermAndVoteFile.Extent(firstSegment, lastSegment, scanResult.rebuilder().batchCount());
+        new TermAndVoteFile.Extent(
+            firstSegment, lastReadableSegment, scanResult.rebuilder().batchCount());
     String prefix = voteFile.recordDamage(intactLog);
-    for (String name : segmentNames.tailMap(lastSegment + 1).reversed().values()) {
+    for (String name : segmentNames.tailMap(lastReadableSegment + 1).reversed().values()) {
       disk.rename(name, prefix + name);
       disk.fsyncFolder();
     }
-    if (lastSegment > 0 && scanResult.hasBytesAfterIntactPart()) {
-      String name = LogSegments.fileName(lastSegment);
+    if (lastReadableSegment > 0 && scanResult.hasBytesAfterIntactPart()) {
+      String name = LogSegments.fileName(lastReadableSegment);
       copy(name, prefix + name);
       zeroRange(name, scanResult.intactEnd(), scanResult.nonZeroEnd());
     }

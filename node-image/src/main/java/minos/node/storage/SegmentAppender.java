@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import minos.disk.Disk;
 
-/** Appends records to the newest segment. */
+/** Appends records, whose checksums form a chain, to the newest segment (file) of the log. */
 final class SegmentAppender implements AutoCloseable {
   private final ByteBuffer buffer;
   private Disk.File file;

@@ -1,6 +1,6 @@
 package minos.raft.flaw;
 
-/** The property that a flaw violates. The first five are from figure 3 of the Raft paper. */
+/** The property that a planted bug violates. The first five are in figure 3 of the Raft paper. */
 public enum ViolatedProperty {
   ELECTION_SAFETY,
   LEADER_APPEND_ONLY,

@@ -67,7 +67,7 @@ final class MaelstromWorkloadOptions {
       if (each.name().equals(workload)) {
         settings.keySet().stream()
             .filter(name -> !each.settings().containsKey(name))
-            .map(name -> name.equals("consistency") ? "consistency-models" : name)
+            .map(MaelstromWorkloadOptions::optionName)
             .forEach(name -> notes.add("--" + name + " has no effect on workload " + workload));
         settings.keySet().retainAll(each.settings().keySet());
       }
@@ -76,6 +76,10 @@ final class MaelstromWorkloadOptions {
     return settings.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(","));
+  }
+
+  private static String optionName(String setting) {
+    return setting.equals("consistency") ? "consistency-models" : setting;
   }
 
   private static void putIfSet(Map<String, String> settings, String name, @Nullable String value) {

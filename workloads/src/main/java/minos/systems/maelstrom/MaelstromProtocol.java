@@ -20,9 +20,10 @@ import minos.workload.maelstrom.BroadcastTopology;
  * Maelstrom's protocol: one JSON object per line, with {@code src}, {@code dest} and {@code body}.
  *
  * <p>A program first receives {@code init} with its id and all node ids. In broadcast workloads, it
- * then receives {@code topology}. It is ready once it has answered. A reply repeats the request's
- * {@code msg_id} as {@code in_reply_to}. Nodes define their own peer messages, may forward messages
- * with the original {@code src}, and may call {@link MaelstromServices}.
+ * then receives {@code topology}. The program is ready once it has answered these handshake
+ * messages. A reply repeats the request's {@code msg_id} as {@code in_reply_to}. Nodes define their
+ * own peer messages, may forward messages with the original {@code src}, and may call {@link
+ * MaelstromServices}.
  */
 final class MaelstromProtocol implements MessageProtocol {
   /** Sender of the first messages, before there are clients. */
@@ -97,7 +98,7 @@ final class MaelstromProtocol implements MessageProtocol {
     return JsonTrees.newObject().put("type", type).put("msg_id", id);
   }
 
-  /** Creates a message with a new id, which some programs need. */
+  /** Creates a message with a new top-level {@code id}, since some programs require that field. */
   ObjectNode message(String source, String target, ObjectNode body) {
     return JsonTrees.newObject()
         .put("id", nextMessageId.getAndIncrement())
@@ -125,7 +126,7 @@ final class MaelstromProtocol implements MessageProtocol {
       }
     }
     String source = message.path("src").asText();
-    if (!isKnown(source)) {
+    if (!isKnownAddress(source)) {
       return new Interpretation.Invalid("sent a message in the name of unknown node " + source);
     }
     if (!(message.path("body") instanceof ObjectNode body)) {
@@ -135,7 +136,7 @@ final class MaelstromProtocol implements MessageProtocol {
     if (target.equals(HANDSHAKE_SENDER)) {
       return interpretHandshake(node, body);
     }
-    if (!isKnown(target)) {
+    if (!isKnownAddress(target)) {
       return new Interpretation.Invalid("sent a message to unknown node " + target);
     }
     Optional<String> violation =
@@ -149,7 +150,7 @@ final class MaelstromProtocol implements MessageProtocol {
   }
 
   /** Whether there is such a node, client or service. */
-  private boolean isKnown(String name) {
+  private boolean isKnownAddress(String name) {
     return nodes.contains(name)
         || clients.containsKey(name)
         || services.contains(name)

@@ -40,7 +40,8 @@ final class BankCheck {
   /**
    * Checks the balances and the total of every successful read.
    *
-   * @param accountCheck compares the accounts of a read with those of the first read
+   * @param accountCheck is given the operation numbers of a read and of the first read with numeric
+   *     balances, and compares their accounts
    */
   CheckFindings check(Optional<Long> total, BiConsumer<Integer, Integer> accountCheck) {
     history.requireOnly("bank", List.of("transfer", "read"));

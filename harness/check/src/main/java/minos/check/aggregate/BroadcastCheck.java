@@ -22,7 +22,7 @@ final class BroadcastCheck {
   private final ObjectHistory history;
   private final AddsByElement additions;
   private final CheckFindings findings;
-  private final List<Integer> reads = new ArrayList<>();
+  private final List<Integer> plainReads = new ArrayList<>();
 
   /**
    * For each element, the earliest-completing operation that proves it was added: its add, or a
@@ -49,16 +49,16 @@ final class BroadcastCheck {
     } else if (history.isOk(operation)
         && history.f(operation).equals("read")
         && history.resultList(operation).isPresent()) {
-      reads.add(operation);
+      plainReads.add(operation);
     }
   }
 
   private void checkDelivery() {
     additions.acknowledgedAdds().forEach(this::recordProof);
     List<FinalReads.FinalValue> finalValues = FinalReads.finalValues(history);
-    // Minos records its final read as read-all; Maelstrom uses plain reads.
+    // Minos records one final "read-all" of all nodes; Maelstrom records a plain "read" for each.
     boolean isFromMaelstrom = !finalValues.isEmpty() && !history.hasOperation(FinalReads.READ_ALL);
-    for (int read : reads) {
+    for (int read : plainReads) {
       List<?> list = history.resultList(read).orElseThrow();
       additions.checkRead(
           read, isFromMaelstrom ? list.stream().distinct().toList() : list, findings);
@@ -79,12 +79,12 @@ final class BroadcastCheck {
 
   private void checkFinalValue(FinalReads.FinalValue finalValue) {
     int read = finalValue.read();
-    boolean readsOneNode = history.f(read).equals("read");
-    Object value = readsOneNode && finalValue.value() == null ? List.of() : finalValue.value();
+    boolean isPlainRead = history.f(read).equals("read");
+    Object value = isPlainRead && finalValue.value() == null ? List.of() : finalValue.value();
     if (!(value instanceof List<?> list)) {
       throw history.badInput(read, finalValue.node() + " has no list, but " + finalValue.value());
     }
-    if (!readsOneNode) { // checkDelivery has already checked the plain reads.
+    if (!isPlainRead) { // checkDelivery has already checked the plain reads.
       additions.checkRead(read, list, findings);
     }
     Set<Object> elementsRead = new HashSet<>(list);

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Generates histories of transactions that are hard to check. The simulated store runs each
  * transaction atomically between its invocation and its completion. So the history is strictly
  * serializable, unless transactions are configured to read from a snapshot taken at their
- * invocation. Some end with an unknown outcome although they took effect. A step is {@code [f, key,
- * value]}.
+ * invocation. Some transactions end with an unknown outcome although they took effect. A step is
+ * {@code [f, key, value]}.
  */
 public final class HardTransactionGenerator {
-  private static final int ACTIVE_KEYS = 10;
+  private static final int KEYS_PER_GROUP = 10;
   private static final int WRITES_PER_KEY = 30;
   private static final int STEPS_MAX = 4;
   private static final double UNKNOWN_OUTCOME_PROBABILITY = 0.01;
@@ -117,10 +117,11 @@ public final class HardTransactionGenerator {
   private void begin(Worker worker) {
     List<List<?>> invokedSteps = new ArrayList<>();
     Map<String, List<Object>> snapshot = new HashMap<>();
-    for (int step = 1 + random.nextInt(STEPS_MAX); step > 0; step--) {
+    for (int stepsLeft = 1 + random.nextInt(STEPS_MAX); stepsLeft > 0; stepsLeft--) {
       // Move on to the next group of keys once this group has had its share of writes.
-      long firstKey = writeCount / (WRITES_PER_KEY * ACTIVE_KEYS) * ACTIVE_KEYS;
-      String key = "k" + (firstKey + random.nextInt(ACTIVE_KEYS));
+      long keyGroup = writeCount / (WRITES_PER_KEY * KEYS_PER_GROUP);
+      long firstKey = keyGroup * KEYS_PER_GROUP;
+      String key = "k" + (firstKey + random.nextInt(KEYS_PER_GROUP));
       if (random.nextBoolean()) {
         snapshot.put(key, storedValue(key));
         invokedSteps.add(Arrays.asList("r", key, null));
@@ -179,12 +180,12 @@ public final class HardTransactionGenerator {
   }
 
   private void end(Worker worker) {
-    boolean crashes = random.nextDouble() < UNKNOWN_OUTCOME_PROBABILITY;
+    boolean hasUnknownOutcome = random.nextDouble() < UNKNOWN_OUTCOME_PROBABILITY;
     addEvent(
         worker,
-        crashes ? Op.Type.INFO : Op.Type.OK,
-        crashes ? worker.invokedSteps : worker.executedSteps);
-    if (crashes) {
+        hasUnknownOutcome ? Op.Type.INFO : Op.Type.OK,
+        hasUnknownOutcome ? worker.invokedSteps : worker.executedSteps);
+    if (hasUnknownOutcome) {
       worker.process = nextProcess++;
     }
     worker.invokedSteps = List.of();

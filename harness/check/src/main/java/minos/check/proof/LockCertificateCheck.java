@@ -26,13 +26,13 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
         Math.max(
             RealTimeOrder.completedAt(certificate.first()),
             RealTimeOrder.completedAt(certificate.second()));
-    return errorUnless(
+    boolean hasNoReleaseInBetween =
         history.stream()
             .filter(operation -> operation.f().equals("release") && !operation.isFailed())
             .filter(release -> RealTimeOrder.invokedAt(release) < lastCompletion)
             .allMatch(release ->
-                precedes(release, certificate.first()) && precedes(release, certificate.second())),
-        "The lock may have been released in between.");
+                precedes(release, certificate.first()) && precedes(release, certificate.second()));
+    return errorUnless(hasNoReleaseInBetween, "The lock may have been released in between.");
   }
 
   Optional<String> check(Certificate.TokenDidNotIncrease certificate) {

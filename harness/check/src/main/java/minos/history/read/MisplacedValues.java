@@ -76,7 +76,7 @@ final class MisplacedValues {
     if (candidateFields.size() != 1) {
       return Optional.empty();
     }
-    String name = candidateFields.iterator().next();
+    String fieldName = candidateFields.iterator().next();
     for (int eventIndex = 0; eventIndex < columns.events(); eventIndex++) {
       int operation = Events.operationOf(columns.event(eventIndex));
       int value =
@@ -85,19 +85,19 @@ final class MisplacedValues {
               : columns.result(operation);
       if (value == Values.NIL) {
         builder.setValue(
-            eventIndex, columns.values().of(columns.furtherFields(eventIndex).get(name)));
+            eventIndex, columns.values().of(columns.furtherFields(eventIndex).get(fieldName)));
       }
     }
     return Optional.of(
         "no write has a value, but each has \"%s\"; Minos assumed --fields value=%s"
-            .formatted(name, name));
+            .formatted(fieldName, fieldName));
   }
 
   /** The names of an event's non-null extra fields. */
   private Set<String> nonNullFields(int event) {
     Map<String, Object> extraFields = columns.furtherFields(event);
     return extraFields.keySet().stream()
-        .filter(name -> extraFields.get(name) != null)
+        .filter(fieldName -> extraFields.get(fieldName) != null)
         .collect(Collectors.toSet());
   }
 

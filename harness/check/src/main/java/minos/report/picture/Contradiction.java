@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param illegalIndex the history index of the operation that cannot be linearized
  * @param anomaly name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
- * @param sentenceWithKey the description with the key, if any: {@code stale read on key 3: ...}
+ * @param sentenceWithKey the description with the object's key, if it has one: {@code stale read on
+ *     key 3: ...}
  */
 public record Contradiction(
     @Nullable Object key,
@@ -82,8 +83,8 @@ public record Contradiction(
     // Show mostly the operations before the illegal one, since they explain more.
     int shownAfter = maxOperations / 4;
     int preferredEnd = illegalPosition + 1 + shownAfter;
-    int to = Math.min(operations.size(), Math.max(maxOperations, preferredEnd));
-    return operations.subList(to - maxOperations, to);
+    int end = Math.min(operations.size(), Math.max(maxOperations, preferredEnd));
+    return operations.subList(end - maxOperations, end);
   }
 
   private static Contradiction of(Counterexample counterexample) {

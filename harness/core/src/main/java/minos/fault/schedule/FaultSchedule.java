@@ -26,7 +26,7 @@ public interface FaultSchedule {
     return false;
   }
 
-  /** Whether it reacts to the store, and so needs {@link #withView} before each {@link #next}. */
+  /** Whether this schedule needs {@link #withView} before each {@link #next}. */
   default boolean reactsToStore() {
     return false;
   }
@@ -43,7 +43,7 @@ public interface FaultSchedule {
      *
      * @param waitsForCompletion whether the next action waits for its completion
      * @param deferrable whether the action may be delayed until clients have observed earlier
-     *     faults. False within a round, where timing matters
+     *     faults. False within a round, a planned series of faults whose timing matters
      * @param remaining the schedule after this action
      */
     record Begin(
@@ -77,7 +77,7 @@ public interface FaultSchedule {
     }
   }
 
-  /** The next step's offset from its scripted time, caused by early or late events. */
+  /** The next step's offset from its scripted time, caused by early or late trigger events. */
   default long shiftNanos() {
     return 0;
   }

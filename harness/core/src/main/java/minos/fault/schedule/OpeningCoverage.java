@@ -7,8 +7,8 @@ import minos.fault.target.NamedPartitionShape;
 
 /**
  * How far a store was tested by the two rounds of faults that open a run with {@code
- * --fault-schedule dense}: a blackout, and a long outage of the leader. For a slow store they can
- * take half of a run.
+ * --fault-schedule dense}: a blackout (all nodes lose power), and a long outage of the leader. For
+ * a slow store they can take half of a run.
  *
  * @param hasBlackout whether all nodes lost power right after an acknowledged write
  * @param leaderOutageNanos the longest time for which a partition cut the leader off

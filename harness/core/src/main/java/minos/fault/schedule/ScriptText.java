@@ -23,8 +23,7 @@ public final class ScriptText {
   private ScriptText() {}
 
   /**
-   * One line for each fault: {@code 0.3 s later, after a write: kill n2 and n3 (followers), for 0.1
-   * s}.
+   * One line for each fault: {@code first, right after a write: pause the leader n2, for 320 ms}.
    */
   public static List<String> describe(FaultScript script) {
     List<String> lines = new ArrayList<>();
@@ -51,7 +50,7 @@ public final class ScriptText {
         + switch (event) {
           case LEADER -> "an election";
           case HEAL -> "a healing";
-          case ARMED_CALL -> "the call of an armed fault";
+          case ARMED_CALL -> "the call of an armed fault"; // the system call it waited for
           case FAILED_WRITE -> "a failed write";
           case BALLAST -> "ballast has begun";
           case VOTE, WRITE, RESTART, LOG_LINE, SNAPSHOT, SNAPSHOT_INSTALL, LOG_ROLL, COMPACTION ->
@@ -82,7 +81,7 @@ public final class ScriptText {
     };
   }
 
-  /** Describes the cut links, starting with the most isolated node, and a two-way cut only once. */
+  /** Describes the cut links, the most isolated node first. A two-way cut appears only once. */
   private static String describeLinks(Grudge grudge, Optional<String> leader) {
     Map<Set<String>, Set<String>> receiversByDroppedSenders = new LinkedHashMap<>();
     new TreeMap<>(grudge.drops())

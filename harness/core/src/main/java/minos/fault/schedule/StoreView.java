@@ -16,6 +16,7 @@ import minos.fault.Situation;
 /**
  * A run's observations of its store, for fault schedules that react to it.
  *
+ * @param roles the store's nodes, grouped by the kind of server that they run
  * @param leader the current or last leader; empty if none was ever reported
  * @param events the latest event of each kind
  * @param activeFaults the unhealed faults
@@ -29,14 +30,14 @@ public record StoreView(
     List<FaultRecord> activeFaults,
     long failoverNanos,
     TestCoverage coverage) {
-  /** The failover time at which a store counts as slow: only a few rounds fit in a run. */
+  /** From this failover time on, a store is slow: only a few rounds of faults fit in a run. */
   public static final long SLOW_FAILOVER_NANOS = 5_000_000_000L;
 
   /**
-   * How long it may take until another write fails. It exceeds the usual timeout of a write, since
-   * all clients may hang.
+   * The longest expected gap between two failed writes while the store is stuck. It exceeds the
+   * usual timeout of a write, since all clients may hang until then.
    */
-  private static final long NEXT_FAILURE_NANOS = 5_000_000_000L;
+  private static final long FAILED_WRITE_GAP_MAX_NANOS = 5_000_000_000L;
 
   static final StoreView EMPTY =
       new StoreView(
@@ -51,7 +52,8 @@ public record StoreView(
    * What this run and the other runs of its suite have tested so far.
    *
    * @param untestedKinds the names in {@code --faults} without an effective, observed fault yet
-   * @param opening the opening rounds (total power loss, leader outage) that need no repeat
+   * @param opening which of the faults at the start of a run (total power loss, leader outage) were
+   *     tested already, and need no repeat
    * @param situations how often each rare cluster state was reached, including earlier nightly runs
    * @param avoidedTypes the fault types to skip, since earlier runs with them failed
    * @param typesTestedInSuite the types that finished runs have tested; empty if the user chose the
@@ -71,7 +73,9 @@ public record StoreView(
   /**
    * An event at a node. Times use the schedule's clock.
    *
-   * @param beganNanos for writes, the latest invocation time; otherwise equals {@code nanos}
+   * @param nanos when the event was seen
+   * @param beganNanos for writes, the latest invocation time among the events of this kind so far;
+   *     otherwise equals {@code nanos}
    */
   public record SeenEvent(String node, long nanos, long beganNanos) {}
 
@@ -97,8 +101,8 @@ public record StoreView(
       return healedNanos; // No write can be expected, so do not wait for one.
     }
     SeenEvent failure = events.get(StoreEvent.Kind.FAILED_WRITE);
-    long latest = failure == null ? healedNanos : Math.max(healedNanos, failure.nanos());
-    return latest + 2 * failoverNanos + NEXT_FAILURE_NANOS;
+    long waitStartNanos = failure == null ? healedNanos : Math.max(healedNanos, failure.nanos());
+    return waitStartNanos + 2 * failoverNanos + FAILED_WRITE_GAP_MAX_NANOS;
   }
 
   /** The node of the latest event of a kind; empty if that is unknown. */

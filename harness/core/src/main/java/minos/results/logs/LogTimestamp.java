@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param text the line, with a leading timestamp removed
  */
 record LogTimestamp(long nanos, boolean hasMillis, String text) {
-  private static final Pattern SECONDS = Pattern.compile("^\\s*(\\d{1,9}\\.\\d{1,9})\\s+");
+  private static final Pattern LEADING_SECONDS = Pattern.compile("^\\s*(\\d{1,9}\\.\\d{1,9})\\s+");
 
   /**
    * Matches {@code 2026-11-21T07:00:02.250Z}; all numbers but the fraction have fixed positions and
@@ -25,8 +25,10 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
    */
   private static final Pattern DATE_AND_TIME =
       Pattern.compile(
-          "\\d{4}([-/])\\d\\d\\1\\d\\d[T"
-              + " ]\\d\\d:\\d\\d:\\d\\d(?:[.,](\\d{1,9}))?(?:Z|\\+00:?00)?\\s*");
+          "\\d{4}([-/])\\d\\d\\1\\d\\d" // date
+              + "[T ]\\d\\d:\\d\\d:\\d\\d" // time
+              + "(?:[.,](\\d{1,9}))?" // fraction of a second
+              + "(?:Z|\\+00:?00)?\\s*"); // UTC
 
   private static final int FRACTION_GROUP = 2;
   private static final int FIRST_COLON_INDEX = "2026-11-21T07".length();
@@ -36,7 +38,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
 
   /** Reads seconds since the run began, which simulated nodes write. */
   static Optional<LogTimestamp> parseSimulated(String line) {
-    Matcher seconds = SECONDS.matcher(line);
+    Matcher seconds = LEADING_SECONDS.matcher(line);
     return seconds.find()
         ? Optional.of(
             new LogTimestamp(
@@ -83,7 +85,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
       return Optional.of(
           new LogTimestamp(
               Duration.between(runStart, timestamp).toNanos(),
-              fraction.length() >= MILLI_DIGITS,
+              /* hasMillis= */ fraction.length() >= MILLI_DIGITS,
               at == 0 ? line.substring(time.end()) : line));
     } catch (DateTimeException | ArithmeticException e) {
       return Optional.empty();

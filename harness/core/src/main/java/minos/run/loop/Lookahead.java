@@ -24,16 +24,16 @@ final class Lookahead {
       Generator generator, long startNanos, IntUnaryOperator process, int stepsMax) {
     List<Invocation> invocations = new ArrayList<>();
     Generator remaining = generator;
-    long nanos = startNanos;
+    long nowNanos = startNanos;
     for (int step = 0; step < stepsMax; step++) {
       switch (remaining.next(
-          new Generator.Context(nanos, process.applyAsInt(invocations.size())))) {
+          new Generator.Context(nowNanos, process.applyAsInt(invocations.size())))) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
           invocations.add(invocation);
           remaining = rest;
         }
-        case Next.Wait(long until, Generator rest) -> {
-          nanos = Math.max(nanos, until);
+        case Next.Wait(long untilNanos, Generator rest) -> {
+          nowNanos = Math.max(nowNanos, untilNanos);
           remaining = rest;
         }
         case Next.Done() -> {

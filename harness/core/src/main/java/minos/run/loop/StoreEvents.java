@@ -14,7 +14,7 @@ import minos.fault.schedule.StoreView;
  * them. Used on the run's event loop.
  */
 final class StoreEvents {
-  private final Map<StoreEvent.Kind, StoreView.SeenEvent> latest =
+  private final Map<StoreEvent.Kind, StoreView.SeenEvent> latestByKind =
       new EnumMap<>(StoreEvent.Kind.class);
   private final List<Consumer<StoreEvent.Kind>> listeners = new ArrayList<>();
 
@@ -27,7 +27,7 @@ final class StoreEvents {
 
   /** The latest event of this kind, which must have occurred. */
   StoreView.SeenEvent latestOf(StoreEvent.Kind kind) {
-    return Objects.requireNonNull(latest.get(kind));
+    return Objects.requireNonNull(latestByKind.get(kind));
   }
 
   /** The time of the latest event of any of these kinds; 0 if there was none. */
@@ -35,7 +35,7 @@ final class StoreEvents {
     // A loop for speed, since this runs after each task of a simulation.
     long nanos = 0;
     for (StoreEvent.Kind kind : kinds) {
-      if (latest.containsKey(kind)) {
+      if (latestByKind.containsKey(kind)) {
         nanos = Math.max(nanos, latestOf(kind).nanos());
       }
     }
@@ -55,7 +55,7 @@ final class StoreEvents {
     if (StoreEvent.Kind.MAINTENANCE.contains(event.kind())) {
       maintenanceCounts.merge(event.kind(), 1L, Long::sum);
     }
-    latest.merge(
+    latestByKind.merge(
         event.kind(),
         new StoreView.SeenEvent(event.node(), nanos, beganNanos),
         (old, next) ->
@@ -63,9 +63,9 @@ final class StoreEvents {
     listeners.forEach(listener -> listener.accept(event.kind()));
   }
 
-  /** The latest event of each kind, with the given lag subtracted from its times. */
+  /** The latest event of each kind, on the fault schedule's clock, which lags by this much. */
   Map<StoreEvent.Kind, StoreView.SeenEvent> latestShiftedBack(long lagNanos) {
-    Map<StoreEvent.Kind, StoreView.SeenEvent> shifted = new EnumMap<>(latest);
+    Map<StoreEvent.Kind, StoreView.SeenEvent> shifted = new EnumMap<>(latestByKind);
     shifted.replaceAll((kind, seen) ->
         new StoreView.SeenEvent(
             seen.node(), seen.nanos() - lagNanos, seen.beganNanos() - lagNanos));

@@ -16,7 +16,10 @@ import minos.run.OperationEffect;
  * list only their initial objects, and need not track their writes.
  */
 public final class ObjectReads {
-  /** By kind of object, such as list; empty if its final reads differ in their {@code f}. */
+  /**
+   * The template for each kind of object, such as list. It is empty if that kind's final reads have
+   * different functions ({@code f}), since the choice would be ambiguous.
+   */
   private final Map<String, Optional<Invocation>> templates = new HashMap<>();
 
   /** Remembers a final read of the workload. */

@@ -13,8 +13,9 @@ import minos.run.GeneratorQueue;
 import minos.time.Time;
 
 /**
- * Reads objects back in rounds after healing. Retries each read until a check accepts the answer or
- * gives up. The client pool decides whether reads enter the history. Used on the run's event loop.
+ * Reads the store's objects back, in rounds, after all faults are healed. Retries each read until a
+ * check accepts the answer or gives up. The client pool decides whether reads enter the history.
+ * Used on the run's event loop.
  */
 public final class ReadBackLoop {
   /** What to do after an answer. */
@@ -49,6 +50,7 @@ public final class ReadBackLoop {
       return read;
     }
 
+    /** The read to send after {@link Decision#RETRY}. */
     default Invocation nextAttempt(Invocation failed) {
       return failed;
     }
@@ -65,6 +67,7 @@ public final class ReadBackLoop {
    * Creates a loop without starting it.
    *
    * @param clock the clock that the generators use
+   * @param retryNanos how long to pause before a retry
    */
   public ReadBackLoop(
       Check check, ClientPool clients, Time time, LongSupplier clock, long retryNanos) {

@@ -58,7 +58,7 @@ final class TraceLayout {
         // A further label at the same time and column goes below the others.
         lastLabelYByColumn.put(mark.column(), y + (stackedLabels - 1) * LABEL_HEIGHT);
       } else if (stackedLabels == 1) {
-        // The first label at a time pushes that time below every earlier label it would overlap.
+        // The first label at this time and column: move down past all labels that it would overlap.
         for (Map.Entry<Integer, Double> label : lastLabelYByColumn.entrySet()) {
           if (columnsOverlap(mark.column(), label.getKey())) {
             y = Math.max(y, label.getValue() + LABEL_HEIGHT);
@@ -157,9 +157,9 @@ final class TraceLayout {
         .nodeEvents()
         .forEach(event -> marks.add(new Mark(event.nanos(), lanes.columnRightOf(event.node()))));
     for (FaultPeriod fault : faults) {
-      for (long edge : new long[] {fault.from(), fault.to()}) {
-        if (excerpt.shows(edge)) {
-          marks.add(new Mark(edge, ALL_COLUMNS));
+      for (long startOrEndNanos : new long[] {fault.from(), fault.to()}) {
+        if (excerpt.shows(startOrEndNanos)) {
+          marks.add(new Mark(startOrEndNanos, ALL_COLUMNS));
         }
       }
     }

@@ -73,7 +73,7 @@ final class MembershipRequestSender {
     Accepted accepted =
         send(
             request, Map.of(MembershipRequests.MEMBER, member, MembershipRequests.MEMBER_ID, node));
-    moveToEnd(node); // Again, since send moves it to the front if it accepted.
+    moveToEnd(node); // Again: if this node accepted the request, send() moved it to the front.
     return accepted.node();
   }
 
@@ -86,8 +86,8 @@ final class MembershipRequestSender {
 
   /**
    * Lists the voters, and waits if no server answers, as during an election. Waits at most half the
-   * failover time: callers try four or five times, which must outlast a failover, but not the time
-   * limit of a fault.
+   * failover time, because callers try four or five times: together, these waits must outlast a
+   * failover, yet stay within the time limit of a fault.
    */
   SortedSet<String> awaitVoters(RequestDescription request) throws FaultNotInjected {
     Duration halfFailover = placeholders.store().failoverTime().dividedBy(2);
@@ -116,23 +116,23 @@ final class MembershipRequestSender {
   /**
    * Polls the member list until it meets a condition, ignoring errors during elections.
    *
-   * @return the last answer; empty if none arrived in time
+   * @return the last answer, even if it fails the condition; empty if none arrived in time
    */
   Optional<SortedSet<String>> awaitVotersMatching(
       RequestDescription request, Predicate<Set<String>> condition) {
-    AtomicReference<SortedSet<String>> listed = new AtomicReference<>();
-    boolean unused =
+    AtomicReference<SortedSet<String>> lastAnswer = new AtomicReference<>();
+    boolean unusedIsConditionMet =
         Polling.untilWithLongPauses(
             TIMEOUT,
             () -> {
               try {
-                listed.set(listVoters(request));
-                return condition.test(listed.get());
+                lastAnswer.set(listVoters(request));
+                return condition.test(lastAnswer.get());
               } catch (FaultNotInjected e) {
                 return false;
               }
             });
-    return Optional.ofNullable(listed.get());
+    return Optional.ofNullable(lastAnswer.get());
   }
 
   private Accepted send(RequestDescription request, Map<String, String> extraValues)

@@ -34,7 +34,7 @@ final class RunningVersions implements NodeVersions {
     this.upgrader = upgrader;
   }
 
-  /** The version names of the first role that has versions; all such roles use the same names. */
+  /** The version names. All roles (kinds of server) that have versions use the same names. */
   @Override
   public List<String> names() {
     return upgradableVersions().findFirst().stream()

@@ -63,15 +63,16 @@ final class GrpcConnection {
         OkHttpChannelBuilder.forTarget("dns:///" + server)
             .disableRetry()
             .disableServiceConfigLookUp()
-            .proxyDetector(address -> null)
+            .proxyDetector(address -> null) // never use a proxy
             .directExecutor()
             .maxInboundMessageSize(AnswerBuffer.BYTES_MAX);
     if (tls.isEmpty()) {
-      // Some servers announce a stream limit that overflows an int in OkHttp. These sockets patch
-      // that setting in the raw bytes, which works only without TLS.
+      // Some servers announce a stream limit that overflows an int in OkHttp. The socket factory
+      // patches that setting in the raw bytes, which works only without TLS.
       builder.usePlaintext().socketFactory(new StreamLimitSocketFactory());
     } else {
       builder.sslSocketFactory(tls.get().context().getSocketFactory());
+      // The name in the server's certificate is checked only if a server name was configured.
       tls.get()
           .serverName()
           .ifPresentOrElse(
@@ -126,6 +127,7 @@ final class GrpcConnection {
     if (reply.status().isOk() || receiver.serverSentStatus) {
       return reply;
     }
+    // The error status comes from the gRPC library, not from the server.
     throw switch (reply.status().getCode()) {
       case RESOURCE_EXHAUSTED -> new UnreadableAnswerException(AnswerBuffer.TOO_LARGE_ERROR);
       default ->

@@ -15,7 +15,7 @@ public final class OffsetRequests {
 
   private OffsetRequests() {}
 
-  /** Returns a sample of the request that the store receives for an operation. */
+  /** An example request for an operation; a poll or watch starts from position 0. */
   public static Op exampleRequest(Op op, String workload) {
     boolean isLogWorkload = workload.equals(LOG_WORKLOAD) || workload.equals(LOG_TXN_WORKLOAD);
     if (isLogWorkload && !op.f().startsWith("send")) {

@@ -40,8 +40,11 @@ public record RequestDescription(
     Optional<ValueLocator> valueLocator) {
 
   /**
-   * Locates a value in an answer, by a JSON pointer or by the text around {@link #VALUE}. Either
-   * may contain {@code {key}}.
+   * Locates a value in an answer.
+   *
+   * @param pointer a JSON pointer, or text with {@link #VALUE} at the place of the value; either
+   *     may contain {@code {key}}
+   * @param base64 whether the located value must be decoded from Base64
    */
   public record ValueLocator(TextTemplate pointer, boolean base64) {
     public static final String VALUE = "{value}";
@@ -81,7 +84,7 @@ public record RequestDescription(
   }
 
   private static boolean anyMatches(List<AnswerPattern> patterns, RequestResult.Answer answer) {
-    return patterns.stream().anyMatch(condition -> condition.matches(answer));
+    return patterns.stream().anyMatch(pattern -> pattern.matches(answer));
   }
 
   /**
@@ -123,8 +126,8 @@ public record RequestDescription(
   }
 
   /**
-   * Whether an {@code absent} answer may really be an error: it also matches {@code fail}, and no
-   * {@code absent} body pattern confirms it.
+   * Whether an {@code absent} answer may really be an error: it also matches {@code fail}, and it
+   * matches {@code absent} only by its status, not by its body.
    */
   private boolean absenceMayBeError(RequestResult.Answer answer) {
     return anyMatches(fail, answer)
@@ -209,7 +212,8 @@ public record RequestDescription(
   private @Nullable Object parseScalar(@Nullable Object key, String text)
       throws JsonProcessingException {
     String body = unquoted(text.strip());
-    Object wholeAnswer = toHistoryValue(body); // null for "" and "null", even with a locator
+    Object wholeAnswer = toHistoryValue(body);
+    // An answer of "" or "null" means nil, so there is nothing to locate in it.
     if (valueLocator.isEmpty() || wholeAnswer == null) {
       return wholeAnswer;
     }
@@ -226,7 +230,7 @@ public record RequestDescription(
 
   /**
    * The term in the answer to a {@code leads} request, which asks a server whether it is the
-   * leader; empty if it is not.
+   * leader; empty if it is not the leader, and 0 if it is but names no term.
    */
   public OptionalLong leaderTerm(RequestResult response) {
     return isOk(response) ? OptionalLong.of(parseTerm(response)) : OptionalLong.empty();

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Quotes values so that a shell reads them literally. */
 final class ShellQuoting {
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w./:=,@%+-]+");
-  private static final Pattern SHELL = Pattern.compile("(.*/)?(ba|da|a|k|z)?sh");
+  private static final Pattern SHELL_PROGRAM = Pattern.compile("(.*/)?(ba|da|a|k|z)?sh");
   private static final char NO_QUOTE = ' ';
 
   private ShellQuoting() {}
@@ -21,7 +21,7 @@ final class ShellQuoting {
         && argv.reversed().stream()
             .dropWhile(word -> word.startsWith("-") || word.equals("pipefail"))
             .limit(1)
-            .anyMatch(SHELL.asMatchPredicate());
+            .anyMatch(SHELL_PROGRAM.asMatchPredicate());
   }
 
   /**
@@ -37,7 +37,7 @@ final class ShellQuoting {
     String escapedForSingleQuotes = value.replace("'", "'\\''");
     return switch (unclosedQuote(before)) {
       case '\'' -> escapedForSingleQuotes;
-      case '"' -> value.replaceAll("[\"\\\\$`]", "\\\\$0");
+      case '"' -> value.replaceAll("[\"\\\\$`]", "\\\\$0"); // a backslash before each of " \ $ `
       default -> "'" + escapedForSingleQuotes + "'";
     };
   }

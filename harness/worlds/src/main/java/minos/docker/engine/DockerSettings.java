@@ -25,8 +25,8 @@ import org.testcontainers.utility.TestcontainersConfiguration;
  * @param environment the environment variables
  */
 public record DockerSettings(Map<String, String> environment) {
-  private static final int PORT = 2375;
-  private static final int TLS_PORT = 2376;
+  private static final int DEFAULT_PORT = 2375;
+  private static final int DEFAULT_TLS_PORT = 2376;
 
   private String envVariable(String name) {
     return environment.getOrDefault(name, "");
@@ -100,7 +100,7 @@ public record DockerSettings(Map<String, String> environment) {
     if (!lacksPort) {
       return endpoint;
     }
-    int port = envVariable("DOCKER_TLS_VERIFY").isEmpty() ? PORT : TLS_PORT;
+    int port = envVariable("DOCKER_TLS_VERIFY").isEmpty() ? DEFAULT_PORT : DEFAULT_TLS_PORT;
     return URI.create("tcp://" + endpoint.getHost() + ":" + port);
   }
 

@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 
 /** Collects the output of an image build, to explain its failure. */
 public final class BuildOutput {
-  /** The ANSI code with which the engine marks a command's stderr. */
-  private static final String RED = "\u001b[91m";
+  /** The ANSI code for red, with which the engine marks a command's stderr. */
+  private static final String STDERR_COLOUR = "\u001b[91m";
 
-  private static final int LINES_MAX = 2;
+  private static final int SHOWN_STDERR_LINES_MAX = 2;
 
   private final StringBuilder stdout = new StringBuilder();
   private final StringBuilder stderr = new StringBuilder();
@@ -19,7 +19,7 @@ public final class BuildOutput {
       stdout.setLength(0);
       stderr.setLength(0);
     }
-    StringBuilder stream = chunk.startsWith(RED) ? stderr : stdout;
+    StringBuilder stream = chunk.startsWith(STDERR_COLOUR) ? stderr : stdout;
     stream.append(stripColours(chunk));
   }
 
@@ -33,7 +33,9 @@ public final class BuildOutput {
       return stdoutLines.isEmpty() ? "" : stdoutLines.getLast();
     }
     return String.join(
-        "; ", stderrLines.subList(Math.max(0, stderrLines.size() - LINES_MAX), stderrLines.size()));
+        "; ",
+        stderrLines.subList(
+            Math.max(0, stderrLines.size() - SHOWN_STDERR_LINES_MAX), stderrLines.size()));
   }
 
   private static Stream<String> commandOutputLines(CharSequence text) {

@@ -11,6 +11,7 @@ import minos.text.MinosCommandName;
 /** Tests in a container which network and clock faults are available. */
 final class FaultSupportProbe {
   private static final String IPTABLES_LABEL = "iptables in a container";
+  private static final int COMMAND_NOT_FOUND_EXIT_CODE = 127;
 
   /**
    * A feature to test: its key in the script's output, its label for users, a command that uses it,
@@ -89,6 +90,7 @@ final class FaultSupportProbe {
         .anyMatch(f -> f.subject().equals(IPTABLES_LABEL) && f.status() == DoctorFinding.Status.OK);
   }
 
+  /** A script that runs each feature's command, and prints the lines that {@link #parse} reads. */
   static String script() {
     return FEATURES.stream()
         .map(feature ->
@@ -125,7 +127,7 @@ final class FaultSupportProbe {
       return DoctorFinding.unknown(
           feature.label(), "no output from a container of " + image, /* remedy= */ "");
     }
-    boolean isCommandNotFound = output.startsWith("127 ");
+    boolean isCommandNotFound = output.startsWith(COMMAND_NOT_FOUND_EXIT_CODE + " ");
     // The test for libfaketime only looks for a file, so any failure means that the file is absent.
     if (isCommandNotFound || feature.key().equals("faketime")) {
       return DoctorFinding.unknown(

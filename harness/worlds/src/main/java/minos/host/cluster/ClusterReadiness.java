@@ -18,8 +18,8 @@ import minos.time.Time;
 /** Waits until running servers are ready for clients. */
 public record ClusterReadiness(Servers servers, Time time, StartProgress progress) {
   /**
-   * The extra wait on an overloaded machine is at most this many timeouts, so a one-second timeout
-   * never becomes minutes.
+   * The extra wait on an overloaded machine is at most this many times the timeout, so a one-second
+   * timeout never becomes minutes.
    */
   private static final int EXTRA_TIMEOUTS_MAX = 5;
 

@@ -17,7 +17,8 @@ import minos.cluster.Grudge.Manner;
  * Builds the iptables scripts for partitions, and parses their output. Pure.
  *
  * <p>Minos's chains have one rule per peer, which either drops or just counts the peer's packets. A
- * single packet can therefore verify a link direction, without waiting for a timeout.
+ * single packet can therefore verify a link direction, without waiting for a timeout: it shows up
+ * in a counter either way.
  */
 public final class PartitionScripts {
   /** The chain that counts or drops the packets that a node receives. */
@@ -86,7 +87,10 @@ public final class PartitionScripts {
     }
   }
 
-  /** Activates the chains, which drop nothing until {@link #setRules} fills them. Idempotent. */
+  /**
+   * Creates Minos's chains, and makes INPUT and OUTPUT jump to them. They drop nothing until {@link
+   * #setRules} fills them. Idempotent.
+   */
   static String activate() {
     return eachChain(
         """
@@ -95,7 +99,7 @@ public final class PartitionScripts {
         """);
   }
 
-  /** Deactivates the chains, but keeps their rules and counters. */
+  /** Removes the jumps to the chains, but keeps their rules and counters. */
   static String deactivate() {
     return eachChain("while $tables -w -D $1 -j $2 2>/dev/null; do :; done\n");
   }
@@ -122,8 +126,9 @@ public final class PartitionScripts {
    *
    * @param peers addresses of all other nodes, and of clients if the partition includes them
    * @param droppedSources the peers whose packets are dropped
+   * @param manner whether TCP packets from these peers vanish, or are answered by a reset
    * @param droppedTargets destinations for which outgoing packets are dropped
-   * @param controlPort see {@link minos.host.Host#controlPort}
+   * @param controlPort the port of Minos's own connection to the host, which is never blocked
    */
   static String setRules(
       Collection<String> peers,

@@ -11,8 +11,9 @@ import minos.log.MinosLog;
 import minos.text.Sha256;
 
 /**
- * Runs a store description's commands on a host, and registers their heal scripts with the guard
- * (the host's watchdog).
+ * Runs a store description's commands on a host, and registers their heal scripts with the host's
+ * watchdog, which runs them if Minos dies. {@link FaultNotInjected} stands for any failed command
+ * on the host.
  */
 record ServerCommands(RemoteHost host) {
   private static final MinosLog LOG = MinosLog.of(ServerCommands.class);
@@ -21,7 +22,7 @@ record ServerCommands(RemoteHost host) {
   /** Lets the remote timeout fire first; killing ssh or kubectl would leave the command running. */
   private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(3);
 
-  /** The exit code of a {@link HostLease#whileLeased} script after the lease has ended. */
+  /** How a {@link HostLease#whileLeased} script exits once the watchdog has begun to heal. */
   private static final int NO_LEASE_EXIT_CODE = 125;
 
   private static final String CONTEXT_HEADER = "minos: context\n";
@@ -41,7 +42,7 @@ record ServerCommands(RemoteHost host) {
       """
           .formatted(CONTEXT_HEADER);
 
-  /** See {@link minos.host.Host#runInServerEnv}. */
+  /** Runs a command in the server's environment; see {@link minos.host.Host#runInServerEnv}. */
   CommandResult run(Duration limit, List<String> command) {
     try {
       return host.access()
@@ -56,8 +57,8 @@ record ServerCommands(RemoteHost host) {
   private List<String> withTimeout(String timeoutCommand, List<String> command)
       throws FaultNotInjected {
     if (!host.access().hasServerContainer()) {
-      // The guard waits for the command, so the heal script always runs after it. "9<&-" keeps
-      // the command from inheriting the lock for which the guard waits.
+      // The watchdog waits for the command, so the heal script always runs after it. "9<&-" keeps
+      // the command from inheriting the lock for which the watchdog waits.
       return shellCommand("bash", host.whileLeased(timeoutCommand + " \"$@\" 9<&-; exit"), command);
     }
     // An image may lack sh and timeout, so wrap only a command that needs sh anyway.
@@ -70,10 +71,14 @@ record ServerCommands(RemoteHost host) {
   }
 
   private static List<String> shellCommand(String shell, String script, List<String> arguments) {
+    // The word after the script becomes its $0, and the arguments become "$@".
     return Stream.concat(Stream.of(shell, "-c", script, shell), arguments.stream()).toList();
   }
 
-  /** See {@link minos.host.Host#addPendingHeal}, and {@code run_heal} of {@code node.sh}. */
+  /**
+   * Stores a heal script on the host, with the container, user and environment in which {@code
+   * run_heal} of {@code node.sh} must run it; see {@link minos.host.Host#addPendingHeal}.
+   */
   void addPendingHeal(String script) throws FaultNotInjected {
     CommandResult context = run(CONTEXT_TIMEOUT, List.of("sh", "-c", CONTEXT_SCRIPT));
     if (context.isProgramMissing()) {

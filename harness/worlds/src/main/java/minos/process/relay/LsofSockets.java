@@ -11,8 +11,8 @@ import minos.local.LocalProgram;
 import minos.process.relay.SocketTable.Endpoint;
 
 /**
- * Emulates {@link SocketTable} with lsof on systems without /proc. The inode field holds the
- * owner's pid instead.
+ * Emulates {@link SocketTable} with lsof on systems without /proc. In each {@link Endpoint}, the
+ * field for the socket's inode holds the pid of its process instead.
  */
 final class LsofSockets {
   private static final Duration LSOF_TIMEOUT = Duration.ofSeconds(10);

@@ -27,7 +27,8 @@ final class RelayedMessageNamer {
       Pattern.compile("^HTTP/1\\.[01] (\\d{3}[^\\r]{0,30})\\r");
 
   /** Captures the command of {@code *2\r\n$3\r\nGET\r\n}. */
-  private static final Pattern REDIS = Pattern.compile("^\\*\\d+\\r\\n\\$\\d+\\r\\n([\\w.-]+)\\r");
+  private static final Pattern REDIS_COMMAND =
+      Pattern.compile("^\\*\\d+\\r\\n\\$\\d+\\r\\n([\\w.-]+)\\r");
 
   /** Captures the value of a JSON field such as {@code "type": "vote"}. */
   private static final Pattern JSON_TYPE_FIELD =
@@ -37,9 +38,9 @@ final class RelayedMessageNamer {
           Pattern.CASE_INSENSITIVE);
 
   /** Captures the first word of plain text such as {@code +PONG}. */
-  private static final Pattern WORD = Pattern.compile("^\\W{0,3}([A-Za-z_][\\w.:/-]{0,40})");
+  private static final Pattern FIRST_WORD = Pattern.compile("^\\W{0,3}([A-Za-z_][\\w.:/-]{0,40})");
 
-  private boolean isHttp;
+  private boolean hasSeenHttp;
 
   /**
    * Describes the message that begins with these bytes.
@@ -85,25 +86,25 @@ final class RelayedMessageNamer {
     String jsonType = type.find() ? type.group(1) : "";
     Matcher request = HTTP_REQUEST.matcher(text);
     if (request.find()) {
-      isHttp = true;
+      hasSeenHttp = true;
       return Optional.of((request.group(1) + " " + request.group(2) + " " + jsonType).strip());
     }
     Matcher response = HTTP_RESPONSE.matcher(text);
     if (response.find()) {
-      isHttp = true;
+      hasSeenHttp = true;
       return Optional.of(response.group(1));
     }
-    if (isHttp) {
+    if (hasSeenHttp) {
       return Optional.empty(); // The body of an earlier HTTP message.
     }
     if (!jsonType.isEmpty()) {
       return Optional.of(jsonType);
     }
-    Matcher redis = REDIS.matcher(text);
+    Matcher redis = REDIS_COMMAND.matcher(text);
     if (redis.find()) {
       return Optional.of(redis.group(1));
     }
-    Matcher word = WORD.matcher(text);
+    Matcher word = FIRST_WORD.matcher(text);
     return word.find() ? Optional.of(word.group(1)) : Optional.empty();
   }
 }

@@ -19,6 +19,9 @@ import minos.app.init.project.DescriptionText;
 record WatchedPorts(List<Map<String, Integer>> byServer) {
   static final String CLIENT = "client";
 
+  /** In a description, marks a port on which a server need not listen to count as started. */
+  private static final String OPTIONAL_PORT = "optional";
+
   /**
    * Names the ports; ports at the same index of different servers get the same name.
    *
@@ -44,6 +47,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
     return List.copyOf(byServer.getLast().keySet());
   }
 
+  /** The port with this name at each server; 0 if a server has none. */
   List<Integer> portsNamed(String name) {
     return byServer.stream().map(it -> it.getOrDefault(name, 0)).toList();
   }
@@ -60,22 +64,22 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
   }
 
   /**
-   * Writes the ports. Ports missing from the configuration are expressed as an offset from another
-   * port or from the server's number.
+   * Writes the line {@code ports:} of the description. If possible, a port that the configuration
+   * does not mention is expressed as an offset from another port or from the server's number.
    *
    * @param lastServerConfig the last server's command and config files; empty to keep the observed
    *     port numbers
    */
   void describe(DescriptionText text, String lastServerConfig) {
-    List<String> mentioned =
+    List<String> namesInConfig =
         names().stream()
             .filter(name -> lastServerConfig.contains(portsNamed(name).getLast().toString()))
             .toList();
     boolean keepsObservedPorts = lastServerConfig.isEmpty();
-    List<String> entries = new ArrayList<>(mentioned);
-    for (String name : names().stream().filter(it -> !mentioned.contains(it)).toList()) {
+    List<String> entries = new ArrayList<>(namesInConfig);
+    for (String name : names().stream().filter(it -> !namesInConfig.contains(it)).toList()) {
       Optional<String> derivedPort =
-          mentioned.stream()
+          namesInConfig.stream()
               .flatMap(base ->
                   PlaceholderFinder.offsetPlaceholder(base, portsNamed(name), portsNamed(base))
                       .stream())
@@ -86,12 +90,14 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
         continue;
       }
       if (derivedPort.isEmpty()) {
-        text.line(
-            "# %show do the servers learn the ports %s? Pass {%s} to them"
-                .formatted(OPEN_QUESTION_PREFIX, portsNamed(name), name));
+        String question =
+            "how do the servers learn the ports %s? Pass {%s} to them"
+                .formatted(portsNamed(name), name);
+        text.line("# " + OPEN_QUESTION_PREFIX + question);
       }
       entries.add(
-          "{%s: %s}".formatted(name, derivedPort.map(DescriptionText::quoted).orElse("optional")));
+          "{%s: %s}"
+              .formatted(name, derivedPort.map(DescriptionText::quoted).orElse(OPTIONAL_PORT)));
     }
     text.line("ports: " + entries);
   }

@@ -16,7 +16,8 @@ import minos.node.net.HostPort;
 import minos.raft.NodeId;
 
 /**
- * An embedded cluster's servers and addresses, persisted in {@code servers.txt} in the data folder.
+ * The servers and addresses of a cluster that {@code minos shell} runs, persisted in {@code
+ * servers.txt} in the data folder.
  *
  * <p>Each new server gets a free port and keeps it. The line {@code n6=127.0.0.1:7106 joined left}
  * means that n6 was added later and then removed.
@@ -70,10 +71,15 @@ final class ServerList {
       }
       list.write();
     }
-    long storedCount = list.entries.values().stream().filter(entry -> !entry.joinedLater()).count();
-    if (storedCount != initialCount) {
+    long storedInitialCount =
+        list.entries.values().stream().filter(entry -> !entry.joinedLater()).count();
+    if (storedInitialCount != initialCount) {
       throw new ClusterFailed(
-          folder + " has a cluster of " + storedCount + " nodes; use --nodes " + storedCount);
+          folder
+              + " has a cluster of "
+              + storedInitialCount
+              + " nodes; use --nodes "
+              + storedInitialCount);
     }
     return list;
   }

@@ -12,9 +12,10 @@ import minos.check.proof.Reason;
  * The result of a watch: a subscription to a store's changes, as in etcd. For example, <code>
  * {"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}</code> holds a put, a deletion,
  * and a progress notification for revision 12. The key is optional if there are no deletions. A
- * watch that continues a stream also has {@code "start"}, the stream's first {@code "after"}
- * revision.
+ * watch that continues the stream of earlier watch operations also has {@code "start"}: the {@code
+ * "after"} of the first of them.
  *
+ * @param operation the watch's number in the history
  * @param streamStart the field {@code "start"}; {@code Long.MIN_VALUE} if it is absent
  * @param baseRevision the field {@code "after"}: the revision that the changes follow
  * @param changes the changes in order of arrival
@@ -50,7 +51,8 @@ record WatchResult(
         throw history.badInput(
             operation, "a change is [revision, value] or [revision, value, key], not " + each);
       }
-      if (entry.size() == 1) {
+      boolean isProgressNotification = entry.size() == 1;
+      if (isProgressNotification) {
         notifications.add(new Progress(revision, changes.size()));
       } else {
         String key = entry.size() == 3 ? String.valueOf(entry.getLast()) : "";

@@ -7,13 +7,16 @@ import java.util.Optional;
 
 /**
  * Finds a shortest cycle in each strongly connected component. The cycle must contain an edge of a
- * given kind, so a BFS starts from each such edge. At the step limit, the best cycle so far is
- * returned. Each component's first BFS always completes. A <em>state</em> is a vertex of the {@link
- * FilteredDependencyGraph}.
+ * given kind, so a BFS starts from each such edge. After {@link #EXAMINED_EDGES_MAX} edges, the
+ * search settles for the best cycle so far, but each component's first BFS always completes.
+ *
+ * <p>A <em>node</em> of the graph is a transaction, or an auxiliary node that bundles edges. A
+ * <em>state</em> is a vertex of the {@link FilteredDependencyGraph}: a node, or its start or
+ * commit.
  */
 public final class CycleSearch {
-  /** The step limit: how many edges to examine across all components; about 0.1 s of work. */
-  private static final long STEPS_MAX = 10_000_000;
+  /** How many edges to examine across all components; about 0.1 s of work. */
+  private static final long EXAMINED_EDGES_MAX = 10_000_000;
 
   private static final int NO_PARENT = -1;
   private static final int MIN_CYCLE_LENGTH = 2;
@@ -28,7 +31,7 @@ public final class CycleSearch {
   private final int[] queue;
   private int queueSize;
   private int searchId;
-  private long steps;
+  private long examinedEdges;
 
   /**
    * Finds the components to search.
@@ -54,14 +57,14 @@ public final class CycleSearch {
         break;
       }
       // Keep the whole cycle if write conflicts are allowed: a subcycle may be legal.
-      shortest(component)
+      shortestCycleIn(component)
           .map(cycle -> view.allowsWriteConflicts() ? cycle : cycle.simpleSubcycle())
           .ifPresent(cycles::add);
     }
     return cycles;
   }
 
-  private Optional<Cycle> shortest(int[] component) {
+  private Optional<Cycle> shortestCycleIn(int[] component) {
     Optional<Cycle> best = Optional.empty();
     for (int state : component) {
       if (!isTransaction(state)) {
@@ -77,7 +80,8 @@ public final class CycleSearch {
           continue;
         }
         int bestLength = best.map(cycle -> cycle.links().size()).orElse(Integer.MAX_VALUE);
-        if (bestLength <= MIN_CYCLE_LENGTH || (best.isPresent() && steps > STEPS_MAX)) {
+        if (bestLength <= MIN_CYCLE_LENGTH
+            || (best.isPresent() && examinedEdges > EXAMINED_EDGES_MAX)) {
           return best;
         }
         Optional<Cycle> shorter = shortestThrough(state, edge, next, bestLength);
@@ -125,7 +129,7 @@ public final class CycleSearch {
   private void expand(int state) {
     int end = graph.endOfEdges(view.node(state));
     for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
-      steps++;
+      examinedEdges++;
       int next = view.targetState(state, edge);
       if (next != FilteredDependencyGraph.NONE
           && lastSearchIdByState[next] != searchId

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The justification for an edge that {@link OrderSearch} inferred or guessed.
+ * The justification for an edge (one transaction precedes another) that {@link OrderSearch}
+ * inferred, or guessed in its backtracking search.
  *
  * @param guesses the indices of the guesses that the edge relies on
  * @param transactions the transactions involved, without duplicates

@@ -8,9 +8,10 @@ import minos.history.Values;
 
 /**
  * The list state of a store that runs transactions serially. The longest read of a list gives its
- * append order; unread appends came later. A step is one read or append of a transaction, and a
- * version is a prefix of a list. Versions are numbered across all keys. Each key's range starts
- * with the empty list and ends with one version for all unread appends.
+ * append order; appends that no read returned ("unread") came later. A step is one read or append
+ * of a transaction, and a version is a prefix of a list. Versions are numbered across all keys.
+ * Each key's range of numbers starts with the empty list and ends with one version for all unread
+ * appends.
  */
 final class ListStoreState implements SerialOrderSearch.StoreState {
   /** The empty list, and the version for all unread appends. */
@@ -63,7 +64,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   /**
    * Numbers the versions of a list.
    *
-   * @param lengths the length of each list, by value number
+   * @param lengths the length of each list, by value id
    * @param appendByValue a scratch array for the step that appends each value
    */
   private void numberVersions(int key, int[] lengths, int[] appendByValue) {
@@ -78,7 +79,8 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
         longestRead = value;
       }
     }
-    if (lengths[longestRead] > end - byKey.start(key)) {
+    int stepCount = end - byKey.start(key);
+    if (lengths[longestRead] > stepCount) {
       hasImpossibleRead = true; // more elements than appends; would overflow the version arrays
       return;
     }
@@ -168,7 +170,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     }
   }
 
-  /** There is never an alternative: the reads fix the order of the appends. */
+  /** Moving an applied transaction never helps: the reads fix the order of the appends. */
   @Override
   public int alternative(int transaction, int blocker) {
     return IMPOSSIBLE;

@@ -32,7 +32,7 @@ public final class Transactions {
    * The data of the transactions, apart from their steps.
    *
    * @param operations for each transaction, its operation in the columns
-   * @param keyIds numbers the keys, which it knows by their ids in the columns' table of values
+   * @param keyIds maps between a key's number, counted from 0, and its value id in {@code columns}
    * @param hasReads whether any committed transaction has a read
    * @param noun the word for a transaction in messages
    */
@@ -88,7 +88,7 @@ public final class Transactions {
     return new Transactions(metadata, newValues, newSteps);
   }
 
-  /** Whether the keys have lists; otherwise they are registers. */
+  /** Whether the keys hold lists; otherwise they are registers. */
   public boolean hasListValues() {
     return metadata.hasListValues();
   }
@@ -225,7 +225,8 @@ public final class Transactions {
   }
 
   /**
-   * The transaction that completed last. Uncommitted transactions are compared by invocation time.
+   * The transaction that completed last. For an uncommitted transaction, its invocation counts as
+   * its end.
    */
   public int lastToEnd(List<Integer> candidates) {
     return candidates.stream()

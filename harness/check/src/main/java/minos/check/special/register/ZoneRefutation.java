@@ -13,7 +13,8 @@ import minos.check.special.FirstContradictionFinder;
 
 /**
  * Finds the shortest prefix of a register's history that {@link ZoneCheck} rejects as not
- * linearizable. It rejects all longer prefixes, too.
+ * linearizable. That check rejects all longer prefixes, too, so bisection works. A call is an
+ * operation on the register; an event is an invocation or a return, numbered in time order.
  */
 public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneCheck zones) {
   private static final int SHRINKABLE_CALLS_MAX = 64;
@@ -29,7 +30,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
   /**
    * Searches backward from a known contradiction to the earliest failing event.
    *
-   * @param input the zone check's calls, as search input
+   * @param input the calls that {@code zones} has checked, and the register's transitions
    */
   public static EarliestViolation findEarliest(
       CallsByObject.SearchInput input, ZoneCheck zones, BitSet contradiction, SearchBudget budget) {
@@ -50,14 +51,15 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
                     .map(core -> lastReturn(core, lastEvent))
                     .orElse(OptionalInt.empty()));
     BitSet core = zones.contradiction(firstFailingEvent).orElseThrow();
-    int call = calls.callAt(firstFailingEvent);
+    int violatingCall = calls.callAt(firstFailingEvent);
     List<String> possibleValues =
-        zones.possibleValuesAt(call).stream()
+        zones.possibleValuesAt(violatingCall).stream()
             .limit(REPORTED_STATES_MAX)
             .mapToObj(register::describe)
             .toList();
     return new EarliestViolation(
-        new SearchResult.NotLinearizable(call, possibleValues), shrinkCore(core, call, budget));
+        new SearchResult.NotLinearizable(violatingCall, possibleValues),
+        shrinkCore(core, violatingCall, budget));
   }
 
   /** The event by which all calls of a contradiction have returned, but no later than the limit. */

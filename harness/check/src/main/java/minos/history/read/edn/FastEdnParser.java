@@ -97,9 +97,10 @@ final class FastEdnParser {
   private int readFieldName() {
     scanner.expect(':');
     int field = scanner.readFieldBit();
-    scanner.canParseFast &=
+    boolean nameEndsHere =
         scanner.position < scanner.end
             && FastEdnValueReader.isBlank(scanner.bytes[scanner.position]);
+    scanner.canParseFast &= nameEndsHere;
     valueReader.skipBlanks();
     return field;
   }

@@ -14,12 +14,11 @@ public final class FastScanner {
   /** Returned for a value that needs the slow parser; {@link #canParseFast} is then false. */
   public static final int NEEDS_SLOW_PARSER = -1;
 
-  /** The maximum list nesting: a transaction lists steps, and a step may contain a list. */
+  /** The maximum list nesting: a transaction lists reads, and a read may return a list. */
   public static final int DEPTH_MAX = 4;
 
-  /** A bit for each standard field of an event. */
+  // A bit for each standard field of an op.
   public static final int INDEX = 1;
-
   public static final int TIME = 2;
   public static final int PROCESS = 4;
   public static final int TYPE = 8;
@@ -189,6 +188,7 @@ public final class FastScanner {
     expect('"');
     int start = position;
     while (position < end && bytes[position] != '"') {
+      // Bytes outside ASCII are negative, so they fail the first test, too.
       canParseFast &= bytes[position] >= ' ' && bytes[position] != '\\';
       position++;
     }
