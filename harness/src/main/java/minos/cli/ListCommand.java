@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code minos list}: lists workloads, systems, faults, flaws and models. */
+/** {@code minos list}: lists workloads, systems, faults, flaws (bugs to plant) and models. */
 @Command(
     name = "list",
     header = "List workloads, systems, faults, flaws and models.",
@@ -73,7 +73,7 @@ final class ListCommand implements Callable<Integer> {
       description = "List only what applies to the store that this file describes.")
   private @Nullable String program;
 
-  /** Names with their meanings, under a heading. */
+  /** A heading, and a map from each name to its explanation. */
   private record TopicTable(String heading, Map<String, String> entries) {}
 
   ListCommand(Console console, InstalledExtensions extensions) {
@@ -290,7 +290,8 @@ final class ListCommand implements Callable<Integer> {
     }
     int width = entries.keySet().stream().mapToInt(String::length).max().orElse(0);
     // Do not wrap piped output, so that grep finds whole entries.
-    int columns = console.live() ? console.columns() : Integer.MAX_VALUE;
+    boolean isTerminal = console.live();
+    int columns = isTerminal ? console.columns() : Integer.MAX_VALUE;
     console.say(heading);
     entries.forEach((name, summary) -> {
       String prefix = "  " + name + " ".repeat(width - name.length()) + "  ";

@@ -24,8 +24,8 @@ public record OccurrenceShrinker(
     RecordedRun recorded, Workload workload, SystemUnderTest system, ShrinkDeadline deadline) {
 
   /**
-   * Returns the occurrence with a scenario attached. The scenario is the whole run if no smaller
-   * run fails before the deadline.
+   * Returns the occurrence (a finding, as seen in one run) with a scenario attached. The scenario
+   * is the whole run if no smaller run fails before the deadline.
    */
   public Occurrence shrink(Occurrence occurrence) throws FileAccessException {
     if (deadline.hasExpired()) {

@@ -22,7 +22,8 @@ public final class RetryWithoutDamage {
   private RetryWithoutDamage() {}
 
   /**
-   * Returns the retry with the recorded faults; unchanged if all damaged nodes restarted.
+   * Returns a copy of {@code retry} that injects the recorded faults without their damage; {@code
+   * retry} itself if all damaged nodes restarted.
    *
    * @param unknownRun the run that is retried because its verdict was unknown
    */
@@ -46,8 +47,9 @@ public final class RetryWithoutDamage {
             .toList();
     FaultScript script = new FaultScript(FaultScript.SHRUNK_SOURCE, faults).withoutConflicts();
     FaultSelection selected = retry.test().faults();
-    // Keep the selected names, which withScript replaces. With --faults available, the verdict then
-    // does not become unknown just because the retry misses one of the recorded crash points.
+    // withScript replaces the names given with --faults, so restore them. With "--faults
+    // available", the verdict then does not become unknown just because the retry misses one of the
+    // recorded crash points.
     return retry.with(
         retry.test().with(selected.withScript(Optional.of(script)).withNames(selected.names())));
   }

@@ -131,14 +131,15 @@ public final class LivenessChecker {
    * between leader messages, so an earlier pause may have used up this grace period.
    */
   public void afterResume(ObservedServer server, RaftCore.Status before) {
-    Long heardAt = lastHeardLeaderAt.get(server.id());
-    if (heardAt == null) {
+    Long leaderHeardAtNanos = lastHeardLeaderAt.get(server.id());
+    if (leaderHeardAtNanos == null) {
       return;
     }
     // A server detects a pause if its election timeout is overdue by the threshold. That timeout is
-    // random, so the shortest one says when it may detect a pause, and the longest when it must.
+    // random: its minimum gives the silence after which the server may detect a pause, and its
+    // maximum the silence after which it must.
     long pauseThresholdNanos = ELECTION_TIMEOUT_MIN_NANOS / 2;
-    long silentNanos = server.monotonicNanos() - heardAt;
+    long silentNanos = server.monotonicNanos() - leaderHeardAtNanos;
     boolean mayDetectPause = silentNanos >= ELECTION_TIMEOUT_MIN_NANOS + pauseThresholdNanos;
     boolean mustDetectPause = silentNanos >= ELECTION_TIMEOUT_MAX_NANOS + pauseThresholdNanos;
     if (!mayDetectPause) {
@@ -233,10 +234,10 @@ public final class LivenessChecker {
   }
 
   private boolean hasLiveLeader(ObservedServer server, RaftCore.Status before) {
-    Long heardAt = lastHeardLeaderAt.get(server.id());
+    Long leaderHeardAtNanos = lastHeardLeaderAt.get(server.id());
     return before.role() == Role.LEADER
         || (before.leader().isPresent()
-            && heardAt != null
-            && server.monotonicNanos() - heardAt < ELECTION_TIMEOUT_MIN_NANOS);
+            && leaderHeardAtNanos != null
+            && server.monotonicNanos() - leaderHeardAtNanos < ELECTION_TIMEOUT_MIN_NANOS);
   }
 }

@@ -105,7 +105,7 @@ public final class RaftCore {
   private void onStepDown(LeaderState oldLeadership) {
     election.restartTimer();
     transfers.onStepDown(oldLeadership.term());
-    // Only a planted flaw lets a deposed leader go on in the new term.
+    // Only a planted bug lets a deposed leader keep sending in the new term.
     if (oldLeadership.term() != server.term()
         && server.rules().leadsIn(server.term(), oldLeadership.term())) {
       replication.sendInNewTerm(oldLeadership);
@@ -155,7 +155,7 @@ public final class RaftCore {
     } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
       heldRequests.read(request, allowsFollower);
     } else {
-      reads.serveLocally(request); // only with a planted flaw
+      reads.serveLocally(request); // only with a planted bug
     }
   }
 
@@ -247,7 +247,9 @@ public final class RaftCore {
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
     boolean isFromCurrentLeader = tryAcceptLeader(from, request);
     if (!isFromCurrentLeader || !fullDisk.accepts(request)) {
-      return; // a stale leader was rejected; the current one retries what the disk cannot take
+      // Either the sender is stale and has been rejected, or the disk is full and the leader will
+      // retry.
+      return;
     }
     long matchIndex = appendEntries.onRequest(from, request);
     boolean logsMatch = matchIndex >= 0;

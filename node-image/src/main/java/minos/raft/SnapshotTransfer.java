@@ -7,10 +7,13 @@ import java.util.Optional;
  * sent in chunks, which the follower requests in turn.
  */
 final class SnapshotTransfer {
-  /** The heartbeat round in a reply that answers no particular request, and so confirms no read. */
+  /**
+   * A reply echoes its request's heartbeat round, which lets the leader confirm reads. A reply to
+   * no particular request has this round, and confirms none.
+   */
   private static final long UNSOLICITED_ROUND = 0;
 
-  /** In place of the number of a disk write that a message must wait for. */
+  /** A message can wait for a numbered disk write; with this number, it is sent at once. */
   private static final long NO_WRITE = 0;
 
   private final ServerState server;
@@ -96,8 +99,8 @@ final class SnapshotTransfer {
 
   /** Receives a chunk of a snapshot from the current leader. */
   void onRequest(NodeId leader, Message.InstallRequest request) {
-    SnapshotMetadata offered = request.mark();
-    EntryId last = offered.last();
+    SnapshotMetadata offeredSnapshot = request.mark();
+    EntryId last = offeredSnapshot.last();
     if (hasEntry(last)) {
       // The snapshot is not needed, but it proves that its entries are committed.
       server.commitUpTo(Math.max(server.commitIndex(), last.index()));
@@ -107,11 +110,11 @@ final class SnapshotTransfer {
     IncomingSnapshot current =
         incoming
             .filter(transfer -> transfer.staysValidAfter(request))
-            .orElseGet(() -> new IncomingSnapshot(request.term(), offered));
+            .orElseGet(() -> new IncomingSnapshot(request.term(), offeredSnapshot));
     incoming = Optional.of(current);
     if (current.isNextChunk(request, rules)) {
       current.beginStoring();
-      server.emit(new Effect.StoreChunk(offered, request.chunk()));
+      server.emit(new Effect.StoreChunk(offeredSnapshot, request.chunk()));
     } else if (!current.isStoring()) {
       requestNextChunk(leader, current, request.round());
     }
@@ -167,7 +170,7 @@ final class SnapshotTransfer {
       server.commitUpTo(Math.max(server.commitIndex(), metadata.index()));
       compaction.onReceived(metadata, bytes);
     } else {
-      server.installSnapshot(metadata, keepsSuffix); // only a planted bug keeps later entries
+      server.installSnapshot(metadata, keepsSuffix); // keepsSuffix is false, barring a planted bug
       compaction.onInstalled(bytes);
     }
     leaderToAnswer().ifPresent(leader -> acknowledge(leader, metadata.index(), UNSOLICITED_ROUND));
@@ -191,10 +194,10 @@ final class SnapshotTransfer {
   private void acknowledge(NodeId leader, long index, long round) {
     UnsyncedWrites writes = server.unsyncedWrites();
     boolean isInDurableSnapshot = index <= server.snapshotIndex();
-    long logWrite = isInDurableSnapshot ? NO_WRITE : writes.pendingLogWrite(index);
-    long afterWrite =
-        rules.acknowledgementLeavesAfter(Math.max(writes.pendingVoteWrite(), logWrite));
+    long logWriteNumber = isInDurableSnapshot ? NO_WRITE : writes.pendingLogWrite(index);
+    long awaitedWriteNumber =
+        rules.acknowledgementLeavesAfter(Math.max(writes.pendingVoteWrite(), logWriteNumber));
     Message reply = new Message.AppendReply(server.term(), /* matched= */ true, index, round);
-    server.emit(new Effect.Send(leader, reply, afterWrite));
+    server.emit(new Effect.Send(leader, reply, awaitedWriteNumber));
   }
 }

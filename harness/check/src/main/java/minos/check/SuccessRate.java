@@ -41,28 +41,28 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
     }
     Map<String, Counts> counts = new TreeMap<>();
     Map<String, String> errors = new TreeMap<>();
-    for (int f = 0; f < countsByNameAndOutcome.length; f++) {
-      long[] byOutcome = countsByNameAndOutcome[f];
+    for (int nameId = 0; nameId < countsByNameAndOutcome.length; nameId++) {
+      long[] byOutcome = countsByNameAndOutcome[nameId];
       long invoked =
           byOutcome[Columns.OK]
               + byOutcome[Columns.FAIL]
               + byOutcome[Columns.INFO]
               + byOutcome[Columns.OPEN];
-      String name = columns.fAt(f);
+      String name = columns.fAt(nameId);
       counts.put(
           name,
           new Counts(
               invoked, byOutcome[Columns.OK], byOutcome[Columns.FAIL], byOutcome[Columns.INFO]));
       if (byOutcome[Columns.OK] == 0) {
-        firstError(columns, f).ifPresent(error -> errors.put(name, error));
+        firstError(columns, nameId).ifPresent(error -> errors.put(name, error));
       }
     }
     return new SuccessRate(counts, errors);
   }
 
-  private static Optional<String> firstError(Columns columns, int f) {
+  private static Optional<String> firstError(Columns columns, int nameId) {
     return IntStream.range(0, columns.size())
-        .filter(operation -> columns.f(operation) == f)
+        .filter(operation -> columns.f(operation) == nameId)
         .mapToObj(operation -> columns.operation(operation).completion())
         .flatMap(Optional::stream)
         .map(SuccessRate::error)

@@ -55,6 +55,7 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
     this(drops, Manner.DROP);
   }
 
+  /** A copy that cuts the same links in another manner. */
   public Grudge in(Manner newManner) {
     return new Grudge(drops, newManner);
   }

@@ -66,7 +66,8 @@ public sealed interface FaultValue {
   /** The links that a partition cuts; the fault type decides how packets are dropped. */
   record CutLinks(Grudge grudge) implements FaultValue {
     public CutLinks {
-      grudge = grudge.in(Grudge.Manner.DROP); // so that equal links give equal values
+      // Normalize the manner of dropping, so that equal links give equal values.
+      grudge = grudge.in(Grudge.Manner.DROP);
     }
 
     @Override
@@ -83,7 +84,10 @@ public sealed interface FaultValue {
     }
   }
 
-  /** The packet fault's strength per node, in the unit of its {@link minos.cluster.Trouble}. */
+  /**
+   * The packet fault's strength per node, in the unit that {@link minos.cluster.Trouble} defines
+   * for this kind of packet fault.
+   */
   record PacketFaultAmounts(Map<String, Long> byNode) implements FaultValue {
     @Override
     public Set<String> nodes() {

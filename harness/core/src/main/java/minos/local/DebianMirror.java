@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the Debian mirror among apt's sources. The name of a release (apt's "suite") does not
- * identify it: other vendors also use {@code bookworm} or {@code stable}.
+ * identify the mirror: other vendors also use {@code bookworm} or {@code stable}.
  */
 public final class DebianMirror {
   /** The {@code apt-get indextargets} format that prints each source with its origin. */
@@ -21,8 +21,8 @@ public final class DebianMirror {
 
   /**
    * Returns the source whose origin is Debian. Most containers have no package lists, and so no
-   * origins. The fallbacks are a source with an {@code -updates} suite, then a path ending in
-   * {@code debian}, then any source without an origin.
+   * origins. The fallback is a source without an origin: preferably one with an {@code -updates}
+   * suite, or else one whose path ends in {@code debian}.
    *
    * @param uris the output of {@code apt-get --print-uris update}
    * @param origins lines in the {@link #ORIGIN_FORMAT}

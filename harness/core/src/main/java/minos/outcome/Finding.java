@@ -113,10 +113,11 @@ public record Finding(
 
   /**
    * Whether another finding is the same bug. Compares the signatures if this one is {@linkplain
-   * #hasSpecificSignature specific}, and otherwise usually just the checks that failed.
+   * #hasSpecificSignature specific}, or if this is a hang and the other signature is not specific
+   * either. Otherwise compares only the checks that failed.
    */
   public boolean isSameBugAs(Finding other) {
-    // Without stacks, the signature still distinguishes a hung replica from a hung cluster.
+    // Even without stack traces, the signature distinguishes a hung replica from a hung cluster.
     boolean comparesSignatures =
         hasSpecificSignature() || (kind() == Kind.HANG && !other.hasSpecificSignature());
     return comparesSignatures ? signature.equals(other.signature) : check == other.check;

@@ -12,7 +12,7 @@ import minos.run.RunOptions;
 public final class HostsOption {
   /**
    * An ssh destination with an optional address: {@code admin@db1=10.0.0.1}. It must not start with
-   * a dash.
+   * a dash, which ssh would take for an option.
    */
   private static final Pattern HOST = Pattern.compile("\\w[\\w.@-]*(=\\d{1,3}(\\.\\d{1,3}){3})?");
 
@@ -38,15 +38,16 @@ public final class HostsOption {
   /** Returns one host for each node; none if the world needs no hosts. */
   public static List<String> forNodes(RunDescription options, World world, int nodes)
       throws BadArguments {
-    int count = options.get(RunOptions.HOSTS).size();
+    int hostCount = options.get(RunOptions.HOSTS).size();
     if (!world.needsHosts()) {
-      BadArguments.unless(count == 0, "--hosts does not apply in " + world.label() + "; drop --in");
+      BadArguments.unless(
+          hostCount == 0, "--hosts does not apply in " + world.label() + "; drop --in");
       return List.of();
     }
-    BadArguments.unless(count > 0, "--in ssh needs machines; add --hosts n1,n2,n3");
+    BadArguments.unless(hostCount > 0, "--in ssh needs machines; add --hosts n1,n2,n3");
     BadArguments.unless(
-        nodes <= count,
-        "--hosts: %d nodes need %d machines, not %d".formatted(nodes, nodes, count));
+        nodes <= hostCount,
+        "--hosts: %d nodes need %d machines, not %d".formatted(nodes, nodes, hostCount));
     return List.copyOf(validated(options).subList(0, nodes));
   }
 }

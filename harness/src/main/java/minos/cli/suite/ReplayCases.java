@@ -39,7 +39,10 @@ record ReplayCases(
     SuitePlan plan, List<Quarantine> quarantine, CaseParser parser, SuiteFolder folder) {
   private static final int REPLAYS_MAX = 100;
 
-  /** The number of runs for a scenario that has never reproduced, where a pass proves little. */
+  /**
+   * The number of runs for a scenario that has never reproduced its bug; few, since a pass proves
+   * little.
+   */
   private static final int UNCONFIRMED_RUNS = 2;
 
   private static final List<RunOption<?>> INHERITED_OPTIONS =
@@ -89,12 +92,12 @@ record ReplayCases(
             .withValidRunLimit(replayCount(finding)));
     // Also replay with plain kills in place of faults such as power losses. That distinguishes a
     // missing fsync from a store that loses all its data on restart.
-    Scenario weaker = withPlainKills(scenario);
+    Scenario weakened = withPlainKills(scenario);
     boolean hasKnownTrigger = finding.key().trigger().isPresent();
     if (finding.isOpen()
         && hasKnownTrigger
-        && !weaker.faultGroups().equals(scenario.faultGroups())) {
-      cases.add(asCase(finding, weaker, templateCase, /* isWeakened= */ true));
+        && !weakened.faultGroups().equals(scenario.faultGroups())) {
+      cases.add(asCase(finding, weakened, templateCase, /* isWeakened= */ true));
     }
     return cases;
   }
@@ -110,10 +113,10 @@ record ReplayCases(
   private static Scenario withPlainKills(Scenario scenario) {
     FaultSelection faults = scenario.test().faults();
     Optional<FaultScript> script = faults.script();
-    Optional<FaultScript> weaker =
+    Optional<FaultScript> weakened =
         script.map(it ->
             new FaultScript(it.source(), WeakerFaults.withPlainKills(it.entries()), it.repeats()));
-    return scenario.withTest(scenario.test().with(faults.withScript(weaker)));
+    return scenario.withTest(scenario.test().with(faults.withScript(weakened)));
   }
 
   private static int replayCount(TrackedFinding finding) {
@@ -130,6 +133,7 @@ record ReplayCases(
       throws BadArguments, FileAccessException {
     Test test = scenario.test();
     Deployment recorded = test.deployment();
+    // Copies latency, swarm mode, node numbers and roles, but no program, image or variables.
     Deployment withoutStoredProgram =
         new Deployment(
                 recorded.system(),

@@ -28,8 +28,8 @@ import minos.report.picture.RecordedTimes;
 public record OperationTimes(List<OperationSpan> spans) {
   /**
    * Returns a formatter for the operations that {@code reason} cites, or empty if their printed
-   * times are not distinct. That happens in histories without times, and with in-memory calls that
-   * take microseconds.
+   * times are not distinct and nonzero. That happens in histories without times, and with in-memory
+   * calls that take microseconds.
    *
    * @param history empty if only the contradiction is available
    * @param contradictionSpans the contradiction's operations, with their display times

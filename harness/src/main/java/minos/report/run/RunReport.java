@@ -201,6 +201,7 @@ public record RunReport(
     if (contradiction.isEmpty() || outcome().findingsOf(RunCheck.BALLAST).isEmpty()) {
       return spans;
     }
+    // Ballast operations are numbered after the history's operations.
     long lastHistoryIndex = spans.isEmpty() ? -1 : spans.getLast().index();
     Stream<OperationSpan> ballast =
         contradiction.get().operations().stream().filter(span -> span.index() > lastHistoryIndex);

@@ -67,8 +67,8 @@ record DriverCalls<D>(
       Object result = call.call(driver, key, op.value());
       return StoreOperations.mayHaveResult(name) ? toHistoryValue(result) : op.value();
     } catch (IllegalArgumentException | AssertionError | LinkageError e) {
-      // Wrap these as failures of the driver. The caller would mistake an IllegalArgumentException
-      // for a bug in the workload.
+      // Wrap these as failures of the driver. Unwrapped, an IllegalArgumentException would look
+      // to the caller like a bug in the workload.
       throw new IOException(e);
     }
   }

@@ -9,7 +9,8 @@ import minos.local.CommandResult;
 
 /**
  * The place where one server runs, such as a container or a machine. Network and clock faults need
- * nothing else from a world.
+ * nothing else from a world. {@link FaultNotInjected} here means that a command on the host failed,
+ * whether or not it was part of a fault.
  */
 public interface Host {
   /** The name of its node: {@code n1}. */

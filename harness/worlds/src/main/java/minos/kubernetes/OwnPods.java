@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 
 /**
- * Pods that Minos creates itself, in a temporary namespace.
+ * Pods that Minos creates itself, in a temporary namespace. Any failure of kubectl is thrown as
+ * {@link FaultNotInjected}.
  *
  * @param specs each node's pod spec
  * @param storageClass the default storage class; if empty, data is lost with its pod

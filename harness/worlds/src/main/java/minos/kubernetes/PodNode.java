@@ -117,6 +117,7 @@ public final class PodNode extends RemoteNode {
     super.start();
   }
 
+  /** Closes the port forwarding and heals the pod; returns a message if faults may remain. */
   @Override
   public Optional<String> release() {
     portForward.close();

@@ -38,9 +38,9 @@ public interface SimSystem<P extends SimProgram> {
 
   /**
    * Called after each step of a node: its start, a message, a request or a timer. It must not
-   * change the node. If the step has called a blocking fsync, the check waits until that has
-   * completed, and is dropped if the node dies before. So record what the invariants compare across
-   * nodes here, not during the step.
+   * change the node. If the step has called a blocking fsync, the check waits until the fsync has
+   * completed, and is dropped if the node dies first. So if an invariant compares the states of
+   * several nodes, record each state in this method, not during the step.
    *
    * @throws AssertionError if an invariant is violated, with a message such as {@code Election
    *     Safety: n1 and n2 lead in term 3}; the run is then invalid
@@ -79,8 +79,8 @@ public interface SimSystem<P extends SimProgram> {
   }
 
   /**
-   * How often nodes with a planted flaw have behaved differently from correct ones; empty if there
-   * is no flaw, or if that is unknown.
+   * How often nodes with a flaw (a planted bug) have behaved differently from correct ones; empty
+   * if there is no flaw, or if that is unknown.
    */
   default OptionalLong flawDeviations() {
     return OptionalLong.empty();

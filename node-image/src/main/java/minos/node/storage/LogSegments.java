@@ -28,8 +28,8 @@ public final class LogSegments {
   /** Segments start at 1/16 of the maximum size, and double until they reach it. */
   private static final int FIRST_SEGMENT_DIVISOR = 16;
 
-  /** Above this segment number, {@link #capacity} skips its shift, which could overflow. */
-  private static final int SHIFTED_NUMBER_MAX = 16;
+  /** Later segments simply get the maximum size, since further doubling could overflow. */
+  private static final int LAST_DOUBLED_SEGMENT = 16;
 
   private final Disk disk;
   private final int maxBytes;
@@ -77,7 +77,7 @@ public final class LogSegments {
   /** The size of the segment with this number. */
   long capacity(long number) {
     long firstSegmentBytes = Math.max(SegmentHeader.BYTES, maxBytes / FIRST_SEGMENT_DIVISOR);
-    return number > SHIFTED_NUMBER_MAX
+    return number > LAST_DOUBLED_SEGMENT
         ? maxBytes
         : Math.min(maxBytes, firstSegmentBytes << (number - 1));
   }
@@ -140,6 +140,7 @@ public final class LogSegments {
     return capacity(nextNumber);
   }
 
+  /** Returns the error message if a write fails; empty on success. */
   private Optional<String> zeroFillSpare(long capacityBytes, Runnable betweenChunks)
       throws IOException {
     try (Disk.File spare = disk.open(SPARE_FILE)) {
@@ -158,8 +159,8 @@ public final class LogSegments {
   }
 
   /**
-   * Creates the next segment; the file is durable when this returns. Its length never changes, so a
-   * truncated file is noticed.
+   * Creates the next segment; the file is durable when this returns. Its header records its length,
+   * which never changes, so that truncation is noticed.
    *
    * @param requiredBytes the bytes needed for records; a shorter spare is extended
    */

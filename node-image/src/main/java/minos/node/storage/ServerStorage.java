@@ -33,7 +33,7 @@ public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredSt
 
   @Override
   public void close() throws IOException {
-    try (log) {
+    try (log) { // closes the log even if closing the snapshots fails
       snapshots.close();
     }
   }

@@ -109,7 +109,7 @@ public final class RaftKvMembers implements Members {
       clients.add(cluster.open(nextAdminProcess++));
       clients.getLast().invoke(operation(request), answer::complete);
     }
-    boolean ignored =
+    boolean unusedAllAnswered =
         cluster.await(REQUEST_TIMEOUT, () -> answers.stream().allMatch(CompletableFuture::isDone));
     List<Completion> completions =
         answers.stream().map(answer -> answer.getNow(NO_ANSWER)).toList();

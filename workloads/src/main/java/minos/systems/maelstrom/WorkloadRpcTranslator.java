@@ -143,8 +143,8 @@ record WorkloadRpcTranslator(String workload) {
   /**
    * Converts a node's answer to the operation's outcome.
    *
-   * <p>A definite error gives FAIL. Any other error gives INFO, or FAIL for reads. A missing key is
-   * a valid answer to a read.
+   * <p>A definite error gives FAIL. Any other error gives INFO, or FAIL for reads. In lin-kv, the
+   * error "key does not exist" is a successful read of null.
    */
   Completion completion(Op op, String node, JsonNode body) {
     if (!body.path("type").asText().equals("error")) {

@@ -157,8 +157,8 @@ public final class CheckFindings {
    * Adds a violation if the ordering constraints form a cycle.
    *
    * @param format the message, with a placeholder for the cycle's operations
-   * @param order a graph whose "transactions" are operations, with a {@link DependencyGraph#WR}
-   *     edge for each constraint
+   * @param order the constraints, in the graph type of the transaction checkers: each operation
+   *     takes the place of a transaction, and each constraint is a {@link DependencyGraph#WR} edge
    */
   public void checkAcyclic(
       String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {
@@ -169,7 +169,7 @@ public final class CheckFindings {
       addViolation(
           Reason.of(format)
               .formatted(Reason.join(", ", operations.stream().map(describe).toList())),
-          Collections.max(operations),
+          /* offender= */ Collections.max(operations),
           operations.stream().mapToInt(Integer::intValue).toArray());
     }
   }

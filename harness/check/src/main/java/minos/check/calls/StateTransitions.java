@@ -96,8 +96,8 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
         return values.afterPrefix(calls);
       }
     }
-    // Strings that are no prefix of an observed one normally share a state id. But future calls may
-    // observe any string, so pass no calls, which turns that merging off.
+    // Normally, all string states that are not a prefix of any observed string share one id. But
+    // future calls may observe any string, so turn that merging off by passing no calls.
     ObservedStrings withoutMerging = new ObservedStrings(model, List.of());
     MemoizedTransitions<S> transitions = new MemoizedTransitions<>(model, kinds, withoutMerging);
     List<Integer> startIds = starts.stream().map(transitions::intern).toList();

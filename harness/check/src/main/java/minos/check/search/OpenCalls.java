@@ -5,8 +5,9 @@ import minos.check.calls.Calls;
 /**
  * The calls that were invoked and have not yet returned, in the order in which they will return.
  * Excludes crashed calls (unknown outcome). Each has a slot: its bit index in a search
- * configuration. Calls of one kind are identical, so they are linearized in return order. A
- * parameter {@code i} is an index into the open calls.
+ * configuration (a model state plus the calls that have taken effect). Identical calls form a
+ * <em>kind</em>, and are linearized in return order. A parameter {@code i} is an index into the
+ * open calls.
  */
 final class OpenCalls {
   /** The index of the open call that returns next. */
@@ -20,15 +21,15 @@ final class OpenCalls {
   private final int[] latestSlotOfKind;
 
   /**
-   * For each kind, the {@link #round} (call of {@link #linkKinds}) that set {@link
-   * #latestSlotOfKind}. Entries of earlier rounds count as unset.
+   * For each kind, the {@link #linkPass} (call of {@link #linkKinds}) that set {@link
+   * #latestSlotOfKind}. Entries of earlier passes count as unset.
    */
-  private final int[] roundOfLatestSlot;
+  private final int[] passOfLatestSlot;
 
   private final long[] exactMask;
   private final boolean[] needsExactMatch;
   private int size;
-  private int round;
+  private int linkPass;
   private boolean areKindsLinked;
 
   /**
@@ -42,7 +43,7 @@ final class OpenCalls {
     returned = allCalls.returned();
     slotOf = new int[allCalls.size()];
     latestSlotOfKind = new int[allCalls.kindCount()];
-    roundOfLatestSlot = new int[allCalls.kindCount()];
+    passOfLatestSlot = new int[allCalls.kindCount()];
     int slotCount = assignSlots(allCalls);
     calls = new int[slotCount];
     previousSlotOfKind = new int[slotCount];
@@ -73,7 +74,8 @@ final class OpenCalls {
   /**
    * The slots of calls that are neither reads nor writes, such as compare-and-sets. One
    * configuration can replace another only if their bits in these slots are equal; see {@link
-   * SearchConfigurationSet}. In other slots, a set bit may also stand in for a clear one.
+   * SearchConfigurationSet}. In the other slots, the replacing configuration may have additional
+   * bits set.
    */
   long[] exactMask() {
     return exactMask;
@@ -141,6 +143,7 @@ final class OpenCalls {
     return kindOf[calls[i]];
   }
 
+  /** The position of the call's return among all events. */
   int returned(int i) {
     return returned[calls[i]];
   }
@@ -162,15 +165,16 @@ final class OpenCalls {
     if (!areKindsLinked) {
       linkKinds();
     }
-    return roundOfLatestSlot[kind] == round ? latestSlotOfKind[kind] : -1;
+    return passOfLatestSlot[kind] == linkPass ? latestSlotOfKind[kind] : -1;
   }
 
   private void linkKinds() {
-    round++;
+    linkPass++;
     for (int i = 0; i < size; i++) {
-      previousSlotOfKind[i] = roundOfLatestSlot[kind(i)] == round ? latestSlotOfKind[kind(i)] : -1;
+      previousSlotOfKind[i] =
+          passOfLatestSlot[kind(i)] == linkPass ? latestSlotOfKind[kind(i)] : -1;
       latestSlotOfKind[kind(i)] = slot(i);
-      roundOfLatestSlot[kind(i)] = round;
+      passOfLatestSlot[kind(i)] = linkPass;
     }
     areKindsLinked = true;
   }

@@ -5,7 +5,10 @@ import java.util.List;
 
 /** Reports which nodes are leaders. */
 public interface LeaderSource {
-  /** The default of {@link #takeover}, for systems that elect a leader in less than a second. */
+  /**
+   * The default failover time ({@link #takeover}), for systems that elect a leader in less than a
+   * second.
+   */
   Duration USUAL_TAKEOVER = Duration.ofSeconds(3);
 
   /** Whether the run must poll {@link #primaries} to learn who leads, and record the answers. */
@@ -25,8 +28,8 @@ public interface LeaderSource {
   List<String> primaries();
 
   /**
-   * The nodes that claim to be leader within a role; {@link #primaries()} covers the {@linkplain
-   * minos.cluster.Roles#mainRole main} role.
+   * The nodes that claim to be leader within a role, such as a store's coordinators; {@link
+   * #primaries()} covers the {@linkplain minos.cluster.Roles#mainRole main} role.
    */
   default List<String> primaries(String role) {
     return primaries();

@@ -33,8 +33,8 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   }
 
   /**
-   * If true, an armed fault (one that waits for its call until it is healed) stops waiting.
-   * Thread-safe.
+   * While {@code disarmed} is true, armed faults stop waiting. Such a fault otherwise waits for its
+   * system call until it is healed. Thread-safe.
    */
   void setDisarmed(boolean disarmed) {
     isDisarmed = disarmed;
@@ -81,6 +81,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     Optional<DiskUse> diskUse =
         callPoint.action() == CallPoint.Action.POWER_LOSS ? node.diskUse() : Optional.empty();
     diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
+    // The power loss kept any data whose syncs Minos could not track.
     boolean hasUntrackedData = diskUse.flatMap(DiskUse::blindness).isPresent();
     return new Injected(
         new NodeChange.AtCall(hit.point()),
@@ -107,7 +108,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     if (nodesWithFailedCall.remove(node.name())) {
       // After an I/O error, a correct server may exit or refuse writes until it is restarted.
       node.kill();
-      node.mayEnd(hasDamagedData.test(node.name()));
+      node.mayEnd(/* mayExit= */ hasDamagedData.test(node.name()));
     }
     if (node.state() == Node.State.GONE && !stillFaulty.contains(node.name())) {
       node.start();

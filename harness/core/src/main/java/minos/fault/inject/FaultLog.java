@@ -39,7 +39,7 @@ final class FaultLog {
     /** Client operations that succeeded before the fault took effect. */
     private long opsOkBefore;
 
-    /** Whether healing was requested, successfully or not. */
+    /** Whether healing was requested, even if it then failed. */
     private boolean healRequested;
 
     /** Whether healing is in progress. */
@@ -52,7 +52,8 @@ final class FaultLog {
   }
 
   /**
-   * Adds a fault that is about to be injected, and returns its index. From now on it may be active.
+   * Adds a fault that is about to be injected, and returns its index. From now on the fault may be
+   * active.
    */
   int beginInjection(Fault fault, long nanos, Optional<FaultTrigger> trigger) {
     FaultRecord requested =
@@ -67,7 +68,8 @@ final class FaultLog {
             FaultExposure.FULL);
     entries.add(new Entry(fault, requested));
     int index = entries.size() - 1;
-    if (isProcessFault(fault) || fault.isArmed()) {
+    // An armed fault waits in the background for a system call, and may then kill its node.
+    if (killsOrPauses(fault) || fault.isArmed()) {
       FaultFootprint.knownTargetNodes(fault).forEach(node -> lastFaultByNode.put(node, index));
     }
     return index;
@@ -163,7 +165,7 @@ final class FaultLog {
         .anyMatch(faultNodes -> !Collections.disjoint(faultNodes, nodes));
   }
 
-  private static boolean isProcessFault(Fault fault) {
+  private static boolean killsOrPauses(Fault fault) {
     return fault.family().has(FamilyTrait.KILLS_OR_PAUSES);
   }
 
@@ -214,7 +216,7 @@ final class FaultLog {
     }
     Fault original = entry.fault.unresolved();
     Set<String> plannedNodes =
-        isProcessFault(original) ? FaultFootprint.knownTargetNodes(entry.fault) : Set.of();
+        killsOrPauses(original) ? FaultFootprint.knownTargetNodes(entry.fault) : Set.of();
     FaultValue value = entry.record.value();
     if (value != null && !entry.record.nodes().isEmpty()) {
       return Optional.of(new Fault.Resolved(original, value));

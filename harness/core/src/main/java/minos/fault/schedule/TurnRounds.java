@@ -16,7 +16,7 @@ import minos.generate.Seed;
  * @param cycle the faults left in the current cycle
  * @param isFirstCycle whether this is the first cycle, which always completes and shortens its
  *     quiet periods if needed
- * @param startNanos when the next fault begins; empty for after a random quiet period
+ * @param startNanos when the next fault begins; if empty, it begins after a random quiet period
  */
 record TurnRounds(
     List<NamedFaults> kinds,
@@ -102,7 +102,8 @@ record TurnRounds(
 
   @Override
   public boolean hasPendingFaults(StoreView view, RoundPosition position) {
-    if (position.steps().stream().anyMatch(TurnRounds::isInjection)) {
+    boolean isInjectionAhead = position.steps().stream().anyMatch(TurnRounds::isInjection);
+    if (isInjectionAhead) {
       return isFirstCycle;
     }
     // A fault that was injected after the latest planned start counts as pending until it is

@@ -18,7 +18,7 @@ public record RunPruner(Path results, Instant now) {
   /** A run without a verdict may still be active if it was written to within this time. */
   private static final Duration ACTIVE_WINDOW = Duration.ofMinutes(15);
 
-  private static final int UNKNOWN_RANK = 2;
+  private static final int UNKNOWN_VERDICT_RANK = 2;
 
   /** The rank of each verdict; runs with the lowest rank are removed first. */
   private static final Map<String, Integer> REMOVAL_ORDER =
@@ -28,7 +28,7 @@ public record RunPruner(Path results, Instant now) {
           RunSummary.UNFINISHED,
           1,
           "unknown",
-          UNKNOWN_RANK,
+          UNKNOWN_VERDICT_RANK,
           "invalid",
           3,
           RunSummary.UNREADABLE,
@@ -59,16 +59,16 @@ public record RunPruner(Path results, Instant now) {
     long totalBytes = 0;
     if (countsBytes) {
       for (RunSummary run : all) {
-        totalBytes += size(run);
+        totalBytes += sizeInBytes(run);
       }
     }
     List<Removal> removals = new ArrayList<>();
     for (RunSummary run : inRemovalOrder(candidates, limits)) {
       if (isTooOld(run, limits) || runCount > limits.runs() || totalBytes > limits.bytes()) {
-        long size = size(run);
-        removals.add(new Removal(run, size));
+        long sizeInBytes = sizeInBytes(run);
+        removals.add(new Removal(run, sizeInBytes));
         runCount--;
-        totalBytes -= countsBytes ? size : 0;
+        totalBytes -= countsBytes ? sizeInBytes : 0;
       }
     }
     return removals;
@@ -86,8 +86,8 @@ public record RunPruner(Path results, Instant now) {
         .filter(run -> !mayBeActive(run))
         .sorted(
             tooOldFirst
-                .thenComparing(
-                    run -> REMOVAL_ORDER.getOrDefault(run.outcome().verdict(), UNKNOWN_RANK))
+                .thenComparing(run ->
+                    REMOVAL_ORDER.getOrDefault(run.outcome().verdict(), UNKNOWN_VERDICT_RANK))
                 .thenComparing(RunSummary::started))
         .toList();
   }
@@ -105,7 +105,7 @@ public record RunPruner(Path results, Instant now) {
     }
   }
 
-  private long size(RunSummary run) throws FileAccessException {
+  private long sizeInBytes(RunSummary run) throws FileAccessException {
     Path folder = results.resolve(run.path());
     long bytes = 0;
     try {
@@ -141,7 +141,7 @@ public record RunPruner(Path results, Instant now) {
     try {
       Files.delete(testFolder);
     } catch (IOException e) {
-      // It holds other runs.
+      // The folder still holds other runs.
     }
   }
 

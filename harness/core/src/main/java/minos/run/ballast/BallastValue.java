@@ -35,6 +35,7 @@ record BallastValue(long key, int version, int bytes) {
     byte[] padding = new byte[Math.max(0, bytes - prefix.length())];
     new SplittableRandom(version).nextBytes(padding);
     for (int at = 0; at < padding.length; at++) {
+      // Scale the random byte (0 to 255) to an index into LETTERS.
       padding[at] = LETTERS[Byte.toUnsignedInt(padding[at]) * LETTERS.length / 256];
     }
     return prefix.concat(new String(padding, US_ASCII));

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable {
 
-  /** The timeout multiplier while answers keep changing, since nodes may be catching up. */
+  /**
+   * While answers keep changing, nodes may be catching up, so the comparison may take this many
+   * timeouts.
+   */
   private static final int CATCH_UP_FACTOR = 3;
 
   private final Deque<Invocation> pendingReads;
@@ -70,7 +73,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
 
   /**
    * Ignores agreement for this long: restarted nodes all look empty until they replay their logs.
-   * Afterward, drops nodes whose reads fail, such as followers.
+   * Afterward, drops nodes whose reads fail, such as followers that serve no reads.
    */
   public ReplicaAgreement withSettleTime(Duration wait) {
     settlingEndNanos = time.nanos() + wait.toNanos();

@@ -32,8 +32,8 @@ final class FaultScriptDeviations {
     List<FaultScript.Entry> scripted = script.entriesByStartTime();
     List<String> reasons = new ArrayList<>();
     boolean hasFixedTimes = !script.hasTriggers();
-    for (int number = 0; number < Math.min(scripted.size(), result.faults().size()); number++) {
-      reasons.addAll(describe(scripted.get(number), result.faults().get(number), hasFixedTimes));
+    for (int index = 0; index < Math.min(scripted.size(), result.faults().size()); index++) {
+      reasons.addAll(describe(scripted.get(index), result.faults().get(index), hasFixedTimes));
     }
     result.faults().forEach(fault -> reasons.addAll(describeEarlyEnd(fault, result.faults())));
     if (result.faults().size() < scripted.size()) {

@@ -17,8 +17,8 @@ import minos.run.RunResult;
  *
  * @param endNanos when the final reads ended, on the event loop's clock
  * @param violatedInvariant the first invariant that the nodes violated, if invariants were checked
- * @param settlingFailure why the nodes did not settle (one may still lag after healing), as a
- *     sentence, if only settling was checked
+ * @param settlingFailure a sentence on why the nodes did not settle after healing, for example
+ *     because one still lags; used if only settling was checked
  * @param livenessFailure the result of {@link ClusterRecoveryCheck#checkLiveness}, if liveness was
  *     checked
  * @param requiredAvailability the share of operations that must succeed

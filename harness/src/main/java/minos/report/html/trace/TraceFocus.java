@@ -33,7 +33,9 @@ public record TraceFocus(
     return contradiction.stream().anyMatch(it -> it.index() == span.index());
   }
 
-  /** When the contradiction's last operation ended; {@code from} if there is no contradiction. */
+  /**
+   * When the contradiction's last operation ended; {@code fromNanos} if there is no contradiction.
+   */
   public long contradictionEndNanos() {
     return contradiction.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(fromNanos);
   }

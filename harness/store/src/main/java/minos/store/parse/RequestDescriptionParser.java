@@ -181,7 +181,8 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
     }
     Optional<String> command = section.string("command");
     Optional<String> http = section.string("http");
-    if (command.isPresent() == http.isPresent()) {
+    boolean hasBothOrNeither = command.isPresent() == http.isPresent();
+    if (hasBothOrNeither) {
       throw section.error(
           "needs either 'http: GET http://{address}:{client}/{key}' or 'command: ./client get"
               + " {key}'");

@@ -38,7 +38,7 @@ public final class ContainerWorld implements StoreWorld {
   private static final Pattern NODE_FAILED =
       Pattern.compile("(?:a node exited.*?: )?(?<node>n\\d+) ");
 
-  /** Faults that only the reference store supports, since they need its help. */
+  /** Faults that only the reference store supports, since the server must cooperate. */
   private static final Map<Capability, String> ALWAYS_UNAVAILABLE =
       Map.of(
           Capability.CRASH_POINT, "only the reference store can crash at points of its protocol");
@@ -57,13 +57,13 @@ public final class ContainerWorld implements StoreWorld {
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
     Map<Capability, String> missing = EngineFaultLimits.unavailableCapabilities(ToolsImage.NAME);
     missing.putAll(ALWAYS_UNAVAILABLE);
-    Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::whyNoClockFaults);
-    EngineFaultLimits.markUnavailable(missing, clockLibraryObstacle, Capability.CLOCK_RATE);
+    Optional<String> whyNoClockLibrary = store.flatMap(ServerContainerSpecs::whyNoClockFaults);
+    EngineFaultLimits.markUnavailable(missing, whyNoClockLibrary, Capability.CLOCK_RATE);
     // Wall clock faults are unavailable only if Minos can neither preload its clock library nor
     // patch the vDSO, the kernel's code through which a process reads the time.
     EngineFaultLimits.markUnavailable(
         missing,
-        clockLibraryObstacle.flatMap(why ->
+        whyNoClockLibrary.flatMap(why ->
             VolumeAccessCheck.whyUnsupported()
                 .or(VdsoClock::whyUnsupported)
                 .map(vdsoObstacle -> why + "; " + vdsoObstacle)),
@@ -76,8 +76,8 @@ public final class ContainerWorld implements StoreWorld {
         Capability.TORN_WRITES,
         Capability.DISK_TROUBLE,
         Capability.DISK_SLOW);
-    // System call faults are marked as missing by default. They are available if the calls can be
-    // watched, and with the same disk support, which a power loss at a call needs.
+    // System call faults are marked as missing by default. They are available if Minos can watch
+    // the calls and can give nodes their own disks, which a power loss at a system call needs.
     missing.remove(Capability.SYSTEM_CALLS);
     EngineFaultLimits.markUnavailable(
         missing,

@@ -37,7 +37,8 @@ import minos.store.description.StoreVersion;
 import minos.time.Time;
 
 /**
- * Runs a store's container images as Kubernetes pods. Can also inject faults into existing pods.
+ * Runs a store's container images as Kubernetes pods. Can also inject faults into existing pods, if
+ * the description attaches to them.
  */
 public final class PodWorld implements StoreWorld {
 
@@ -145,7 +146,8 @@ public final class PodWorld implements StoreWorld {
       throws FaultNotInjected {
     NodeSpec spec = container.spec();
     List<ServerFile> files = new ArrayList<>();
-    for (Map.Entry<String, String> mount : spec.settings().readOnly().entrySet()) {
+    Map<String, String> readOnlyMounts = spec.settings().readOnly();
+    for (Map.Entry<String, String> mount : readOnlyMounts.entrySet()) {
       files.addAll(
           mountedFiles(
               /* source= */ Path.of(mount.getValue()), /* target= */ Path.of(mount.getKey())));

@@ -118,7 +118,7 @@ public final class ContainerAddressingProbe {
     }
   }
 
-  /** A Perl server that sends the reply on each connection. */
+  /** The test server, in Perl: prints {@link #READY}, and sends the reply on each connection. */
   private static String serverScript(String reply) {
     return """
     use Socket; $| = 1;

@@ -41,7 +41,7 @@ public record ServerLocation(
     Set<String> localhostOnlyPorts) {
   public static final String LOCALHOST = "127.0.0.1";
 
-  /** As a source address, lets the OS choose. */
+  /** A source address with a special meaning: the socket is left unbound, so the OS chooses. */
   private static final String ANY_SOURCE = LOCALHOST;
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
@@ -58,12 +58,12 @@ public record ServerLocation(
         node,
         number,
         address,
-        address,
+        /* ip= */ address,
         dataFolder,
         ports,
         relayPorts,
         optionalPorts,
-        ConcurrentHashMap.newKeySet());
+        /* localhostOnlyPorts= */ ConcurrentHashMap.newKeySet());
   }
 
   public ServerLocation withIp(String newIp) {

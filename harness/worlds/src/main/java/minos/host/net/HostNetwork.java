@@ -37,7 +37,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   private static final long SHELL_STARTUP_MICROS = 100_000;
 
   private final ClusterHosts cluster;
-  private final List<Host> nodes;
+  private final List<Host> allHosts;
   private final Map<String, String> addressesByNode = new TreeMap<>();
   private final Time time;
   private final HostPacketFaults packetFaults;
@@ -48,7 +48,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   public HostNetwork(List<HostNode> hostNodes, Time time) {
     this.cluster = new ClusterHosts(hostNodes);
-    this.nodes = cluster.hosts();
+    this.allHosts = cluster.hosts();
     this.packetFaults = new HostPacketFaults(cluster);
     this.time = time;
     for (HostNode node : hostNodes) {
@@ -140,6 +140,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     return new Evidence(List.copyOf(observations));
   }
 
+  /** Injects a packet fault, such as delay or loss; {@link #calm} heals it. */
   @Override
   public Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
     return packetFaults.inject(disturbance);
@@ -219,7 +220,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   private List<String> describeDownNodes(List<Host> liveHosts) {
-    return nodes.stream()
+    return allHosts.stream()
         .filter(node -> !liveHosts.contains(node))
         .map(node -> node.name() + " is down: skipped")
         .toList();
@@ -252,7 +253,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
         .formatted(names(liveHosts), HostClock.spreadMillis(doneTimes));
   }
 
-  /** Runs a script, and returns the time at which it ended. */
+  /** Runs a script, and returns the host's time at its end, in microseconds. */
   private static long runWithTimestamp(Host node, String script) throws FaultNotInjected {
     return HostClock.parseMicros(ClusterHosts.runOrFail(node, script + HostClock.PRINT_TIME));
   }
@@ -268,7 +269,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
             .collect(Collectors.toSet());
     Set<String> droppedTargets =
         activeGrudge.cuts(node.name(), Grudge.CLIENTS)
-            ? Set.of(nodes.getFirst().clientAddress())
+            ? Set.of(allHosts.getFirst().clientAddress())
             : Set.of();
     List<String> allSources =
         Stream.concat(peerAddresses(node).stream(), cluster.secondaryAddresses(otherNodes).stream())
@@ -334,7 +335,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   private Map<String, String> sourceAddresses() {
     Map<String, String> sources = new TreeMap<>(addressesByNode);
     if (activeGrudge.namesClients()) {
-      sources.put(Grudge.CLIENTS, nodes.getFirst().clientAddress());
+      sources.put(Grudge.CLIENTS, allHosts.getFirst().clientAddress());
     }
     return sources;
   }
@@ -370,7 +371,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     return sourceAddresses().getOrDefault(node, "");
   }
 
-  private static List<String> names(List<Host> nodes) {
-    return nodes.stream().map(Host::name).toList();
+  private static List<String> names(List<Host> hosts) {
+    return hosts.stream().map(Host::name).toList();
   }
 }

@@ -87,7 +87,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
 
     private void addOther(String argument, ToolArguments rest) {
       if (IGNORED_WITH_VALUE.matcher(argument).matches()) {
-        String unused = rest.nextValue();
+        String unusedValue = rest.nextValue();
       } else if (URL.matcher(argument).matches()) {
         url = argument;
       } else if (argument.startsWith("-") && !IGNORED_FLAGS.matcher(argument).matches()) {
@@ -102,7 +102,8 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
             "expected a curl command for HTTP on this machine, such as 'curl"
                 + " localhost:8080/key/foo'");
       }
-      String path = Objects.requireNonNullElse(urlMatch.group("path"), "").replaceFirst("^/?", "/");
+      String givenPath = Objects.requireNonNullElse(urlMatch.group("path"), "");
+      String path = givenPath.startsWith("/") ? givenPath : "/" + givenPath;
       String body = hasDataInQuery ? "" : data.toString();
       if (hasDataInQuery && data.length() > 0) {
         path += (path.contains("?") ? "&" : "?") + data;

@@ -17,14 +17,17 @@ import minos.check.special.SpecializedAlgorithm;
  * time after its invocation. Otherwise it can be ignored.
  */
 final class ReadsFromRelation {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_CALL = SpecializedAlgorithm.NO_CALL;
+
+  /** Marks a call that read nothing, or wrote nothing. */
+  private static final int NO_VALUE = RegisterTransitions.ANY;
 
   final Calls calls;
 
-  /** The value that each call read; {@link RegisterTransitions#ANY} if it read none. */
+  /** The value that each call read; {@link #NO_VALUE} if it read none. */
   final int[] expected;
 
-  /** The value that each call wrote; {@link RegisterTransitions#ANY} if it wrote none. */
+  /** The value that each call wrote; {@link #NO_VALUE} if it wrote none. */
   final int[] written;
 
   final int initial;
@@ -62,11 +65,11 @@ final class ReadsFromRelation {
   static Optional<ReadsFromRelation> of(RegisterCalls registerCalls) {
     int[] written = registerCalls.written();
     int[] writerByValue = new int[registerCalls.valueCount()];
-    Arrays.fill(writerByValue, NONE);
+    Arrays.fill(writerByValue, NO_CALL);
     for (int call = 0; call < written.length; call++) {
       int value = written[call];
-      if (value != RegisterTransitions.ANY) {
-        if (value == registerCalls.initial() || writerByValue[value] != NONE) {
+      if (value != NO_VALUE) {
+        if (value == registerCalls.initial() || writerByValue[value] != NO_CALL) {
           return Optional.empty();
         }
         writerByValue[value] = call;
@@ -81,10 +84,10 @@ final class ReadsFromRelation {
 
   boolean tookEffect(int call) {
     return returnedAt(call) != Calls.NEVER
-        || (written[call] != RegisterTransitions.ANY && provingRead[written[call]] != NONE);
+        || (written[call] != NO_VALUE && provingRead[written[call]] != NO_CALL);
   }
 
-  /** The number of calls that have begun; calls are in order of invocation. */
+  /** The number of calls invoked up to {@link #lastRank}; calls are in order of invocation. */
   int invokedCount() {
     int[] invoked = calls.invoked();
     if (invoked.length == 0 || invoked[invoked.length - 1] <= lastRank) {
@@ -102,12 +105,12 @@ final class ReadsFromRelation {
    */
   Optional<BitSet> indexReadsAndFindInvalid(int newLastRank) {
     lastRank = newLastRank;
-    Arrays.fill(provingRead, NONE);
-    Arrays.fill(firstReader, NONE);
-    Arrays.fill(lastReader, NONE);
+    Arrays.fill(provingRead, NO_CALL);
+    Arrays.fill(firstReader, NO_CALL);
+    Arrays.fill(lastReader, NO_CALL);
     int invokedCount = invokedCount();
     for (int call = 0; call < invokedCount; call++) {
-      if (expected[call] != RegisterTransitions.ANY && returnedAt(call) != Calls.NEVER) {
+      if (expected[call] != NO_VALUE && returnedAt(call) != Calls.NEVER) {
         OptionalInt invalidRead = recordRead(call, invokedCount);
         if (invalidRead.isPresent()) {
           return Optional.of(withDependencies(invalidRead.getAsInt()));
@@ -118,39 +121,39 @@ final class ReadsFromRelation {
   }
 
   /**
-   * Records a read. If a crashed compare-and-set wrote the value, the read proves that it took
-   * effect, so its own read is recorded too, and so on. Returns the reader if that leads to an
-   * unwritten value.
+   * Records a read. If a crashed compare-and-set wrote the value, the read proves that the
+   * compare-and-set took effect, so its expected value is recorded as read, too, and so on. Returns
+   * the reader if that leads to an unwritten value.
    */
   private OptionalInt recordRead(int reader, int invokedCount) {
     int call = reader;
     while (true) {
       int value = expected[call];
-      if (written[call] == RegisterTransitions.ANY) {
+      if (written[call] == NO_VALUE) {
         int first = firstReader[value];
-        if (first == NONE || returnedAt(call) < returnedAt(first)) {
+        if (first == NO_CALL || returnedAt(call) < returnedAt(first)) {
           firstReader[value] = call;
         }
         lastReader[value] = call;
       }
-      boolean wasProven = provingRead[value] != NONE;
+      boolean wasProven = provingRead[value] != NO_CALL;
       if (!wasProven) {
         provingRead[value] = call;
       }
-      int source = writerByValue[value];
-      boolean hasWriteBegun = source != NONE && source < invokedCount;
+      int writer = writerByValue[value];
+      boolean hasWriteBegun = writer != NO_CALL && writer < invokedCount;
       if (value != initial && !hasWriteBegun) {
         return OptionalInt.of(reader);
       }
       boolean provesCrashedCas =
           !wasProven
               && value != initial
-              && returnedAt(source) == Calls.NEVER
-              && expected[source] != RegisterTransitions.ANY;
+              && returnedAt(writer) == Calls.NEVER
+              && expected[writer] != NO_VALUE;
       if (!provesCrashedCas) {
         return OptionalInt.empty();
       }
-      call = source;
+      call = writer;
     }
   }
 
@@ -171,15 +174,15 @@ final class ReadsFromRelation {
    * reads that prove it took effect.
    */
   private void addWithDependencies(BitSet closure, int root) {
-    for (int call = root; call != NONE && !closure.get(call); ) {
+    for (int call = root; call != NO_CALL && !closure.get(call); ) {
       closure.set(call);
       int value = expected[call];
-      int source = value == RegisterTransitions.ANY ? NONE : writerByValue[value];
-      boolean hasWriteBegun = source != NONE && calls.invoked()[source] <= lastRank;
-      call = hasWriteBegun ? source : NONE;
+      int writer = value == NO_VALUE ? NO_CALL : writerByValue[value];
+      boolean hasWriteBegun = writer != NO_CALL && calls.invoked()[writer] <= lastRank;
+      call = hasWriteBegun ? writer : NO_CALL;
     }
     int call = root;
-    while (call != NONE && calls.returned()[call] > lastRank) {
+    while (call != NO_CALL && calls.returned()[call] > lastRank) {
       call = provingRead[written[call]];
       closure.set(call);
     }

@@ -43,7 +43,7 @@ public final class HistoryAssembler {
 
   private boolean sawKeyField;
 
-  /** The next number to try for a process. */
+  /** The next candidate for a fresh process number; wraps around, so it is never negative. */
   public static int nextProcessNumber(int process) {
     return (process + PROCESS_STEP) & Integer.MAX_VALUE;
   }
@@ -165,6 +165,7 @@ public final class HistoryAssembler {
       addInOrder(op);
       return hasOpenOp ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
     }
+    // The rejected op is a completion.
     boolean matchesInvocation = builder.matchesOpenOperation(withCurrentProcess(op));
     if (hasOpenOp) {
       renumber(op.process());

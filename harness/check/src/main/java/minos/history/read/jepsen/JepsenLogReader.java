@@ -59,7 +59,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private final FastJepsenLogParser fastParser = new FastJepsenLogParser(assembler, converter);
   private final InvalidInputHandler problems;
   private final FieldNames names;
-  private long line;
+  private long lineNumber;
 
   /**
    * The logger of the first event. Events repeated by other loggers, such as a client's, are
@@ -76,8 +76,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   /** Whether Jepsen itself has logged a line before the first event. */
   private boolean sawJepsenLogger;
 
-  /** Whether the last event had a log prefix. */
-  private boolean hadPrefix;
+  private boolean lastEventHadPrefix;
 
   /**
    * Whether the reader is inside other log output, such as a failure report. Events without a
@@ -87,13 +86,13 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
 
   private long quotedEventCount;
 
-  /** Whether the last event had an error, which may go on over several lines. */
-  private boolean hadError;
+  /** An event's error may continue on the following lines, so they need not be events. */
+  private boolean lastEventHadError;
 
   /** Whether the current line lacks its newline and follows at least one event. */
   private boolean mayBeTruncated;
 
-  /** The first non-event line's number; reported only if the file has no events. */
+  /** The first non-event line's number, or 0; reported only if the file has no events. */
   private long firstNonEventLine;
 
   private JepsenLogReader(InvalidInputHandler problems, FieldNames names) {
@@ -144,7 +143,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     acceptLine(bytes, from, length);
     boolean isEvent = assembler.numbering().nextIndex() > indexBefore;
     if (mayBeTruncated && isEvent && !closesValue(bytes[from + length - 1])) {
-      problems.warnPossiblyTruncated(line);
+      problems.warnPossiblyTruncated(lineNumber);
     }
   }
 
@@ -156,7 +155,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   @Override
   public void acceptLine(byte[] bytes, int start, int lineLength)
       throws IOException, MalformedHistoryException {
-    line++;
+    lineNumber++;
     if (LineReader.isBlank(bytes, start, lineLength)) {
       return;
     }
@@ -184,10 +183,11 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     long indexBefore = assembler.numbering().nextIndex();
     parse(bytes, from, length, prefix);
     boolean isEvent = assembler.numbering().nextIndex() > indexBefore;
-    hadPrefix = isEvent ? hasPrefix : hadPrefix;
-    inReport = !isEvent && hadPrefix && isLog;
+    lastEventHadPrefix = isEvent ? hasPrefix : lastEventHadPrefix;
+    inReport = !isEvent && lastEventHadPrefix && isLog;
   }
 
+  /** Also counts the completions that the assembler holds back until the first invocation. */
   private boolean hasNoEventsYet() {
     return assembler.isEmpty() && !assembler.hasEarlyCompletions();
   }
@@ -200,8 +200,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
     switch (fastParser.parse(
         bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
-      case ADDED -> hadError = false;
-      case REJECTED -> problems.reportRejectedEvent(line, FIRST_COLUMN, assembler);
+      case ADDED -> lastEventHadError = false;
+      case REJECTED -> problems.reportRejectedEvent(lineNumber, FIRST_COLUMN, assembler);
       case NEEDS_SLOW_PARSER -> readSlowly(bytes, from, length, prefix);
     }
   }
@@ -224,18 +224,18 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
         !isPreamble && (text.startsWith(":nemesis") || text.matches(NUMBER_THEN_KEYWORD));
     quotedEventCount += isLog && EVENT.matcher(text).find() ? 1 : 0;
     boolean isIgnorable =
-        isLog || hadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt();
+        isLog || lastEventHadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt();
     if (looksLikeEvent || !isIgnorable) {
       reportMalformed(notAnEvent(), text);
     } else if (firstNonEventLine == 0) {
-      firstNonEventLine = line;
+      firstNonEventLine = lineNumber;
     }
   }
 
   private void reportMalformed(MalformedHistoryException malformed, String text)
       throws MalformedHistoryException {
     if (mayBeTruncated) {
-      problems.warnTruncated(line);
+      problems.warnTruncated(lineNumber);
     } else {
       problems.report(malformed, MissingEventKind.of(text));
     }
@@ -246,7 +246,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     int eventStart = from + prefix.length();
     long column = 1L + new String(bytes, from, prefix.length(), StandardCharsets.UTF_8).length();
     TextInput in =
-        new TextInput(bytes, eventStart, length - prefix.length(), problems.file(), line, column);
+        new TextInput(
+            bytes, eventStart, length - prefix.length(), problems.file(), lineNumber, column);
     Op op;
     try {
       op = toOp(in, prefix);
@@ -254,8 +255,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       reportMalformed(e, text);
       return;
     }
-    hadError = op.extra().containsKey("error");
-    problems.addOrReport(line, FIRST_COLUMN, op, assembler);
+    lastEventHadError = op.extra().containsKey("error");
+    problems.addOrReport(lineNumber, FIRST_COLUMN, op, assembler);
   }
 
   private Op toOp(TextInput in, JepsenLogPrefix prefix)
@@ -336,7 +337,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private @Nullable Object nemesisValue(String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     EdnReader edn =
-        new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, FIRST_COLUMN));
+        new EdnReader(
+            new TextInput(bytes, 0, bytes.length, problems.file(), lineNumber, FIRST_COLUMN));
     try {
       return edn.skipToNextForm() ? converter.convertLeniently(edn.readForm()) : null;
     } catch (MalformedHistoryException e) {
@@ -384,6 +386,6 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   }
 
   private MalformedHistoryException malformed(long column, String problem) {
-    return new MalformedHistoryException(problems.file(), line, column, problem);
+    return new MalformedHistoryException(problems.file(), lineNumber, column, problem);
   }
 }

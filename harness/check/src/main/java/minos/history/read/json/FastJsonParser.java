@@ -12,9 +12,9 @@ import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 
 /**
- * The fast path for common JSON lines: no escapes or fractions, and at most one extra field. Such a
- * line is called plain. Anything else clears {@link FastScanner#canParseFast}, which leaves the
- * line to the slower {@link JsonOpParser}. Values are returned as their ids in {@link Values}.
+ * The fast path for common JSON lines: no escapes or fractions, and at most one extra field.
+ * Anything else clears {@link FastScanner#canParseFast}, which leaves the line to the slower {@link
+ * JsonOpParser}. Values are returned as their ids in {@link Values}.
  */
 final class FastJsonParser {
   /** The bit for any non-standard field; it follows the field bits of {@link FastScanner}. */
@@ -25,7 +25,10 @@ final class FastJsonParser {
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
 
-  /** Caches maps with a single extra field: (name id, value id) to map id. */
+  /**
+   * Caches maps with a single extra field: (name id, value id) packed into a long, to the map's
+   * value id.
+   */
   private final Map<Long, Integer> extraFieldMaps = new HashMap<>();
 
   /** A bit mask of the fields seen in any op so far. */
@@ -93,11 +96,11 @@ final class FastJsonParser {
 
   /** Returns true after a comma, and false after the closing brace. */
   private boolean readCommaOrClose() {
-    boolean more = tryComma();
-    if (!more) {
+    boolean hasMore = tryComma();
+    if (!hasMore) {
       scanner.expect('}');
     }
-    return more;
+    return hasMore;
   }
 
   /** Reads a comma and the blanks after it, if it comes next. */
@@ -195,10 +198,10 @@ final class FastJsonParser {
     scanner.canParseFast &= depthLeft > 0;
     scanner.expect('[');
     int start = scanner.beginList();
-    boolean more = scanner.canParseFast && !scanner.nextIs(']');
-    while (more) {
+    boolean hasMore = scanner.canParseFast && !scanner.nextIs(']');
+    while (hasMore) {
       scanner.addElement(readValue(depthLeft - 1));
-      more = scanner.canParseFast && tryComma();
+      hasMore = scanner.canParseFast && tryComma();
     }
     scanner.expect(']');
     return scanner.endList(start);
