@@ -39,6 +39,7 @@ record StoreRun(LinearizabilityTest annotation, long seed)
   static final String DEFAULT_WORLD = "sim";
 
   private static final String NO_ROLE = "";
+  private static final String DESCRIBED_STORE_SYSTEM = "exec";
 
   StoreRun {
     boolean setsProgramOrSystem =
@@ -142,9 +143,9 @@ record StoreRun(LinearizabilityTest annotation, long seed)
     if (!annotation.store().isEmpty()) {
       return extensions.systems().getFirst().name();
     }
-    return !annotation.program().isEmpty() && annotation.system().equals(DEFAULT_SYSTEM)
-        ? "exec"
-        : annotation.system();
+    boolean setsOnlyProgram =
+        !annotation.program().isEmpty() && annotation.system().equals(DEFAULT_SYSTEM);
+    return setsOnlyProgram ? DESCRIBED_STORE_SYSTEM : annotation.system();
   }
 
   private static boolean canBeSimulated(String system, InstalledExtensions extensions) {

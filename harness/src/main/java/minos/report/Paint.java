@@ -27,6 +27,7 @@ public enum Paint {
     return styled(RED, text);
   }
 
+  /** Dims the text. */
   public String quiet(String text) {
     return styled(DIM, text);
   }

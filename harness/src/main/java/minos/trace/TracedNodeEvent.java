@@ -10,6 +10,7 @@ import minos.json.JsonTrees;
 /**
  * An event that a node reported, such as a won election.
  *
+ * @param nanos when the event happened
  * @param event name of the event, such as {@code election-won}
  * @param term the event's term; 0 if it has none
  * @param index the event's log index; 0 if it has none

@@ -30,7 +30,7 @@ public final class CodecTable<T> {
     this.componentCodecs = componentCodecs;
   }
 
-  /** Registers a record under a tag; its components are written in the given order. */
+  /** Registers a record under a tag, with its component names in encoding order: "key value". */
   public <R extends T> CodecTable<T> add(int tag, Class<R> subtype, String componentOrder) {
     Codec<R> contentCodec = RecordLayout.of(subtype, componentOrder, componentCodecs);
     addWriter(

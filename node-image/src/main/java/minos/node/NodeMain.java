@@ -58,6 +58,7 @@ public final class NodeMain {
     return version == null ? "development" : version;
   }
 
+  /** The correct rules of Raft, or those with the flaw (a planted bug) that has this id. */
   private static RaftRules rules(Optional<String> flawId) {
     if (flawId.isEmpty()) {
       return RaftRules.OF_THE_PAPER;

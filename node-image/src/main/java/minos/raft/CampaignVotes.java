@@ -7,7 +7,7 @@ import java.util.TreeMap;
  * The votes received in one Pre-Vote or election.
  *
  * @param term the server's current term: the old term in a Pre-Vote, the new term in an election
- * @param votes how often each voter's vote was counted; more than once only with a planted flaw
+ * @param votes how often each voter's vote was counted; more than once only with a planted bug
  * @param incarnations each voter's incarnation (disk id)
  */
 record CampaignVotes(

@@ -16,8 +16,8 @@ public record EntryId(long term, long index) implements Comparable<EntryId> {
       Comparator.comparingLong(EntryId::term).thenComparingLong(EntryId::index);
 
   /**
-   * Compares by term, then by index: the log whose last entry is greater is more up-to-date
-   * (§5.4.1).
+   * Compares by term, then by index: the log whose last entry is greater is more up-to-date (Raft
+   * paper, §5.4.1).
    */
   @Override
   public int compareTo(EntryId other) {

@@ -17,7 +17,8 @@ import minos.run.WorkloadSettings;
  * small.
  *
  * <p>Each entry of {@code objects} is a slot. A new object, the next generation, may replace the
- * one in a slot. It gets the old key plus the number of slots: 1, 4, 7 with 3 slots.
+ * one in a slot. Its key is the old key plus the number of slots: of 3 slots, slot 1 has keys 1, 4,
+ * 7.
  *
  * @param nextValue the next unused value
  * @param objects the active objects
@@ -106,7 +107,7 @@ record ObjectOperationGenerator(
    *
    * <p>Sets and lists are read less often as they grow, to keep the history size linear. For other
    * objects, every third client only reads, so that it can see a partitioned leader's stale reads.
-   * A write would not succeed there, and make the client switch to another node.
+   * A write would not succeed there, and would make the client switch to another node.
    */
   private boolean shouldRead(Context context, long changeCount) {
     if (workload.objectsGrow()) {
@@ -135,7 +136,7 @@ record ObjectOperationGenerator(
             workload, seed.next(), parameters, nextValue, objects, isSurging));
   }
 
-  /** If {@code changesPerKey} is set, half of the reads go to an earlier object, usually recent. */
+  /** If {@code changesPerKey} is set, half the reads go to replaced objects, mostly recent ones. */
   private long keyToRead(long activeKey) {
     if (parameters.changesPerKey == 0 || seed.child("replaced").flip()) {
       return activeKey;

@@ -4,7 +4,8 @@ import minos.history.Columns;
 import minos.history.History;
 
 /**
- * Checks whether a history is valid. Pure: the same history and step budget give the same verdict.
+ * Checks whether a history is valid. Pure: the same history gives the same verdict, unless the
+ * budget runs out.
  */
 public interface Checker {
   String name();

@@ -59,7 +59,7 @@ public final class DenseNumbering {
 
   private void grow() {
     keys = Arrays.copyOf(keys, 2 * size);
-    table = new int[4 * size];
+    table = new int[2 * keys.length];
     for (int number = 0; number < size; number++) {
       table[slot(keys[number])] = number + 1;
     }

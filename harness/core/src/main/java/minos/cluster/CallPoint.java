@@ -10,9 +10,9 @@ import java.util.stream.Stream;
  * A fault at one of the system calls that a server makes on its files.
  *
  * @param kind the call, file pattern and preceding call, as in {@code fsync wal/*.log after write}.
- *     While the call is still to be chosen, this is instead {@link #ANY_KIND_PREFIX} and the seed
- *     for the choice, or {@link #NUMBERED_KIND_PREFIX} and a number
- * @param isAfterCall whether the fault follows the call
+ *     Two other forms leave the call open: {@code any call by 42} chooses it later with the seed
+ *     42, and {@code call number 3} takes the third call
+ * @param isAfterCall whether the fault strikes after the call, not before it
  * @param holdMillis how long the calling thread is blocked while other threads run
  */
 public record CallPoint(
@@ -28,7 +28,7 @@ public record CallPoint(
           "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
               + "hold (?<millis>\\d{1,5}) ms; (?<action>kill|power loss|go on|fail)");
 
-  /** What happens after the hold. */
+  /** What happens after the calling thread was held for {@code holdMillis}. */
   public enum Action {
     KILL,
     POWER_LOSS,

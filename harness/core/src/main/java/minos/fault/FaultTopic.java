@@ -21,6 +21,7 @@ public record FaultTopic(String name, Importance importance, String remedy, List
         List.of(type));
   }
 
+  /** The family (fault types that are healed together) of the most typical type. */
   public Fault.Family family() {
     return types.getFirst().family();
   }

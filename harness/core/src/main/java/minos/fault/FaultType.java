@@ -56,7 +56,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().requiredState;
   }
 
-  /** What this type does to packets; empty if it has another effect. */
+  /** What this type does to packets, such as lose or delay them; empty if it is no packet fault. */
   default Optional<Trouble> packetFault() {
     return definition().packetFault;
   }
@@ -74,7 +74,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().isSurvivable;
   }
 
-  /** The type's use in {@code --fault-schedule dense}. */
+  /** What {@code --fault-schedule dense} uses this type for, such as cutting nodes off. */
   default DenseUse denseUse() {
     return definition().denseUse;
   }
@@ -130,9 +130,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return target.weight();
   }
 
-  /**
-   * This type's selectable faults. Some types omit the variants that hit a majority or all nodes.
-   */
+  /** This type's selectable faults. Some types omit those that hit a majority or all nodes. */
   default List<Fault> faults() {
     return faultsWithBuiltInTargets()
         .filter(fault -> definition().targetFilter.test(fault.variant()))
@@ -140,8 +138,9 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /**
-   * Finds the fault of this type with these targets: {@code leader}, {@code n1+n3}, {@code
-   * leader@storage} (the leader among the nodes of the role storage).
+   * Finds the fault of this type whose targets have this label (its {@link Fault#variant}): {@code
+   * leader}, {@code n1+n3}, {@code leader@storage} (the leader among the nodes of the role
+   * storage).
    */
   default Optional<Fault> findByTarget(String targetLabel) {
     Optional<RolePair> pair = RolePair.parse(targetLabel);

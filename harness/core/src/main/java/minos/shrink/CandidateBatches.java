@@ -12,8 +12,8 @@ import minos.shrink.ScheduleExecution.Ending;
 import minos.time.Attempt;
 
 /**
- * Runs candidate schedules in parallel, since real runs mostly wait. Reduces parallelism if the
- * machine is busy or clusters fail to start. A "failed" run has reproduced the failure that is
+ * Runs candidate schedules in parallel, since runs in real time mostly wait. Reduces parallelism if
+ * the machine is busy or clusters fail to start. A "failed" run has reproduced the failure that is
  * being shrunk; an "aborted" one ended without a result.
  *
  * @param <R> the files of a run; see {@link FailedRun}
@@ -51,6 +51,7 @@ final class CandidateBatches<R> {
     }
   }
 
+  /** A schedule, and its run that reproduced the failure. */
   record Failed<R>(RunSchedule candidate, FailedRun<R> run) {}
 
   /**
@@ -110,7 +111,7 @@ final class CandidateBatches<R> {
       if (pool.activeJobs().isEmpty() || isCleanupOverdue) {
         return new Batch<>(failed, started, finishedRuns - finishedBefore);
       }
-      awaitNextEnding(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
+      awaitNextRunEnd(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
     }
   }
 
@@ -130,7 +131,7 @@ final class CandidateBatches<R> {
     pool.start(started, started.run::execute);
   }
 
-  private void awaitNextEnding(long timeoutNanos, List<Failed<R>> failed) {
+  private void awaitNextRunEnd(long timeoutNanos, List<Failed<R>> failed) {
     try {
       pool.awaitNext(Duration.ofNanos(timeoutNanos))
           .ifPresentOrElse(

@@ -16,7 +16,7 @@ import minos.run.Test;
 
 /**
  * Builds the command that repeats a run, omitting the store's defaults. Defaults depend on one
- * another, so an option is dropped only if the rest resolves to the same test.
+ * another, so an option is dropped only if the remaining options resolve to the same test.
  */
 public record ShortRepeatCommand(InstalledExtensions extensions) {
   /**

@@ -108,7 +108,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private DeprecatedSearchOption search = new DeprecatedSearchOption();
 
-  /** Whether a run has already completed; if so, later runs must not fall back to another world. */
+  /** Whether one of the {@code --runs} has completed; the rest must then use the same world. */
   private boolean hasCompletedRun;
 
   public RunCommand(Console console, InstalledExtensions extensions) {
@@ -159,7 +159,7 @@ public final class RunCommand implements Callable<Integer> {
     try (Knossos knossos = secondOpinion.startKnossos()) {
       reports.replaceOldReports();
       results.prepareFolder(console);
-      return execute(run, choice, Optional.ofNullable(knossos));
+      return executeOrFallBack(run, choice, Optional.ofNullable(knossos));
     }
   }
 
@@ -181,7 +181,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   /** Falls back to the simulation if the cluster fails to start and {@code --in} was not given. */
-  private int execute(ResolvedRun run, WorldChoice choice, Optional<Knossos> knossos)
+  private int executeOrFallBack(ResolvedRun run, WorldChoice choice, Optional<Knossos> knossos)
       throws BadArguments, FileAccessException, ClusterFailed {
     long seed = run.options().find(RunOptions.SEED).orElseGet(RunCommand::freshSeed);
     try {

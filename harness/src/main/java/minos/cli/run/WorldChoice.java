@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 record WorldChoice(World world, String reason, boolean isUserChoice) {
   /**
-   * Chooses the requested world. By default, prefers containers, then the simulation, then
-   * processes.
+   * Chooses the requested world. If none was requested, prefers containers, then the simulation,
+   * then processes.
    *
    * @param requested the world that the user chose, or null
    * @throws ClusterFailed if the world is unavailable, for example without Docker
@@ -39,8 +39,8 @@ record WorldChoice(World world, String reason, boolean isUserChoice) {
                 + obstacle.get()
                 + simulationHint(system, requested));
       }
-      // The request may come from the system's default for --in, not from the command line: stores
-      // with a version default to processes.
+      // The request may come from the system's default for --in, not from the command line: a
+      // store with a version, such as jgroups-raft@1.0.10, defaults to processes.
       boolean isSystemDefault = requested.label().equals(system.defaultOptions().get("in"));
       return new WorldChoice(
           requested,

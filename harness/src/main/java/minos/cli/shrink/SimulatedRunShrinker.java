@@ -125,6 +125,7 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
   }
 
   private RunRequest request(RunnableTest baseTest, RunSchedule schedule, BugDetector detector) {
+    // If clients cannot see the bug, only a failure inside the nodes makes the run invalid.
     boolean needsNodeChecks = detector != BugDetector.HISTORY;
     Test test = schedule.toTest(baseTest.test()).withNodeChecks(needsNodeChecks);
     return RunRequest.of(test, baseTest.workload(), baseTest.system(), results.folder());

@@ -106,6 +106,7 @@ final class KubernetesJobOptions {
       throws BadArguments, IOException {
     Set<String> possibleFiles = new TreeSet<>(Set.of(suite));
     Set<Path> folders = new TreeSet<>();
+    // Any word of a command may name a file; those that do not are filtered out below.
     for (SuiteCase testCase : plan.cases()) {
       possibleFiles.add(testCase.option("fault-script"));
       possibleFiles.addAll(ResolvedRun.splitCommand(testCase.option(SuiteCase.PROGRAM)));
@@ -143,13 +144,13 @@ final class KubernetesJobOptions {
     for (OptionSpec option : commandLine.matchedOptions()) {
       arguments.addAll(podArguments(option));
     }
-    long dockerCases =
+    long dockerCaseCount =
         plan.cases().stream()
             .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label()))
             .count();
     List<Integer> exitCodesWithoutRetry =
         List.of(ExitCode.INVALID, ExitCode.UNKNOWN, ExitCode.BAD_ARGUMENTS);
-    return new KubernetesJob(plan.suite(), pods, arguments, exitCodesWithoutRetry, dockerCases)
+    return new KubernetesJob(plan.suite(), pods, arguments, exitCodesWithoutRetry, dockerCaseCount)
         .yaml();
   }
 

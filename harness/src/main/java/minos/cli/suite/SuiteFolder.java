@@ -106,7 +106,7 @@ record SuiteFolder(RunFolder folder) {
     try {
       return SuiteJson.read(file.toString(), folder.read(SUITE_JSON));
     } catch (UnreadableJsonException e) {
-      throw e; // an IllegalArgumentException, too, but the callers handle it
+      throw e; // for the callers; the next clause would otherwise catch this subclass
     } catch (IllegalArgumentException e) {
       throw new FileAccessException(file + ": " + e.getMessage());
     }
@@ -119,7 +119,8 @@ record SuiteFolder(RunFolder folder) {
   /** Writes all reports, prints the summary, and returns the exit code. */
   int finish(SuiteReport report, CiReportOptions reports, Path results, Console console)
       throws FileAccessException {
-    CiReportFolder.writeReports(folder, report, /* runsPrefix= */ "../../../");
+    String pathUpToResults = "../../../";
+    CiReportFolder.writeReports(folder, report, pathUpToResults);
     reports.write(report, results, console);
     new SuitePrinter(console).printSummary(report, results, path());
     return report.verdict().exitCode();
@@ -168,7 +169,10 @@ record SuiteFolder(RunFolder folder) {
     }
   }
 
-  /** Reads the runs of cases in completion order. Cuts the file at its first unreadable line. */
+  /**
+   * Reads the attempts (runs of cases) in completion order. Also truncates the file on disk at its
+   * first unreadable line.
+   */
   List<AttemptJson.Line> readAttempts() throws FileAccessException {
     List<AttemptJson.Line> lines = new ArrayList<>();
     StringBuilder completeLines = new StringBuilder();
@@ -186,7 +190,7 @@ record SuiteFolder(RunFolder folder) {
     return lines;
   }
 
-  /** The log file for a run in a child process. */
+  /** The log file of the child process that runs an attempt of the case with this index. */
   Path logFile(int index, int attempt) throws FileAccessException {
     Path logs = path().resolve("logs");
     FileAccessException.writeOrThrow(logs, Files::createDirectories);

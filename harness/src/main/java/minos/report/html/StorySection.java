@@ -58,10 +58,11 @@ final class StorySection {
   }
 
   private static void writeLogLines(
-      MarkupWriter markup, RunReport run, String node, long from, long to) {
+      MarkupWriter markup, RunReport run, String node, long fromNanos, long toNanos) {
     List<String> lines =
         run.context().nodeActivity().log().stream()
-            .filter(line -> line.node().equals(node) && line.nanos() >= from && line.nanos() < to)
+            .filter(line ->
+                line.node().equals(node) && line.nanos() >= fromNanos && line.nanos() < toNanos)
             .map(NodeLogs.Line::text)
             .toList();
     lines.stream()

@@ -29,7 +29,7 @@ final class ExtraDelayGenerator {
     return switch (rule) {
       case NONE -> 0;
       case NEWEST_LAST -> random.nextDouble() < DELAY_PROBABILITY ? nanosBetweenMillis(50, 300) : 0;
-      case PRIORITIES -> {
+      case PRIORITIES -> { // one node at a time is slow
         if (now >= slowNodeUntilNanos) {
           slowNode = random.nextInt(nodeCount);
           slowNodeUntilNanos = now + nanosBetweenMillis(200, 2_000);

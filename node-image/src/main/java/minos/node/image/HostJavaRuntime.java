@@ -89,25 +89,25 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
           "the Java runtime in %s is for %s, but Docker runs on %s"
               .formatted(home, architecture, base.architecture()));
     }
-    int neededGlibc = glibcNeededBy(home);
-    if (neededGlibc == 0) {
+    int neededGlibcMinor = glibcNeededBy(home);
+    if (neededGlibcMinor == 0) {
       throw new IOException("the Java runtime in %s does not use glibc".formatted(home));
     }
-    return new HostJavaRuntime(home, /* copiesLibraries= */ neededGlibc > base.glibcMinor());
+    return new HostJavaRuntime(home, /* copiesLibraries= */ neededGlibcMinor > base.glibcMinor());
   }
 
   /** The glibc minor version that the runtime's binaries require; 0 if they do not use glibc. */
   static int glibcNeededBy(Path home) throws IOException {
-    int newest = 0;
+    int highestMinor = 0;
     for (Path binary : binaries(home)) {
       Matcher version =
           GLIBC_VERSION.matcher(
               new String(Files.readAllBytes(binary), StandardCharsets.ISO_8859_1));
       while (version.find()) {
-        newest = Math.max(newest, Integer.parseInt(version.group(1)));
+        highestMinor = Math.max(highestMinor, Integer.parseInt(version.group(1)));
       }
     }
-    return newest;
+    return highestMinor;
   }
 
   private static List<Path> binaries(Path home) throws IOException {

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import minos.disk.Disk;
 import minos.raft.StorageRules;
 
-/** Reads the segments of a log up to the first damage. */
+/** Reads the segments (files) of a log up to the first damage. */
 final class LogReader {
   private static final long FILE_START = 0;
 

@@ -39,8 +39,8 @@ final class OnlineCheckBenchmark {
   }
 
   /**
-   * Checks histories of several lengths. The longest do not fit in memory, so they are only checked
-   * online.
+   * Checks histories of several lengths. The longest histories do not fit in memory, so they are
+   * only checked online.
    */
   void measure(int ops) {
     out.printLine(

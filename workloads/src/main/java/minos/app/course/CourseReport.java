@@ -47,7 +47,7 @@ final class CourseReport {
     return tests == 1 ? "1 test" : tests + " tests";
   }
 
-  /** Name of the test, or of the file without its folder. */
+  /** The test's name; if that is a path, only the file name. */
   private static String name(CourseTestConfiguration config) {
     return config.name().substring(config.name().lastIndexOf('/') + 1);
   }

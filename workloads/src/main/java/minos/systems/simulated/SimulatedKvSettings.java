@@ -19,7 +19,7 @@ import minos.sim.SimSettings;
  * @param segmentBytes size of a log file
  * @param batchBytes limit for the entries in one append request
  * @param expirySpeedup the factor by which session expiry is sped up
- * @param slowToApply whether state machines are busy from time to time
+ * @param slowToApply whether state machines are busy from time to time, and so apply entries late
  * @param serverTimeout how long a client waits for a server before it tries the next
  */
 public record SimulatedKvSettings(
@@ -108,6 +108,7 @@ public record SimulatedKvSettings(
   }
 
   RaftConfig raftConfig(NodeId self, List<NodeId> servers, long incarnation, long seed) {
+    // The window limits the unacknowledged entries of one follower.
     int windowBytes = Math.clamp(4L * batchBytes, MIN_WINDOW_BYTES, MIB);
     return new RaftConfig(
         self,

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HashedState {
   /**
-   * Whether a record uses the generated {@code hashCode}, which is final. Only such a record is
-   * hashed by its components, since a custom {@code equals} may ignore some of them.
+   * Whether a record uses the {@code hashCode} that the compiler generates, recognized by being
+   * final. Only such a record is hashed by its components, since a custom {@code equals} may ignore
+   * some of them.
    */
   private static final ClassValue<Boolean> HAS_DEFAULT_HASH =
       new ClassValue<>() {
@@ -67,32 +68,32 @@ final class HashedState {
   }
 
   private long hashOfParts(Object whole, int remainingDepth) {
-    long sum = 0;
+    long combined = 0;
     if (whole instanceof Map<?, ?> map) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        sum +=
+        combined +=
             mix(
                 31 * hashOf(entry.getKey(), remainingDepth)
                     + hashOf(entry.getValue(), remainingDepth));
       }
     } else if (whole instanceof Set<?> set) {
       for (Object element : set) {
-        sum += hashOf(element, remainingDepth);
+        combined += hashOf(element, remainingDepth);
       }
     } else if (whole instanceof List<?> list) {
       for (Object element : list) {
-        sum = 31 * sum + hashOf(element, remainingDepth);
+        combined = 31 * combined + hashOf(element, remainingDepth);
       }
     } else if (whole instanceof Record recordValue
         && HAS_DEFAULT_HASH.get(recordValue.getClass())) {
-      sum =
+      combined =
           RecordFields.of(recordValue)
               .map(fields -> hashOfParts(fields, remainingDepth))
               .orElseGet(() -> (long) recordValue.hashCode());
     } else {
-      sum = whole.hashCode();
+      combined = whole.hashCode();
     }
-    return sum;
+    return combined;
   }
 
   /** A rough size in list elements: eight characters count as one, and a map entry as four. */

@@ -11,7 +11,10 @@ import java.util.SplittableRandom;
  * one element.
  */
 final class SimulatedSet extends SimulatedObject {
-  /** Saved in place of the update count if the history leaves open what a contains must return. */
+  /**
+   * At its invocation, a {@code contains} saves its element's update count. It saves this instead
+   * if concurrent or crashed updates leave the element's presence uncertain.
+   */
   private static final long UNSURE = -1;
 
   private static final int OPERATIONS_PER_ELEMENT = 50;

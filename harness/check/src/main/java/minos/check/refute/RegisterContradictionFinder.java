@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for common register anomalies, such as a stale read, around the refused (non-linearizable)
- * call. {@code ANY} means that a call expects no particular value, or writes none. "The value" is
- * the one that the refused call read, and its "sources" are the calls that write it.
+ * call. A call "expects" the value that it read or compared with; {@code ANY} stands for no
+ * particular value. "The value" is the one that the refused call read, and its "sources" are the
+ * calls that write it.
  */
 final class RegisterContradictionFinder {
   private static final int DISAGREEING_READS_MAX = 100;
@@ -65,19 +66,26 @@ final class RegisterContradictionFinder {
     return register.written(calls.kind()[call]);
   }
 
-  /** Returns a certificate; empty if no common pattern matches. */
+  private boolean writes(int call) {
+    return written(call) != ANY;
+  }
+
+  /**
+   * Returns a certificate (a verifiable proof of the violation); empty if no common pattern
+   * matches.
+   */
   Optional<Certificate> findCertificate() {
     return readValueId == ANY
         ? Optional.empty()
-        : unwrittenValue()
-            .or(this::lostUpdate)
-            .or(this::overwritten)
-            .or(this::newerValueRead)
-            .or(this::reappeared)
-            .or(this::disagreement);
+        : findUnwrittenValue()
+            .or(this::findLostUpdate)
+            .or(this::findOverwritten)
+            .or(this::findNewerValueRead)
+            .or(this::findReappeared)
+            .or(this::findDisagreement);
   }
 
-  private Optional<Certificate> unwrittenValue() {
+  private Optional<Certificate> findUnwrittenValue() {
     return timesWritten() > 0
         ? Optional.empty()
         : Optional.of(
@@ -98,7 +106,7 @@ final class RegisterContradictionFinder {
         .orElse(null);
   }
 
-  private Optional<Certificate> lostUpdate() {
+  private Optional<Certificate> findLostUpdate() {
     return isCasFromReadValue(refusedCall)
         ? replacedTwice().or(this::replacedTooOften)
         : Optional.empty();
@@ -106,7 +114,7 @@ final class RegisterContradictionFinder {
 
   /** Whether the call is a compare-and-set from the refused call's value to another value. */
   private boolean isCasFromReadValue(int call) {
-    return expected(call) == readValueId && written(call) != ANY && written(call) != readValueId;
+    return expected(call) == readValueId && writes(call) && written(call) != readValueId;
   }
 
   /**
@@ -152,7 +160,7 @@ final class RegisterContradictionFinder {
   }
 
   /** Looks for a value that was written once, read, replaced, and then read again. */
-  private Optional<Certificate> reappeared() {
+  private Optional<Certificate> findReappeared() {
     if (timesWritten() > 1) {
       return Optional.empty();
     }
@@ -195,7 +203,7 @@ final class RegisterContradictionFinder {
 
   /** Whether the object held another value after the call. */
   private boolean showsOtherValue(int call) {
-    int after = written(call) == ANY ? expected(call) : written(call);
+    int after = writes(call) ? written(call) : expected(call);
     return after != ANY && after != readValueId;
   }
 
@@ -203,12 +211,12 @@ final class RegisterContradictionFinder {
    * Looks for a read that found another value, although each read's value had been written before
    * the other read began.
    */
-  private Optional<Certificate> disagreement() {
-    if (written(refusedCall) != ANY) {
+  private Optional<Certificate> findDisagreement() {
+    if (writes(refusedCall)) {
       return Optional.empty();
     }
     return core.stream()
-        .filter(call -> written(call) == ANY && showsOtherValue(call) && !calls.isCrashed(call))
+        .filter(call -> !writes(call) && showsOtherValue(call) && !calls.isCrashed(call))
         .limit(DISAGREEING_READS_MAX)
         .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, call)))
         .filter(call ->
@@ -229,30 +237,34 @@ final class RegisterContradictionFinder {
             call -> written(call) == valueId && calls.invoked()[call] < calls.returned()[reader]);
   }
 
-  private Optional<Certificate> overwritten() {
-    return lastInterveningCall(call -> written(call) != ANY && written(call) != readValueId)
+  private Optional<Certificate> findOverwritten() {
+    return lastInterveningCall(call -> writes(call) && written(call) != readValueId)
         .map(write ->
             overwrittenBy(
                 write, wasNewerValueRead(write) ? Evidence.SEEN_WRITE : Evidence.UNSEEN_WRITE));
   }
 
-  private Optional<Certificate> newerValueRead() {
+  private Optional<Certificate> findNewerValueRead() {
     return lastInterveningCall(
-            call -> written(call) == ANY && expected(call) != ANY && expected(call) != readValueId)
+            call -> !writes(call) && expected(call) != ANY && expected(call) != readValueId)
         .map(read -> overwrittenBy(read, Evidence.READ));
   }
 
   private Certificate overwrittenBy(int replacement, Evidence evidence) {
-    List<Operation> origins = operations(IntStream.of(sources).filter(core::get));
+    List<Operation> sourcesInCore = operations(IntStream.of(sources).filter(core::get));
     return new Certificate.Overwritten(
-        calls.operation(refusedCall), readValue(), origins, calls.operation(replacement), evidence);
+        calls.operation(refusedCall),
+        readValue(),
+        sourcesInCore,
+        calls.operation(replacement),
+        evidence);
   }
 
   /** Whether any call read from this write or from a later acknowledged write. */
   private boolean wasNewerValueRead(int write) {
     BitSet newerValues = new BitSet();
     IntStream.range(0, calls.size())
-        .filter(call -> written(call) != ANY && calls.precedes(call, refusedCall))
+        .filter(call -> writes(call) && calls.precedes(call, refusedCall))
         .filter(call -> calls.invoked()[call] >= calls.invoked()[write])
         .forEach(call -> newerValues.set(written(call)));
     return IntStream.range(0, calls.size())

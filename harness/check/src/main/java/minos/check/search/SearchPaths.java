@@ -6,8 +6,8 @@ import java.util.function.IntPredicate;
 import minos.check.calls.Calls;
 
 /**
- * Records the calls that led to each configuration of the linearizability search, as paths in a
- * tree. Used only if the caller needs the linearization.
+ * Records the calls (operations) that the linearizability search has linearized on its way to each
+ * configuration, as paths in a tree. Used only if the caller needs the linearization.
  */
 final class SearchPaths {
   /** The node of the tree before the first call. */
@@ -23,7 +23,7 @@ final class SearchPaths {
 
   private int size = 1;
 
-  /** Adds a call as a child of a node, and returns the new node. */
+  /** Adds a call below a node, and returns the new node. A rank is an event position. */
   int addChild(long node, int linearizedCall, int atRank) {
     if (size == parent.length) {
       parent = Arrays.copyOf(parent, 2 * size);
@@ -43,15 +43,15 @@ final class SearchPaths {
   int[] order(long node, Calls calls, IntPredicate isWrite) {
     BitSet onPath = new BitSet();
     int[] nodes = new int[calls.size()];
-    int first = nodes.length;
+    int pathStart = nodes.length;
     for (int pathNode = (int) node; pathNode != ROOT; pathNode = parent[pathNode]) {
       // A call can appear twice, first as a no-op and then as an update. Keep the later position.
       if (!onPath.get(call[pathNode])) {
         onPath.set(call[pathNode]);
-        nodes[--first] = pathNode;
+        nodes[--pathStart] = pathNode;
       }
     }
-    int[] path = Arrays.copyOfRange(nodes, first, nodes.length);
+    int[] path = Arrays.copyOfRange(nodes, pathStart, nodes.length);
     int[] order = new int[calls.size()];
     int count = 0;
     int nextCall = 0;

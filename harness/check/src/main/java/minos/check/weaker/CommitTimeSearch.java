@@ -16,8 +16,8 @@ import java.util.SplittableRandom;
  */
 final class CommitTimeSearch<S> {
   /**
-   * After this many dead ends without progress, each further one lets operations be one more event
-   * late.
+   * After this many dead ends without progress, each further one adds one event of slack: the time
+   * by which an operation may take effect after its completion.
    */
   private static final int DEAD_ENDS_BEFORE_SLACK = 300;
 
@@ -25,7 +25,7 @@ final class CommitTimeSearch<S> {
   private final Interleaving<S> order;
   private final SplittableRandom random = new SplittableRandom(0);
 
-  /** The guessed commit event of each update. */
+  /** The guessed commit time of each update. All times are positions among the history's events. */
   private final Map<Integer, Integer> commitTimes = new HashMap<>();
 
   private int maxOkCount;
@@ -40,24 +40,24 @@ final class CommitTimeSearch<S> {
   boolean run(int steps) {
     for (int step = 0; step < steps; step++) {
       order.addLegalReads();
-      int[] required = order.nextOkOperations();
-      if (required.length == 0) {
+      int[] nextOkOps = order.nextOkOperations();
+      if (nextOkOps.length == 0) {
         return true;
       }
-      int firstToComplete = required[0];
-      for (int next : required) {
+      int firstToComplete = nextOkOps[0];
+      for (int next : nextOkOps) {
         if (history.completedAt(next) < history.completedAt(firstToComplete)) {
           firstToComplete = next;
         }
       }
       int now = history.completedAt(firstToComplete);
-      int process = chooseProcess(required, now, /* slack= */ 0);
+      int process = chooseProcess(nextOkOps, now, /* slack= */ 0);
       if (process == Interleaving.NONE && deadEnds > DEAD_ENDS_BEFORE_SLACK) {
-        process = chooseProcess(required, now, /* slack= */ deadEnds - DEAD_ENDS_BEFORE_SLACK);
+        process = chooseProcess(nextOkOps, now, /* slack= */ deadEnds - DEAD_ENDS_BEFORE_SLACK);
       }
       if (process == Interleaving.NONE) {
         boolean picksAtRandom = random.nextInt(4) == 0;
-        backtrack(picksAtRandom ? required[random.nextInt(required.length)] : firstToComplete);
+        backtrack(picksAtRandom ? nextOkOps[random.nextInt(nextOkOps.length)] : firstToComplete);
       } else {
         order.add(process);
       }
@@ -68,11 +68,11 @@ final class CommitTimeSearch<S> {
   /**
    * Picks the process whose update comes next.
    *
-   * @param required each process's next operation, if it completed ok
-   * @param now the earliest completion among the unordered operations
+   * @param nextOkOps each process's next operation, if it completed ok
+   * @param now the earliest completion among the operations that are not in the order yet
    * @param slack the allowed lateness, in events
    */
-  private int chooseProcess(int[] required, int now, int slack) {
+  private int chooseProcess(int[] nextOkOps, int now, int slack) {
     int chosen = Interleaving.NONE;
     int earliest = Integer.MAX_VALUE;
     for (int process = 0; process < history.sequences().size(); process++) {
@@ -81,7 +81,7 @@ final class CommitTimeSearch<S> {
           && history.invokedAt(update) - slack < now
           && order.isLegalNext(update)) {
         int commitTime =
-            history.isOk(update) ? commitTime(update) : commitTimeOfCrashed(update, required);
+            history.isOk(update) ? commitTime(update) : commitTimeOfCrashed(update, nextOkOps);
         if (commitTime < earliest && order.delayCausedBy(update) <= slack) {
           earliest = commitTime;
           chosen = process;
@@ -100,10 +100,10 @@ final class CommitTimeSearch<S> {
    * A crashed update (of unknown outcome) commits as late as possible: when an operation that needs
    * it completes.
    */
-  private int commitTimeOfCrashed(int update, int[] required) {
+  private int commitTimeOfCrashed(int update, int[] nextOkOps) {
     int commitTime = commitTimes.getOrDefault(update, Integer.MAX_VALUE);
     int state = order.stateAfter(update);
-    for (int waiting : required) {
+    for (int waiting : nextOkOps) {
       if (history.object(waiting) == history.object(update)
           && history.completedAt(waiting) < commitTime
           && becomesLegalIn(state, waiting)) {
@@ -118,11 +118,11 @@ final class CommitTimeSearch<S> {
   }
 
   /** Undoes the last updates of an operation's object: usually a few, occasionally many. */
-  private void backtrack(int stuck) {
+  private void backtrack(int stuckOperation) {
     boolean madeProgress = order.okCount() > maxOkCount;
     deadEnds = madeProgress ? 1 : deadEnds + 1;
     maxOkCount = Math.max(maxOkCount, order.okCount());
-    int object = history.object(stuck);
+    int object = history.object(stuckOperation);
     int undoScale = Integer.lowestOneBit(deadEnds); // 1, 2, 1, 4, 1, 2, 1, 8, ...
     int updatesToUndo = 1 + random.nextInt(2 * undoScale + 2);
     int keptLength = order.size();

@@ -37,10 +37,10 @@ final class InterleavingSearch<S> {
    * A configuration (each process's progress and each object's state), and the processes whose
    * updates remain to be tried from it.
    *
-   * @param size the length of the order at this configuration
+   * @param orderLength the length of the order at this configuration
    */
   private record Branch(
-      int size, Interleaving.Fingerprint fingerprint, Deque<Integer> untriedProcesses) {}
+      int orderLength, Interleaving.Fingerprint fingerprint, Deque<Integer> untriedProcesses) {}
 
   private final OperationsByProcess<S> history;
   private final Interleaving<S> order;
@@ -68,7 +68,7 @@ final class InterleavingSearch<S> {
       }
       configurationCount++;
       Branch branch = path.getFirst();
-      order.shrinkTo(branch.size());
+      order.shrinkTo(branch.orderLength());
       if (!branch.untriedProcesses().isEmpty()) {
         order.add(branch.untriedProcesses().removeFirst());
         pushBranch();
@@ -101,7 +101,7 @@ final class InterleavingSearch<S> {
     }
   }
 
-  /** Whether the update is legal, and spares any needed value that no later write restores. */
+  /** Whether the update is legal, and does not destroy for good a value that a read still needs. */
   private boolean isWorthTrying(int update) {
     return order.isLegalNext(update) && order.delayCausedBy(update) != Interleaving.FOREVER;
   }

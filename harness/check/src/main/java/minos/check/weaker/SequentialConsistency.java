@@ -22,7 +22,8 @@ import minos.model.Model;
  *
  * <p>Unlike linearizability, this cannot be checked per object. The search is exponential in the
  * number of processes at worst, and yields unknown if it exceeds the budget. Two cheaper checks run
- * first: linearizability, which is stronger, and {@link RegistersAsTransactions}.
+ * first: linearizability, which is stronger, and for registers an isolation check, {@link
+ * RegistersAsTransactions}.
  */
 public record SequentialConsistency(Model<?> model) implements Checker {
   static final String NO_ORDER_MESSAGE =
@@ -86,7 +87,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     return new Budget(new Limits(time, budget.limits().memoryBytes()), budget.nanoClock());
   }
 
-  /** Alternates between the exhaustive and the heuristic search. */
+  /** Lets the exhaustive and the heuristic search take turns, until either one decides. */
   static <S> Verdict search(OperationsByProcess<S> byProcess, Columns history, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
     InterleavingSearch<S> exhaustiveSearch =
@@ -121,12 +122,12 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                 Math.max(exhaustiveSearch.maxOkCount(), heuristicSearch.maxOkCount())));
   }
 
-  private static Reason describe(Columns history, OperationsByProcess<?> byProcess, int number) {
-    Operation operation = history.operation(number);
+  private static Reason describe(Columns history, OperationsByProcess<?> byProcess, int opNumber) {
+    Operation operation = history.operation(opNumber);
     String key = operation.key() == null ? "" : " of key " + operation.key();
     return Reason.ofOperation(
         operation,
-        operation.f() + key + " with value " + byProcess.call(number).result(),
+        operation.f() + key + " with value " + byProcess.call(opNumber).result(),
         /* remark= */ "");
   }
 

@@ -38,8 +38,8 @@ public final class CsvSyntax {
   }
 
   /**
-   * Whether a column or operation name is a quoted formula, such as {@code "=x"}. Only these names
-   * are parsed as JSON.
+   * Whether a column or operation name is a quoted formula, such as {@code "=x"}. Such a name is
+   * parsed as a JSON string; all others are taken literally.
    */
   public static boolean isQuotedFormula(String name) {
     return QUOTED_FORMULA.matcher(name).matches();

@@ -84,9 +84,8 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
             .orElse("");
     List<String> names =
         List.of(models.replace("strong-serializable", "strict-serializable").split("[^\\w-]+", -1));
-    return Isolation.all().reversed().stream()
-        .filter(level -> names.contains(level.name()))
-        .findFirst();
+    List<Isolation> strongestFirst = Isolation.all().reversed();
+    return strongestFirst.stream().filter(level -> names.contains(level.name())).findFirst();
   }
 
   /** The option suffix for the {@code bank} check, such as {@code :100:negative-balances}. */

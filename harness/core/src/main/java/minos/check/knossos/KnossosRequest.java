@@ -93,11 +93,10 @@ final class KnossosRequest {
       case "grow-only-set" -> "[set]";
       case "multi-register" -> {
         List<String> initial = new ArrayList<>();
-        registerNames.forEach(name ->
-            initial.add(
-                EdnText.value(name)
-                    + " "
-                    + toEdn(MultiRegister.atFirst(modelSpec.initial(), name))));
+        for (String name : registerNames) {
+          Object initialValue = MultiRegister.atFirst(modelSpec.initial(), name);
+          initial.add(EdnText.value(name) + " " + toEdn(initialValue));
+        }
         yield "[multi-register {" + String.join(", ", initial) + "}]";
       }
       default ->

@@ -3,7 +3,7 @@ package minos.cluster.capability;
 import java.util.Map;
 import java.util.Set;
 
-/** The known bugs that can be planted in a system. */
+/** The flaws of a system: known bugs that can be planted in it on purpose. */
 public interface PlantableFlaws {
   /** In {@link #sights}, marks a flaw that needs a dedicated test, since no run reveals it. */
   String SCENE = "scene";
@@ -16,7 +16,7 @@ public interface PlantableFlaws {
     return Map.of();
   }
 
-  /** Where each flaw is visible, such as {@link #CLIENTS} or {@link #SCENE}; empty if unknown. */
+  /** By flaw id, what can reveal the flaw, such as {@link #CLIENTS}; empty if unknown. */
   default Map<String, Set<String>> sights() {
     return Map.of();
   }

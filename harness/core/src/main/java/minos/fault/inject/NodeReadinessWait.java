@@ -14,7 +14,7 @@ final class NodeReadinessWait {
   private NodeReadinessWait() {}
 
   /**
-   * Waits until the node responds, and returns its in-process fault injector.
+   * Waits until the node responds, and returns its saboteur: its in-process fault injector.
    *
    * @throws FaultNotInjected if the node does not respond
    */
@@ -50,8 +50,11 @@ final class NodeReadinessWait {
 
   private static boolean isResponding(Node node) {
     try {
-      // Any report will do: the comparison always holds, and report() throws if none arrives.
-      return !isGone(node) && node.saboteur().report().failed() >= 0;
+      if (isGone(node)) {
+        return false;
+      }
+      var unusedReport = node.saboteur().report(); // throws if the node does not answer
+      return true;
     } catch (FaultNotInjected e) {
       return false;
     }

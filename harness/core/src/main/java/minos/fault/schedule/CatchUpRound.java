@@ -9,27 +9,28 @@ import minos.cluster.StoreEvent.Kind;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
- * Draws a round that interrupts the catch-up of one follower again and again, by resetting its
- * connections. An interruption needs neither a restart nor an election, which take most of a slow
- * store's time, and the other nodes serve clients throughout.
+ * Draws a round of faults that interrupts the catch-up of one follower again and again, by
+ * resetting its connections. An interruption needs neither a restart nor an election, which take
+ * most of a slow store's time, and the other nodes serve clients throughout.
  */
 final class CatchUpRound {
 
   private static final int INTERRUPTIONS_MIN = 4;
   private static final int INTERRUPTIONS_MAX = 10;
 
-  /** An upper limit: the thread is released as soon as its node is cut off. */
-  private static final long STALL_MILLIS = 1_000;
+  /** How long a system call is stalled at most; it is released once its node is cut off. */
+  private static final long STALL_MAX_MILLIS = 1_000;
 
   /**
-   * Stalls hit one of the first N system calls on files; catching up from the log makes only a few.
+   * A stall hits one of the follower's first system calls on files, up to this number, since
+   * catching up from the log makes only a few.
    */
-  private static final int CALL_NUMBER_MAX = 6;
+  private static final int SYSCALL_NUMBER_MAX = 6;
 
   /** The share of interruptions during a system call. The others come at random times. */
-  private static final int AT_CALL_PERCENT = 65;
+  private static final int AT_SYSCALL_PERCENT = 65;
 
-  private static final int PROMOTE_PERCENT = 50;
+  private static final int MAKE_LEADER_PERCENT = 50;
 
   private final DenseFaults faults;
   private final DenseTargets targets;
@@ -41,7 +42,7 @@ final class CatchUpRound {
     this.steps = steps;
   }
 
-  /** Needs resets: to TCP, a short partition that drops packets is only a delay. */
+  /** The round needs connection resets: to TCP, briefly dropping packets is only a delay. */
   boolean isPossible() {
     return targets.followers().size() > 1
         && faults.has(PARTITION_REJECT::equals)
@@ -59,12 +60,12 @@ final class CatchUpRound {
     steps.add(new RoundStep.Sleep(lagNanos));
     long interruptions = steps.nextSeed().between(INTERRUPTIONS_MIN, INTERRUPTIONS_MAX + 1);
     for (int i = 0; i < interruptions; i++) {
-      boolean isAtCall = canStall() && steps.percentChance(AT_CALL_PERCENT);
-      heal = isAtCall ? interruptAtCall(heal) : interruptAtRandomTime(heal);
+      boolean isAtSyscall = canStall() && steps.percentChance(AT_SYSCALL_PERCENT);
+      heal = isAtSyscall ? interruptAtSyscall(heal) : interruptAtRandomTime(heal);
       steps.await(Kind.WRITE, Purpose.MAJORITY);
     }
     steps.add(heal);
-    if (steps.percentChance(PROMOTE_PERCENT)) {
+    if (steps.percentChance(MAKE_LEADER_PERCENT)) {
       // Check recovery first: the election below could hide that the store is stuck.
       steps.awaitRecovery();
       // As the leader, the follower shows clients whatever it got wrong.
@@ -77,21 +78,21 @@ final class CatchUpRound {
    * Lets the follower return, and cuts it off while it hangs in a system call on one of its files.
    * Returns the step that heals the new partition.
    */
-  private RoundStep interruptAtCall(RoundStep heal) {
-    int callNumber = 1 + steps.nextSeed().below(CALL_NUMBER_MAX);
-    // Armed now, triggered by the catch-up: the Nth system call waits, and then proceeds normally.
+  private RoundStep interruptAtSyscall(RoundStep heal) {
+    int callNumber = 1 + steps.nextSeed().below(SYSCALL_NUMBER_MAX);
+    // The stall is "armed": it waits until the catch-up makes the system call with this number.
     CallPoint stall =
         new CallPoint(
             CallPoint.NUMBERED_KIND_PREFIX + callNumber,
             /* isAfterCall= */ false,
-            STALL_MILLIS,
+            STALL_MAX_MILLIS,
             CallPoint.Action.GO_ON,
             CallPoint.Timing.ARMED);
-    RoundStep release = steps.injectAtSyscall(STALL_AT_CALL, follower(), stall);
+    RoundStep endStall = steps.injectAtSyscall(STALL_AT_CALL, follower(), stall);
     steps.add(heal);
     steps.add(new RoundStep.AwaitArmedFault());
     RoundStep nextHeal = cutOffFollower();
-    steps.add(release);
+    steps.add(endStall);
     return nextHeal;
   }
 

@@ -26,8 +26,9 @@ import minos.generate.Seed;
 
 /**
  * Chooses a fault's nodes in a round of {@code --fault-schedule dense}, by their state when the
- * fault begins. "Leader" and "followers" refer to the store's main role, if its nodes have
- * different roles.
+ * fault begins. A role is a kind of server, such as router or storage; "leader" and "followers"
+ * belong to the main role, the one whose leader the run tracks. A "side" is a group of nodes that a
+ * fault isolates.
  *
  * @param selectedFaults all faults that may be drawn
  */
@@ -74,8 +75,8 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   }
 
   /**
-   * Isolates the leader; a partition leaves it the largest minority. That also exposes a leader
-   * that miscounts its quorum.
+   * Isolates the leader; a partition puts it in the largest possible minority. That also exposes a
+   * leader that miscounts its quorum.
    */
   Fault leaderInLargestMinority(FaultType type) {
     return leaderWithFollowers(type, minoritySize() - 1);
@@ -176,8 +177,8 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   }
 
   /**
-   * Hits the nodes that are not isolated. They are the overlap of the old and new majorities, so
-   * only they can pass on acknowledged writes.
+   * Hits the nodes that are not isolated. When the majority shifts to other nodes, these are in
+   * both the old and the new one, so only they can pass on acknowledged writes.
    */
   Fault onConnectedNodes(FaultType type) {
     if (!isSelectedForMainRole(type)) {

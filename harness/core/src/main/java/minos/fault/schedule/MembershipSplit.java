@@ -12,16 +12,17 @@ import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**
- * Demotes a minority of the nodes to non-voters, and partitions the cluster mid-change. One side
- * has the leader and a majority of the new voters; the second side has a majority of the old
- * voters. Without joint consensus, both sides can have a leader. With three nodes, or an even
- * number of nodes, the second side lacks a majority, so the partition only disturbs the change.
+ * A round of faults that demotes a minority of the nodes to non-voters, and partitions the cluster
+ * mid-change. One side has the leader and a majority of the new voters; the second side has a
+ * majority of the old voters. Without joint consensus, both sides can have a leader. With three
+ * nodes, or an even number of nodes, the second side lacks a majority, so the partition only
+ * disturbs the change.
  *
  * <p>The second side's messages are delayed, so it briefly knows of the change but not of its
  * completion.
  */
 final class MembershipSplit {
-  /** The names of its faults, as users select them. */
+  /** The names of the faults in this round, as users select them. */
   static final List<String> FAULTS =
       List.of(
           "packets-delay-one", "members-transfer-follower", "members-demote-minority", "partition");
@@ -44,12 +45,13 @@ final class MembershipSplit {
     Map<String, Long> delays =
         secondSide.stream().collect(Collectors.toMap(Function.identity(), node -> delayMillis));
 
-    long transferAt = pace.durationMin() / 8;
-    long changeAt = 2 * transferAt;
+    long transferAtNanos = pace.durationMin() / 8;
+    long demoteAtNanos = 2 * transferAtNanos;
     // The change takes a round trip to the second side, plus one more message.
-    long splitAt =
-        changeAt + seed.child("split").between(delayMillis, 4 * delayMillis) * MILLISECOND;
-    long healAt = splitAt + seed.child("lasts").between(pace.durationMin(), pace.durationMax());
+    long splitAtNanos =
+        demoteAtNanos + seed.child("split").between(delayMillis, 4 * delayMillis) * MILLISECOND;
+    long healAtNanos =
+        splitAtNanos + seed.child("lasts").between(pace.durationMin(), pace.durationMax());
     List<Step> steps =
         List.of(
             Step.inject(
@@ -57,15 +59,16 @@ final class MembershipSplit {
                 new Fault.Resolved(
                     Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, shuffledNodes),
                     new FaultValue.PacketFaultAmounts(delays))),
-            Step.inject(transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
+            Step.inject(
+                transferAtNanos, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
             new Step(
-                changeAt,
+                demoteAtNanos,
                 new FaultAction.Inject(Fault.onNodes(BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
                 /* waitsForCompletion= */ false),
-            Step.inject(splitAt, MajorityShift.partitionIsolating(leaderSide)),
-            Step.heal(healAt, Fault.Family.PARTITION),
-            Step.heal(healAt, Fault.Family.PACKETS),
-            Step.heal(healAt, Fault.Family.MEMBERS));
+            Step.inject(splitAtNanos, MajorityShift.partitionIsolating(leaderSide)),
+            Step.heal(healAtNanos, Fault.Family.PARTITION),
+            Step.heal(healAtNanos, Fault.Family.PACKETS),
+            Step.heal(healAtNanos, Fault.Family.MEMBERS));
     return Round.withPause(steps, pace, seed);
   }
 }

@@ -14,7 +14,7 @@ interface Rounds {
   /**
    * Draws the next round; empty if the schedule has ended.
    *
-   * @param position the end of the previous round
+   * @param position the schedule's progress at the end of the previous round
    * @param nanos the time since the run began
    */
   Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos);

@@ -12,7 +12,7 @@ final class AdaptiveRate {
   private static final int TARGET_IN_FLIGHT = 2;
 
   private static final long GAP_MAX_NANOS = 200_000_000;
-  private static final int BURST_ONE_IN = 12;
+  private static final int BURST_CHANCE_ONE_IN = 12;
   private static final int BURST_EXTRA_OPERATIONS_MAX = 8;
 
   private final long gapMinNanos;
@@ -21,7 +21,7 @@ final class AdaptiveRate {
 
   private long dueNanos;
 
-  /** The sum of the mean gaps after the operations of a burst; the pause follows the burst. */
+  /** The mean length of the next pause: a gap for each operation since the last pause. */
   private long accumulatedGapNanos;
 
   private int leftInBurst;
@@ -49,7 +49,7 @@ final class AdaptiveRate {
     seed = seed.next();
     long gapForLatency = Math.min(latency.nanos() / TARGET_IN_FLIGHT, GAP_MAX_NANOS);
     accumulatedGapNanos += Math.max(gapMinNanos, gapForLatency);
-    if (leftInBurst == 0 && seed.child("burst").below(BURST_ONE_IN) == 0) {
+    if (leftInBurst == 0 && seed.child("burst").below(BURST_CHANCE_ONE_IN) == 0) {
       leftInBurst = 1 + seed.child("size").below(BURST_EXTRA_OPERATIONS_MAX);
     } else if (leftInBurst > 0) {
       leftInBurst--;
@@ -57,7 +57,7 @@ final class AdaptiveRate {
     if (leftInBurst == 0) {
       // A load that is behind its schedule catches up by at most the accumulated gap.
       long gapStartNanos = Math.max(dueNanos, nanos - accumulatedGapNanos);
-      dueNanos = gapStartNanos + seed.between(0, 2 * accumulatedGapNanos);
+      dueNanos = gapStartNanos + seed.between(0, 2 * accumulatedGapNanos); // the gap, on average
       accumulatedGapNanos = 0;
     }
   }

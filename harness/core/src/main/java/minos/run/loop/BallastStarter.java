@@ -44,10 +44,11 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
 
   /**
    * Runs with a single node or a repeating fault script start ballast at once. So do 75% of the
-   * runs of a store with slow failover, since they have time for only a few rounds of faults.
+   * runs of a store with slow failover, since such runs have time for only a few rounds of faults.
    */
   private boolean startsAtOnce() {
-    boolean hasSlowFailover = cluster.takeover().toNanos() >= StoreView.SLOW_FAILOVER_NANOS;
+    long failoverNanos = cluster.takeover().toNanos();
+    boolean hasSlowFailover = failoverNanos >= StoreView.SLOW_FAILOVER_NANOS;
     return cluster.nodes().size() == 1
         || plan.faults().script().filter(FaultScript::repeats).isPresent()
         || (hasSlowFailover && plan.background().seed().child("start").below(4) > 0);

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of a schedule, heals all of them at the end, and records both in the history.
- * An <em>armed</em> fault waits for a system call of a server; disarming ends that wait.
+ * A <em>call</em> is one injection or healing by the {@link Nemesis}. An <em>armed</em> fault waits
+ * for a system call of a server, and then fires; disarming ends that wait.
  */
 final class NemesisProcess {
   private static final int HEAL_ROUNDS_MAX = 3;
@@ -31,17 +32,14 @@ final class NemesisProcess {
   private final Nemesis nemesis;
   private final Time time;
   private final HistoryRecorder recorder;
-  private final LoadSurges surges;
+  private final LoadSurges loadSurges;
   private final long callLimitNanos;
   private final FaultPacer pacer;
   private final FaultObserver observer;
   private final Runnable onFaultChange;
-  private Time.@Nullable Timer timer;
+  private Time.@Nullable Timer advanceTimer;
 
-  /**
-   * The running calls to the nemesis (injections and healings), with the nodes and links that they
-   * affect.
-   */
+  /** The running calls, with the nodes and links that they affect. */
   private final Map<NemesisCall, FaultFootprint> runningCalls = new LinkedHashMap<>();
 
   /** Total time of the completed injections and healings. */
@@ -70,7 +68,7 @@ final class NemesisProcess {
       Runnable onFaultChange,
       Time time,
       HistoryRecorder recorder,
-      LoadSurges surges,
+      LoadSurges loadSurges,
       Duration callLimit) {
     this.nemesis = nemesis;
     this.pacer = pacer;
@@ -78,12 +76,12 @@ final class NemesisProcess {
     this.onFaultChange = onFaultChange;
     this.time = time;
     this.recorder = recorder;
-    this.surges = surges;
+    this.loadSurges = loadSurges;
     this.callLimitNanos = callLimit.toNanos();
     observer.events().listen(this::onStoreEvent);
   }
 
-  /** Defers to a new task, since events fire in the middle of recording an operation. */
+  /** Advances in a new task, since events fire in the middle of recording an operation. */
   private void onStoreEvent(StoreEvent.Kind event) {
     if (awaitedEvent.equals(Optional.of(event)) && !stopped) {
       awaitedEvent = Optional.empty();
@@ -92,14 +90,14 @@ final class NemesisProcess {
   }
 
   private void cancelTimer() {
-    if (timer != null) {
-      timer.cancel();
+    if (advanceTimer != null) {
+      advanceTimer.cancel();
     }
   }
 
-  private void advanceIn(long nanos) {
+  private void advanceIn(long delayNanos) {
     cancelTimer();
-    timer = time.after(nanos, this::advance);
+    advanceTimer = time.after(delayNanos, this::advance);
   }
 
   /** Performs the next action of the schedule, as soon as its time has come. */
@@ -135,7 +133,7 @@ final class NemesisProcess {
       }
       case Next.WaitForTime(long until, FaultSchedule rest) -> {
         pacer.consume(next, now);
-        surges.expectActionIn(until - now);
+        loadSurges.expectActionIn(until - now);
         advanceIn(Math.max(1, until - now));
       }
       case Next.WaitForEvent(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
@@ -202,8 +200,9 @@ final class NemesisProcess {
 
   /**
    * Whether the load must continue so that the remaining faults can be injected. Called after each
-   * task, so the cheap test comes first.
+   * task of the event loop, so the cheap test comes first.
    *
+   * @param plannedNanos the planned duration of the load
    * @param overtimeNanos how much longer than planned the load has lasted
    */
   boolean needsMoreLoad(long plannedNanos, long overtimeNanos) {
@@ -215,6 +214,7 @@ final class NemesisProcess {
     if (stopped || !pacer.hasPendingFaults(plannedNanos)) {
       return false;
     }
+    // Optional faults get half the planned time extra, plus the time that the calls took.
     return pacer.hasUntestedRequiredFault()
         || overdueNanos < plannedNanos / 2 + nanosSpentInCalls();
   }
@@ -257,7 +257,7 @@ final class NemesisProcess {
 
   /** Heals all active faults, with a few retries. */
   void heal() {
-    healRound(1);
+    healRound(/* round= */ 1);
   }
 
   private void healRound(int round) {
@@ -280,7 +280,7 @@ final class NemesisProcess {
 
   private void startCall(FaultAction action, Runnable onDone) {
     Invocation invocation = action.operation();
-    surges.onActionStart();
+    loadSurges.onActionStart();
     observer.onNemesisAction();
     if (action instanceof FaultAction.Heal) {
       observer.overwriteGuard().onHealStart();
@@ -352,7 +352,7 @@ final class NemesisProcess {
         observer.events().add(new StoreEvent(event, /* node= */ ""), recorder.nanos());
       }
       onFaultChange.run();
-      surges.onActionEnd();
+      loadSurges.onActionEnd();
       onDone.run();
     }
   }

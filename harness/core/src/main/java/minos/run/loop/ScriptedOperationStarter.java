@@ -43,7 +43,7 @@ final class ScriptedOperationStarter implements OperationStarter {
   @Override
   public void start() {
     unstartedCount = script.size();
-    processes.onIdle(this::beginDue);
+    processes.onIdle(this::beginDueOperations);
     setTimers();
   }
 
@@ -66,7 +66,7 @@ final class ScriptedOperationStarter implements OperationStarter {
 
   @Override
   public Generator stop() {
-    unstartedCount = 0;
+    unstartedCount = 0; // timers still fire, but begin nothing
     return Generators.nothing();
   }
 
@@ -78,10 +78,10 @@ final class ScriptedOperationStarter implements OperationStarter {
   private void onDue(Op op) {
     dueCount++;
     dueBySlot.get(op.process()).add(op);
-    beginDue();
+    beginDueOperations();
   }
 
-  private void beginDue() {
+  private void beginDueOperations() {
     for (int slot = 0; slot < dueBySlot.size() && unstartedCount > 0; slot++) {
       if (!dueBySlot.get(slot).isEmpty() && processes.isIdle(slot)) {
         unstartedCount--;

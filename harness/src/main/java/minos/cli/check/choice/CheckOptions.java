@@ -139,7 +139,7 @@ public final class CheckOptions {
     return consistency.hasAggregateChecks();
   }
 
-  /** Rejects invalid options before any history is read. Also names an unnamed model program. */
+  /** Rejects invalid options before any history is read. Gives a model program a default name. */
   public void validate() throws BadArguments {
     BadArguments.unless(threads >= 1, "--threads " + threads + ": must be at least 1");
     if (modelProgram != null) {

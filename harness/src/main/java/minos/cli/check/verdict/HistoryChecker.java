@@ -159,7 +159,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     }
   }
 
-  /** Combines two compatible verdicts into the worse one: invalid, then unknown, then valid. */
+  /** Returns the worse verdict (invalid, then unknown, then valid); throws if they are opposite. */
   private static CheckResult combine(String name, CheckResult minos, CheckResult knossos) {
     SecondOpinion opinion = new SecondOpinion(minos.verdict(), knossos.verdict());
     String note =

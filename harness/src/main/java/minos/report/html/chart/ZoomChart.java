@@ -46,6 +46,9 @@ public final class ZoomChart {
   private static final double AXIS_LABELS_HEIGHT = 22;
   private static final double LABEL_PADDING = 4;
   private static final double SIDE_LABEL_GAP = 6;
+  private static final int FAULT_LABEL_Y = 10;
+  private static final int BAR_OVERHANG = 4;
+  private static final int BAR_WIDTH_MIN = 2;
 
   private static final int SIDE_LABEL_CHARS = 24;
   private static final int LANE_NAME_CHARS = 13;
@@ -64,8 +67,8 @@ public final class ZoomChart {
   private final Map<Integer, Integer> laneByClient = new HashMap<>();
 
   /**
-   * The process number in each lane's label. Prefers a process in the contradiction, then the
-   * nearest to the window.
+   * The process number that labels each client's lane. Of a client's processes, it is one in the
+   * contradiction, or else the one nearest to the visible window.
    */
   private final Map<Integer, Integer> processByClient = new HashMap<>();
 
@@ -92,7 +95,7 @@ public final class ZoomChart {
     axis = TimeAxis.linear(window.from(), window.to());
     List<OperationSpan> spans = timeline.spansOf(window.keyToShow(timeline));
     operationsOnKey = spans.size();
-    List<OperationSpan> nearbySpans = nearest(spans, window);
+    List<OperationSpan> nearbySpans = nearestSpans(spans, window);
     TreeSet<Integer> clients =
         nearbySpans.stream()
             .map(this::client)
@@ -117,7 +120,7 @@ public final class ZoomChart {
    * Selects up to {@link #OPS_MAX} operations: the contradiction's first, then those nearest to the
    * window.
    */
-  private List<OperationSpan> nearest(List<OperationSpan> spans, ZoomWindow window) {
+  private List<OperationSpan> nearestSpans(List<OperationSpan> spans, ZoomWindow window) {
     Set<Long> contradictionIndexes =
         timeline.contradiction().stream()
             .flatMap(contradiction -> contradiction.operations().stream())
@@ -190,7 +193,7 @@ public final class ZoomChart {
     double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
     String label = BarLabel.ofFault(fault.label(), fittingCharacters(left, fault.to()));
     if (isVisible(fault.from(), fault.to()) && !label.isEmpty()) {
-      markup.textTag("text", label, "x", left + LABEL_PADDING, "y", 10);
+      markup.textTag("text", label, "x", left + LABEL_PADDING, "y", FAULT_LABEL_Y);
       faultLabelsEnd = left + LABEL_PADDING + label.length() * CHARACTER_WIDTH;
     }
     markup.close();
@@ -288,10 +291,10 @@ public final class ZoomChart {
   }
 
   private void drawBar(long from, long to, double top, double height) {
-    double left = from < axis.from() ? ChartFrame.LEFT - 4 : axis.x(from);
-    double right = to > axis.to() ? ChartFrame.RIGHT + 4 : axis.x(to);
+    double left = from < axis.from() ? ChartFrame.LEFT - BAR_OVERHANG : axis.x(from);
+    double right = to > axis.to() ? ChartFrame.RIGHT + BAR_OVERHANG : axis.x(to);
     if (isVisible(from, to)) {
-      Svg.rect(markup, left, top, Math.max(2, right - left), height);
+      Svg.rect(markup, left, top, Math.max(BAR_WIDTH_MIN, right - left), height);
     } else {
       markup.emptyTag("rect", "y", top, "height", height); // the script sets x and width
     }
@@ -325,8 +328,8 @@ public final class ZoomChart {
   }
 
   /** How many characters fit into the visible part of a bar. */
-  private int fittingCharacters(double left, long to) {
-    return (int) ((axis.x(to) - left - 2 * LABEL_PADDING) / CHARACTER_WIDTH);
+  private int fittingCharacters(double leftX, long endNanos) {
+    return (int) ((axis.x(endNanos) - leftX - 2 * LABEL_PADDING) / CHARACTER_WIDTH);
   }
 
   private void drawLaneNames() {

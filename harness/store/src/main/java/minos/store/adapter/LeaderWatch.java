@@ -22,8 +22,8 @@ final class LeaderWatch implements AutoCloseable {
   private static final long PAUSE_MAX_NANOS = 3_000_000_000L;
   private static final long FAST_POLLING_DURATION_NANOS = PAUSE_MIN_NANOS;
 
-  /** A claim expires when a poll is unanswered for longer than max(this, 3 * usual latency). */
-  private static final long OVERDUE_NANOS = 1_000_000_000;
+  /** A claim expires once a poll has taken three times the usual latency, and at least this. */
+  private static final long ANSWER_WAIT_MIN_NANOS = 1_000_000_000;
 
   private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -31,7 +31,7 @@ final class LeaderWatch implements AutoCloseable {
   private final LeaderQuery query;
   private final Time time;
   private volatile boolean closed;
-  private volatile long fastPollingUntil;
+  private volatile long fastPollingUntilNanos;
   private volatile Consumer<String> claimListener = node -> {};
   private boolean hasStarted;
 
@@ -47,9 +47,9 @@ final class LeaderWatch implements AutoCloseable {
   /**
    * A server's claim to be the leader.
    *
-   * @param since when the server began to lead, which breaks ties between equal terms
+   * @param sinceNanos when the server began to lead, which breaks ties between equal terms
    */
-  private record Claim(String node, long term, long since) {}
+  private record Claim(String node, long term, long sinceNanos) {}
 
   LeaderWatch(List<String> nodes, LeaderQuery query, Time time) {
     this.servers = nodes.stream().map(Server::new).toList();
@@ -64,7 +64,8 @@ final class LeaderWatch implements AutoCloseable {
   List<String> leaders() {
     ensureStarted();
     return claims()
-        .sorted(Comparator.comparingLong(Claim::term).thenComparingLong(Claim::since).reversed())
+        .sorted(
+            Comparator.comparingLong(Claim::term).thenComparingLong(Claim::sinceNanos).reversed())
         .map(Claim::node)
         .toList();
   }
@@ -77,7 +78,7 @@ final class LeaderWatch implements AutoCloseable {
     if (!hasStarted) {
       hasStarted = true;
       servers.forEach(server -> Thread.ofVirtual().start(server::pollLoop));
-      boolean unused =
+      boolean unusedAllAnswered =
           Polling.until(FIRST_ANSWER_TIMEOUT, () -> servers.stream().allMatch(Server::hasAnswered));
     }
   }
@@ -96,7 +97,7 @@ final class LeaderWatch implements AutoCloseable {
 
   /** Briefly polls the followers more often, because an election is expected. */
   void pollFaster() {
-    fastPollingUntil = time.nanos() + FAST_POLLING_DURATION_NANOS;
+    fastPollingUntilNanos = time.nanos() + FAST_POLLING_DURATION_NANOS;
   }
 
   @Override
@@ -109,7 +110,7 @@ final class LeaderWatch implements AutoCloseable {
     private final String node;
     private final Semaphore wakeUp = new Semaphore(0);
     private Optional<Claim> claim = Optional.empty();
-    private OptionalLong pollStartedAt = OptionalLong.empty();
+    private OptionalLong pollStartNanos = OptionalLong.empty();
 
     /** The usual time that the server takes to answer; negative before its first answer. */
     private long latencyNanos = -1;
@@ -128,7 +129,7 @@ final class LeaderWatch implements AutoCloseable {
           if (wasLeader != term.isPresent()) {
             claimListener.accept(node);
           }
-          boolean unused = wakeUp.tryAcquire(pauseNanos(), TimeUnit.NANOSECONDS);
+          boolean unusedWasWoken = wakeUp.tryAcquire(pauseNanos(), TimeUnit.NANOSECONDS);
           wakeUp.drainPermits();
         }
       } catch (InterruptedException e) {
@@ -141,7 +142,7 @@ final class LeaderWatch implements AutoCloseable {
      * expensive. Followers are polled less often while there is a leader.
      */
     private long pauseNanos() {
-      if (time.nanos() < fastPollingUntil && claim().isEmpty()) {
+      if (time.nanos() < fastPollingUntilNanos && claim().isEmpty()) {
         return Math.clamp(2 * latencyNanos(), FAST_POLLING_PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
       }
       boolean followsLeader = claim().isEmpty() && claims().findAny().isPresent();
@@ -150,26 +151,26 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     private synchronized void recordPollStart() {
-      pollStartedAt = OptionalLong.of(time.nanos());
+      pollStartNanos = OptionalLong.of(time.nanos());
     }
 
     private synchronized void recordAnswer(OptionalLong term) {
       long now = time.nanos();
-      long elapsedNanos = now - pollStartedAt.orElse(now);
+      long elapsedNanos = now - pollStartNanos.orElse(now);
       // The estimate at most doubles, since a fault may have delayed this answer.
       latencyNanos = latencyNanos < 0 ? elapsedNanos : Math.min(elapsedNanos, 2 * latencyNanos);
-      pollStartedAt = OptionalLong.empty();
-      long since = claim.map(Claim::since).orElse(now);
+      pollStartNanos = OptionalLong.empty();
+      long sinceNanos = claim.map(Claim::sinceNanos).orElse(now);
       claim =
           term.isPresent()
-              ? Optional.of(new Claim(node, term.getAsLong(), since))
+              ? Optional.of(new Claim(node, term.getAsLong(), sinceNanos))
               : Optional.empty();
     }
 
     synchronized Optional<Claim> claim() {
-      long waitNanosMax = Math.max(OVERDUE_NANOS, 3 * latencyNanos);
+      long waitNanosMax = Math.max(ANSWER_WAIT_MIN_NANOS, 3 * latencyNanos);
       boolean isOverdue =
-          pollStartedAt.isPresent() && time.nanos() - pollStartedAt.getAsLong() > waitNanosMax;
+          pollStartNanos.isPresent() && time.nanos() - pollStartNanos.getAsLong() > waitNanosMax;
       return isOverdue ? Optional.empty() : claim;
     }
 

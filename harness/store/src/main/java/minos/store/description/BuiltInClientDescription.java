@@ -31,6 +31,7 @@ public record BuiltInClientDescription(
     String password,
     Set<String> operations) {
 
+  /** Whether the store has the operation with this name for this kind of object. */
   boolean supports(String object, String name) {
     return protocol.supports(object, name) && (operations.isEmpty() || operations.contains(name));
   }
@@ -41,9 +42,9 @@ public record BuiltInClientDescription(
    * @throws ClusterFailed naming what is missing, such as a JDBC driver
    */
   public void requireAvailable() throws ClusterFailed {
-    Map<String, String> example = new HashMap<>();
-    address.placeholders().forEach(name -> example.put(name, exampleValue(name)));
-    Optional<String> obstacle = protocol.addressProblem(address.fill(example));
+    Map<String, String> exampleValues = new HashMap<>();
+    address.placeholders().forEach(name -> exampleValues.put(name, exampleValue(name)));
+    Optional<String> obstacle = protocol.addressProblem(address.fill(exampleValues));
     if (obstacle.isPresent()) {
       throw new ClusterFailed(location + ": " + obstacle.get());
     }

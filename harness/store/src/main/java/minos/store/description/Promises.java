@@ -74,7 +74,7 @@ public record Promises(
         section.flag(EMPTY_DISK));
   }
 
-  /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */
+  /** The weaker {@code --checks} that replace a workload's own; empty to keep its own. */
   public Optional<String> checks(String workload) {
     return workload.equals(QUEUE) ? queueChecks : Optional.empty();
   }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends HTTP requests and gRPC calls, and runs client commands.
  *
- * <p>It never retries a write: the history would not show the retry, and a correct store would look
- * wrong. Its methods block, so they must not run on the event loop.
+ * <p>This class never retries a write: the history would not show the retry, and a correct store
+ * would look wrong. Its methods block, so they must not run on the event loop.
  */
 public final class RequestSender implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
@@ -96,15 +96,15 @@ public final class RequestSender implements AutoCloseable {
    * or to an empty body that looks like an absent key. Such an answer is trusted only if the server
    * is still up afterwards.
    *
-   * <p>For a read, the check is a second read. The result is still the first answer, since that
-   * answer may show a consistency violation.
+   * <p>After a write, a new connection tests that; after a read, a second read does. The result is
+   * always the first answer, since that answer may show a consistency violation.
    */
   public RequestResult sendAndCheckCompleteness(
       RequestDescription description,
       Map<String, String> placeholders,
       Duration timeout,
       ExchangeLog log) {
-    // A status that the description gives a meaning is an answer, not a redirect.
+    // A status that the description lists under ok, fail or absent is an answer, not a redirect.
     IntPredicate followsRedirect = status -> !description.definesStatus(status);
     RequestResult result =
         sendOnce(description.request(), placeholders, timeout, followsRedirect, log);

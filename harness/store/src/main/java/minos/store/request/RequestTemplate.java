@@ -35,7 +35,8 @@ public sealed interface RequestTemplate {
   }
 
   /**
-   * Whether a string at {@code {value}} needs quotation marks, as in <code>{"v": {value}}</code>.
+   * Whether {@code {value}} stands unquoted in JSON, as in <code>{"v": {value}}</code>, so that a
+   * string needs quotation marks there.
    */
   default boolean hasValueInJson() {
     return templates().stream().anyMatch(text -> VALUE_IN_JSON.matcher(text.text()).find());

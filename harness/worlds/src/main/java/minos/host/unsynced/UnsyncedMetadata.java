@@ -9,8 +9,8 @@ import minos.cluster.PowerLossRule;
 /** Changes of file names and sizes that are not yet durable under a {@link PowerLossRule}. */
 sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
   /**
-   * Limits the undoable changes, since each may keep a removed file alive. Older changes count as
-   * durable.
+   * How many changes a power loss can undo; limited since each may keep a removed file alive. Older
+   * changes count as durable.
    */
   int CHANGES_MAX = 200;
 
@@ -30,6 +30,8 @@ sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
 
   void syncAll() throws IOException;
 
-  /** Undoes some changes and returns them. The caller must then call {@link #syncAll}. */
+  /**
+   * Undoes the changes that a power loss discards, and returns them. Call {@link #syncAll} next.
+   */
   List<MetadataChange> undo(LossChoices choices) throws IOException;
 }

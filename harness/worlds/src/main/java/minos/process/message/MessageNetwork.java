@@ -127,7 +127,9 @@ public final class MessageNetwork implements Network {
     }
   }
 
-  /** A node's index; for a client or service -1, which is {@link PartitionPacketFilter#CLIENTS}. */
+  /**
+   * A node's index. Clients and services get -1, which is {@link PartitionPacketFilter#CLIENTS}.
+   */
   private int endpointIndex(String name) {
     return nodes.indexOf(name);
   }
@@ -178,6 +180,7 @@ public final class MessageNetwork implements Network {
     return links.heal();
   }
 
+  /** Starts a packet fault, such as loss or delay; {@link #calm} ends it. */
   @Override
   public synchronized Evidence disturb(Disturbance fault) throws FaultNotInjected {
     return links.disturb(fault);

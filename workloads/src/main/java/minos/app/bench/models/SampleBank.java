@@ -11,6 +11,8 @@ import minos.model.Call;
 /** Accounts with transfers (no overdrafts) and a read of all balances. */
 final class SampleBank implements SampleObject<List<Long>> {
   private static final int ACCOUNTS = 5;
+  private static final long INITIAL_BALANCE = 100;
+  private static final long AMOUNT_MAX = 50;
 
   @Override
   public String name() {
@@ -19,14 +21,16 @@ final class SampleBank implements SampleObject<List<Long>> {
 
   @Override
   public List<Long> initial() {
-    return Collections.nCopies(ACCOUNTS, 100L);
+    return Collections.nCopies(ACCOUNTS, INITIAL_BALANCE);
   }
 
   @Override
   public Call randomCall(List<Long> state, SplittableRandom random) {
     long from = random.nextLong(ACCOUNTS);
     long to = (from + random.nextLong(1, ACCOUNTS)) % ACCOUNTS; // any other account
-    return random.nextBoolean() ? call("read") : call("transfer", from, to, random.nextLong(1, 51));
+    return random.nextBoolean()
+        ? call("read")
+        : call("transfer", from, to, random.nextLong(1, AMOUNT_MAX + 1));
   }
 
   @Override

@@ -53,7 +53,7 @@ record WatchedClients(
                 /* needsFixedPorts= */ false));
   }
 
-  /** Whether the write or the read goes to this server. */
+  /** Whether the example write or read goes to this server. */
   boolean sendsTo(WatchedServer server) {
     return IntStream.concat(
             IntStream.of(port),
@@ -62,7 +62,8 @@ record WatchedClients(
   }
 
   /**
-   * Writes a few keys, and returns the clients' part of the store description.
+   * Writes a few keys to see how the store answers, and returns the clients' part of the store
+   * description.
    *
    * @param ports the client ports of all servers
    */

@@ -28,8 +28,8 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
       unpolledCount += unpolled.size();
       if (finalRead.isPresent()) {
         reportNeverReceived(unpolled, finalRead.getAsInt());
-        // The final polls wait only for the messages of successful operations. So any other
-        // message counts as lost only if a later one was polled.
+        // The final polls wait only for the messages of successful operations. So a message whose
+        // send is not ok counts as lost only if a later one was polled.
         reportSkipped(
             unpolled.stream()
                 .filter(it -> !history.isOk(it.operation()) && log.isBeforeLastPolled(it))
@@ -51,9 +51,9 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
   }
 
   /**
-   * The operation that starts the final read of all logs. In Jepsen histories, this is an assign
-   * that seeks to the start of the logs, if a non-empty poll follows it. In Maelstrom 0.2.3, none
-   * follows.
+   * The operation that starts the final read of all logs. In Minos's histories, this is the last
+   * {@code poll-all}. In Jepsen's, it is an assign that seeks to the start of the logs, provided
+   * that a non-empty poll follows; Maelstrom 0.2.3 records no such poll.
    */
   private OptionalInt finalRead() {
     int lastNonEmptyPoll =
@@ -87,12 +87,12 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    * reads to the end of the logs; the final polls of Jepsen may stop anywhere.
    */
   private void checkRetained(Collection<KafkaLog> logs, int finalRead) {
-    Set<List<String>> finalIds = messageIdsInFinalPolls(finalRead);
+    Set<List<String>> idsPolledAtEnd = messageIdsInFinalPolls(finalRead);
     for (KafkaLog log : logs) {
       List<Message> lost =
           log.committedMessages().stream()
               .filter(it -> log.isPolled(it) && isKnownBefore(it, finalRead))
-              .filter(it -> !finalIds.contains(it.id()))
+              .filter(it -> !idsPolledAtEnd.contains(it.id()))
               .toList();
       if (!lost.isEmpty()) {
         reportLoss(
@@ -105,11 +105,11 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
 
   /**
    * Checks that an indeterminate transaction is atomic: if one of its messages was polled, the
-   * final polls return all. A transaction that commits during the final polls may be partly
+   * final polls return all of them. A transaction that commits during the final polls may be partly
    * visible.
    */
   private void checkAtomicity(int finalRead) {
-    Set<List<String>> finalIds = messageIdsInFinalPolls(finalRead);
+    Set<List<String>> idsPolledAtEnd = messageIdsInFinalPolls(finalRead);
     Set<List<String>> idsPolledEarlier = new HashSet<>();
     history
         .operations()
@@ -124,7 +124,8 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
       List<Message> sent = steps.messagesOf(commit);
       Optional<Message> polled =
           sent.stream().filter(it -> idsPolledEarlier.contains(it.id())).findFirst();
-      Optional<Message> lost = sent.stream().filter(it -> !finalIds.contains(it.id())).findFirst();
+      Optional<Message> lost =
+          sent.stream().filter(it -> !idsPolledAtEnd.contains(it.id())).findFirst();
       // If the lost message was polled earlier, checkRetained covers it.
       if (polled.isPresent() && lost.isPresent() && !idsPolledEarlier.contains(lost.get().id())) {
         findings.addViolation(

@@ -13,8 +13,8 @@ import minos.check.anomaly.transaction.Transactions;
  * minos.check.anomaly.dependency.DependencyFinder}.
  */
 public final class SerialOrderSearch {
-  /** The search gives up after changing this many choices without progress. */
-  private static final int FUTILE_CHANGES_MAX = 1000;
+  /** The search gives up after backtracking this often without progress. */
+  private static final int FUTILE_BACKTRACKS_MAX = 1000;
 
   /**
    * How many placements may be undone per committed transaction, in addition to {@link
@@ -28,6 +28,8 @@ public final class SerialOrderSearch {
 
   private final Transactions transactions;
   private final StoreState store;
+
+  /** Constraints "a before b", learned at dead ends. */
   private final LearnedOrder constraints = new LearnedOrder();
 
   /** The committed transactions in order of completion. */
@@ -94,7 +96,7 @@ public final class SerialOrderSearch {
 
   /**
    * Returns a candidate strict-serializable order, which the caller must verify; empty if none was
-   * found. Omits unobserved transactions of unknown outcome.
+   * found. Omits transactions of unknown outcome whose writes nobody read.
    */
   public static Optional<int[]> search(Transactions transactions) {
     SerialOrderSearch search = new SerialOrderSearch(transactions);
@@ -107,22 +109,22 @@ public final class SerialOrderSearch {
     long maxUndos = BASE_UNDOS + (long) UNDOS_PER_TRANSACTION * byCompletion.length;
     int completionIndex = 0;
     int farthest = 0;
-    int changesWithoutProgress = 0;
+    int futileBacktracks = 0;
     while (completionIndex < byCompletion.length) {
       int transaction = byCompletion[completionIndex];
       if (positions[transaction] != UNPLACED || tryPlace(transaction, completionIndex)) {
         completionIndex++;
         if (completionIndex > farthest) {
           farthest = completionIndex;
-          changesWithoutProgress = 0;
+          futileBacktracks = 0;
         }
         continue;
       }
-      boolean hasBudget = changesWithoutProgress < FUTILE_CHANGES_MAX && undoCount < maxUndos;
+      boolean hasBudget = futileBacktracks < FUTILE_BACKTRACKS_MAX && undoCount < maxUndos;
       if (!hasBudget || !tryBacktrack()) {
         return false;
       }
-      changesWithoutProgress++;
+      futileBacktracks++;
       // Resume where the last remaining placement was made.
       completionIndex =
           placedCount == 0 ? 0 : Math.min(completionIndex, completionIndices[placedCount - 1]);

@@ -8,7 +8,8 @@ import java.util.List;
  * @param number from 0, in order of invocation
  * @param invokedAt the position of its invocation among all events
  * @param completedAt the position of its completion; {@link #NEVER} unless it committed
- * @param steps all steps with their results if it committed; otherwise only its writes
+ * @param steps its reads, with their results, and its writes, if it committed; otherwise only its
+ *     writes
  */
 public record RecordedTransaction(
     int number,

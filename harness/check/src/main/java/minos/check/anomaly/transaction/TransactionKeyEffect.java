@@ -136,7 +136,7 @@ public final class TransactionKeyEffect {
     return readTwoValuesBeforeWriting && writes();
   }
 
-  /** Describes how a read contradicts earlier steps; only if {@link #contradictsItself}. */
+  /** How a read contradicts earlier reads or writes; call only if {@link #contradictsItself}. */
   public String describeContradiction(String keyName) {
     return "read " + keyName + " as " + contradiction;
   }

@@ -12,8 +12,8 @@ import minos.check.special.SpecializedAlgorithm;
 /**
  * Arranges a register's unique values in chains linked by compare-and-set (CAS). For example,
  * write(1), cas(1, 2), cas(2, 3) form the chain 1, 2, 3. Each chain starts with a write or the
- * initial value. Its calls are adjacent in any linearization, since an overwritten value is never
- * written again.
+ * initial value. The calls that write or read its values are adjacent in any linearization, since
+ * an overwritten value is never written again.
  *
  * <p>Let {@code t(i)} be the moment when value i is written. It lies within the writer's interval,
  * after all readers of value i - 1 begin, and before any reader of value i returns. The {@code
@@ -45,7 +45,7 @@ final class ValueChainBuilder {
     return chains;
   }
 
-  /** Builds the chains; returns any calls that contradict each other within a single chain. */
+  /** Builds the chains; if calls within one chain contradict each other, returns them. */
   Optional<BitSet> buildAndFindContradiction() {
     chains.clear();
     return linkCasCalls().or(this::buildChains);
@@ -125,19 +125,20 @@ final class ValueChainBuilder {
     return contradiction.isEmpty() && hasUnchainedCas ? Optional.of(findCycle()) : contradiction;
   }
 
+  /** Adds the chain whose first value is {@code head}, or returns a contradiction within it. */
   private Optional<BitSet> buildChain(int head, int headWriter) {
     int firstToReturn = headWriter;
     int lastToBegin = headWriter;
     int value = head;
     int writer = headWriter;
     while (true) {
-      if (writer != NO_CALL && readsFrom.returnedAt(writer) < invoked(lastToBegin)) {
+      if (writer != NO_CALL && readsFrom.returnedAt(writer) < invokedAt(lastToBegin)) {
         return Optional.of(readsFrom.withDependencies(lastToBegin, writer));
       }
       int reader = readsFrom.firstReader[value];
       if (reader != NO_CALL
           && lastToBegin != NO_CALL
-          && readsFrom.returnedAt(reader) < invoked(lastToBegin)) {
+          && readsFrom.returnedAt(reader) < invokedAt(lastToBegin)) {
         return Optional.of(readsFrom.withDependencies(lastToBegin, reader));
       }
       if (headWriter != NO_CALL) { // The initial value's chain precedes all returns.
@@ -156,7 +157,8 @@ final class ValueChainBuilder {
     int firstReturn =
         firstToReturn == NO_CALL ? ValueChain.BEFORE_ALL : readsFrom.returnedAt(firstToReturn);
     chains.add(
-        new ValueChain(head, value, firstToReturn, lastToBegin, firstReturn, invoked(lastToBegin)));
+        new ValueChain(
+            head, value, firstToReturn, lastToBegin, firstReturn, invokedAt(lastToBegin)));
     return Optional.empty();
   }
 
@@ -167,10 +169,10 @@ final class ValueChainBuilder {
   }
 
   private int lastInvoked(int last, int call) {
-    return call != NO_CALL && invoked(call) > invoked(last) ? call : last;
+    return call != NO_CALL && invokedAt(call) > invokedAt(last) ? call : last;
   }
 
-  private int invoked(int call) {
+  private int invokedAt(int call) {
     return call == NO_CALL ? ValueChain.BEFORE_ALL : readsFrom.calls.invoked()[call];
   }
 

@@ -12,8 +12,8 @@ import minos.history.Indices;
 /**
  * Decides when each value of a priority queue was enqueued and dequeued. {@link
  * PriorityQueueAlgorithm} explains why the earliest possible dequeue is the best one. Moment n lies
- * between events n and n + 1. A put is an enqueue, and a take is a dequeue. A value's rank is its
- * index in {@link #valuesByPriority}.
+ * between the events (invocations and returns) n and n + 1. A put is an enqueue, and a take is a
+ * dequeue. A value's rank is its index in {@link #valuesByPriority}.
  */
 final class PriorityQueueSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -87,7 +87,7 @@ final class PriorityQueueSchedule {
   int firstEmptyMoment(int from) {
     int moment = from;
     while (nextEmpty[moment] != moment) {
-      nextEmpty[moment] = nextEmpty[nextEmpty[moment]];
+      nextEmpty[moment] = nextEmpty[nextEmpty[moment]]; // path halving
       moment = nextEmpty[moment];
     }
     return moment;
@@ -98,8 +98,8 @@ final class PriorityQueueSchedule {
    * do.
    */
   int[] minimalCover(int from, int to) {
-    int[] smaller = Arrays.copyOf(valuesByPriority, scheduledCount);
-    return lifetimes.minimalCover(Indices.sorted(smaller, lifetimes::putEnded), from, to);
+    int[] scheduled = Arrays.copyOf(valuesByPriority, scheduledCount);
+    return lifetimes.minimalCover(Indices.sorted(scheduled, lifetimes::putEnded), from, to);
   }
 
   /**
@@ -146,7 +146,8 @@ final class PriorityQueueSchedule {
   void addTo(CallOrderBuilder builder) {
     for (int value : valuesByPriority) {
       int dequeueMoment = dequeuedAt[value];
-      if (dequeueMoment < lifetimes.putEnded(value)) {
+      boolean isDequeuedDuringItsPut = dequeueMoment < lifetimes.putEnded(value);
+      if (isDequeuedDuringItsPut) {
         builder.addPutAndTake(lifetimes.putCall(value), lifetimes.takeCall(value), dequeueMoment);
         continue;
       }
