@@ -23,15 +23,15 @@ public final class TraceJsonLines {
 
   /** Formats the lines lazily, without line breaks. */
   public static Stream<String> of(RunTrace trace) {
-    record LazyLine(long nanos, Supplier<ObjectNode> node) {}
+    record LazyLine(long nanos, Supplier<ObjectNode> json) {}
     return Stream.concat(
-            trace.events().stream().map(event -> new LazyLine(event.nanos(), () -> node(event))),
-            trace.ops().stream().map(op -> new LazyLine(op.time(), () -> node(op))))
+            trace.events().stream().map(event -> new LazyLine(event.nanos(), () -> toJson(event))),
+            trace.ops().stream().map(op -> new LazyLine(op.time(), () -> toJson(op))))
         .sorted(Comparator.comparingLong(LazyLine::nanos)) // Stable: ties keep their order.
-        .map(line -> line.node().get().toString());
+        .map(line -> line.json().get().toString());
   }
 
-  private static ObjectNode node(Traced event) {
+  private static ObjectNode toJson(Traced event) {
     return switch (event) {
       case Traced.Sent sent ->
           line(sent, "send")
@@ -49,9 +49,9 @@ public final class TraceJsonLines {
     };
   }
 
-  private static ObjectNode node(Op op) {
-    ObjectNode node = JSON.createObjectNode().put("time", op.time()).put("what", "op");
-    return node.set("op", JsonTrees.parseTrusted(JsonLines.line(op)));
+  private static ObjectNode toJson(Op op) {
+    ObjectNode json = JSON.createObjectNode().put("time", op.time()).put("what", "op");
+    return json.set("op", JsonTrees.parseTrusted(JsonLines.line(op)));
   }
 
   private static ObjectNode line(Traced event, String kind) {

@@ -6,7 +6,7 @@ import minos.kv.StateMachine;
 import minos.kv.TimestampedCommand;
 import minos.raft.RaftRules;
 
-/** Predicts replies by applying each entry to a separate state machine without flaws. */
+/** Predicts replies by applying each entry to a separate state machine without planted bugs. */
 public final class StateMachineModel implements StoreModel {
   private final StateMachine machine = new StateMachine(RaftRules.OF_THE_PAPER);
 
@@ -14,7 +14,7 @@ public final class StateMachineModel implements StoreModel {
   public Reply apply(long index, TimestampedCommand command) {
     machine.advanceTimeTo(command.timeNanos());
     Reply reply = machine.apply(index, command.command());
-    List<Long> ignored = machine.drainExpiredSessions(); // or their ids would pile up
+    List<Long> ignored = machine.drainExpiredSessions(); // undrained ids would pile up
     return reply;
   }
 

@@ -1,6 +1,6 @@
 package minos.raft;
 
-/** An entry of the replicated log. */
+/** An entry of the replicated log. Section numbers refer to the Raft paper. */
 public record Entry(EntryId id, Kind kind, Payload payload) {
   /** What an entry contains. */
   public enum Kind {

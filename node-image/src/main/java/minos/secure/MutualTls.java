@@ -111,7 +111,10 @@ public final class MutualTls {
   private SSLSocket wrapInTls(Socket socket) throws IOException {
     String host = socket.getInetAddress().getHostAddress();
     SSLSocket tlsSocket =
-        (SSLSocket) context.getSocketFactory().createSocket(socket, host, socket.getPort(), true);
+        (SSLSocket)
+            context
+                .getSocketFactory()
+                .createSocket(socket, host, socket.getPort(), /* autoClose= */ true);
     tlsSocket.setEnabledProtocols(PROTOCOLS);
     return tlsSocket;
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Client extends AutoCloseable {
   /**
-   * The field of an invocation that names the node that the client should use from now on. Always
+   * An invocation's field: the name of the node that the client should use from now on. Always
    * present if {@link SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose their node
    * ignore it.
    */

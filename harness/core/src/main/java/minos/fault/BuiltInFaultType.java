@@ -30,8 +30,9 @@ import minos.fault.target.FaultTarget;
  *
  * <p>{@code survivable} means that a correct store must neither stay down nor lose data. {@code
  * denseUse} and {@code denseWeight} are the role and the relative probability in {@code
- * --fault-schedule dense}. {@code notSelectedWithFamily} excludes a type from its family's name and
- * from {@code all} in {@code --faults}.
+ * --fault-schedule dense}. {@code notSelectedWithFamily} means that neither the family's name nor
+ * {@code all} selects the type in {@code --faults}. In names, FORCE is an fsync, BALLOT a server's
+ * term and vote, and CALL a system call.
  */
 public enum BuiltInFaultType implements FaultType {
   PARTITION(

@@ -27,10 +27,11 @@ record TargetedTestGenerator(
     Test template, boolean canReadFromAll, Map<Capability, String> missingCapabilities) {
   private static final int READS_PER_NODE = 3;
 
-  /** The number of sequences that can be scheduled within half a minute. */
+  /** The number of fault sequences that can be scheduled within half a minute. */
   private static final int SEQUENCES_PER_TEST = 4;
 
   private static final int RANDOM_SETUP_ONE_IN = 4;
+  private static final int EXTRA_FAULT_ONE_IN = 3;
   private static final List<Integer> CLUSTER_SIZES = List.of(3, 3, 3, 5, 5, 4);
 
   private static final List<String> PARTITIONS =
@@ -97,7 +98,7 @@ record TargetedTestGenerator(
             SwarmTestGenerator.faultSelection(
                 safeFaultNames(chosen),
                 SchedulePattern.KNOWN_SEQUENCES,
-                seed.child("interval").pick(List.of(1000, 1500, 2000))));
+                /* intervalMillis= */ seed.child("interval").pick(List.of(1000, 1500, 2000))));
   }
 
   /**
@@ -113,7 +114,7 @@ record TargetedTestGenerator(
             SwarmTestGenerator.faultSelection(
                 safeFaultNames(supportedGroups(singleFaultGroups, nodeCount)),
                 SchedulePattern.STAGGERED,
-                seed.child("interval").pick(List.of(1000, 1750, 2750))));
+                /* intervalMillis= */ seed.child("interval").pick(List.of(1000, 1750, 2750))));
   }
 
   /**
@@ -148,7 +149,7 @@ record TargetedTestGenerator(
     }
     Seed familySeed = seed.child("others");
     for (List<String> family : EXTRA_FAULTS) {
-      if (familySeed.child("any").below(3) == 0) {
+      if (familySeed.child("any").below(EXTRA_FAULT_ONE_IN) == 0) {
         faults.add(familySeed.child("one").pick(family));
       }
       familySeed = familySeed.next();

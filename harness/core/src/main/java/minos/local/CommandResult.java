@@ -17,7 +17,7 @@ public record CommandResult(int exitCode, String output) {
     return exitCode == NOT_EXECUTABLE || exitCode == NOT_FOUND;
   }
 
-  /** Why it failed, in a few words. */
+  /** Why the program failed, in a few words. */
   public String failureMessage() {
     String outputSuffix = output.isBlank() ? "" : ": " + output.strip();
     return (exitCode == TIMED_OUT ? "timed out" : "failed with exit code " + exitCode)

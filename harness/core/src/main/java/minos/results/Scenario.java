@@ -112,16 +112,17 @@ public record Scenario(
             .anyMatch(entry -> FaultGroups.of(entry.fault().type()).equals(FaultGroups.POWER_LOSS));
     WorkloadSettings ruleSetting =
         new WorkloadSettings(Map.of(PowerLossRule.SETTING, rule.label()));
-    return losesPower && test.deployment().world().relaysMessages()
+    boolean plainProcessesLosePower = losesPower && test.deployment().world().relaysMessages();
+    return plainProcessesLosePower
         ? test.with(test.clients().with(ruleSetting.and(test.clients().settings())))
         : test;
   }
 
   /**
-   * Overrides the scenario's options with the user's options. Ignores the user's script, node count
-   * and workload, and a time that is shorter than the scenario's: they would change the test, and
-   * suites and JUnit pass them by default. The result names the script's fault types; {@link
-   * #completeTest} adds the script.
+   * Overrides the scenario's options with the user's options. Some of the user's options are
+   * ignored, because suites and JUnit pass them by default and they would change the test: the
+   * script, the node count, the workload, and a time shorter than the scenario's. The result names
+   * the script's fault types; {@link #completeTest} adds the script.
    */
   public RunDescription mergeOptions(RunDescription userOptions) {
     boolean isShorter =

@@ -49,7 +49,7 @@ public final class StoreMemory {
     }
   }
 
-  /** All that may affect which ballast (background writes) a store accepts when Minos tries it. */
+  /** The setup in which Minos probed how much ballast (background writes) the store accepts. */
   public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
 
   /** Makes the nodes share their system call hit counts with other runs. */
@@ -58,6 +58,7 @@ public final class StoreMemory {
         node -> node.systemCalls().ifPresent(calls -> calls.countHitsIn(hitsBySystemCall)));
   }
 
+  /** Counts a situation: a cluster state that only several faults in the right order reach. */
   public void addSituation(Situation situation, int count) {
     situations.merge(situation, count, Integer::sum);
   }
@@ -80,7 +81,10 @@ public final class StoreMemory {
     suspects.addCleanRun(provenTypes(faults));
   }
 
-  /** Ignores runs that are not valid: one with an unknown verdict may have overlooked damage. */
+  /**
+   * Remembers which rounds of the opening the store has survived. Ignores runs that are not valid:
+   * one with an unknown verdict may have overlooked damage.
+   */
   public void addOpeningCoverage(Test test, List<FaultRecord> faults, Validity validity) {
     if (validity != Validity.VALID) {
       return;

@@ -21,7 +21,7 @@ final class RepeatedRunsPrinter {
 
   private final List<Validity> verdicts = new ArrayList<>();
 
-  /** The number of runs that tracked whether the planted flaw took effect. */
+  /** The number of runs that tracked whether the flaw (a planted bug) took effect. */
   private int runsTrackingFlaw;
 
   private int runsWhereFlawTookEffect;
@@ -41,9 +41,9 @@ final class RepeatedRunsPrinter {
     result
         .info()
         .flawDeviations()
-        .ifPresent(deviations -> {
+        .ifPresent(timesFlawTookEffect -> {
           runsTrackingFlaw++;
-          runsWhereFlawTookEffect += deviations > 0 ? 1 : 0;
+          runsWhereFlawTookEffect += timesFlawTookEffect > 0 ? 1 : 0;
         });
 
     console.say(
@@ -71,19 +71,19 @@ final class RepeatedRunsPrinter {
    * @param threads the number of parallel runs
    */
   void printSummary(int requestedRuns, long nanos, int threads) {
-    int done = verdicts.size();
+    int finishedRuns = verdicts.size();
     console.say(
         String.format(
             Locale.ROOT,
             "%s: %,d valid, %,d invalid, %,d unknown; %s, %s runs per minute, %d at a time",
-            done == requestedRuns
+            finishedRuns == requestedRuns
                 ? requestedRuns + " runs"
-                : "stopped after " + done + " of " + requestedRuns + " runs",
+                : "stopped after " + finishedRuns + " of " + requestedRuns + " runs",
             Collections.frequency(verdicts, Validity.VALID),
             Collections.frequency(verdicts, Validity.INVALID),
             Collections.frequency(verdicts, Validity.UNKNOWN),
             Durations.readable(nanos),
-            formatRate(done * NANOS_PER_MINUTE / Math.max(1, nanos)),
+            formatRate(finishedRuns * NANOS_PER_MINUTE / Math.max(1, nanos)),
             threads));
     if (runsTrackingFlaw > 0) {
       console.say(

@@ -15,9 +15,9 @@ import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 
 /**
- * Writes a suite's report as JUnit XML. Violations and planted flaws that were not caught become
- * {@code failure}. Unknown verdicts and errors become {@code error}. Cases that are quarantined or
- * did not run become {@code skipped}.
+ * Writes a suite's report as JUnit XML. A violation becomes a {@code failure}, and so does a
+ * planted bug that was not caught. Unknown verdicts and errors become {@code error}. Cases that are
+ * quarantined or did not run become {@code skipped}.
  */
 public final class JUnitXml {
   private static final XMLOutputFactory FACTORY = XMLOutputFactory.newFactory();

@@ -34,7 +34,7 @@ public record Kernel(String netem, String tbf, String relay) {
   private static final String NO_SUCH_PROGRAM = "not found";
 
   /**
-   * Tries the faults in a container.
+   * Probes the kernel from within a container; cached for each image.
    *
    * @param image image of the nodes; if the engine does not have it yet, {@link Images#BASE} is
    *     used

@@ -60,7 +60,7 @@ public final class Gdb {
                 "-ex",
                 command)
             .withArguments(target)
-            .withEnvironment("DEBUGINFOD_URLS", "")
+            .withEnvironment("DEBUGINFOD_URLS", "") // do not download debug symbols
             .run(TIMEOUT)
             .output();
   }

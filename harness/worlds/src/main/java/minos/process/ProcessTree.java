@@ -46,7 +46,7 @@ public final class ProcessTree {
 
   private final Path procFolder;
   private final CompletableFuture<Long> exitNanos;
-  private CompletableFuture<Boolean> hasCore = CompletableFuture.completedFuture(false);
+  private CompletableFuture<Boolean> hasCollectedCore = CompletableFuture.completedFuture(false);
   private volatile boolean sentSigstop;
 
   /**
@@ -100,14 +100,14 @@ public final class ProcessTree {
             outputFiles,
             node,
             /* logsStdout= */ true);
-    server.hasCore =
+    server.hasCollectedCore =
         CoreDumps.collect(server.process, command.folder(), outputFiles.coreFile(node));
     return server;
   }
 
   /** Whether the root process has exited and dumped core to {@link ProgramOutput#coreFile}. */
   boolean hasCoreDump() {
-    return !process.isAlive() && hasCore.join();
+    return !process.isAlive() && hasCollectedCore.join();
   }
 
   /** When the root process exited, by {@link RealTime#systemNanos}. */

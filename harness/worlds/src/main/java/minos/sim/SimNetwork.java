@@ -50,7 +50,7 @@ final class SimNetwork {
     return nodes;
   }
 
-  /** Where faults are injected. */
+  /** The links between the nodes, into which network faults are injected. */
   Network links() {
     return links;
   }

@@ -123,7 +123,7 @@ record MachineSurvey(Map<String, String> facts) {
     return address.contains(":");
   }
 
-  /** Why no server can run on the machine; whether it has the marker file does not count. */
+  /** Why no server can run on the machine; empty if one can. Ignores the marker file. */
   Optional<String> unusableReason() {
     if (!has("bash")) {
       return Optional.of("it has no bash 5; install it");

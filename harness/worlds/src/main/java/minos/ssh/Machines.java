@@ -25,7 +25,10 @@ import minos.local.LocalProgram;
 import minos.text.MinosCommandName;
 import minos.time.Time;
 
-/** A cluster's servers on SSH machines, one server per machine. */
+/**
+ * A cluster's servers on SSH machines, one server per machine. Here, {@link FaultNotInjected}
+ * reports any failure on a machine, even during setup.
+ */
 public final class Machines extends RemoteServers<MachineNode> {
   static final String RUN_FOLDER = Machine.HOME + "/run";
 
@@ -82,7 +85,7 @@ public final class Machines extends RemoteServers<MachineNode> {
   public static Machines connect(
       List<String> names, List<String> hosts, Time time, StartProgress progress)
       throws ClusterFailed {
-    progress.at("logging in", /* progress= */ "");
+    progress.at(/* step= */ "logging in", /* progress= */ "");
     Path localFolder = Folders.createTemporary("minos-ssh-");
     Map<String, Machine> machines = new LinkedHashMap<>();
     for (String name : names) {

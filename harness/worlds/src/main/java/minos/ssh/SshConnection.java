@@ -42,7 +42,11 @@ final class SshConnection implements AutoCloseable {
     return destination;
   }
 
-  /** Logs in, without ever asking for a password. */
+  /**
+   * Logs in, without ever asking for a password.
+   *
+   * @throws FaultNotInjected if the login fails, as for any failed command on a host
+   */
   void open() throws FaultNotInjected {
     close();
     InteractiveProcess login =

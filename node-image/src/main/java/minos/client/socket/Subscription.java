@@ -76,7 +76,8 @@ public final class Subscription implements AutoCloseable {
         received.addAll(entries);
       } else if (frame instanceof Frame.SubscriptionEnded(SubscriptionEnd why)) {
         throw switch (why) {
-          case SubscriptionEnd.Compacted(long first) -> new CompactedException(nextIndex, first);
+          case SubscriptionEnd.Compacted(long firstIndexInLog) ->
+              new CompactedException(nextIndex, firstIndexInLog);
           case SubscriptionEnd.TooSlow slow -> new IOException("this client was too slow");
         };
       } else if (!(frame instanceof Frame.Pong)) {

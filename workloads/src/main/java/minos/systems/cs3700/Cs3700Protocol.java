@@ -66,10 +66,10 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   /**
-   * Picks the replica for a client's next request. Tries the currently reported leader first. Then
-   * tries the leader from the client's last response, as the course's simulator does. That leader
-   * is often re-elected, so a short election need not fail the request. If neither is running,
-   * spreads the clients over the running replicas.
+   * Picks the replica for a client's next request. Prefers the currently reported leader. The
+   * second choice is the leader from the client's last response, as the course's simulator does.
+   * That leader is often re-elected, so a short election need not fail the request. If neither is
+   * running, spreads the clients over the running replicas.
    *
    * @param lastLeader the leader id in the last response to this client
    * @param isRunning whether a replica is still running
@@ -178,7 +178,7 @@ final class Cs3700Protocol implements MessageProtocol {
         : List.of();
   }
 
-  /** The nodes that claim to be leader: first by most followers, then by most recent message. */
+  /** The nodes that claim to be leader, sorted by most followers, then by most recent message. */
   @Override
   public List<String> primaries() {
     Map<String, String> reportedLeaders = reportedLeaders();

@@ -67,9 +67,9 @@ public enum BroadcastTopology {
     return switch (this) {
       case GRID -> grid(index, (int) Math.ceil(Math.sqrt(nodeCount)));
       case LINE -> IntStream.of(index - 1, index + 1);
-      case TREE, TREE2 -> tree(index, 2);
-      case TREE3 -> tree(index, 3);
-      case TREE4 -> tree(index, 4);
+      case TREE, TREE2 -> tree(index, /* childrenPerNode= */ 2);
+      case TREE3 -> tree(index, /* childrenPerNode= */ 3);
+      case TREE4 -> tree(index, /* childrenPerNode= */ 4);
       case TOTAL -> IntStream.range(0, nodeCount).filter(other -> other != index);
     };
   }

@@ -9,8 +9,8 @@ import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the reads that show each node's final state. Minos records one {@code read-all}. Maelstrom
- * records one read per client, after a pause.
+ * Finds the reads that show each node's final state. A history of Minos has one {@code read-all}
+ * for that, while one of Maelstrom has one read per client, after a pause.
  */
 public final class FinalReads {
   /** The name of the operation that returns a map from nodes to values. */

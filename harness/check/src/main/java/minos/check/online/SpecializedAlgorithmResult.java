@@ -14,8 +14,9 @@ import minos.model.Elements;
 import minos.model.OneValue;
 
 /**
- * The result of a specialized algorithm (one for a single kind of object, such as a queue) for one
- * object's operations so far. Open operations may or may not have taken effect.
+ * What a specialized algorithm has found in an object's operations so far. Such an algorithm
+ * handles a single kind of object, such as a queue. Open operations may or may not have taken
+ * effect.
  *
  * @param hasContradiction whether the calls are non-linearizable, regardless of later events
  * @param observesState whether some call observed the state
@@ -36,18 +37,20 @@ record SpecializedAlgorithmResult(
       CallsByObject callsByObject, SearchBudget budget) {
     return switch (callsByObject.model()) {
       case OneValue register ->
-          callsByObject.registerCalls(ONLY_OBJECT).flatMap(SpecializedAlgorithmResult::byZones);
+          callsByObject
+              .registerCalls(ONLY_OBJECT)
+              .flatMap(SpecializedAlgorithmResult::checkRegister);
       case Elements set -> {
         Calls calls = callsByObject.withoutCrashedReads(ONLY_OBJECT, /* readName= */ "contains");
-        yield ElementwiseSetSearch.of(calls).flatMap(search -> byElements(calls, search, budget));
+        yield ElementwiseSetSearch.of(calls).flatMap(search -> checkSet(calls, search, budget));
       }
       default ->
           SpecializedAlgorithms.of(callsByObject, ONLY_OBJECT)
-              .map(SpecializedAlgorithmResult::bySpecialized);
+              .map(SpecializedAlgorithmResult::checkWith);
     };
   }
 
-  private static Optional<SpecializedAlgorithmResult> byZones(RegisterCalls registerCalls) {
+  private static Optional<SpecializedAlgorithmResult> checkRegister(RegisterCalls registerCalls) {
     return ZoneCheck.of(registerCalls)
         .map(zones ->
             new SpecializedAlgorithmResult(
@@ -59,7 +62,7 @@ record SpecializedAlgorithmResult(
                         zones.discardable(rank), /* resultingState= */ Optional.empty())));
   }
 
-  private static Optional<SpecializedAlgorithmResult> byElements(
+  private static Optional<SpecializedAlgorithmResult> checkSet(
       Calls calls, ElementwiseSetSearch search, SearchBudget budget) {
     ElementwiseSetSearch.Result result = search.check(budget);
     boolean isUndecided = result.counterexample().isEmpty() && result.unknownReason().isPresent();
@@ -73,11 +76,12 @@ record SpecializedAlgorithmResult(
                 rank -> SpecializedAlgorithm.Discardable.NONE));
   }
 
-  private static SpecializedAlgorithmResult bySpecialized(SpecializedAlgorithm algorithm) {
+  private static SpecializedAlgorithmResult checkWith(SpecializedAlgorithm algorithm) {
     Calls calls = algorithm.calls();
+    int lastRank = calls.events().length - 1;
     return new SpecializedAlgorithmResult(
         calls,
-        algorithm.contradiction(calls.events().length - 1).isPresent(),
+        algorithm.contradiction(lastRank).isPresent(),
         algorithm.observesState(),
         algorithm::discardable);
   }

@@ -25,6 +25,9 @@ import minos.check.search.SearchResult;
  * has none, the whole history has none.
  */
 public final class ContradictionShrinker {
+  private static final int READS_NOTHING = RegisterTransitions.ANY;
+  private static final int WRITES_NOTHING = RegisterTransitions.ANY;
+
   private final Calls calls;
   private final StateTransitions transitions;
   private final int refusedCall;
@@ -70,7 +73,7 @@ public final class ContradictionShrinker {
     for (int chunkSize = Math.max(1, core.cardinality() / 2); chunkSize > 1; chunkSize /= 2) {
       removeChunks(chunkSize);
     }
-    while (removeChunks(1)) {
+    while (removeChunks(/* chunkSize= */ 1)) {
       // Removing one call may make another removable.
     }
     return core;
@@ -91,14 +94,14 @@ public final class ContradictionShrinker {
         .boxed()
         .max(Comparator.comparingInt(call -> calls.returned()[call]))
         .ifPresent(kept::set);
-    if (readValue != RegisterTransitions.ANY) {
+    if (readValue != READS_NOTHING) {
       IntStream.of(writersByValue[readValue]).forEach(kept::set);
     }
     tryWithout(core.stream().filter(call -> !kept.get(call)).toArray());
   }
 
   private boolean isWriter(RegisterTransitions register, int call) {
-    return register.written(calls.kind()[call]) != RegisterTransitions.ANY;
+    return register.written(calls.kind()[call]) != WRITES_NOTHING;
   }
 
   private boolean removeChunks(int chunkSize) {
@@ -149,7 +152,7 @@ public final class ContradictionShrinker {
       ValueReplacementFinder replacements = new ValueReplacementFinder(calls, register, candidate);
       for (int call = candidate.nextSetBit(0); call >= 0; call = candidate.nextSetBit(call + 1)) {
         int readValue = register.expected(calls.kind()[call]);
-        boolean isReader = readValue != RegisterTransitions.ANY;
+        boolean isReader = readValue != READS_NOTHING;
         if (isReader && !areWritersKept(call, readValue, candidate, replacements, register)) {
           candidate.clear(call);
           dropped = true;

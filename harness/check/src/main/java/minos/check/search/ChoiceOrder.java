@@ -41,7 +41,7 @@ final class ChoiceOrder {
   private boolean areDistancesCurrent;
 
   /** Whether compare-and-sets come before calls that overwrite their expected value. */
-  private final boolean prefersCas;
+  private final boolean triesCasFirst;
 
   /** Whether some crashed call was left out, which makes the search incomplete. */
   private boolean hasPruned;
@@ -63,7 +63,7 @@ final class ChoiceOrder {
     looksAhead = style == Style.NEXT_VALUE_READ_FIRST;
     distanceToGoal =
         new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
-    prefersCas = !looksAhead && transitions instanceof RegisterTransitions;
+    triesCasFirst = !looksAhead && transitions instanceof RegisterTransitions;
   }
 
   boolean hasPruned() {
@@ -85,20 +85,20 @@ final class ChoiceOrder {
     if (mayReturn && returnsFirst) {
       choicePoints.addReturnChoice();
     }
-    if (prefersCas) {
+    if (triesCasFirst) {
       addCasChoices(configuration);
     }
-    addOpenChoices(configuration, /* goalWriters= */ true);
-    addCrashedChoices(configuration, /* goalWriters= */ true);
+    addOpenChoices(configuration, /* addsGoalWriters= */ true);
+    addCrashedChoices(configuration, /* addsGoalWriters= */ true);
     if (mayReturn && !returnsFirst) {
       choicePoints.addReturnChoice();
     }
-    addOpenChoices(configuration, /* goalWriters= */ false);
-    addCrashedChoices(configuration, /* goalWriters= */ false);
+    addOpenChoices(configuration, /* addsGoalWriters= */ false);
+    addCrashedChoices(configuration, /* addsGoalWriters= */ false);
   }
 
   private boolean shouldTryReturnFirst(long[] configuration) {
-    if (prefersCas) {
+    if (triesCasFirst) {
       return !shouldApplyWrite(configuration);
     }
     return looksAhead && !writesGoal(open.kind(OpenCalls.RETURNING));
@@ -123,10 +123,12 @@ final class ChoiceOrder {
     return isWrittenValueNeeded && isCurrentValueRestorable;
   }
 
+  /** The register value that calls of this kind require; {@code ANY} if they require none. */
   private int expected(int kind) {
     return transitions instanceof RegisterTransitions register ? register.expected(kind) : ANY;
   }
 
+  /** The register value that calls of this kind write; {@code ANY} if they write none. */
   private int written(int kind) {
     return transitions instanceof RegisterTransitions register ? register.written(kind) : ANY;
   }
@@ -174,15 +176,15 @@ final class ChoiceOrder {
   /**
    * Adds open calls as choices.
    *
-   * @param goalWriters true to add the writers of the goal value; false to add all other calls
+   * @param addsGoalWriters true to add the writers of the goal value; false to add all other calls
    */
-  private void addOpenChoices(long[] configuration, boolean goalWriters) {
+  private void addOpenChoices(long[] configuration, boolean addsGoalWriters) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
       // Without a goal value, the returning call itself is the most promising choice.
       boolean isPromising = writesGoal(kind) || (i == OpenCalls.RETURNING && goalValue == ANY);
-      boolean wasAddedAsCas = prefersCas && expected(kind) != ANY;
-      if (isPromising == goalWriters
+      boolean wasAddedAsCas = triesCasFirst && expected(kind) != ANY;
+      if (isPromising == addsGoalWriters
           && !wasAddedAsCas
           && !moves.isEagerRead(kind)
           && moves.isNextAmongIdenticalCalls(configuration, i)
@@ -193,11 +195,11 @@ final class ChoiceOrder {
   }
 
   /** Crashed calls are numerous, so only calls on a shortest path to the goal value are added. */
-  private void addCrashedChoices(long[] configuration, boolean goalWriters) {
+  private void addCrashedChoices(long[] configuration, boolean addsGoalWriters) {
     CrashedCalls crashed = moves.crashedCalls();
     for (int i = 0; i < crashed.candidateCount(); i++) {
       int kind = crashed.candidateKind(i);
-      if (writesGoal(kind) == goalWriters
+      if (writesGoal(kind) == addsGoalWriters
           && isLegal(configuration, kind)
           && moves.canLinearizeCrashed(configuration, kind)) {
         if (approachesGoal(SearchMoves.state(configuration), kind)) {

@@ -56,6 +56,7 @@ public final class SearchBudget {
     return !timeIsUp;
   }
 
+  /** Whether the time limit, or the limit of {@link #limitedTo}, has been reached. */
   public boolean timeIsUp() {
     checkLimits();
     return timeIsUp;

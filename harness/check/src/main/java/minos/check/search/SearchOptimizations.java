@@ -5,7 +5,8 @@ package minos.check.search;
  *
  * @param quickSearch whether short histories first get a brief breadth-first search
  * @param depthFirst whether to try depth-first search before the exhaustive search
- * @param settling whether linearizing a write lets all open writes return, as overwritten unread
+ * @param settling whether linearizing a write lets all other open writes return, as if it had
+ *     overwritten them before anyone read them
  * @param eagerReads whether reads are linearized as soon as they are legal
  * @param symmetry whether identical calls are tried in only one order
  * @param dominance whether a configuration is dropped if another can make all its moves

@@ -90,8 +90,9 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
 
   /** The id of the operation name {@code dequeue}; an unused id if there is none. */
   private static int findDequeueNameId(Columns columns) {
+    int nameCount = columns.fs();
     int dequeueNameId = 0;
-    while (dequeueNameId < columns.fs() && !columns.fAt(dequeueNameId).equals("dequeue")) {
+    while (dequeueNameId < nameCount && !columns.fAt(dequeueNameId).equals("dequeue")) {
       dequeueNameId++;
     }
     return dequeueNameId;

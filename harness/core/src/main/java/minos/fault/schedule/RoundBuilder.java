@@ -129,6 +129,7 @@ final class RoundBuilder {
     steps.add(new RoundStep.Await(event, purpose));
   }
 
+  /** Waits for a new leader or, if no leader is known, for a successful write. */
   void awaitElection() {
     await(targets.view().leader().isPresent() ? Kind.LEADER : Kind.WRITE, Purpose.ELECTION);
   }
@@ -145,7 +146,8 @@ final class RoundBuilder {
 
   /** Sleeps for a log-uniform time of at least 5 ms, since the store's speed is unknown. */
   void sleepUpToMillis(int millisMax) {
-    double millis = 5 * Math.pow(millisMax / 5.0, nextSeed().uniform());
+    double millisMin = 5;
+    double millis = millisMin * Math.pow(millisMax / millisMin, nextSeed().uniform());
     steps.add(new RoundStep.Sleep((long) (millis * 1e6)));
   }
 

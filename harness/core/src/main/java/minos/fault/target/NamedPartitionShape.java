@@ -98,7 +98,7 @@ public enum NamedPartitionShape implements PartitionShape {
     int half = nodes.size() / 2;
     int majority = half + 1;
     return switch (this) {
-      case ONE -> split(shuffled, 1);
+      case ONE -> split(shuffled, /* firstGroupSize= */ 1);
       case HALVES -> split(shuffled, half);
       case RING -> ring(shuffled, /* radius= */ majority / 2);
       // The node at index half is the bridge: it is in neither group, so it reaches both.
@@ -135,6 +135,7 @@ public enum NamedPartitionShape implements PartitionShape {
         (node, other) -> node.equals(other) || links.contains(List.of(node, other));
     ToLongFunction<String> reachableCount =
         node -> nodes.stream().filter(other -> reaches.test(node, other)).count();
+    // Each iteration uses two seeds, one for each end of the new link.
     for (Seed stepSeed = seed; ; stepSeed = stepSeed.next().next()) {
       String node =
           Collections.min(stepSeed.shuffle(nodes), Comparator.comparingLong(reachableCount));

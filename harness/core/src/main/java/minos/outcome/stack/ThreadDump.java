@@ -16,12 +16,17 @@ public final class ThreadDump {
   /** Stacks are grouped if this many of their top frames are equal. */
   private static final int COMPARED_FRAMES = 4;
 
-  /** Matches a wait for a lock in Go, Java, C and Rust, and in the last line of a Python stack. */
+  private static final String GO_LOCK_WAIT = "sync\\.\\(\\*(RW)?Mutex\\)|\\[chan send";
+  private static final String JAVA_LOCK_WAIT = "State: BLOCKED|Lock\\.lock";
+  private static final String C_OR_RUST_LOCK_WAIT =
+      "lll_lock_wait|pthread_(mutex|rwlock)_\\w*lock|_contended";
+
+  /** Matches {@code with lock:} or {@code lock.acquire()} in the last source line of a stack. */
+  private static final String PYTHON_LOCK_WAIT = "(\\n +with |\\.acquire\\().*[\\s^~]*\\z";
+
   private static final Pattern WAITS_FOR_LOCK =
       Pattern.compile(
-          "sync\\.\\(\\*(RW)?Mutex\\)|\\[chan send|State:"
-              + " BLOCKED|Lock\\.lock|lll_lock_wait|pthread_(mutex|rwlock)_\\w*lock|_contended|(\\n"
-              + " +with |\\.acquire\\().*[\\s^~]*\\z");
+          GO_LOCK_WAIT + "|" + JAVA_LOCK_WAIT + "|" + C_OR_RUST_LOCK_WAIT + "|" + PYTHON_LOCK_WAIT);
 
   private ThreadDump() {}
 
@@ -37,9 +42,9 @@ public final class ThreadDump {
   }
 
   /**
-   * Identifies a hang by its rarest blocked stacks. Deadlocked threads have unique stacks, while
-   * the requests queued behind them share one. If no thread is blocked, the signature has no
-   * frames, since idle stacks vary.
+   * Identifies a hang by the blocked stacks that the fewest threads share. Deadlocked threads have
+   * unique stacks, while the requests queued behind them share one. If no thread is blocked, the
+   * signature has no frames, since idle stacks vary.
    *
    * @param dumps thread dumps by node
    */

@@ -84,7 +84,8 @@ public final class RunTrustCheck {
     if (lowSuccessReason.isPresent()) {
       return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(lowSuccessReason.get()));
     }
-    // Without an acknowledged write, no fault can be observed, so this causes the other doubts.
+    // The rank says whether a doubt is a cause or a consequence of others. The lack of an
+    // acknowledged write is a cause, since no fault can be observed without one.
     Doubt.Rank rank = hasNoAckedWrite(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
     List<Doubt> doubts =
         new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, noSuccessReasons(result).toList()));
@@ -102,7 +103,9 @@ public final class RunTrustCheck {
     return doubts;
   }
 
-  /** A store that recovers only once it is idle must not pass. */
+  /**
+   * A doubt if writes kept failing under load: a store that recovers only when idle must not pass.
+   */
   private static List<Doubt> stuckLoadDoubts(RunResult result) {
     if (!result.recovery().wasStuckUnderLoad()) {
       return List.of();
@@ -154,7 +157,7 @@ public final class RunTrustCheck {
   }
 
   private static long loadEndNanos(RunResult result) {
-    return result.phases().getFirst().endNanos();
+    return result.phases().getFirst().endNanos(); // the load is the first phase
   }
 
   private static boolean hasNoAckedWrite(RunResult result) {

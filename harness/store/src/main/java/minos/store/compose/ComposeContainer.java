@@ -46,7 +46,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   public List<String> volumes() {
     List<ComposeService.Mount> writable =
         service.mounts().stream().filter(mount -> !mount.readOnly()).toList();
-    Set<String> mounted =
+    Set<String> mountTargets =
         service.mounts().stream().map(ComposeService.Mount::target).collect(Collectors.toSet());
     Stream<String> serviceVolumes =
         writable.stream().filter(mount -> !isBindMount(mount)).map(ComposeService.Mount::target);
@@ -54,7 +54,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
         writable.stream()
             .filter(mount -> isBindMount(mount) && isMissingOrEmpty(Path.of(mount.source())))
             .map(ComposeService.Mount::target);
-    Stream<String> imageVolumes = image.volumes().stream().filter(it -> !mounted.contains(it));
+    Stream<String> imageVolumes = image.volumes().stream().filter(it -> !mountTargets.contains(it));
     return Stream.of(serviceVolumes, emptyLocalFolders, imageVolumes).flatMap(it -> it).toList();
   }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdRevisions implements AutoCloseable {
   static final String OBJECT_KIND = "revisions";
-  private static final Duration SHORT_WAIT = Duration.ofMillis(2);
+  private static final Duration WATCH_POLL_TIMEOUT = Duration.ofMillis(2);
 
   /** In a range request, etcd reads revision 0 as the current revision. */
   private static final long CURRENT_REVISION = 0;
@@ -131,7 +131,7 @@ final class EtcdRevisions implements AutoCloseable {
       if (watch == null || watch.hasEnded() || argument.has("back")) {
         // Start anew at the requested revision, or resume an ended watch where it stopped, skipping
         // compacted revisions.
-        long afterRevision =
+        long openAfterRevision =
             watch == null || argument.has("back")
                 ? startRevision(argument) - 1
                 : Math.max(watch.lastConsumedRevision(), compactedRevision.get() - 1);
@@ -141,13 +141,13 @@ final class EtcdRevisions implements AutoCloseable {
                 gateway,
                 server,
                 requests.prefix(),
-                afterRevision,
+                openAfterRevision,
                 /* notifiesProgress= */ true,
                 /* extraWatches= */ argument.path("others").asInt());
         slot.watch = watch;
       }
       long afterRevision = watch.lastConsumedRevision();
-      List<List<?>> changes = watch.drain(SHORT_WAIT);
+      List<List<?>> changes = watch.drain(WATCH_POLL_TIMEOUT);
       if (changes.isEmpty()) {
         // A paused server is silent, too, so silence must not count as an answer.
         throw new IOException("nothing has arrived");

@@ -35,6 +35,7 @@ public final class PeriodicShift {
     }
   }
 
+  /** Waits for up to one period, and returns whether {@link #stop} was called. */
   private boolean awaitStop(Duration period) {
     return Polling.until(period, () -> isStopped);
   }

@@ -29,7 +29,7 @@ public final class HostRelay {
 
   private final ClusterHosts cluster;
   private final List<Host> allHosts;
-  private Optional<Disturbance> activeDisturbance = Optional.empty();
+  private Optional<Disturbance> activeFault = Optional.empty();
 
   HostRelay(ClusterHosts cluster) {
     this.cluster = cluster;
@@ -48,7 +48,7 @@ public final class HostRelay {
   /** Starts the relays for a disturbance (a packet fault), and returns the evidence. */
   List<String> inject(Disturbance disturbance, List<Host> liveHosts) throws FaultNotInjected {
     removeRelaysFrom(liveHosts);
-    activeDisturbance = Optional.of(disturbance);
+    activeFault = Optional.of(disturbance);
     ClusterHosts.mapInParallel(liveHosts, this::startRelay);
     List<String> evidence =
         ClusterHosts.mapInParallel(liveHosts, node -> verifyEffect(node, liveHosts, disturbance))
@@ -64,7 +64,7 @@ public final class HostRelay {
   /** Removes the relays, and returns their statistics. */
   List<String> heal(List<Host> liveHosts) throws FaultNotInjected {
     List<String> evidence = new ArrayList<>();
-    if (activeDisturbance.isEmpty()) {
+    if (activeFault.isEmpty()) {
       return evidence;
     }
     for (Host node : liveHosts) {
@@ -73,25 +73,25 @@ public final class HostRelay {
             describeStats(node, ClusterHosts.runOrFail(node, RelayInsertionScripts.readStats())));
       }
     }
-    activeDisturbance = Optional.empty();
+    activeFault = Optional.empty();
     evidence.addAll(removeRelaysFrom(liveHosts));
     return evidence;
   }
 
   /**
-   * Starts the relay of a node that the active disturbance affects. Returns the output of the
-   * script that sets the rules.
+   * Starts the relay of a node that the active fault affects. Returns the output of the script that
+   * sets the rules.
    */
   String startRelay(Host node) throws FaultNotInjected {
     Map<String, LinkStrength> strengths =
         cluster.copyToAllReachableAddresses(strengthByPeer(node, allHosts));
-    if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
+    if (activeFault.isEmpty() || strengths.isEmpty()) {
       return "";
     }
     node.launch(
         RelayInsertionScripts.command(
             BundledText.read(HostRelay.class, "relay.pl"),
-            activeDisturbance.get().trouble(),
+            activeFault.get().trouble(),
             strengths,
             /* seed= */ strengths.hashCode()));
     ClusterHosts.runOrFail(node, RelayInsertionScripts.awaitRelay());
@@ -118,13 +118,17 @@ public final class HostRelay {
   private Map<String, LinkStrength> strengthByPeer(Host node, List<Host> candidates) {
     Map<String, LinkStrength> strengths = new TreeMap<>();
     for (Host peer : candidates) {
-      long outbound = activeDisturbance.map(fault -> fault.on(node.name(), peer.name())).orElse(0L);
-      long inbound = activeDisturbance.map(fault -> fault.on(peer.name(), node.name())).orElse(0L);
+      long outbound = strengthOnLink(node, peer);
+      long inbound = strengthOnLink(peer, node);
       if (outbound + inbound > 0 && !peer.equals(node)) {
         strengths.put(peer.address(), new LinkStrength(outbound, inbound));
       }
     }
     return strengths;
+  }
+
+  private long strengthOnLink(Host from, Host to) {
+    return activeFault.map(fault -> fault.on(from.name(), to.name())).orElse(0L);
   }
 
   /** Proves the fault with test connections to running peers, and returns the evidence. */

@@ -29,8 +29,10 @@ public record ServerLaunch(
     BiPredicate<StoredFiles.Kind, String> fileKindMatcher) {
 
   /**
-   * Returns the {@code launch} script that {@code node.sh} runs. It sets an unused resource limit
-   * to a unique number (the mark), by which {@code node.sh} recognizes all processes of the server.
+   * Returns the {@code launch} script that {@code node.sh}, Minos's helper on the host, runs. The
+   * launch script sets an unused resource limit to a unique number (the mark), by which {@code
+   * node.sh} recognizes all processes of the server. In {@code folder}, it writes its own pid to
+   * {@code first}, and the server's output and exit code to {@code output} and {@code exit}.
    */
   String script(String folder) {
     String variables =

@@ -33,7 +33,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   /** O_SYNC includes this bit. */
   static final int O_DSYNC = 0x1000;
 
-  /** Without the O_DIRECTORY bit. */
+  /** Only the bit that is specific to O_TMPFILE; the C constant also includes O_DIRECTORY. */
   static final int O_TMPFILE = 0x400000;
 
   private static final int O_WRONLY = 1;
@@ -166,8 +166,9 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
       case CREAT -> O_WRONLY | O_CREAT | O_TRUNC;
       case WRITEV, PWRITEV, PWRITEV2 -> bufferBytes(call);
       // To copy a whole file, programs pass an oversized count, so cap it at the source's size.
-      case SENDFILE -> Math.clamp(call.argument(3), 0, sourceFileSize(call, 1));
-      case COPY_FILE_RANGE -> Math.clamp(call.argument(4), 0, sourceFileSize(call, 0));
+      case SENDFILE -> Math.clamp(call.argument(3), 0, sourceFileSize(call, /* argIndex= */ 1));
+      case COPY_FILE_RANGE ->
+          Math.clamp(call.argument(4), 0, sourceFileSize(call, /* argIndex= */ 0));
       case SPLICE -> Math.clamp(call.argument(4), 0, Integer.MAX_VALUE);
       case MMAP,
           DUP,
@@ -216,7 +217,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
       long flags = call.argument(call.syscall == SystemCall.OPEN ? 1 : 2);
       return (flags & O_DSYNC) != 0;
     }
-    return call.syscall == SystemCall.OPENAT2;
+    return call.syscall == SystemCall.OPENAT2; // its flags are in the caller's memory
   }
 
   /**
@@ -255,7 +256,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   }
 
   boolean opensForWriting() {
-    return hasOpenFlag(O_ACCMODE); // O_RDONLY is 0
+    return hasOpenFlag(O_ACCMODE); // any access mode but O_RDONLY, which is 0
   }
 
   boolean createsFile() {

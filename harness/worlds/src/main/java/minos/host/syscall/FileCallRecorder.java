@@ -62,7 +62,7 @@ public final class FileCallRecorder implements AutoCloseable {
 
   private void record(CallListener.Call call) {
     try {
-      FileCall.decode(call, Path.of("/"), /* isInContainer= */ false)
+      FileCall.decode(call, /* folder= */ Path.of("/"), /* isInContainer= */ false)
           .map(FileCallRecorder::toFileUse)
           .ifPresent(uses::add);
     } catch (IOException | InvalidPathException e) {

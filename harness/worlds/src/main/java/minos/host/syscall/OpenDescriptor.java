@@ -17,7 +17,7 @@ record OpenDescriptor(long position, long flags) {
   static OpenDescriptor of(CallListener.Call call) throws IOException {
     // As in "pos:\t12\nflags:\t0100001\n".
     String[] lines = Files.readString(call.procFile("fdinfo/" + call.descriptor())).split("\n", 3);
-    long flags = Long.parseLong(value(lines[1]), 8);
+    long flags = Long.parseLong(value(lines[1]), /* radix= */ 8);
     if (call.syscall == SystemCall.PWRITEV2) {
       // The flags of this one call act like flags of the descriptor.
       long callFlags = call.argument(PWRITEV2_FLAGS_ARGUMENT);

@@ -16,14 +16,17 @@ import minos.time.RealTime;
  * call's kind consists of its name, its file name pattern, and the previous call on that pattern.
  * Example: {@code fsync *.wal after write}. Thread-safe.
  *
- * <p>A fault either waits a few seconds for a call, or is <em>armed</em>: it stays set while later
- * faults proceed, which may provoke rare calls.
+ * <p>A fault either waits a few seconds for a call, or is <em>armed</em>: it keeps waiting while
+ * later faults are injected, since these may provoke rare calls.
  */
 public final class SyscallStatistics {
-  /** The parts of a file name that vary: a UUID, a random suffix, or a number. */
+  private static final String UUID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}";
+  private static final String RANDOM_SUFFIX_AFTER_TMP = "(?<=tmp)\\w{6,}";
+  private static final String HEX_OR_DECIMAL_NUMBER = "[0-9a-f]{8,}|\\d+";
+
+  /** The parts of a file name that vary. */
   private static final Pattern VARIABLE_PART =
-      Pattern.compile(
-          "\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}|(?<=tmp)\\w{6,}|[0-9a-f]{8,}|\\d+");
+      Pattern.compile(UUID + "|" + RANDOM_SUFFIX_AFTER_TMP + "|" + HEX_OR_DECIMAL_NUMBER);
 
   /**
    * Once there are this many patterns (random file names can cause that), new names map to {@code
@@ -40,8 +43,8 @@ public final class SyscallStatistics {
   private static final double PICKS_PER_SECOND = 4;
 
   /**
-   * The probability that an armed fault picks a non-routine call: one of a kind that hardly occurs
-   * under a steady leader. An election or catch-up makes about ten such calls.
+   * The probability that an armed fault picks a non-routine call: one of a kind that a steady
+   * leader hardly ever makes. An election or catch-up makes about ten such calls.
    */
   private static final double ARMED_PICK_PROBABILITY = 0.25;
 
@@ -49,7 +52,7 @@ public final class SyscallStatistics {
   private static final double ARMED_ROUTINE_PICK_PROBABILITY = 0.06;
 
   /**
-   * A kind is routine if more than 1 in 25 of its calls occur under a steady leader. The margin
+   * A kind is routine if more than 1 in 25 of its calls come from a steady leader. The margin
    * allows for elections that Minos noticed late.
    */
   private static final int ROUTINE_ONE_IN = 25;
@@ -75,7 +78,7 @@ public final class SyscallStatistics {
    *
    * @param file relative to the data folder
    * @param lastCalls the server's last call per pattern; updated here
-   * @param hasSteadyLeader see {@link SystemCalls#setSteadyLeader}
+   * @param hasSteadyLeader whether the calling server is the stable leader of a working cluster
    */
   synchronized String recordCall(
       String call, Path file, Map<String, String> lastCalls, boolean hasSteadyLeader) {
@@ -99,7 +102,7 @@ public final class SyscallStatistics {
     return kind.replaceAll("^\\S+ | after \\S+$", "");
   }
 
-  /** Whether there are more than three name patterns: a folder, a log and a Raft term file. */
+  /** Whether there are more name patterns than the basic three: a folder, a log and a term file. */
   synchronized boolean hasManyFiles() {
     return patterns.size() > 3;
   }
@@ -149,12 +152,12 @@ public final class SyscallStatistics {
    */
   synchronized double armedPickProbability(
       String kind, CallPoint fault, int occurrence, boolean wasIdle) {
-    boolean occursUnderSteadyLeader =
+    boolean isMadeBySteadyLeader =
         steadyLeaderCallsByKind.getOrDefault(kind, 0L) * ROUTINE_ONE_IN
             > callsByKind.getOrDefault(kind, 0L);
     // With only a log and a term file, a catch-up makes the same calls as normal writes, so no call
     // counts as routine.
-    boolean isRoutine = !wasIdle && hasManyFiles() && occursUnderSteadyLeader;
+    boolean isRoutine = !wasIdle && hasManyFiles() && isMadeBySteadyLeader;
     double meanHits =
         callsByKind.keySet().stream()
             .mapToInt(otherKind -> hits(otherKind, fault))

@@ -10,7 +10,10 @@ import java.util.function.Consumer;
 import minos.time.BlockingWork;
 import org.jspecify.annotations.Nullable;
 
-/** A port of the relay, which either accepts or refuses connections. Thread-safe. */
+/**
+ * A port of the TCP relay that injects network faults. The port either accepts or refuses
+ * connections. Thread-safe.
+ */
 final class RelayPort implements AutoCloseable {
   private static final int BACKLOG = 4096;
 

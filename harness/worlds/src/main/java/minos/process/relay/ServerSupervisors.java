@@ -86,10 +86,10 @@ public final class ServerSupervisors implements AutoCloseable {
                 || setup.deployment().latency().isPresent());
     // Servers that are configured with the relay's ports need no redirects. But if their file calls
     // are intercepted anyway, intercept connect() too, to open or close a relay port just in time.
-    boolean wantsConnectCalls = usesRelayPorts ? watchesFiles : needsRelay;
+    boolean needsConnectIntercepted = usesRelayPorts ? watchesFiles : needsRelay;
     boolean shouldRedirect =
         supervision != Supervision.NONE
-            && wantsConnectCalls
+            && needsConnectIntercepted
             && SupervisorProbe.local().whyCannotRedirectConnections().isEmpty();
     markUnavailableFaults(supervision, usesRelayPorts);
     if (!watchesFiles && !shouldRedirect) {
@@ -99,7 +99,7 @@ public final class ServerSupervisors implements AutoCloseable {
     for (ServerLocation server : servers) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();
-      Predicate<Path> isLog = file -> logs.stream().anyMatch(log -> log.matches(file));
+      Predicate<Path> isDiagnosticLog = file -> logs.stream().anyMatch(log -> log.matches(file));
       ProcessSupervisor.WatchOptions options =
           new ProcessSupervisor.WatchOptions(
               watchesFiles ? callsToWatch(setup) : WatchedCalls.NONE,
@@ -108,7 +108,7 @@ public final class ServerSupervisors implements AutoCloseable {
               shouldRedirect
                   ? Optional.of(target -> redirect.apply(server, target))
                   : Optional.empty(),
-              isLog,
+              isDiagnosticLog,
               callStatistics);
       supervisorByNode.put(
           server.node(),

@@ -37,22 +37,19 @@ final class RequestProbe {
   /** The status of a request that got no answer. */
   static final int NO_ANSWER_STATUS = -1;
 
-  /** Follows an id's name: the separator, the parenthesis that closes group 1, and the value. */
-  private static final String ID_VALUE_REGEX = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
-
-  /** Matches {@code "client_id": "c1"}. Group 1 is everything before the value. */
+  /** Matches {@code "client_id": "c1"}. */
   private static final Pattern CLIENT_ID =
-      Pattern.compile("(?i)((?:client|clerk|session)(?:[-_]?id|(?=\"?[:=]))" + ID_VALUE_REGEX);
+      idFieldPattern("(?:client|clerk|session)(?:[-_]?id|(?=\"?[:=]))");
 
-  /** Matches {@code request_id=7} or {@code seq: 7}. Group 1 is everything before the value. */
+  /** Matches {@code request_id=7} or {@code seq: 7}. */
   private static final Pattern REQUEST_ID =
-      Pattern.compile(
-          "(?i)(\\b(?:(?:request|req|command|op|msg|message)[-_]?id|idempotency[-_]?key|(?:seq|sequence|serial)(?:[-_]?(?:num|number|no|id))?|nonce)"
-              + ID_VALUE_REGEX);
+      idFieldPattern(
+          "\\b(?:(?:request|req|command|op|msg|message)[-_]?id|idempotency[-_]?key"
+              + "|(?:seq|sequence|serial)(?:[-_]?(?:num|number|no|id))?|nonce)");
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Longer, since a client may start a JVM or compile itself. */
+  /** Longer than for a request, since a client may start a JVM or compile itself. */
   private static final Duration CLIENT_COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -92,6 +89,12 @@ final class RequestProbe {
         new RequestPair(write.withPortPlaceholder(ports), read.withPortPlaceholder(ports));
   }
 
+  /** Matches a field's name, a separator and a value. Group 1 is everything before the value. */
+  private static Pattern idFieldPattern(String nameRegex) {
+    String separator = "\"?\\s*[:= ]\\s*\"?";
+    return Pattern.compile("(?i)(" + nameRegex + separator + ")[\\w-]+");
+  }
+
   void probeAndDescribe(DescriptionText text) throws BadArguments {
     WorkingRequests working = locateKeyAndValue();
     int leaderPort = working.leaderPort();
@@ -108,7 +111,7 @@ final class RequestProbe {
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
     long nanosUntilReadable = stopwatch.nanos();
-    Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * nanosUntilReadable);
+    Duration followerLagMax = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * nanosUntilReadable);
     List<Answer> reads = new ArrayList<>(List.of(send(read, leaderPort, writtenKey)));
     appliedWrites.add(send(write, leaderPort, writtenKey));
     long absentKey = nextKey++;
@@ -122,14 +125,14 @@ final class RequestProbe {
       Answer answer = send(write, port, freshKey);
       boolean tookEffect =
           Polling.untilWithLongPauses(
-              maxLag,
+              followerLagMax,
               () ->
                   containsProbeValue(send(read, leaderPort, freshKey))
                       || containsProbeValue(send(read, port, freshKey)));
       (tookEffect ? appliedWrites : refusedWrites).add(answer);
       boolean unused =
           Polling.untilWithLongPauses(
-              maxLag, () -> containsProbeValue(send(read, port, writtenKey)));
+              followerLagMax, () -> containsProbeValue(send(read, port, writtenKey)));
       reads.add(send(read, port, writtenKey));
     }
     text.line("read:");
@@ -238,8 +241,9 @@ final class RequestProbe {
   }
 
   /**
-   * If key and value are equal, as in {@code ?key=foo&value=foo}, the second occurrence is the
-   * value. The value is then replaced first, since each replacement takes the last occurrence.
+   * The example write with placeholders for key and value. If the two are equal, as in {@code
+   * ?key=foo&value=foo}, the second occurrence is the value. The value is then replaced first,
+   * since each replacement takes the last occurrence.
    */
   private ExampleRequest withKeyAndValue(String key, String value) {
     String keyPlaceholder = placeholder("key", key);

@@ -17,9 +17,9 @@ import minos.model.EtcdCalls;
 import minos.model.EtcdStore;
 
 /**
- * Checks a store with revisions and watches. All operations must observe the same change log, and
- * revisions must follow real time. Each result must match the state at its revision. Watches must
- * receive every change once and in order.
+ * Checks a store with revisions and watches, such as etcd. All operations must observe the same
+ * change log, and revisions must follow real time. Each result must match the state at its
+ * revision. Watches must receive every change once and in order.
  *
  * <p>{@code txn} and {@code range} are the operations of {@link EtcdStore}, and a {@code write} is
  * a put that returns no revision. No value is written twice. {@code watch} returns the next changes
@@ -120,17 +120,17 @@ public final class WatchCheck {
             revisionByOp.putIfAbsent(writer, revision);
           });
     }
-    int highestOperation = -1; // The completed operation with the highest revision so far.
+    int opWithHighestRevision = -1; // among the operations completed so far
     for (int event : history.events()) {
       int operation = Events.operationOf(event);
       Long revision = revisionByOp.get(operation);
-      long highestRevision = revisionByOp.getOrDefault(highestOperation, Long.MIN_VALUE);
+      long highestRevision = revisionByOp.getOrDefault(opWithHighestRevision, Long.MIN_VALUE);
       if (revision == null) {
         continue;
       }
       if (Events.isCompletion(event)) {
         if (history.isOk(operation) && revision > highestRevision) {
-          highestOperation = operation;
+          opWithHighestRevision = operation;
         }
         continue;
       }
@@ -142,13 +142,13 @@ public final class WatchCheck {
                     "%s has revision %d, but %s, which began only when that had ended, %s revision"
                         + " %d.")
                 .formatted(
-                    history.describe(highestOperation),
+                    history.describe(opWithHighestRevision),
                     highestRevision,
                     history.describe(operation),
                     writers.contains(operation) ? "made" : "saw",
                     revision),
             operation,
-            highestOperation);
+            opWithHighestRevision);
       }
     }
   }

@@ -34,7 +34,8 @@ import minos.history.DenseNumbering;
  *
  * <p>A step is one read or write of a transaction. The source of a read is the transaction that
  * wrote its value. It is negative for a read of the initial value, and for a step without a source;
- * see {@link ReadSources}.
+ * see {@link ReadSources}. For lists, a <em>version</em> is an index into the observed appends: an
+ * append has its own index, and a read the index after the last append that it saw.
  */
 final class VisibilityCheck {
   private static final int NONE = -1;
@@ -131,7 +132,8 @@ final class VisibilityCheck {
         graph.addEdge(readSources.source(step), transaction, DependencyGraph.WR, key);
       } else if (transactions.hasListValues() && !steps.isRead(step)) {
         // An append follows the previous one. If nobody read it, it follows the last one read.
-        int version = Math.min(readSources.version(step), readSources.firstVersion(key + 1));
+        int endOfKeyVersions = readSources.firstVersion(key + 1);
+        int version = Math.min(readSources.version(step), endOfKeyVersions);
         if (version > readSources.firstVersion(key)) {
           graph.addEdge(readSources.appender(version - 1), transaction, DependencyGraph.WW, key);
         }
@@ -185,15 +187,15 @@ final class VisibilityCheck {
     for (int reader : order) {
       int first = steps.firstStep(reader);
       int end = steps.endOfSteps(reader);
-      int keyCount = 0;
+      int readKeyCount = 0;
       for (int step = first; step < end; step++) {
         if (readSources.source(step) != ReadSources.NONE) {
           readByKey[steps.key(step)] = step;
-          keyCount++;
+          readKeyCount++;
         }
       }
       // The read-committed check already covers single-key readers.
-      for (int step = first; step < end && keyCount > 1; step++) {
+      for (int step = first; step < end && readKeyCount > 1; step++) {
         if (readSources.source(step) < 0) {
           continue;
         }

@@ -72,7 +72,7 @@ public final class InitialTopologicalOrder {
         int edge = incomingEdges.member(at);
         enter(view.sourceState(state, edge, sources[edge]));
       } else if (at == endOfEdges) {
-        // A commit's own snapshot is its last predecessor, so that it is as recent as possible.
+        // Visit a commit's own snapshot last, so that the snapshot is as recent as possible.
         enter(view.startStateOfCommit(state));
       } else {
         depth--;

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Searches for a transaction order consistent with all reads when the version order is unknown.
  * Starts from a topological order of the known dependencies and fixes conflicts.
  *
- * <p>Example: R read from W1, but W2 lies between them. An edge from R to W2 fixes that, and so
- * does one from W2 to W1. If one edge would close a cycle, the other is forced. Otherwise the
- * search guesses. On a contradiction, it backjumps to the latest guess involved.
+ * <p>Example: R read from W1, but W2, another writer of that key, lies between them. An edge from R
+ * to W2 fixes that, and so does one from W2 to W1. If one edge would close a cycle, the other is
+ * forced. Otherwise the search guesses. On a contradiction, it backjumps to the latest guess
+ * involved.
  *
  * <p>The search orders <em>states</em>: the start and the commit of each transaction. At isolation
  * levels without snapshots, the two are the same state.
@@ -214,7 +215,7 @@ public final class OrderSearch {
   private boolean tryBacktrack(DependencyReason failure) {
     DependencyReason reason = failure;
     while (!reason.guesses().isEmpty()) {
-      int lastGuess = reason.guesses().length() - 1;
+      int lastGuess = reason.guesses().length() - 1; // the highest set bit
       Guess guess = guesses.get(lastGuess);
       order.truncateEdges(guess.edgesBefore);
       guesses.subList(lastGuess, guesses.size()).clear();

@@ -16,7 +16,7 @@ import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizes the calls on a lock with fencing tokens, up to an event.
+ * Linearizes the calls on a lock with fencing tokens, ignoring all events after {@code lastRank}.
  *
  * <p>Each observed token identifies one hold (an acquire-release period), and holds occur in token
  * order. The algorithm scans the events and changes the lock only when a call must return. Events
@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * interval must take effect before it. Calls that begin in it take effect after it.
  */
 final class FencedLockSchedule {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_CALL = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_TOKEN = NO_CALL;
+  private static final int FAILED = -1;
 
   private final FencedLockCalls lockCalls;
   private final LockTokens tokens;
@@ -65,7 +67,7 @@ final class FencedLockSchedule {
    * the place of one later. Maps the position of each in {@link #order} to the event at which it
    * was used.
    */
-  private final TreeMap<Integer, Integer> replaceable = new TreeMap<>();
+  private final TreeMap<Integer, Integer> replaceableReleases = new TreeMap<>();
 
   /** The index of the current or most recent hold; -1 before the first. */
   private int currentHold = -1;
@@ -100,7 +102,7 @@ final class FencedLockSchedule {
         onInvoke(call);
       } else {
         int lastProcessed = onReturn(call, at);
-        if (lastProcessed == NONE) {
+        if (lastProcessed == FAILED) {
           return Optional.empty();
         }
         at = lastProcessed;
@@ -134,12 +136,12 @@ final class FencedLockSchedule {
         }
       }
       case RELEASE -> {
-        if (lockCalls.token()[call] == NONE) {
+        if (lockCalls.token()[call] == NO_TOKEN) {
           (isCrashed ? crashedTokenlessReleases : tokenlessReleases).add(call);
         }
       }
       case READ -> {
-        if (!isCrashed && lockCalls.token()[call] == NONE) {
+        if (!isCrashed && lockCalls.token()[call] == NO_TOKEN) {
           unlockedReads.add(call);
           applyUnlockedReads();
         }
@@ -162,17 +164,17 @@ final class FencedLockSchedule {
   /**
    * Linearizes a returning call if needed.
    *
-   * @return the last event processed; {@link #NONE} if the call cannot be linearized
+   * @return the last event processed; {@link #FAILED} if the call cannot be linearized
    */
   private int onReturn(int call, int at) {
     int token = lockCalls.token()[call];
     if (linearized.get(call)) {
       return at;
     }
-    if (token == NONE) { // A read that found the lock free, or a tokenless release.
+    if (token == NO_TOKEN) { // A read that found the lock free, or a tokenless release.
       boolean isDone =
           lockCalls.role()[call] == Role.READ ? tryRelease(at) : tryTokenlessRelease(call, at);
-      return isDone ? at : NONE;
+      return isDone ? at : FAILED;
     }
     boolean isRelease = lockCalls.role()[call] == Role.RELEASE;
     int heldUntil = at;
@@ -184,13 +186,13 @@ final class FencedLockSchedule {
           || !tryReleasesEarly(at, heldUntil)
           || !tryAdvanceToHold(tokens.heldIndex[token], at)
           || !tryProcessWhileHeld(at + 1, heldUntil)) {
-        return NONE;
+        return FAILED;
       }
     }
     if (!isRelease || linearized.get(call)) {
       return heldUntil;
     }
-    return tokens.heldIndex[token] == currentHold && tryRelease(heldUntil) ? heldUntil : NONE;
+    return tokens.heldIndex[token] == currentHold && tryRelease(heldUntil) ? heldUntil : FAILED;
   }
 
   /**
@@ -211,7 +213,7 @@ final class FencedLockSchedule {
   /** Whether a call is an acquire or read of the current token or an earlier one. */
   private boolean belongsToStartedHold(int call) {
     int token = lockCalls.token()[call];
-    return token != NONE
+    return token != NO_TOKEN
         && tokens.heldIndex[token] <= currentHold
         && lockCalls.role()[call] != Role.RELEASE;
   }
@@ -226,7 +228,7 @@ final class FencedLockSchedule {
       boolean isDueTokenlessRelease =
           calls.isReturnAt(later)
               && lockCalls.role()[call] == Role.RELEASE
-              && lockCalls.token()[call] == NONE
+              && lockCalls.token()[call] == NO_TOKEN
               && !linearized.get(call);
       if (isDueTokenlessRelease && (calls.invoked()[call] > at || !tryTokenlessRelease(call, at))) {
         return false;
@@ -265,11 +267,11 @@ final class FencedLockSchedule {
     int call = tokens.acquire[tokens.heldTokens[currentHold + 1]];
     // A token that no completed acquire returned must have gone to a crashed acquire.
     boolean canAcquire =
-        call == NONE ? (isRelaxed || !crashedAcquires.isEmpty()) : calls.invoked()[call] <= now;
+        call == NO_CALL ? (isRelaxed || !crashedAcquires.isEmpty()) : calls.invoked()[call] <= now;
     if (!canAcquire) {
       return false;
     }
-    if (call != NONE) {
+    if (call != NO_CALL) {
       linearize(call);
     } else if (!isRelaxed) {
       linearize(crashedAcquires.remove());
@@ -301,11 +303,11 @@ final class FencedLockSchedule {
   /** Frees the lock with a release that carries the current token; false if there is none. */
   private boolean tryReleaseByToken(int now) {
     int tokenRelease = tokens.release[currentToken()];
-    boolean hasBegun = tokenRelease != NONE && calls.invoked()[tokenRelease] <= now;
+    boolean hasBegun = tokenRelease != NO_CALL && calls.invoked()[tokenRelease] <= now;
     if (hasBegun) {
       if (isCrashed(tokenRelease)) {
         int positionAfterReads = order.size() + tokens.reads.get(currentToken()).size();
-        replaceable.put(positionAfterReads, now);
+        replaceableReleases.put(positionAfterReads, now);
       }
       releaseWith(tokenRelease);
     }
@@ -324,7 +326,7 @@ final class FencedLockSchedule {
     // Go through the holds that can end now, until one has no release of its own.
     boolean mayUseCrashedAcquire = true;
     while (isHeld || (canCompleteNextHold(now, mayUseCrashedAcquire) && tryAcquireNext(now))) {
-      if (tokens.acquire[currentToken()] == NONE) {
+      if (tokens.acquire[currentToken()] == NO_CALL) {
         mayUseCrashedAcquire = false;
       }
       if (!tryReleaseByToken(now)) {
@@ -336,7 +338,7 @@ final class FencedLockSchedule {
     Map.@Nullable Entry<Integer, Integer> replaced = firstReplaceable(call);
     if (replaced != null) {
       order.set(replaced.getKey(), call);
-      replaceable.remove(replaced.getKey());
+      replaceableReleases.remove(replaced.getKey());
     } else if (crashedAcquires.isEmpty()) {
       return false;
     } else {
@@ -356,13 +358,15 @@ final class FencedLockSchedule {
       return false;
     }
     int token = tokens.heldTokens[currentHold + 1];
-    boolean hasOwnRelease = tokens.release[token] != NONE && !isCrashed(tokens.release[token]);
-    return isRelaxed || tokens.acquire[token] != NONE || (mayUseCrashedAcquire && !hasOwnRelease);
+    boolean hasOwnRelease = tokens.release[token] != NO_CALL && !isCrashed(tokens.release[token]);
+    return isRelaxed
+        || tokens.acquire[token] != NO_CALL
+        || (mayUseCrashedAcquire && !hasOwnRelease);
   }
 
   /** The first crashed release that the given release can replace; null if none. */
   private Map.@Nullable Entry<Integer, Integer> firstReplaceable(int call) {
-    for (Map.Entry<Integer, Integer> entry : replaceable.entrySet()) {
+    for (Map.Entry<Integer, Integer> entry : replaceableReleases.entrySet()) {
       int usedAt = entry.getValue();
       if (isRelaxed || usedAt > calls.invoked()[call]) {
         return entry;

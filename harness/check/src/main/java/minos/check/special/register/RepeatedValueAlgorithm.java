@@ -19,8 +19,8 @@ import minos.check.special.register.RepeatedValueSchedule.Task;
  * the repeated value with a write. An event's rank is its position among the register's events.
  */
 public final class RepeatedValueAlgorithm implements OrderFinder {
-  /** In place of a value: the call expects no particular value, or writes none. */
-  private static final int ANY = RegisterTransitions.ANY;
+  /** The expected value of a call that expects none, and the written value of a plain read. */
+  private static final int NO_VALUE = RegisterTransitions.ANY;
 
   private static final int NO_CALL = SpecializedAlgorithm.NO_CALL;
 
@@ -54,24 +54,24 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     int[] written = registerCalls.written();
     int[] writeCounts = new int[registerCalls.valueCount()];
     writeCounts[registerCalls.initial()]++;
-    int repeated = ANY;
+    int repeated = NO_VALUE;
     for (int value : written) {
-      if (value == ANY) {
+      if (value == NO_VALUE) {
         continue;
       }
       writeCounts[value]++;
       if (writeCounts[value] > 1) {
-        if (repeated != ANY && repeated != value) {
+        if (repeated != NO_VALUE && repeated != value) {
           return Optional.empty();
         }
         repeated = value;
       }
     }
-    if (repeated == ANY) {
+    if (repeated == NO_VALUE) {
       return Optional.empty();
     }
     for (int call = 0; call < written.length; call++) {
-      boolean isCasFromOtherValue = expected[call] != ANY && expected[call] != repeated;
+      boolean isCasFromOtherValue = expected[call] != NO_VALUE && expected[call] != repeated;
       if (isCasFromOtherValue
           && written[call] == repeated
           && registerCalls.calls().isCrashed(call)) {
@@ -89,10 +89,10 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     int[] written = registerCalls.written().clone();
     int valueCount = registerCalls.valueCount();
     for (int call = 0; call < expected.length; call++) {
-      boolean readsOtherValue = expected[call] != ANY && expected[call] != repeated;
-      expected[call] = readsOtherValue ? expected[call] : ANY;
+      boolean readsOtherValue = expected[call] != NO_VALUE && expected[call] != repeated;
+      expected[call] = readsOtherValue ? expected[call] : NO_VALUE;
       if (written[call] == repeated) {
-        written[call] = readsOtherValue ? valueCount++ : ANY;
+        written[call] = readsOtherValue ? valueCount++ : NO_VALUE;
       }
     }
     int initial = registerCalls.initial() == repeated ? valueCount++ : registerCalls.initial();
@@ -153,8 +153,8 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     boolean needsRepeated = registerCalls.expected()[call] == repeated;
     boolean endsWithRepeated =
         registerCalls.written()[call] == repeated
-            || (needsRepeated && registerCalls.written()[call] == ANY);
-    boolean isInChain = readsFrom.written[call] != ANY && readsFrom.tookEffect(call);
+            || (needsRepeated && registerCalls.written()[call] == NO_VALUE);
+    boolean isInChain = readsFrom.written[call] != NO_VALUE && readsFrom.tookEffect(call);
     int deadline = readsFrom.returnedAt(call);
     boolean isCrashedRead = needsRepeated && deadline == Calls.NEVER;
     if (endsWithRepeated && !isInChain && !isCrashedRead) {

@@ -7,10 +7,10 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.ValueLifetimes;
 
 /**
- * Checks a stack or priority queue with unique values. A take is a pop or dequeue. One whose
- * outcome is unknown (a crashed, or unknown, take) may have removed a value that no other take
+ * Checks a stack or priority queue with unique values. A take is a pop or dequeue. A take of
+ * unknown outcome is called crashed, or unknown; it may have removed a value that no other take
  * returned. Tries matchings of crashed takes to values until one is linearizable. A rank is the
- * position of an event.
+ * position of an event in the history; {@code lastRank} ends the prefix that is checked.
  */
 abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private static final int ATTEMPTS_MAX = 100;

@@ -33,6 +33,8 @@ public final class EdnHistoryReader {
   /** An unfinished last event of this length or more is malformed rather than truncated. */
   private static final int TRUNCATED_CHARS_MAX = 1000;
 
+  private static final List<String> STANDARD_FIELDS = CsvSyntax.COLUMNS;
+
   private final TextInput in;
   private final EdnReader edn;
   private final InvalidInputHandler problems;
@@ -42,7 +44,7 @@ public final class EdnHistoryReader {
   private final FastEdnParser fastParser = new FastEdnParser(assembler, converter);
 
   /** Whether transactions lack {@code :f}, as in Elle's examples. */
-  private boolean hasNamelessTransactions;
+  private boolean hasTransactionsWithoutF;
 
   private EdnHistoryReader(InputStream in, InvalidInputHandler problems, FieldNames names) {
     this.names = names;
@@ -172,7 +174,7 @@ public final class EdnHistoryReader {
       return map;
     }
     Map<Object, @Nullable Object> renamed = new LinkedHashMap<>(map);
-    for (String field : CsvSyntax.COLUMNS) {
+    for (String field : STANDARD_FIELDS) {
       String customName = names.customNames().get(field);
       if (customName != null && map.containsKey(new Word(customName))) {
         renamed.put(new Word(field), renamed.remove(new Word(customName)));
@@ -200,7 +202,7 @@ public final class EdnHistoryReader {
     Map<String, Object> extra = new TreeMap<>();
     map.forEach((key, value) -> {
       String name = key instanceof Word word ? word.name() : String.valueOf(key);
-      boolean isStandardField = CsvSyntax.COLUMNS.contains(name);
+      boolean isStandardField = STANDARD_FIELDS.contains(name);
       Object converted = isStandardField ? null : converter.convertLeniently(value);
       if (converted != null) {
         extra.put(name, converted);
@@ -235,14 +237,14 @@ public final class EdnHistoryReader {
   /** Returns {@code :f}, which defaults to "txn" for transactions. */
   private String operationName(Map<?, ?> map, @Nullable Object value) {
     if (!map.containsKey(new Word("f")) && impliesTransaction(value)) {
-      hasNamelessTransactions = true;
+      hasTransactionsWithoutF = true;
       return "txn";
     }
     return operationName(requireField(map, "f"));
   }
 
   private boolean impliesTransaction(@Nullable Object value) {
-    return IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions);
+    return IndependentTuples.isTransaction(value) || (value == null && hasTransactionsWithoutF);
   }
 
   private static @Nullable Object requireField(Map<?, ?> map, String name) {

@@ -31,7 +31,7 @@ record RecordedOutput(
   private static final Set<String> UNKNOWN_OUTCOME_FIELDS =
       Set.of("unknown", "timeout", "timedout", "timed_out");
   private static final Set<String> PRESENCE_FIELDS = Set.of("exists", "found");
-  private static final Set<String> NO_ERROR =
+  private static final Set<String> TEXTS_MEANING_NO_ERROR =
       Set.of("ok", "nil", "<nil>", "null", "none", "success");
 
   /** Whether a field says how an operation ended, rather than what it returned. */
@@ -74,7 +74,7 @@ record RecordedOutput(
         removeField(fields, ERROR_FIELDS, Object.class)
             .filter(value -> !isZero(value))
             .map(String::valueOf)
-            .filter(text -> !NO_ERROR.contains(text.toLowerCase(Locale.ROOT)))
+            .filter(text -> !TEXTS_MEANING_NO_ERROR.contains(text.toLowerCase(Locale.ROOT)))
             .orElse("");
     Object result = output instanceof Map<?, ?> map ? removeResult(fields, map) : output;
     return new RecordedOutput(
